@@ -38,6 +38,7 @@ const INPUTS: Readonly<Record<string, string | object>> = {
   'what-if': { assume: ['cleanup leaky'] },
   simulate: { changes: [{ kind: 'cleanup', resource: 'leaky' }], failures: [], fencingFails: [], run: true },
   plan: { type: 'maintenance', begins: true, nodes: [], resources: [] },
+  refusals: { commands: [{ type: 'restart', resource: 'leaky' }] },
   maintenance: { on: false },
   'nodes/standby': { nodes: [NODE] },
   'nodes/unstandby': { nodes: [NODE] },

@@ -97,6 +97,7 @@ it('rejects a read-only token on every route that changes the cluster', async ()
     'DELETE session',
     'POST configuration/check',
     'POST plan',
+    'POST plan/refusals',
     'POST session',
     'POST simulate',
     'POST what-if',

@@ -94,6 +94,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
       run: true,
     },
   },
+  { method: 'GET', url: '/api/v1/resources/res_ip' },
+  { method: 'POST', url: '/api/v1/plan/refusals', payload: { commands: [{ type: 'stop', resource: 'res_ip' }] } },
   { method: 'POST', url: '/api/v1/plan', payload: { type: 'restart', resource: 'res_ip' } },
   { method: 'POST', url: '/api/v1/invitations' },
   { method: 'GET', url: '/api/v1/invitations' },

@@ -204,6 +204,14 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return this.consequences ?? { changes: [], blocked: [] };
   }
 
+  async checkCommands(commands: readonly unknown[]) {
+    return commands.map(() => null);
+  }
+
+  async resourceDefinition() {
+    return { settings: { agent: 'ocf:heartbeat:IPaddr2' }, constraints: [] };
+  }
+
   /** Runs the real simulation on a small fixed cluster model. */
   async simulate(request: SimulationRequest): Promise<Simulation> {
     return simulate(smallModel(), request);

@@ -6,7 +6,7 @@ export type { ClusterCommand, TicketState } from './contract/commands.ts';
 export type { JournalEntry } from './contract/journal.ts';
 export type { StatusView } from './contract/status-view.ts';
 export { AlertQueue } from './controller/alerts/alert-queue.ts';
-export { dryRunCommand } from './controller/dry-run.ts';
+export { dryRunCommand, predictRefusal } from './controller/dry-run.ts';
 export type {
   AgentWork,
   AlertEffect,

@@ -31,6 +31,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'GET /api/v1/nodes': 'viewer',
   'GET /api/v1/attributes': 'viewer',
   'GET /api/v1/resources': 'viewer',
+  'GET /api/v1/resources/:id': 'viewer',
   'GET /api/v1/resources/:id/why': 'viewer',
   'GET /api/v1/resources/:id/why-not': 'viewer',
   'GET /api/v1/events': 'viewer',
@@ -55,6 +56,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/what-if': 'viewer',
   'POST /api/v1/simulate': 'viewer',
   'POST /api/v1/plan': 'viewer',
+  'POST /api/v1/plan/refusals': 'viewer',
 
   // An agent may print data of its service, which Nyx cannot recognize and redact.
   'GET /api/v1/resources/:id/logs': 'operator',

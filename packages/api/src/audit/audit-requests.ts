@@ -7,7 +7,15 @@ import { affectedObject, attemptedObject, currentNodeNames, fieldOf, nodeChanges
 import type { AuditEvent, AuditTrail } from './audit-trail.ts';
 
 /** Operations that change nothing, although their method is not GET. */
-const QUERIES = ['checkConfiguration', 'planConfiguration', 'draftConfiguration', 'planCommand', 'simulate', 'whatIf'];
+const QUERIES = [
+  'checkConfiguration',
+  'planConfiguration',
+  'draftConfiguration',
+  'planCommand',
+  'checkCommands',
+  'simulate',
+  'whatIf',
+];
 /** Reads that can reveal secrets or the trail itself to an administrator. Root could read the files instead. */
 const SENSITIVE_READS = [
   'getConfiguration',

@@ -24,6 +24,7 @@ import type {
   NodeStatus,
   Recovery,
   Registry,
+  ResourceDetails,
   ResourceLogListing,
   ResourceLogQuery,
   ResourceStatus,
@@ -95,6 +96,7 @@ export interface ApiClient {
   checkConfiguration(document: string, origin: string): Promise<ConfigurationCheck>;
   /** Simulates a scenario without changing anything. */
   simulate(request: SimulationRequest): Promise<Simulation>;
+  resourceDetails(id: string): Promise<ResourceDetails>;
   /** Explains the current placement of the resource. */
   why(resource: string): Promise<WhyAnswer>;
   /** Explains why the resource is not running on the node, or not in `role` if one is given. */
@@ -388,6 +390,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     checkConfiguration: (document, origin) => question('POST', '/api/v1/configuration/check', { document, origin }),
     storeSecret: (name, value) => question('PUT', `/api/v1/secrets/${segment(name)}`, { value }),
     planConfiguration: (change) => question('POST', '/api/v1/configuration/plan', change),
+    resourceDetails: (id) => question('GET', `/api/v1/resources/${segment(id)}`),
     why: (resource) => question('GET', `/api/v1/resources/${segment(resource)}/why`),
     whyNot: (resource, node, role) => {
       const query = new URLSearchParams({ node, ...(role === null ? {} : { role }) });

@@ -1,3 +1,4 @@
+export { arrivalsOf } from '../arrivals.ts';
 export { type Invitation, parseInvitation } from '../invitation.ts';
 export { PASSWORD_LENGTH_MIN } from '../password-length.ts';
 export type {

@@ -5,6 +5,7 @@ import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
+import { withServiceImpacts } from '../server/service-impacts.ts';
 
 const ResourceParams = Type.Object({ id: Type.String() });
 /** The maximum number of assumptions in one request, far more than an operator needs. */
@@ -77,6 +78,9 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: Type.Unsafe<WhatIfAnswer>(Type.Ref('WhatIfAnswer')) },
       },
     },
-    async ({ body, caller, headers }) => forReader({ headers }, () => service.whatIf(body.assume, caller)),
+    async ({ body, caller, headers }) => {
+      const prediction = await forReader({ headers }, () => service.whatIf(body.assume, caller));
+      return forReader({ headers }, () => withServiceImpacts(prediction, service.status()));
+    },
   );
 };

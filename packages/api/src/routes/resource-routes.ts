@@ -1,6 +1,8 @@
-/** Routes under `resources`: list, move, stop, start, restart and clean up resources. */
-import type { ClusterService } from '@nyx/crm/contract';
+/** Routes under `resources`: list, show, move, stop, start, restart and clean up resources. */
+import { type ClusterService, type JournalEntry, ResourceDetails } from '@nyx/crm/contract';
+import { isNyxError, NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
+import { arrivalsOf } from '../arrivals.ts';
 import {
   ChangeQuery,
   COMMAND_RESPONSES,
@@ -8,6 +10,7 @@ import {
   requireKnownNode,
   requireResource,
 } from '../server/command-route.ts';
+import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const ResourceParams = Type.Object({ id: Type.String() });
@@ -21,6 +24,56 @@ const NodeChoice = (description: string) =>
   ]);
 
 type App = Parameters<RoutePlugin>[0];
+
+const OPERATIONS_MAX = 10;
+
+const isNotableResult = ({ kind, data }: JournalEntry): boolean =>
+  kind === 'operation-finished'
+    ? data.operation !== 'monitor' && data.operation !== 'notify'
+    : kind === 'failure' || kind === 'launch-failed';
+
+function detailsRoute(app: App, service: ClusterService): void {
+  app.get(
+    '/resources/:id',
+    {
+      schema: {
+        operationId: 'getResource',
+        summary: 'Get the details of a resource, group or clone',
+        description: "The agent's output needs the role operator, and is at `resources/{id}/logs`.",
+        tags: ['resources'],
+        params: ResourceParams,
+        response: { 200: ResourceDetails },
+      },
+    },
+    async (request) => {
+      const {
+        caller,
+        params: { id },
+      } = request;
+      // Otherwise a script would conclude that the resource does not exist.
+      if (service.configurationDocument().version === 0)
+        throw new NyxError('NYX_CLUSTER_NOT_READY', t`this node has not received the cluster state yet`);
+      const definition = await service.resourceDefinition(id, caller);
+      // The other details are still useful on a node that waits for its peers, and so cannot run the scheduler.
+      const placement = await forReader(request, () => service.why(id, caller)).catch((error) => {
+        if (!isNyxError(error)) throw error;
+      });
+      const [status, events] = forReader(request, () => [service.status(), service.eventsAfter(0)] as const);
+      const resources = status.resources.filter((each) => each.id === id || each.group === id);
+      const isOwn = ({ resource }: { readonly resource: string | null }): boolean =>
+        resources.some((each) => each.id === resource?.split(':')[0]);
+      return {
+        id,
+        ...definition,
+        resources,
+        failures: status.failures.filter(isOwn),
+        ...(placement ? { placement } : {}),
+        arrivals: arrivalsOf(events, resources),
+        operations: events.filter(isNotableResult).filter(isOwn).slice(-OPERATIONS_MAX).reverse(),
+      };
+    },
+  );
+}
 
 function moveRoute(app: App, service: ClusterService): void {
   app.post(
@@ -136,6 +189,7 @@ export const resourceRoutes: RoutePlugin = async (app, { service }) => {
     },
     async () => service.status().resources,
   );
+  detailsRoute(app, service);
   moveRoute(app, service);
   for (const type of ['stop', 'start', 'restart'] as const) lifecycleRoute(app, service, type);
   cleanupRoutes(app, service);

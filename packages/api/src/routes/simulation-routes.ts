@@ -1,5 +1,5 @@
 /** `simulate` and `plan`: dry runs. They change nothing. */
-import { CommandPlan, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/crm/contract';
+import { CommandPlan, CommandRefusals, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
@@ -31,7 +31,7 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'planCommand',
-        summary: 'Preview the effect of a start, stop, restart, maintenance or recover command',
+        summary: 'Preview the effect of a command on a resource or node',
         description:
           'Applies the command to a copy of the cluster state, and fails if the real command would be refused. For a restart, only the ' +
           'stops are listed. For the end of maintenance, resources are assumed to be in their last known state.',
@@ -41,5 +41,20 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
       },
     },
     async ({ body, caller, headers }) => forReader({ headers }, () => service.planCommand(body, caller)),
+  );
+
+  app.post(
+    '/plan/refusals',
+    {
+      schema: {
+        operationId: 'checkCommands',
+        summary: 'Check which commands would be refused',
+        description: "Checks each command on its own against the cluster state. The caller's role is not considered.",
+        tags: ['simulation'],
+        body: Type.Object({ commands: Type.Array(PlannedCommand, { maxItems: 16 }) }, { additionalProperties: false }),
+        response: { 200: CommandRefusals },
+      },
+    },
+    async ({ body, caller, headers }) => forReader({ headers }, () => service.checkCommands(body.commands, caller)),
   );
 };

@@ -11,9 +11,10 @@ interface Reader {
 const MESSAGE_FIELDS = new Set([
   ...['answers', 'blockedBy', 'cause', 'detail', 'error', 'exitReason', 'headline', 'how', 'lastError', 'message'],
   ...['origin', 'passed', 'pending', 'reason', 'remarks', 'remedy', 'risk', 'sentence', 'summary', 'problem', 'why'],
+  ...['assumed', 'witness'],
 ]);
 /** The fields whose content is for programs, or is named by the operator. */
-const DATA_FIELDS = new Set(['attributes', 'data', 'meta', 'object', 'parameters', 'params']);
+const DATA_FIELDS = new Set(['attributes', 'data', 'meta', 'object', 'parameters', 'params', 'settings']);
 
 /** Returns the supported language that the client prefers. The default is English. */
 export function languageOf({ headers }: Reader): MessageLanguage {

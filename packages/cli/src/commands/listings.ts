@@ -1,12 +1,13 @@
 /** `resource list`, `resource show`, `node list` and `fence list`. Secrets are masked, also for administrators. */
-import { readValue } from '@nyx/crm/configuration';
 import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
-import { constraintsAbout, constraintWords, documentEntry, flowText, isTree, writtenValue } from '@nyx/crm/editing';
-import { redactDocument } from '@nyx/crm/redactor';
-import { NyxError, printable } from '@nyx/foundation';
+import { flowText, isTree } from '@nyx/crm/editing';
+import { isNyxError, NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { arrivalLines, whyLines } from '../screens/reason-lines.ts';
 import { formatTable } from '../screens/table.ts';
+import { hangingText, momentNear } from '../screens/text.ts';
+import { agentLogLines } from './logs.ts';
 
 /** The cell of each column, by heading. */
 type Columns<Item> = Readonly<Record<string, (item: Item) => string | null>>;
@@ -86,29 +87,56 @@ const settingLines = (settings: unknown, indent: string): readonly string[] =>
       : [indent + printable(`${key}: ${flowText(value)}`)],
   );
 
+/** Returns `null` if the caller's role may not read agent logs. */
+const agentOutput = (context: CommandContext, id: string) =>
+  context
+    .api()
+    .resourceLog(id, { lines: 10 })
+    .catch((error) => {
+      if (isNyxError(error) && error.code === 'NYX_API_FORBIDDEN') return null;
+      throw error;
+    });
+
 export const resourceShow: Command = {
   summary: "Show a resource's settings, constraints and state",
   argumentsUsage: 'RESOURCE',
   argumentCount: [1, 1],
   options: {},
-  details: ['RESOURCE may be a group. Settings are shown as they are written, without defaults. Passwords are masked.'],
+  details: [
+    'RESOURCE may be a group or a clone. Settings are shown as they are written, without defaults. Passwords are masked.',
+    'Also shows why the resource runs where it does, its last move and recent operations. Agent output needs the role operator.',
+  ],
   examples: ['nyxctl resource show web'],
   async run(context, [id = '']) {
-    const { terminal } = context;
-    const resources = (await configuredStatus(context)).resources.filter((each) => each.id === id || each.group === id);
-    const document = redactDocument((await context.api().configuration()).document);
-    const settings = writtenValue(document, documentEntry(document, 'resource', id).own);
-    const names = resources.flatMap((each) => [each.id, each.group ?? id]);
-    const about = constraintsAbout(readValue(document), names);
-    const constraints = constraintWords(document).filter((_, index) => about.includes(index));
-    context.result({ id, settings, constraints, resources });
+    const { terminal, program } = context;
+    const details = await context.api().resourceDetails(id);
+    const output = await agentOutput(context, id);
+    context.result({ ...details, output });
+    const { resources, placement, arrivals, failures, settings, constraints, operations } = details;
     printTable(context, RESOURCE_COLUMNS, resources);
+    const paper = { styles: terminal.styles, columns: terminal.columns - 2 };
+    const timed = (at: string, text: string) =>
+      hangingText(`${momentNear(at, new Date().toISOString())}  `, printable(text), paper.columns);
     const sections = {
-      Settings: settingLines(settings, '  '),
-      Constraints: constraints.map((text) => `  ${printable(text)}`),
+      Placement: [
+        ...(placement ? whyLines(placement, paper, { program, files: '', scores: false, actions: false }) : []),
+        ...arrivalLines(arrivals, paper),
+      ],
+      Failures: failures.flatMap((each) =>
+        timed(each.at, `${each.operation} of ${each.resource} on ${each.node}: ${each.reason}`),
+      ),
+      Settings: settingLines(settings, ''),
+      Constraints: constraints.map((text) => printable(text)),
+      'Recent operations': operations.toReversed().flatMap(({ at, message }) => timed(at, message)),
+      'Agent output': [
+        ...agentLogLines(output?.lines ?? [], terminal),
+        ...(output?.missingNodes ?? []).map((node) => `${printable(node)} did not answer.`),
+      ],
     };
     for (const [heading, lines] of Object.entries(sections))
-      if (lines.length > 0) for (const line of ['', terminal.styles.bold(heading), ...lines]) terminal.print(line);
+      if (lines.length > 0)
+        for (const line of ['', terminal.styles.bold(heading), ...lines.map((each) => `  ${each}`)])
+          terminal.print(line);
     return EXIT.done;
   },
 };

@@ -1,8 +1,9 @@
 /** `logs`: prints the agent log of a resource, merged from all nodes. */
-import type { ResourceLogQuery } from '@nyx/crm/contract';
+import type { ResourceLogListing, ResourceLogQuery } from '@nyx/crm/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import type { Terminal } from '../terminal.ts';
 import { timeOption } from '../time-of-text.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -15,6 +16,17 @@ function queryOf(options: GivenOptions): ResourceLogQuery {
     ...(lines !== null && { lines: Number(lines) }),
     ...(sinceMs !== null && { since: new Date(sinceMs).toISOString() }),
   };
+}
+
+export function agentLogLines(lines: ResourceLogListing['lines'], { styles }: Terminal): readonly string[] {
+  const nodeWidth = Math.max(...lines.map(({ node }) => node.length));
+  return lines.map(({ at, node, level, action, resource, message }) => {
+    const time = at.slice(0, 19).replace('T', ' ');
+    const text = printable(
+      `${time}  ${node.padEnd(nodeWidth)}  ${level.padEnd(5)}  ${action} of ${resource}: ${message}`,
+    );
+    return level === 'info' ? text : styles[level === 'warn' ? 'warn' : 'bad'](text);
+  });
 }
 
 export const logsCommand: Command = {
@@ -37,14 +49,7 @@ export const logsCommand: Command = {
     const { lines, isTruncated, missingNodes } = listing;
     context.result(listing);
     if (lines.length === 0) terminal.print('No log lines match.');
-    const nodeWidth = Math.max(...lines.map(({ node }) => node.length));
-    for (const { at, node, level, action, resource, message } of lines) {
-      const time = at.slice(0, 19).replace('T', ' ');
-      const text = printable(
-        `${time}  ${node.padEnd(nodeWidth)}  ${level.padEnd(5)}  ${action} of ${resource}: ${message}`,
-      );
-      terminal.print(level === 'info' ? text : terminal.styles[level === 'warn' ? 'warn' : 'bad'](text));
-    }
+    for (const line of agentLogLines(lines, terminal)) terminal.print(line);
     if (isTruncated && !options.has('lines')) terminal.note('To see older lines, add: --lines 1000');
     if (missingNodes.length > 0) {
       const nodes = printable(listed(missingNodes));

@@ -14,7 +14,7 @@ const overrideCommand = (
   ...description,
   argumentsUsage: 'RESOURCE',
   argumentCount: [1, 1],
-  options: CHANGE_OPTIONS,
+  options: { yes: { help: 'Has no effect: this command never asks for confirmation' }, ...CHANGE_OPTIONS },
   async run(context, [resource = ''], options) {
     return runChange(context, options, {
       ask: (wait) => context.api().hold(verb, resource, wait),

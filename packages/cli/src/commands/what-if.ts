@@ -2,30 +2,14 @@
  * `what-if`: predicts the effect of a hypothetical failure or change. A live cluster is queried through its API. A file
  * is evaluated locally with the same scheduler and needs no daemon.
  */
-import { listed, printable } from '@nyx/foundation';
-import type { Command, CommandContext } from '../command.ts';
+import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
 import { whatIfLines } from '../screens/reason-lines.ts';
-import { hangingText } from '../screens/text.ts';
 
 /** Splits the arguments into assumptions, which are either quoted individually or joined by `and`. */
 const assumptionsIn = (given: readonly string[]): readonly string[] =>
   (given.some((word) => word.includes(' ')) ? given : [given.join(' ')]).flatMap((text) => text.split(/\s+and\s+/));
-
-/**
- * The scheduler assumes that a lost node can be fenced. Prints a warning if the live cluster knows that the failover
- * would not work.
- */
-async function printFailoverGap(context: CommandContext, assumptions: readonly string[]): Promise<void> {
-  const [, node] = /^node (\S+) lost$/.exec(assumptions.join(' and ')) ?? [];
-  if (node === undefined) return;
-  const gap = (await context.api().status()).takeoverGaps?.find((each) => each.node === node);
-  if (!gap) return;
-  const { terminal } = context;
-  const words = `In the cluster's current state, ${listed(gap.resources)} would not fail over: ${printable(gap.why)}.`;
-  for (const line of hangingText('', words, terminal.columns)) terminal.print(terminal.styles.warn(line));
-}
 
 export const whatIfCommand: Command = {
   summary: 'Predict the effect of a failure or change',
@@ -54,7 +38,6 @@ export const whatIfCommand: Command = {
         : (await import('@nyx/scheduler')).whatIf(model, assumptions);
     context.result(answer);
     for (const line of whatIfLines(answer, terminal)) terminal.print(line);
-    if (model === null) await printFailoverGap(context, assumptions);
     return EXIT.done;
   },
 };

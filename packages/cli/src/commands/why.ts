@@ -2,7 +2,8 @@
  * `why` and `why-not`: explain the placement of a resource. A live cluster is queried through its API. A file is
  * evaluated locally with the same scheduler and needs no daemon.
  */
-import type { WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
+import { arrivalsOf } from '@nyx/api/client';
+import type { ResourceArrival, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
@@ -36,6 +37,11 @@ async function askWhy(context: CommandContext, options: GivenOptions, resource: 
   return whyHere(model, resource);
 }
 
+async function lastArrival(context: CommandContext, resource: string): Promise<readonly ResourceArrival[]> {
+  const members = (await context.api().resources()).filter(({ id, group }) => id === resource || group === resource);
+  return arrivalsOf((await context.api().events(0)).events, members).slice(-1);
+}
+
 export const whyCommand: Command = {
   summary: 'Explain where a resource runs and why',
   argumentsUsage: 'RESOURCE',
@@ -53,9 +59,7 @@ export const whyCommand: Command = {
     const files = filesGiven(options);
     const place = { program, files, scores: options.has('scores'), actions: options.has('actions') };
     const isLive = files === '' && !options.has('json');
-    const arrival = isLive
-      ? arrivalLines((await context.api().events(0)).events, answer, await context.api().status(), terminal)
-      : [];
+    const arrival = isLive ? arrivalLines(await lastArrival(context, resource), terminal) : [];
     return show(context, answer, () => [...whyLines(answer, terminal, place), ...arrival]);
   },
 };

@@ -3,7 +3,7 @@
  * command to run.
  */
 
-import type { JournalEntry, StatusView, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
+import type { ResourceArrival, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
 import type { ActionReason, Because, CandidateReasons, MemberReasons } from '@nyx/scheduler';
 import type { Terminal } from '../terminal.ts';
@@ -160,36 +160,13 @@ function explanationLines(answer: WhyAnswer | WhyNotAnswer, paper: Paper, shown:
   ];
 }
 
-const isArrival = ({ kind, data }: JournalEntry): boolean =>
-  kind === 'failover' || (kind === 'operation-finished' && data.operation === 'start');
-
-/**
- * Uses the event log to describe when the resource started on its current node, and the root cause. Returns nothing if
- * the log has no such start, or if a member is not known to run since then: an earlier move does not explain an outage.
- */
-export function arrivalLines(
-  events: readonly JournalEntry[],
-  { members }: WhyAnswer,
-  status: StatusView,
-  { columns }: Paper,
-): readonly string[] {
-  const resources = members.map(({ resource }) => resource);
-  if (
-    status.resources.some(({ id, state, since }) => resources.includes(id) && (state !== 'started' || since === null))
-  )
-    return [];
-  const where = members.flatMap(({ currentNodes }) => currentNodes);
-  const arrival = events.findLast((entry) => isArrival(entry) && resources.includes(entry.resource ?? ''));
-  const { from, to = arrival?.node } = arrival?.data ?? {};
-  if (!arrival || !where.includes(String(to))) return [];
-  let first = arrival;
-  for (let next: JournalEntry | undefined = arrival; next; next = events.find(({ seq }) => seq === first.cause))
-    first = next;
-  const why = first === arrival ? '' : `: ${first.message}`;
-  const when = momentNear(arrival.at, new Date().toISOString());
-  const what = from === undefined ? `${arrival.resource} was last started at ${when}` : `Moved from ${from} at ${when}`;
-  return hangingText('', printable(`${what}${why}.`), columns);
-}
+/** Describes when a resource moved to its node or was started there, and the root cause. */
+export const arrivalLines = (arrivals: readonly ResourceArrival[], { columns }: Paper): readonly string[] =>
+  arrivals.flatMap(({ at, resource, from, cause }) => {
+    const when = momentNear(at, new Date().toISOString());
+    const what = from === null ? `${resource} was last started at ${when}` : `Moved from ${from} at ${when}`;
+    return hangingText('', statement(cause === null ? what : `${what}: ${cause}`), columns);
+  });
 
 /** Formats the answer to `why`. */
 export const whyLines = (answer: WhyAnswer, paper: Paper, shown: Shown): readonly string[] => [
@@ -233,5 +210,6 @@ export function whatIfLines(answer: WhatIfAnswer, paper: Paper): readonly string
       hangingText(`  ${styles.bad('✗')} `, `${resource} would be blocked: ${sentence(why)}`, columns),
     ),
     ...(answer.witness ? hangingText('', `${printable(answer.witness)}.`, columns) : []),
+    ...(answer.obstacle ? hangingText('', printable(answer.obstacle), columns).map(styles.warn) : []),
   ];
 }

@@ -9,7 +9,7 @@ import type {
 } from './commands.ts';
 import type { ConfigurationCheck } from './configuration-check.ts';
 import type { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
-import type { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
+import type { CommandPlan, CommandRefusals, ConfigurationPlan } from './configuration-plan.ts';
 import type { ConfigurationEditor } from './entry-change.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
 import type { UserDirectory } from './grants.ts';
@@ -18,6 +18,7 @@ import type { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';
 import type { MonitoringView } from './monitoring-view.ts';
 import type { Recovery } from './recovery.ts';
+import type { ResourceDefinition } from './resource-details.ts';
 import type { RingOperations } from './ring-operations.ts';
 import type { Simulation, SimulationRequest } from './simulation.ts';
 import type { StatusView } from './status-view.ts';
@@ -80,6 +81,10 @@ export interface ClusterQueries {
    * state to decide.
    */
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan>;
+  /** Checks each command on its own, as {@link ClusterCommands.submit} would. Changes nothing. */
+  checkCommands(commands: readonly PlannedCommand[], caller: string): Promise<CommandRefusals>;
+  /** Returns the redacted settings and the constraints of a resource. Rejects with `NYX_CLUSTER_UNKNOWN_RESOURCE`. */
+  resourceDefinition(id: string, caller: string): Promise<ResourceDefinition>;
   /**
    * Runs a simulation on this node's view of the cluster. Changes nothing. Rejects with `NYX_SCHEDULER_UNKNOWN_NAME` if
    * the request names an unknown object, or `NYX_CLUSTER_NOT_READY` if this node has no cluster state yet.

@@ -206,7 +206,18 @@ export const ClusterCommand = Type.Union(
 );
 export type ClusterCommand = Static<typeof ClusterCommand>;
 
-const PLANNED = ['start', 'stop', 'restart', 'maintenance', 'recover'] as const;
+const PLANNED = [
+  'start',
+  'stop',
+  'restart',
+  'move',
+  'cleanup',
+  'standby',
+  'unstandby',
+  'maintenance',
+  'fence',
+  'recover',
+] as const;
 
 /** The commands that support a dry run. */
 export type PlannedCommand = Extract<ClusterCommand, { type: (typeof PLANNED)[number] }>;

@@ -7,6 +7,11 @@ const CLOSED = { additionalProperties: false } as const;
 
 const Refused = Type.Object({ code: Type.String(), message: Type.String(), remedy: Type.String() }, CLOSED);
 
+export const CommandRefusals = Type.Array(Type.Union([Refused, Type.Null()]), {
+  description: 'For each command, the error that it would get now, or null if it would be accepted.',
+});
+export type CommandRefusals = Static<typeof CommandRefusals>;
+
 export const CommandPlan = Type.Object(
   {
     changes: Type.Array(

@@ -173,6 +173,11 @@ export const WhyNotAnswerSchema = Type.Object(
   { $id: 'WhyNotAnswer', ...CLOSED },
 );
 
+const Places = Type.Array(Type.Object({ node: Type.String(), role: Role }, CLOSED));
+const Impact = Type.Enum(['none', 'interrupted', 'down'], {
+  description: 'What clients would notice: nothing, an outage until a restart or failover, or a lasting outage.',
+});
+
 export const WhatIfAnswerSchema = Type.Object(
   {
     assumed: Type.Array(Type.String(), {
@@ -194,6 +199,20 @@ export const WhatIfAnswerSchema = Type.Object(
         CLOSED,
       ),
       { description: 'The resources that the what-if assumptions would cause to be placed differently.' },
+    ),
+    placements: Type.Array(
+      Type.Object({ resource: Type.String(), before: Places, after: Places, impact: Impact }, CLOSED),
+      {
+        description:
+          'The working instances of each primitive once the cluster has settled, without and with the assumptions.',
+      },
+    ),
+    lostNodes: Type.Array(Type.String(), { description: 'The nodes that are unreachable under the assumptions.' }),
+    services: Type.Array(Type.Object({ id: Type.String(), impact: Impact, from: texts, to: texts }, CLOSED), {
+      description: 'The impact on each service, and the nodes on which it runs or is promoted before and after.',
+    }),
+    obstacle: Type.Optional(
+      text('A known problem that would prevent the failover. Only `placements` and `services` take it into account.'),
     ),
     changes: Type.Array(Type.String(), { description: 'All actions that the cluster would take, one sentence each.' }),
     summary: Type.Array(

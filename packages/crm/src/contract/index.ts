@@ -14,7 +14,7 @@ export {
 } from './commands.ts';
 export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
 export { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
-export { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
+export { CommandPlan, CommandRefusals, ConfigurationPlan } from './configuration-plan.ts';
 export {
   type ConfigurationEditor,
   type ConstraintChange,
@@ -64,6 +64,7 @@ export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitor
 export { Override } from './overrides.ts';
 export { Recovery, UnconfirmedNode } from './recovery.ts';
 export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
+export { type ResourceArrival, type ResourceDefinition, ResourceDetails } from './resource-details.ts';
 export {
   mergeLogParts,
   ResourceLogLine,

@@ -6,10 +6,11 @@
  * replicated, because it must work when replication does not.
  */
 
-import { t } from '@nyx/foundation';
+import { joinClauses, t } from '@nyx/foundation';
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { Warning } from '../contract/status-view.ts';
 import { renderEvent } from '../reporting/catalog.ts';
+import type { Refusal } from '../reporting/refusals.ts';
 import { warning } from '../reporting/warning.ts';
 import type { Partition } from './authority/authority.ts';
 import type { AgentWork, Effects } from './effects.ts';
@@ -28,8 +29,14 @@ const RESTART_TIMER = 'freeze/restart';
 const RESTART_DELAY_MS = 500;
 
 /** An operator must still be able to restart, fence or shut down a node. No other node would take over its services. */
-const isAllowed = (command: ClusterCommand): boolean =>
+export const isAllowedWhileFrozen = (command: ClusterCommand): boolean =>
   command.type === 'leave' ? command.stopServices : ['announce-restart', 'fence', 'recover'].includes(command.type);
+
+/** Answers a command that is not allowed while frozen. A cleanup is accepted, as the request to resynchronize. */
+export const frozenRefusal = (warnings: readonly Warning[], { type }: ClusterCommand): Refusal | null =>
+  type === 'cleanup'
+    ? null
+    : { code: 'NYX_CLUSTER_STATE_INCONSISTENT', message: joinClauses(warnings.map(({ message }) => message)) };
 
 type FrozenView = Partition & { readonly quorate: boolean };
 
@@ -86,12 +93,10 @@ export class Freeze {
 
   /** Answers a command that a frozen cluster does not handle in the usual way. Returns false for any other command. */
   takeCommand(commandId: string, command: ClusterCommand, effects: Effects): boolean {
-    if (!this.isFrozen || isAllowed(command)) return false;
-    if (command.type !== 'cleanup') {
-      const message = this.warnings()
-        .map((each) => each.message)
-        .join('; ');
-      effects.replies.push({ commandId, refusal: { code: 'NYX_CLUSTER_STATE_INCONSISTENT', message } });
+    if (!this.isFrozen || isAllowedWhileFrozen(command)) return false;
+    const refusal = frozenRefusal(this.warnings(), command);
+    if (refusal) {
+      effects.replies.push({ commandId, refusal });
       return true;
     }
     const { lastSeq: seq, committed } = this.#replica.state;

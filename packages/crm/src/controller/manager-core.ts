@@ -377,12 +377,15 @@ export class ManagerCore {
     };
   }
 
+  get #isWaiting(): boolean {
+    return this.#replica.round?.agreement?.kind === 'waiting' && this.state.committed.bootstrap !== null;
+  }
+
   #submit({ commandId, command, requester }: InputOf<'submit'>): void {
     if (this.#freeze.takeCommand(commandId, command, this.#effects)) return;
-    const { epoch, round, state } = this.#replica;
-    const isWaiting = round?.agreement?.kind === 'waiting' && state.committed.bootstrap !== null;
+    const { epoch } = this.#replica;
     // Waiting members apply no commands, so `recover` is sent as the message that ends the wait.
-    const endsWait = command.type === 'recover' && isWaiting;
+    const endsWait = command.type === 'recover' && this.#isWaiting;
     const refusal = endsWait
       ? recoveryRefusal(this.#ownContext(), command.confirm)
       : refusalBeforeSending(this.#memberView(), command, this.#options.self.name);
@@ -443,7 +446,8 @@ export class ManagerCore {
 
   /** The input for a dry run of a command. */
   dryRunBasis(): DryRunBasis {
-    return dryRunBasisOf(this.#ownContext(), this.quorate);
+    const frozenBy = this.#freeze.isFrozen ? this.#freeze.warnings() : null;
+    return dryRunBasisOf(this.#ownContext(), { ...this.#memberView(), isWaiting: this.#isWaiting, frozenBy });
   }
 
   /** Whether a resource may be running on this node. True if this member cannot know. */

@@ -52,7 +52,7 @@ import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
 import { PendingCommands } from './pending-commands.ts';
 import { PromotionClaims } from './promotion-claims.ts';
-import { refuseUnlessSilent, sharedProbes, withAnswers } from './recovery.ts';
+import { refuseUnlessSilent, sharedProbes, withAnswers, withProbeRefusals } from './recovery.ts';
 import { ringOperations } from './ring-operations.ts';
 import { RingSession } from './ring-session.ts';
 import type { StateStore } from './state-store.ts';
@@ -421,6 +421,15 @@ class Manager implements RunningManager {
       return [question.model, question.assumptions];
     });
     return complete(answer);
+  }
+
+  async checkCommands(commands: readonly PlannedCommand[], caller: string) {
+    const predicted = await this.#queryWorker.ask(caller, 'checkCommands', () => [this.#core.dryRunBasis(), commands]);
+    return withProbeRefusals(commands, predicted, () => this.recovery());
+  }
+
+  resourceDefinition(id: string, caller: string) {
+    return this.#queryWorker.ask(caller, 'resourceDefinition', () => [this.configurationDocument().document, id]);
   }
 
   recovery(): Promise<Recovery> {

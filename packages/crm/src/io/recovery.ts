@@ -3,8 +3,11 @@
  * links have failed still answers from its kernel, and may still be running resources.
  */
 import { joinClauses, NyxError, shared, t } from '@nyx/foundation';
+import type { PlannedCommand } from '../contract/commands.ts';
+import type { CommandRefusals } from '../contract/configuration-plan.ts';
 import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
 import type { NetworkEvidencePort } from '../ports.ts';
+import type { Refusal } from '../reporting/refusals.ts';
 
 type Network = Pick<NetworkEvidencePort, 'answersOf'>;
 
@@ -39,17 +42,38 @@ export async function withAnswers(recovery: Recovery, network: Network): Promise
  * Verifies that the nodes declared as powered off did not respond. Throws `NYX_CLUSTER_PEER_ANSWERS` if one did, or
  * `NYX_CLUSTER_NOTHING_TO_RECOVER` if the cluster was not waiting for one of them when the probe began.
  */
-export function refuseUnlessSilent({ absent, blockedBy }: Recovery, off: readonly string[]): void {
+export function refuseUnlessSilent(recovery: Recovery, off: readonly string[]): void {
+  const error = confirmationError(recovery, off);
+  if (error) throw error;
+}
+
+function confirmationError({ absent, blockedBy }: Recovery, off: readonly string[]): NyxError | null {
   const other = off.find((name) => !absent.some((node) => node.name === name));
   if (other !== undefined) {
     const problem = t`the cluster is not waiting for confirmation that ${other} is powered off`;
-    throw new NyxError(
+    return new NyxError(
       'NYX_CLUSTER_NOTHING_TO_RECOVER',
       blockedBy === null ? problem : joinClauses([problem, blockedBy]),
     );
   }
   const answering = absent.filter(({ name, answers }) => off.includes(name) && answers !== null);
-  if (answering.length === 0) return;
+  if (answering.length === 0) return null;
   const evidence = answering.map(({ name, answers }) => t`${name} is not powered off: ${answers}`).join('; ');
-  throw new NyxError('NYX_CLUSTER_PEER_ANSWERS', evidence, { data: { nodes: answering.map(({ name }) => name) } });
+  return new NyxError('NYX_CLUSTER_PEER_ANSWERS', evidence, { data: { nodes: answering.map(({ name }) => name) } });
 }
+
+/** Completes the predicted refusals of commands with the probe that precedes a real confirmation. */
+export const withProbeRefusals = (
+  commands: readonly PlannedCommand[],
+  predicted: readonly (Refusal | null)[],
+  probe: () => Promise<Recovery>,
+): Promise<CommandRefusals> =>
+  Promise.all(
+    commands.map(async (command, index) => {
+      const refusal = predicted[index];
+      const error =
+        (command.type === 'recover' && confirmationError(await probe(), command.confirm)) ||
+        (refusal && new NyxError(refusal.code, refusal.message, refusal));
+      return error ? { code: error.code, message: error.message, remedy: error.remedy } : null;
+    }),
+  );

@@ -20,13 +20,14 @@ import type { ConfigurationChange, PlannedCommand } from '../contract/commands.t
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
-import { type DryRunBasis, dryRunCommand } from '../controller/dry-run.ts';
+import { type DryRunBasis, dryRunCommand, predictRefusal } from '../controller/dry-run.ts';
 import { heldActionSentences } from '../controller/held-actions.ts';
 import { forecastGates } from '../controller/planning/forecast.ts';
 import { runGates } from '../controller/planning/gates.ts';
 import { type DraftSource, draftEntryChange, editableEntries, entryDifferences } from '../editing/index.ts';
 import { cachingEnvironment, readDocument } from '../io/environment.ts';
 import { withJoiningNode } from '../joining/index.ts';
+import { resourceDefinition } from './resource-definition.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: DryRunBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
@@ -101,6 +102,11 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       draftEntryChange(source, { ...surroundings, ...(agents && { agents }) }, (change, result) =>
         planOf(basis, change, result),
       ),
+    checkCommands(basis: DryRunBasis, commands: readonly PlannedCommand[]) {
+      const environment = cachingEnvironment();
+      return commands.map((command) => predictRefusal(basis, environment, command));
+    },
+    resourceDefinition,
     simulate(current: ClusterModel, request: SimulationRequest, basis: DryRunBasis) {
       const model = request.at === undefined ? current : { ...current, nowMs: Date.parse(request.at) };
       const simulation = simulate(model, request);

@@ -1,9 +1,10 @@
-/** Adds the witness to `what-if`. The scheduler knows only quorum, and assumes that every lost node is fenced. */
-import { formatDuration, NyxError } from '@nyx/foundation';
+/** Adds votes and the witness to `what-if`. The scheduler counts no votes, and assumes that every lost node is fenced. */
+import { durationInWords, NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { type ClusterConfiguration, devicesFor } from '../configuration/index.ts';
 import type { WhatIfAnswer } from '../contract/explanation.ts';
 import { arbitrationObstacle, fencingObstacle } from '../controller/alerts/readiness.ts';
+import { wouldHaveQuorum } from '../controller/authority/authority.ts';
 import { type ClusterState, type ConfiguredState, onlineNames } from '../controller/state/cluster-state.ts';
 import { mayRunExclusive, stopsWithoutWin } from '../controller/witness/exclusive.ts';
 import { busiestNode } from '../controller/witness/member.ts';
@@ -29,20 +30,23 @@ export function whatIfQuestion(
 ): WhatIfQuestion {
   const assumptions = given.filter((text) => !WITNESS_DOWN.test(text));
   const isDown = assumptions.length < given.length;
+  const named = assumptions.map((text) => NODE_LOST.exec(text)?.[1]);
   const plain: WhatIfQuestion = { model, assumptions, complete: (answer) => answer };
   if (!configuration || !(configuration.witness || usesWitness(state))) {
-    if (!isDown) return plain;
-    throw new NyxError('NYX_SCHEDULER_ASSUMPTION', 'the cluster has no witness', {
-      remedy: 'To add one, see: nyxctl witness add --help',
+    const voters = onlineNames(state).filter((name) => !named.includes(name));
+    // Other assumptions may bring a node back, or state the quorum themselves.
+    const losesQuorum = configuration && named.every(Boolean) && !wouldHaveQuorum(configuration, { voters });
+    if (!isDown) return losesQuorum ? { ...plain, assumptions: [...assumptions, 'quorum lost'] } : plain;
+    throw new NyxError('NYX_SCHEDULER_ASSUMPTION', t`the cluster has no witness`, {
+      remedy: t`To add one, see: nyxctl witness add --help`,
     });
   }
   const view = { state, configuration };
   const noted = (answer: WhatIfAnswer, witness: string): WhatIfAnswer => ({
     ...answer,
-    assumed: [...answer.assumed.slice(0, assumptions.length), ...(isDown ? ['the witness is down'] : [])],
+    assumed: [...answer.assumed.slice(0, assumptions.length), ...(isDown ? [t`the witness is down`] : [])],
     witness,
   });
-  const named = assumptions.map((text) => NODE_LOST.exec(text)?.[1]);
   const lost = onlineNames(state).find((name) => named.includes(name));
   const survivor = onlineNames(state).find((name) => !named.includes(name));
   if (!lost || !survivor) {
@@ -53,9 +57,9 @@ export function whatIfQuestion(
   if (!usesWitness(state))
     return {
       ...plain,
-      complete: (answer) => noted(answer, `The witness is not in use, so ${phraseText('fencing-decides')}`),
+      complete: (answer) => noted(answer, t`The witness is not in use, so ${phraseText('fencing-decides')}`),
     };
-  const together = `the witness and ${lost} fail at the same moment. If the witness fails first, ${fallbackOf(view)}`;
+  const together = t`the witness and ${lost} fail at the same moment. If the witness fails first, ${fallbackOf(view)}`;
   const obstacle =
     arbitrationObstacle(state, survivor) ?? (isDown && !hasCastingVote(state, survivor) ? together : null);
   if (obstacle !== null) {
@@ -64,18 +68,17 @@ export function whatIfQuestion(
       model: stopsWithoutWin(view, survivor) ? model : frozen,
       assumptions: [...assumptions, 'quorum lost'],
       complete: (answer) =>
-        noted(withoutFencing(answer, lost), `${survivor} would have no quorum: ${renderPhrase(obstacle)}`),
+        noted(withoutFencing(answer, lost), t`${survivor} would have no quorum: ${renderPhrase(obstacle)}`),
     };
   }
-  const wins = `${survivor} would ${hasCastingVote(state, survivor) ? 'continue with its casting vote' : 'win at the witness'}`;
-  const takeover = configuration.fencing.enabled && mayRunExclusive(view, lost) && describeTakeover(view, lost);
+  const wins = hasCastingVote(state, survivor)
+    ? t`${survivor} would continue with its casting vote`
+    : t`${survivor} would win at the witness`;
+  const takeover = configuration.fencing.enabled && mayRunExclusive(view, lost) && describeTakeover(view, lost, wins);
   const complete = (answer: WhatIfAnswer): WhatIfAnswer =>
     takeover
-      ? noted(
-          devicesFor(configuration, lost).length > 0 ? answer : withoutFencing(answer, lost),
-          `${wins}, ${takeover}`,
-        )
-      : noted(withoutFencing(answer, lost), `${wins}. ${lost} runs nothing that requires fencing`);
+      ? noted(devicesFor(configuration, lost).length > 0 ? answer : withoutFencing(answer, lost), takeover)
+      : noted(withoutFencing(answer, lost), t`${wins}. ${lost} runs nothing that requires fencing`);
   return { ...plain, complete };
 }
 
@@ -92,17 +95,15 @@ function withoutFencing(answer: WhatIfAnswer, target: string): WhatIfAnswer {
   return { ...answer, summary: answer.summary.filter(isKept), changes: answer.changes.filter(isKept) };
 }
 
-function describeTakeover(view: ConfiguredState, lost: string): string {
+function describeTakeover(view: ConfiguredState, lost: string, wins: string): string {
   const obstacle = fencingObstacle(view, lost);
-  if (obstacle !== null) return `but could not take over: ${renderPhrase(obstacle)}`;
+  if (obstacle !== null) return t`${wins}, but could not take over: ${renderPhrase(obstacle)}`;
   const ms = selfFencingMs(view.state, lost);
-  const ways = [
-    ...(devicesFor(view.configuration, lost).length > 0 ? [`when a device has fenced ${lost}`] : []),
-    ...(ms === null
-      ? []
-      : [`within ${formatDuration(Math.ceil(ms / 1000) * 1000)}, when the watchdog of ${lost} has expired`]),
-  ];
-  return `and take over ${ways.join(', or ')}`;
+  if (ms === null) return t`${wins}, and take over when a device has fenced ${lost}`;
+  const time = durationInWords(Math.ceil(ms / 1000) * 1000);
+  return devicesFor(view.configuration, lost).length > 0
+    ? t`${wins}, and take over when a device has fenced ${lost}, or within ${time}, when the watchdog of ${lost} has expired`
+    : t`${wins}, and take over within ${time}, when the watchdog of ${lost} has expired`;
 }
 
 function fallbackOf({ state, configuration }: ConfiguredState): string {
@@ -112,5 +113,5 @@ function fallbackOf({ state, configuration }: ConfiguredState): string {
 
 const describeFallback = (view: ConfiguredState): string =>
   onlineNames(view.state).length < 2
-    ? 'A node that already continues alone needs the witness only after a reboot'
-    : `Until the witness is back, ${fallbackOf(view)}`;
+    ? t`A node that already continues alone needs the witness only after a reboot`
+    : t`Until the witness is back, ${fallbackOf(view)}`;

@@ -55,7 +55,16 @@ describe('the authority of a partition', () => {
 describe('a simulation', () => {
   function remarksOf(state: ClusterState, ...changes: readonly Injection[]) {
     const members = ['alpha', 'beta'];
-    const basis = { state, partitionRole: 'primary', quorate: true, members, sender: 'alpha', epochMs: 0 } as const;
+    const member = { ready: true, reason: '', isRecovered: false, isWaiting: false, frozenBy: null };
+    const basis = {
+      ...member,
+      state,
+      partitionRole: 'primary',
+      quorate: true,
+      members,
+      sender: 'alpha',
+      epochMs: 0,
+    } as const;
     const model = clusterModel({ state, configuration, epochMs: 0, quorate: true });
     return queryHandlers({}).simulate(model, { changes, failures: [], fencingFails: [], run: false }, basis).remarks;
   }

@@ -46,6 +46,11 @@ describe('the query worker', () => {
       sender: 'a',
       epochMs: 0,
       quorate: true,
+      ready: true,
+      reason: '',
+      isRecovered: false,
+      isWaiting: false,
+      frozenBy: null,
     } as const;
     const plan = (text: string) =>
       queryWorker.ask('a', 'plan', () => [basis, { document: text, origin: 'nyx.yaml' }, null]);

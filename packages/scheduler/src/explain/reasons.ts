@@ -4,6 +4,7 @@
  */
 import type { ActionKind, AssignedRole, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import type { FactKind } from './facts/fact.ts';
+import type { PredictedPlacement } from './predicted-placements.ts';
 
 /** A fact that contributes to a scheduling decision. */
 export interface ReasonFact {
@@ -150,6 +151,18 @@ export interface WhatIfAnswer {
     /** True if every member of the resource would run on some node under the `what-if` assumptions. */
     readonly runsAfter: boolean;
   }[];
+  readonly placements: readonly PredictedPlacement[];
+  /** The nodes that are unreachable under the assumptions. */
+  readonly lostNodes: readonly string[];
+  /** Added for a live cluster: the impact on each service, and the nodes that serve it before and after. */
+  readonly services?: readonly {
+    readonly id: string;
+    readonly impact: PredictedPlacement['impact'];
+    readonly from: readonly string[];
+    readonly to: readonly string[];
+  }[];
+  /** Added for a live cluster: a known problem that would prevent the failover. */
+  readonly obstacle?: string;
   /** Every change in the resulting plan, one sentence each, fencing first. */
   readonly changes: readonly string[];
   readonly summary: readonly SummaryEntry[];

@@ -25,6 +25,15 @@ describe('what if', () => {
     expect(whatIf(running, ['node nyx-secondary standby'])).toMatchObject({ differences: [], changes: [] });
   });
 
+  it.each([
+    ['node nyx-secondary lost', 'none none none'],
+    ['res_ip failed on nyx-primary', 'none interrupted interrupted'],
+    ['set res_nginx target-role=Stopped', 'none none down'],
+    ['set cluster maintenance-mode=true, node nyx-primary lost', 'down down down'],
+  ])('reports the impact on each member if %s', (assumptions, impacts) => {
+    expect(whatIf(running, assumptions.split(', ')).placements.map(({ impact }) => impact)).toEqual(impacts.split(' '));
+  });
+
   it('lists fencing first', () => {
     expect(whatIf(running, ['node nyx-primary lost']).changes[0]).toBe('fence nyx-primary (reboot)');
   });

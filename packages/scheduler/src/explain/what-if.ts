@@ -5,6 +5,7 @@ import { schedule } from '../schedule.ts';
 import { withPresentSettings } from '../state/present-settings.ts';
 import { assume } from './assumption.ts';
 import { type Members, membersIn } from './members.ts';
+import { predictPlacements } from './predicted-placements.ts';
 import type { WhatIfAnswer } from './reasons.ts';
 import { changeWords, nextWords, reasonWords, runsAfterPlan } from './words.ts';
 
@@ -20,6 +21,8 @@ export function whatIf(written: ClusterModel, assumptions: readonly string[]): W
   return {
     assumed: sentences,
     differences: topResources(before, after).flatMap((resource) => difference(resource, before, after, members)),
+    placements: predictPlacements(model, assumed),
+    lostNodes: assumed.nodes.filter(({ presence }) => presence === 'lost').map(({ name }) => name),
     changes: after.summary.map(changeWords),
     summary: after.summary,
     blocked: after.blocked.map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) })),

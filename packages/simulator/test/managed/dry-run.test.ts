@@ -1,7 +1,15 @@
 /** Tests that a dry run predicts what a change really does. */
-import { type ClusterCommand, cachingEnvironment, dryRunCommand, fencingOperations } from '@nyx/crm/core';
+import {
+  type ClusterCommand,
+  cachingEnvironment,
+  dryRunCommand,
+  fencingOperations,
+  predictRefusal,
+  whatIfQuestion,
+} from '@nyx/crm/core';
+import { whatIf } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
-import { type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
+import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene } from './scene.ts';
 
 const TERMS: DocumentTerms = {
@@ -114,6 +122,13 @@ describe('the dry run of a command', () => {
     expect(saidAndDone(cluster, maintenance(false))).toEqual(startsOn('node-1'));
   });
 
+  it('predicts no start for the cleanup of a running resource', () => {
+    expect(saidAndDone(Scene.started(), { type: 'cleanup', resource: 'service', node: null })).toEqual({
+      said: [],
+      done: [],
+    });
+  });
+
   it('lists the resources taken over from a node that an operator confirms is off', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.kill('node-1');
@@ -134,5 +149,89 @@ describe('the dry run of a command', () => {
     cluster.boot('node-2');
     cluster.runFor(20_000);
     expect(dryRunOf(cluster, RECOVER).refusal?.message).toContain('cannot predict which resources would start');
+  });
+});
+
+describe('the predicted refusal of a command', () => {
+  const COMMANDS: readonly ClusterCommand[] = [
+    { type: 'move', resource: 'service', node: 'node-1' },
+    { type: 'move', resource: 'service', node: 'node-2' },
+    { type: 'restart', resource: 'web' },
+    { type: 'cleanup', resource: 'web', node: null },
+    { type: 'standby', nodes: ['node-1'], stopServices: false },
+    { type: 'stop', resource: 'service' },
+    { type: 'start', resource: 'web' },
+    { type: 'recover', confirm: ['node-2'] },
+    { type: 'fence', node: 'node-2', confirm: 'node-2' },
+  ];
+  const reboot = (cluster: Scene): void => {
+    cluster.lose('node-1');
+    cluster.kill('node-2');
+    cluster.boot('node-1');
+  };
+
+  it.each<[string, Partial<DocumentTerms>, (cluster: Scene) => unknown]>([
+    ['without a fence device', { fencing: 'unfenced' }, () => {}],
+    [
+      'with a node in standby',
+      {},
+      (each) => each.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false }),
+    ],
+    [
+      'in maintenance mode',
+      {},
+      (each) => each.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: [] }),
+    ],
+    ['without quorum', { nodes: [1, 2, 3] }, (each) => each.kill('node-2', 'node-3')],
+    ['while the node waits for its peer', {}, reboot],
+  ])('is the real one %s', (_, terms, prepare) => {
+    const cluster = Scene.started({
+      nodeCount: terms.nodes?.length ?? 2,
+      document: documentOf({ ...TERMS, ...terms }),
+    });
+    prepare(cluster);
+    cluster.runFor(10_000);
+    const environment = cachingEnvironment();
+    for (const command of COMMANDS) {
+      const predicted = predictRefusal(cluster.core('node-1').dryRunBasis(), environment, command);
+      const { refusal } = cluster.ask('node-1', command);
+      expect([command, predicted?.code]).toEqual([command, refusal?.code]);
+      expect(predicted?.message ?? '').toContain(refusal?.message ?? '');
+      cluster.runFor(2000);
+    }
+  });
+});
+
+describe('what-if with a promotable resource', () => {
+  it.each([
+    ['the active node', 'interrupted', [0]],
+    ['an idle node', 'none', [1]],
+    ['the majority', 'down', [1, 2]],
+  ])('predicts the real placement after the loss of %s', (_, impact, victims) => {
+    const document = documentOf({ ...TERMS, nodes: [1, 2, 3], stickiness: 100, resources: [DATA, ...SERVICE_MEMBERS] });
+    const cluster = Scene.started({ nodeCount: 3, document });
+    const nodes = [...new Set([cluster.placeOf('web') ?? '', 'node-1', 'node-2', 'node-3'])];
+    const lost = nodes.filter((_, index) => victims.includes(index));
+    const core = cluster.core(nodes.find((node) => !lost.includes(node)) ?? '');
+    const question = whatIfQuestion(
+      core,
+      core.schedulerModel() ?? expect.unreachable(),
+      lost.map((node) => `node ${node} lost`),
+    );
+    const { placements } = whatIf(question.model, question.assumptions);
+    expect(placements.map((each) => each.impact)).toEqual(Array(4).fill(impact));
+    cluster.kill(...lost);
+    cluster.runFor(30_000);
+    const real = core
+      .status()
+      .resources.flatMap(({ id, instances, activeOn }) =>
+        (instances ?? activeOn.map((node) => ({ node, role: 'Started' }))).map(
+          ({ node, role }) => `${id} ${role} ${node}`,
+        ),
+      );
+    const predicted = placements.flatMap(({ resource, after }) =>
+      after.map(({ node, role }) => `${resource} ${role} ${node}`),
+    );
+    expect(predicted.sort()).toEqual(real.sort());
   });
 });

@@ -227,6 +227,9 @@ describe('what-if with a witness', () => {
       answer.differences.every(({ runsAfter }) => runsAfter),
       answer.witness,
     ).toBe(scene.placeOf('web') !== null);
+    expect(answer.placements.find(({ resource }) => resource === 'web')?.after[0]?.node ?? null).toBe(
+      scene.placeOf('web'),
+    );
   });
 
   it('names the fallback, plans no fencing of an idle node, and refuses to assume a witness that does not exist', () => {
