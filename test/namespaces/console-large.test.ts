@@ -1,6 +1,7 @@
 /** Tests the web console on five nodes with 40 resources. */
 import { describe, expect, it } from 'vitest';
-import { canBrowse, useConsole } from './console-bed.ts';
+import { goTo } from '../../tools/lab/console-visitor.ts';
+import { canBrowse, pressInPanel, useConsole } from './console-bed.ts';
 
 describe.skipIf(!canBrowse)('the console on the large cluster', () => {
   const bed = useConsole('large');
@@ -16,6 +17,23 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
       files.reduce((sum, [, bytes]) => sum + bytes, 0),
       files.join('\n'),
     ).toBeLessThan(100_000);
+  });
+
+  it('shows the details of a group, and the objections of the manager before an action', async () => {
+    const page = await bed().visitor.enter('nyx-primary');
+    const panel = page.getByRole('complementary');
+    await goTo(page, '#/cluster/resource/mail-gateway');
+    for (const text of ['192.168.2.205', 'locate mail-gateway prefer nyx-4', 'start of mail-spam-filter'])
+      await panel.getByText(text).first().waitFor();
+    await goTo(page, '#/cluster/resource/license-server');
+    await panel.getByRole('heading', { name: 'license-server' }).waitFor();
+    await panel.getByText('Move to another node').click();
+    await panel.getByRole('button', { name: 'Move to nyx-3', disabled: true }).waitFor();
+    await panel.locator('.refused', { hasText: 'constraint 5' }).first().waitFor();
+    await pressInPanel(page, 'node/nyx-5', 'Put in standby');
+    await page.getByLabel('Type nyx-5 to confirm').waitFor();
+    await page.getByLabel('Reason').fill("Ann's patch");
+    await page.getByText(`nyxctl standby nyx-5 --yes --message='Ann'\\''s patch'`).waitFor();
   });
 
   it('finds where a service runs, and turns green while its only problem is acknowledged', async () => {

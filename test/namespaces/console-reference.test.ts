@@ -1,6 +1,7 @@
 /** Tests the web console on the shape of the reference deployment. */
 import { describe, expect, it } from 'vitest';
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
+import { goTo } from '../../tools/lab/console-visitor.ts';
 import { canBrowse, confirmDialog, useConsole } from './console-bed.ts';
 
 describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
@@ -17,6 +18,23 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     await start.click();
     await confirmDialog(page, 'Start');
     await untilWhole(session);
+  });
+
+  it('simulates a failover of the promoted role, and no interruption for the idle node', async () => {
+    const { session, visitor } = bed();
+    const active = await session.activeNode();
+    const idle = session.nodes.find((node) => node !== active) ?? '';
+    const page = await visitor.enter(active);
+    await goTo(page, '#/simulate');
+    await page.getByRole('row', { name: `${idle} fails no interruption` }).waitFor();
+    await page.getByRole('button', { name: `${active} fails` }).click();
+    await page
+      .locator('[data-assumed="true"] .host', { hasText: idle })
+      .getByText('promoted', { exact: true })
+      .waitFor();
+    expect(await page.locator('.host[data-tone="bad"] li a').count()).toBe(0);
+    await page.getByRole('button', { name: 'Quorum is lost' }).click();
+    await page.locator('.nowhere').getByText('nyx-data').waitFor();
   });
 
   it('keeps the role of an instance that cannot be checked, and leaves the other instance green', async () => {

@@ -100,7 +100,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await tryWith(page, 'correct horse battery');
     await isWell(page);
     await goTo(page, '#/cluster/resource/res_nginx');
-    await page.getByRole('complementary').getByText('Agent').waitFor();
+    await page.getByRole('complementary').getByText('Agent', { exact: true }).waitFor();
     expect(await page.getByRole('button', { name: 'Stop' }).count()).toBe(0);
     await page.getByText('alice', { exact: true }).click();
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
@@ -135,7 +135,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
       expect(await visitor.barriersOf(door)).toEqual([]);
       const page = await visitor.enter(node, calm);
       await goTo(page, '#/cluster/resource/res_nginx');
-      await page.getByRole('complementary').getByText('Agent').waitFor();
+      await page.getByRole('complementary').getByText('Agent', { exact: true }).waitFor();
       expect(await visitor.barriersOf(page)).toEqual([]);
       await pressInPanel(page, 'resource/res_nginx', 'Stop');
       await page.locator('dialog .consequences', { hasText: 'stop res_nginx' }).waitFor();
@@ -150,7 +150,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await page.getByRole('dialog').getByText('stop res_nginx').waitFor();
     await page.keyboard.press('Escape');
     await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
-    await pressInPanel(page, 'resource/res_nginx', 'Stop');
+    await pressInPanel(page, 'resource/nyx-service', 'Stop');
     const stop = page.getByRole('dialog').getByRole('button', { name: 'Stop' });
     expect(await stop.isDisabled()).toBe(true);
     await page.getByLabel('Type nyx-service to confirm').fill('nyx-service');
@@ -182,7 +182,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await confirmDialog(page, 'End maintenance');
     await isWell(page);
     const idle = otherThan(session, active);
-    const panelSays = (text: string) => page.getByRole('complementary').getByText(text).waitFor();
+    const panelSays = (text: string) => page.getByRole('complementary').getByText(text).first().waitFor();
     await panelSays(`can fail over to ${idle}`);
     await session.nyxctl(active, 'standby', idle);
     await panelSays('cannot fail over to any other node');
@@ -433,6 +433,17 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     // Poll, because the table that compares the nodes' views disappears whenever the peer responds late.
     const columns = () => page.locator('.peer-views th[scope="col"]').allTextContents();
     await expect.poll(columns, { timeout: DEADLINE_MS }).toEqual([`as seen by ${node}`, `as seen by ${peer}`]);
+    await page.locator('.verdict').getByRole('button', { name: 'Unblock failover' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.locator('.refused', { hasText: `${peer} is not powered off` }).waitFor();
+    const choices = dialog.locator('.acts button');
+    expect(await choices.allTextContents()).toEqual([
+      `Test power-${peer}`,
+      `Fence ${peer} now…`,
+      'Confirm powered off…',
+    ]);
+    expect(await choices.last().isDisabled()).toBe(true);
+    expect(await visitor.barriersOf(page)).toEqual([]);
     // Tear down the test cluster, or the pending fencing would power off a node in a later test.
     await takeDown();
   });

@@ -31,8 +31,12 @@ export interface Act {
   readonly target: string;
   /** The destination node of a move. */
   readonly to: string | null;
-  /** The input for the preview: a `what-if` assumption, or a command for `POST plan`. */
-  readonly assume: string | PlannedCommand | null;
+  /** The group of a member that is stopped. */
+  readonly group?: string | null;
+  /** The command to check and preview. Null if the action affects no resource. */
+  readonly planned: PlannedCommand | null;
+  /** The form to offer if the manager objects that a service would stop. */
+  readonly forced?: Act | null;
   readonly method: 'POST' | 'DELETE';
   readonly path: string;
   readonly body: unknown;
@@ -51,7 +55,8 @@ export const withReason = (command: string, reason: string): string =>
 const at = (collection: 'nodes' | 'resources', name: string, verb: string): string =>
   `${collection}/${encodeURIComponent(name)}/${verb}`;
 
-type Rest = Pick<Act, 'assume' | 'path' | 'body' | 'command'> & Partial<Pick<Act, 'to' | 'method'>>;
+type Rest = Pick<Act, 'planned' | 'path' | 'body' | 'command'> &
+  Partial<Pick<Act, 'to' | 'method' | 'group' | 'forced'>>;
 const act = (name: Act['name'], weight: Weight, target: string, rest: Rest): Act => ({
   name,
   weight,
@@ -64,14 +69,15 @@ const act = (name: Act['name'], weight: Weight, target: string, rest: Rest): Act
 export const ACTS = {
   standby: (node: string, stopServices = false): Act =>
     act('standby', stopServices ? 'grave' : 'moving', node, {
-      assume: `node ${node} standby`,
+      planned: { type: 'standby', nodes: [node], stopServices },
+      forced: stopServices ? null : ACTS.standby(node, true),
       path: at('nodes', node, 'standby'),
       body: { stopServices },
       command: `nyxctl standby ${node}${stopServices ? ' --yes' : ''}`,
     }),
   unstandby: (node: string): Act =>
     act('unstandby', 'light', node, {
-      assume: `node ${node} unstandby`,
+      planned: { type: 'unstandby', nodes: [node] },
       path: at('nodes', node, 'unstandby'),
       body: undefined,
       command: `nyxctl unstandby ${node}`,
@@ -79,28 +85,29 @@ export const ACTS = {
   move: (resource: string, to: string): Act =>
     act('move', 'moving', resource, {
       to,
-      assume: `move ${resource} to ${to}`,
+      planned: { type: 'move', resource, node: to },
       path: at('resources', resource, 'move'),
       body: { node: to },
       command: `nyxctl move ${resource} ${to}`,
     }),
   restart: (resource: string): Act =>
     act('restart', 'moving', resource, {
-      assume: { type: 'restart', resource },
+      planned: { type: 'restart', resource },
       path: at('resources', resource, 'restart'),
       body: undefined,
       command: `nyxctl restart ${resource}`,
     }),
-  stop: (resource: string): Act =>
+  stop: (resource: string, group: string | null): Act =>
     act('stop', 'grave', resource, {
-      assume: `set ${resource} target-role=Stopped`,
+      planned: { type: 'stop', resource },
+      group,
       path: at('resources', resource, 'stop'),
       body: undefined,
       command: `nyxctl stop ${resource}`,
     }),
   start: (resource: string): Act =>
     act('start', 'light', resource, {
-      assume: { type: 'start', resource },
+      planned: { type: 'start', resource },
       path: at('resources', resource, 'start'),
       body: undefined,
       command: `nyxctl start ${resource}`,
@@ -108,7 +115,7 @@ export const ACTS = {
   /** Clears the failures of a resource, or all failures if `resource` is empty. */
   cleanup: (resource: string): Act =>
     act('cleanup', 'light', resource, {
-      assume: `cleanup ${resource}`,
+      planned: { type: 'cleanup', resource: resource || null, node: null },
       path: resource === '' ? 'cleanup' : at('resources', resource, 'cleanup'),
       body: undefined,
       command: `nyxctl cleanup ${resource}`.trim(),
@@ -116,7 +123,7 @@ export const ACTS = {
   /** Turns maintenance mode on or off for a resource or node, or for the whole cluster if `kind` is null. */
   maintenance: (on: boolean, target: string, kind: 'resources' | 'nodes' | null): Act =>
     act(on ? 'start-maintenance' : 'end-maintenance', on ? 'moving' : 'light', target, {
-      assume: {
+      planned: {
         type: 'maintenance',
         begins: on,
         nodes: kind === 'nodes' ? [target] : [],
@@ -128,28 +135,28 @@ export const ACTS = {
     }),
   fence: (node: string): Act =>
     act('fence', 'grave', node, {
-      assume: `node ${node} fenced`,
+      planned: { type: 'fence', node, confirm: node },
       path: at('nodes', node, 'fence'),
       body: { confirm: node },
       command: `nyxctl fence ${node} --confirm=${node}`,
     }),
   confirmOff: (...nodes: string[]): Act =>
     act('confirm-off', 'grave', nodes.join(), {
-      assume: { type: 'recover', confirm: nodes },
+      planned: { type: 'recover', confirm: nodes },
       path: 'recovery',
       body: { confirm: nodes },
       command: `nyxctl recover --confirm=${nodes.join()}`,
     }),
   acknowledge: ({ id, summary }: HealthProblem): Act =>
     act('acknowledge', 'light', summary, {
-      assume: null,
+      planned: null,
       path: `acknowledgments/${encodeURIComponent(id)}`,
       body: undefined,
       command: `nyxctl ack ${shellWord(id)}`,
     }),
   unacknowledge: ({ id, summary }: HealthProblem): Act =>
     act('unacknowledge', 'light', summary, {
-      assume: null,
+      planned: null,
       method: 'DELETE',
       path: `acknowledgments/${encodeURIComponent(id)}`,
       body: undefined,

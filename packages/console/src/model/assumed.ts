@@ -1,40 +1,34 @@
-/**
- * Applies the actions of a `what-if` response to a status, so that the predicted cluster can be drawn like the real
- * one.
- */
+/** Copies the placements of a `what-if` response into a status, so that the prediction is drawn like the real cluster. */
 import type { ResourceStatus, StatusView, WhatIfAnswer } from '@nyx/crm/contract';
 
-type Step = WhatIfAnswer['summary'][number];
-
-function afterStep(resource: ResourceStatus, { toNode, toRole, blocked }: Step): ResourceStatus {
-  if (blocked) return { ...resource, state: 'blocked', operation: null };
-  const isStopped = toNode === null || toRole === 'Stopped';
-  const node = isStopped ? null : toNode;
+function placed(resource: ResourceStatus, { after, impact }: WhatIfAnswer['placements'][number]): ResourceStatus {
+  const { id, instances } = resource;
+  const main = instances === null ? after[0] : after.find(({ role }) => role === 'Promoted');
   return {
     ...resource,
-    node,
-    activeOn: node === null ? [] : [node],
-    state: isStopped ? 'stopped' : 'started',
+    state: after.length > 0 ? 'started' : impact === 'down' ? 'blocked' : 'stopped',
+    node: main?.node ?? null,
+    activeOn: after.map(({ node }) => node),
+    instances: instances && after.map((place) => ({ id, ...place, failed: false })),
+    lastSeen: [],
     operation: null,
   };
 }
 
-/** `dead` is the node that is assumed to be lost. With a witness, the actions may not include its fencing. */
-export function assumedStatus(status: StatusView, { summary }: WhatIfAnswer, dead?: string): StatusView {
-  const fenced = new Set(summary.flatMap(({ fenceOperation, node }) => (fenceOperation === null ? [] : (node ?? []))));
+export function assumedStatus(status: StatusView, { placements, lostNodes }: WhatIfAnswer): StatusView {
   return {
     ...status,
     nodes: status.nodes.map((node) => {
-      const isCut = [node.name, status.seenBy].some((name) => fenced.has(name) || name === dead);
+      const isCut = lostNodes.includes(node.name) || lostNodes.includes(status.seenBy);
       const links = isCut ? node.links.map((link) => ({ ...link, state: 'down' as const })) : node.links;
-      if (fenced.has(node.name)) return { ...node, links, state: 'fenced', dc: false };
-      return node.name === dead ? { ...node, links, state: 'lost', dc: false } : { ...node, links };
+      return lostNodes.includes(node.name) ? { ...node, links, state: 'lost', dc: false } : { ...node, links };
     }),
     resources: status.resources.map((resource) => {
-      const step = summary.findLast((each) => each.resource === resource.id);
-      // Show clones as they are now, without the predicted actions: a clone runs on several nodes, and each action
-      // describes only one instance.
-      return step === undefined || resource.instances !== null ? resource : afterStep(resource, step);
+      const placement = placements.find((each) => each.resource === resource.id);
+      return placement ? placed(resource, placement) : resource;
     }),
+    // The state of replication and the next takeover are not predicted, and the current ones would be wrong.
+    replicas: [],
+    services: [],
   };
 }

@@ -14,6 +14,9 @@ import { ServiceTable } from './service-table.tsx';
 /** The most that fits a laptop's screen as a diagram, in which every card has a row for every resource. */
 const DIAGRAM_MAX = { nodes: 3, resources: 8 };
 
+export const fitsDiagram = ({ nodes, resources }: StatusView): boolean =>
+  nodes.length <= DIAGRAM_MAX.nodes && resources.length <= DIAGRAM_MAX.resources;
+
 interface StageProperties {
   readonly status: StatusView;
   /** Returns extra content for the footer of a node's card. */
@@ -51,8 +54,7 @@ function Diagram({ status, footOf, tools }: StageProperties) {
 
 export function ClusterDiagram(properties: StageProperties) {
   const { status, footOf, tools } = properties;
-  if (status.nodes.length <= DIAGRAM_MAX.nodes && status.resources.length <= DIAGRAM_MAX.resources)
-    return <Diagram {...properties} />;
+  if (fitsDiagram(status)) return <Diagram {...properties} />;
   return (
     <div class="inventory">
       <ServiceTable status={status} tools={tools} />

@@ -76,7 +76,8 @@ function Choices({ status, recovery }: { readonly status: StatusView; readonly r
         <h3>{t.lastResort}</h3>
         <p>{recovery.risk}</p>
         <div class="acts">
-          <ActButton act={ACTS.confirmOff(...names)} />
+          {/* The key repeats the check when a node stops responding, which changes nothing in the status. */}
+          <ActButton key={recovery.absent.map(({ answers }) => answers).join()} act={ACTS.confirmOff(...names)} />
         </div>
       </section>
       {session.value?.role === 'administrator' ? null : <p class="muted">{t.needsAdministrator}</p>}

@@ -2,167 +2,169 @@
 import type { StatusView, WhatIfAnswer } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { assumedStatus } from '../model/assumed.ts';
-import { ClusterDiagram } from '../parts/cluster-diagram.tsx';
+import { ClusterDiagram, fitsDiagram } from '../parts/cluster-diagram.tsx';
+import { stateRevision, untilAnswered } from '../parts/queries.ts';
 import { ApiError, post } from '../session.ts';
 import { texts } from '../texts/index.ts';
+import { simulateTexts } from '../texts/simulate.ts';
 
 interface Question {
   readonly title: string;
   readonly assume: string;
 }
 
-const RETRY_MS = 1000;
+type Outcome = WhatIfAnswer | ApiError | undefined;
 
-/** Retries until the node responds, because a phone that switches networks loses its pending requests. */
-async function ask(assume: string, signal: AbortSignal): Promise<WhatIfAnswer> {
-  for (;;) {
-    try {
-      return await post<WhatIfAnswer>('what-if', { assume: [assume] }, signal);
-    } catch (error) {
-      if (!(error instanceof ApiError) || error.status !== 0) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-  }
-}
+/** A longer list of actions is folded. */
+const UNFOLDED_ACTIONS_MAX = 8;
 
 const deathOf = (node: string): string => `node ${node} lost`;
 
-/**
- * Lists the failures to simulate: the loss of each node, the failure of each running resource, and the loss of quorum.
- */
-function failuresOf({ nodes, witness, resources }: StatusView): readonly Question[] {
-  const t = texts().simulate;
+function clusterFailures({ nodes, witness }: StatusView): readonly Question[] {
+  const t = simulateTexts();
   const present = nodes.filter(({ state }) => state === 'online' || state === 'standby');
   return [
     ...present.map(({ name }) => ({ title: t.dies(name), assume: deathOf(name) })),
-    ...resources.flatMap(({ id, node, state }) =>
-      node === null || state !== 'started' ? [] : [{ title: t.fails(id, node), assume: `${id} failed on ${node}` }],
-    ),
     ...(witness ? [{ title: t.witnessDown, assume: 'witness down' }] : []),
     { title: t.quorum, assume: 'quorum lost' },
   ];
 }
 
-/** Returns the services that run now but would not run after the simulated failure. */
-const lostBy = ({ differences }: WhatIfAnswer): readonly string[] =>
-  differences.filter(({ runsBefore, runsAfter }) => runsBefore && !runsAfter).map(({ resource }) => resource);
+const resourceFailures = ({ resources }: StatusView): readonly Question[] =>
+  resources
+    .filter(({ state }) => state === 'started')
+    .flatMap(({ id, instances, activeOn }) => instances ?? activeOn.map((node) => ({ id, node })))
+    .map(({ id, node }) => ({ title: simulateTexts().fails(id, node), assume: `${id} failed on ${node}` }));
 
-type Gap = NonNullable<StatusView['takeoverGaps']>[number];
-
-/**
- * Returns the known problem, if any, that would prevent a real failover although the simulated one succeeds. The
- * simulation assumes that fence devices work.
- */
-function gapOf({ takeoverGaps }: StatusView, assume: string, answers: Answers): Gap | undefined {
-  const answer = answers.get(assume);
-  if (answer === undefined || answer instanceof ApiError) return undefined;
-  const lost = lostBy(answer);
-  return takeoverGaps?.find(
-    ({ node, resources }) => deathOf(node) === assume && resources.some((resource) => !lost.includes(resource)),
-  );
-}
-
-type Answers = ReadonlyMap<string, WhatIfAnswer | ApiError>;
-
-/** Runs the simulations one at a time, to limit the load on the node, and returns the results so far. */
-function useAnswers(questions: readonly Question[], version: number): Answers {
-  const [answers, setAnswers] = useState<Answers>(new Map());
-  const asked = questions.map(({ assume }) => assume).join('\n');
+/** Runs the simulations one at a time, to limit the load on the node, and returns those for the current state. */
+function useOutcomes(status: StatusView, questions: readonly Question[]): ReadonlyMap<string, Outcome> {
+  const revision = stateRevision.value + JSON.stringify(status.takeoverGaps);
+  const [known, setKnown] = useState({ revision, outcomes: new Map<string, Outcome>() });
+  const outcomes = known.revision === revision ? known.outcomes : new Map<string, Outcome>();
+  const next = questions.find(({ assume }) => !outcomes.has(assume))?.assume;
   useEffect(() => {
+    if (next === undefined) return;
     const own = new AbortController();
-    const askAll = async (): Promise<void> => {
-      for (const assume of asked.split('\n')) {
-        const answer = await ask(assume, own.signal).catch((error) => {
-          if (error instanceof ApiError) return error;
-          throw error;
-        });
-        setAnswers((before) => new Map(before).set(assume, answer));
-      }
-    };
-    setAnswers(new Map());
-    askAll().catch(() => {});
+    untilAnswered(() => post<WhatIfAnswer>('what-if', { assume: [next] }, own.signal), own.signal).then(
+      (outcome) => setKnown({ revision, outcomes: new Map(outcomes).set(next, outcome) }),
+      () => {},
+    );
     return () => own.abort();
-  }, [asked, version]);
-  return answers;
+  }, [next, revision]);
+  return outcomes;
 }
 
-interface RowProperties {
-  readonly title: string;
-  readonly answer: WhatIfAnswer | ApiError | undefined;
-  readonly gap: Gap | undefined;
-  readonly isChosen: boolean;
-  readonly choose: () => void;
-}
+const TONE_OF_IMPACT = { none: 'good', interrupted: 'warn', down: 'bad' } as const;
 
-function Row({ title, answer, gap, isChosen, choose }: RowProperties) {
-  const t = texts().simulate;
-  const lost = answer === undefined || answer instanceof ApiError ? [] : (gap?.resources ?? lostBy(answer));
-  const words = (): string => {
-    if (answer === undefined) return '';
-    if (answer instanceof ApiError) return answer.message;
-    if (lost.length > 0) return `${lost.join(', ')} ${t.stops}`;
-    return answer.summary.some(({ fenceOperation }) => fenceOperation === null) ? t.recovers : t.survives;
-  };
+const affected = ({ services = [] }: WhatIfAnswer, wanted: keyof typeof TONE_OF_IMPACT) =>
+  services.filter(({ impact }) => impact === wanted);
+
+function Summary({ outcome }: { readonly outcome: Outcome }) {
+  const t = simulateTexts();
+  if (outcome === undefined || outcome instanceof ApiError) return <td data-tone="none">{outcome?.message}</td>;
+  const [down, interrupted] = (['down', 'interrupted'] as const).map((impact) => {
+    const services = affected(outcome, impact);
+    return services.length > 1 ? t.services(services.length) : services[0]?.id;
+  });
   return (
-    <tr aria-busy={answer === undefined}>
-      <th scope="row">
-        <button type="button" aria-pressed={isChosen} onClick={choose}>
-          {title}
-        </button>
-      </th>
-      <td data-tone={answer === undefined || answer instanceof ApiError ? 'none' : lost.length > 0 ? 'bad' : 'good'}>
-        {words()}
-      </td>
-    </tr>
+    <td data-tone={down ? 'bad' : interrupted ? 'warn' : 'good'}>
+      {down && <p>{t.stops(down)}</p>}
+      {interrupted && <p>{t.interrupts(interrupted)}</p>}
+      {down || interrupted ? null : t.impacts.none}
+    </td>
   );
 }
 
-const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
-  const t = texts();
-  const { assumed, differences, changes, blocked } = answer;
+function Answer({ question, answer }: { readonly question: Question; readonly answer: WhatIfAnswer }) {
+  const t = simulateTexts();
+  const { changes, blocked, obstacle, witness } = answer;
+  const services = [...affected(answer, 'down'), ...affected(answer, 'interrupted')];
   return (
     <section class="answer" aria-live="polite">
-      <h2>{assumed.join('; ')}</h2>
-      {differences.length === 0 ? <p>{t.simulate.unchanged}</p> : null}
-      {answer.witness && <p>{answer.witness}.</p>}
+      <h2>{question.title}</h2>
+      {obstacle && <p class="refusal">{obstacle}</p>}
+      {witness && <p>{witness}</p>}
       <ul class="moves">
-        {differences.map(({ resource, before, after, runsAfter }) => (
-          <li key={resource} data-tone={runsAfter ? 'good' : 'bad'}>
-            <b>{resource}</b>
-            <span>{before}</span>
-            <span aria-hidden="true">→</span>
-            <span>{after}</span>
+        {services.length === 0 ? <li data-tone="good">{t.unaffected}</li> : null}
+        {services.map(({ id, impact, from, to }) => (
+          <li key={id} data-tone={TONE_OF_IMPACT[impact]}>
+            <b>{id}</b>
+            <span>{t.impacts[impact]}</span>
+            {to.length === 0 ? null : <small>{[...new Set([from.join(', '), to.join(', ')])].join(' → ')}</small>}
           </li>
         ))}
       </ul>
-      {changes.length === 0 ? null : (
-        <>
-          <h3>{t.simulate.then}</h3>
+      {changes.length + blocked.length === 0 ? null : (
+        <details open={!obstacle && changes.length <= UNFOLDED_ACTIONS_MAX}>
+          <summary>{t.actions(changes.length)}</summary>
           <ol class="plan">
             {changes.map((change) => (
               <li key={change}>{change}</li>
             ))}
           </ol>
-        </>
+          {blocked.map(({ resource, sentence }) => (
+            <p key={resource} class="refusal">
+              {texts().ask.stays(resource, sentence)}
+            </p>
+          ))}
+        </details>
       )}
-      {blocked.map(({ resource, sentence }) => (
-        <p key={resource} class="refusal">
-          {t.ask.stays(resource, sentence)}
-        </p>
-      ))}
+      <code>nyxctl what-if {question.assume}</code>
     </section>
   );
-};
+}
+
+interface Choice {
+  readonly questions: readonly Question[];
+  readonly chosen: string;
+  readonly toggle: (assume: string) => void;
+}
+
+const Matrix = ({
+  questions,
+  chosen,
+  toggle,
+  outcomes,
+}: Choice & { readonly outcomes: ReadonlyMap<string, Outcome> }) => (
+  <table>
+    <tbody>
+      {questions.map(({ title, assume }) => (
+        <tr key={assume} aria-busy={!outcomes.has(assume)}>
+          <th scope="row">
+            <button type="button" aria-pressed={chosen === assume} onClick={() => toggle(assume)}>
+              {title}
+            </button>
+          </th>
+          <Summary outcome={outcomes.get(assume)} />
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);
+
+const Picker = ({ questions, chosen, toggle }: Choice) => (
+  <label>
+    {simulateTexts().resource}
+    <select value={chosen} onChange={({ currentTarget }) => toggle(currentTarget.value)}>
+      {[{ title: '–', assume: '' }, ...questions].map(({ title, assume }) => (
+        <option key={assume} value={assume}>
+          {title}
+        </option>
+      ))}
+    </select>
+  </label>
+);
 
 export function SimulateScreen({ status }: { readonly status: StatusView }) {
-  const t = texts().simulate;
-  const questions = failuresOf(status);
-  const answers = useAnswers(questions, status.configuration.version);
+  const t = simulateTexts();
   const [chosen, setChosen] = useState('');
-  const answer = answers.get(chosen);
-  const gap = gapOf(status, chosen, answers);
-  const drawn = gap || answer === undefined || answer instanceof ApiError ? null : answer;
-  const dead = status.nodes.find(({ name }) => deathOf(name) === chosen)?.name;
+  const isSmall = fitsDiagram(status);
+  const ofResources = resourceFailures(status);
+  const questions = [...clusterFailures(status), ...ofResources.filter(({ assume }) => isSmall || assume === chosen)];
+  const outcomes = useOutcomes(status, questions);
+  const question = questions.find(({ assume }) => assume === chosen);
+  const outcome = outcomes.get(chosen);
+  const answer = outcome instanceof ApiError ? undefined : outcome;
   const toggle = (assume: string): void => setChosen(chosen === assume ? '' : assume);
   const footOf = (node: string) =>
     questions.some(({ assume }) => assume === deathOf(node)) ? (
@@ -175,39 +177,23 @@ export function SimulateScreen({ status }: { readonly status: StatusView }) {
       <header class="screen-head">
         <div>
           <h1>{t.title}</h1>
-          <p class="muted">{t.intro}</p>
+          <p class="muted">
+            {t.intro} {status.fencing.pending.length === 0 ? null : <b>{t.pendingFencing}</b>}
+          </p>
         </div>
       </header>
-      <div class="assumed" data-assumed={drawn !== null}>
-        <ClusterDiagram status={drawn === null ? status : assumedStatus(status, drawn, dead)} footOf={footOf} />
-      </div>
+      {isSmall ? (
+        <div class="assumed" data-assumed={answer !== undefined}>
+          <ClusterDiagram status={answer ? assumedStatus(status, answer) : status} footOf={footOf} />
+        </div>
+      ) : null}
       <div class="trial">
         <section>
           <h2>{t.matrix}</h2>
-          <table>
-            <tbody>
-              {questions.map(({ title, assume }) => (
-                <Row
-                  key={assume}
-                  title={title}
-                  answer={answers.get(assume)}
-                  gap={gapOf(status, assume, answers)}
-                  isChosen={chosen === assume}
-                  choose={() => toggle(assume)}
-                />
-              ))}
-            </tbody>
-          </table>
+          <Matrix questions={questions} chosen={chosen} toggle={toggle} outcomes={outcomes} />
+          {isSmall ? null : <Picker questions={ofResources} chosen={chosen} toggle={toggle} />}
         </section>
-        {drawn !== null ? (
-          <Answer answer={drawn} />
-        ) : gap ? (
-          <p class="refusal" role="status">
-            {gap.why}
-          </p>
-        ) : (
-          <p class="muted">{t.choose}</p>
-        )}
+        {question && answer ? <Answer question={question} answer={answer} /> : <p class="muted">{t.choose}</p>}
       </div>
     </>
   );

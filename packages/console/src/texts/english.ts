@@ -122,11 +122,6 @@ export const english = {
     nowhere: 'Not running',
   },
   resource: {
-    runsWith: 'Agent',
-    detection: 'Failure detection',
-    failures: 'Failures',
-    why: 'Placement',
-    data: 'Replication',
     roles: { Promoted: 'promoted', Unpromoted: 'unpromoted' },
     drbdRoles: { Promoted: 'Primary', Unpromoted: 'Secondary' },
     lastSeen: 'last seen here',
@@ -189,13 +184,15 @@ export const english = {
         fence: `Fence ${target} now?`,
         'confirm-off': `Have you verified that ${target} is powered off?`,
       })[name],
-    detail: ({ name, target }: Act): string =>
+    detail: ({ name, target, group }: Act): string =>
       ({
         standby: 'Its resources move to other nodes. The node stays a member and keeps its vote.',
-        unstandby: '',
+        unstandby: 'The node can run resources again.',
         move: 'This is a one-time move that leaves no constraint behind.',
         restart: 'The resource, and everything that depends on it, is unavailable during the restart.',
-        stop: 'The service is unavailable until an operator starts it again.',
+        stop: group
+          ? `This stops ${target} and the members after it in ${group}, until an operator starts it again. The members before it keep running.`
+          : `${target}, and everything that depends on it, is unavailable until an operator starts it again.`,
         start: 'The cluster starts the resource on the best node, and then the resources that depend on it.',
         cleanup: 'The recorded failures are cleared and the resource is probed again.',
         'start-maintenance':
@@ -212,24 +209,8 @@ export const english = {
     stays: (resource: string, sentence: string) => `${resource}: ${sentence}`,
     type: (name: string) => `Type ${name} to confirm`,
     reason: 'Reason (for the event log)',
+    requiredReason: 'Reason (required)',
     same: 'Equivalent command',
-  },
-  simulate: {
-    title: 'Simulate failures',
-    intro: 'See how the cluster would react to a failure. Nothing is changed.',
-    dies: (node: string) => `${node} fails`,
-    fails: (resource: string, node: string) => `${resource} fails on ${node}`,
-    quorum: 'quorum is lost',
-    then: 'Actions',
-    unchanged: 'No resources move.',
-    matrix: 'Single failures',
-    choose: 'Select a failure to see what the cluster would do.',
-    survives: 'no interruption',
-    witnessDown: 'The witness fails',
-    recovers: 'brief outage',
-    stops: 'would stop',
-    onHost: 'Simulate failure',
-    asItIs: 'Show current state',
   },
   configuration: {
     title: 'Configuration',

@@ -119,11 +119,6 @@ export const japanese: Wording = {
     nowhere: 'どこでも稼働していません',
   },
   resource: {
-    runsWith: 'エージェント',
-    detection: '故障の検知方法',
-    failures: '故障',
-    why: '配置の理由',
-    data: 'データ',
     roles: { Promoted: '昇格済み', Unpromoted: '非昇格' },
     drbdRoles: { Promoted: 'プライマリ', Unpromoted: 'セカンダリ' },
     lastSeen: '最終確認時は稼働中',
@@ -187,13 +182,15 @@ export const japanese: Wording = {
         'confirm-off': `${target} の電源が切れていることを、実際に確認しましたか？`,
       }[name];
     },
-    detail: ({ name, target }: Act): string =>
+    detail: ({ name, target, group }: Act): string =>
       ({
         standby: 'メンバーとして残り、投票もしますが、解除されるまで何も稼働しません。',
-        unstandby: '',
+        unstandby: 'このノードで再びリソースを稼働できるようになります。',
         move: '一度だけ移動します。次に何か起きるまで、移動先で稼働し続けます。',
         restart: 'その間、これと、これに依存するサービスは使えません。',
-        stop: '誰かが起動するまで、利用者はサービスを使えません。',
+        stop: group
+          ? `オペレーターが起動するまで、${target} と、${group} でそれより後のメンバーが停止します。それより前のメンバーは稼働し続けます。`
+          : `オペレーターが起動するまで、${target} と、それに依存するリソースは使えません。`,
         start: '最適なノードで起動し、続いてこれを待っているリソースも起動します。',
         cleanup: '状態を改めて確認します。',
         'start-maintenance': 'その間、起動・停止・監視・修復は一切行われません。故障したものは停止したままになります。',
@@ -209,24 +206,8 @@ export const japanese: Wording = {
     stays: (resource, sentence) => `${resource}: ${sentence}`,
     type: (name) => `確認のため ${name} と入力してください`,
     reason: '理由（後で履歴を読む人のために）',
+    requiredReason: '理由（必須）',
     same: '同じ操作のコマンド',
-  },
-  simulate: {
-    title: '故障のシミュレーション',
-    intro: '実際には何も行われません。その場合にクラスタがどう動くかを計算して表示します。',
-    dies: (node) => `${node} が故障`,
-    fails: (resource, node) => `${node} で ${resource} が故障`,
-    quorum: 'クォーラムを喪失',
-    then: '行われる操作',
-    unchanged: '何も変わりません',
-    matrix: '単一の故障',
-    choose: '選ぶと、クラスタの動きが表示されます。',
-    survives: '継続',
-    witnessDown: 'ウィットネスが停止',
-    recovers: '中断後に復旧',
-    stops: 'が停止',
-    onHost: '故障したら？',
-    asItIs: '現在の状態に戻す',
   },
   configuration: {
     title: '設定',

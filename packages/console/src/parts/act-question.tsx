@@ -1,0 +1,136 @@
+/**
+ * The confirmation dialog for an action, with a preview of its effects or the reason why it would be refused. The most
+ * disruptive actions require typing the target's name. Cancel has the initial keyboard focus.
+ */
+import type { CommandPlan, CommandRefusals } from '@nyx/crm/contract';
+import { useState } from 'preact/hooks';
+import { type Act, withReason } from '../model/acts.ts';
+import { ApiError, post, send } from '../session.ts';
+import { texts } from '../texts/index.ts';
+import { Modal } from './modal.tsx';
+import { checkCommand, useQuery } from './queries.ts';
+
+function Consequences({ act }: { readonly act: Act }) {
+  const t = texts();
+  const plan = useQuery(act.command, (signal) => post<CommandPlan>('plan', act.planned, signal));
+  if (plan === null || plan instanceof ApiError) return <p class="muted">{plan?.message ?? t.page.loading}</p>;
+  const { changes, blocked } = plan;
+  return (
+    <section class="consequences">
+      <h3>{t.ask.follows}</h3>
+      {changes.length + blocked.length === 0 ? (
+        <p>{t.ask.nothingFollows}</p>
+      ) : (
+        <ul>
+          {changes.map(({ sentence }) => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+          {blocked.map(({ resource, sentence }) => (
+            <li key={resource} data-tone="bad">
+              {t.ask.stays(resource, sentence)}
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+interface Checked {
+  readonly act: Act;
+  readonly refusal: CommandRefusals[number];
+  /** The objection to the original action, if `act` is its forced form. */
+  readonly warning?: string;
+}
+
+async function check(act: Act): Promise<Checked> {
+  const refusal = await checkCommand(act.planned);
+  if (refusal?.code !== 'NYX_CLUSTER_SERVICE_STOPS' || !act.forced) return { act, refusal };
+  return { ...(await check(act.forced)), warning: refusal.message };
+}
+
+function Form({
+  act,
+  refusal,
+  warning,
+  isChecked,
+  close,
+  onDone,
+}: Checked & { readonly isChecked: boolean; readonly close: () => void; readonly onDone: () => void }) {
+  const t = texts();
+  const [typed, setTyped] = useState('');
+  const [reason, setReason] = useState('');
+  const [state, setState] = useState<'asked' | 'working' | ApiError>('asked');
+  const isComplete =
+    (act.weight !== 'grave' || typed === act.target) && (act.name !== 'acknowledge' || reason.trim() !== '');
+  const mayGo = isComplete && refusal === null && state !== 'working';
+  const error = refusal ?? (state instanceof ApiError ? state : null);
+  const carryOut = (event: Event): void => {
+    event.preventDefault();
+    if (!mayGo) return;
+    setState('working');
+    const why = reason.trim() === '' ? '' : `?reason=${encodeURIComponent(reason.trim())}`;
+    send(act.method, act.path + why, act.body)
+      .then(close)
+      .then(onDone, setState);
+  };
+  return (
+    <form onSubmit={carryOut}>
+      <p>{t.ask.detail(act)}</p>
+      {warning && <p class="refusal">{warning}</p>}
+      {isChecked ? act.planned && !refusal && <Consequences act={act} /> : <p class="muted">{t.page.loading}</p>}
+      {act.weight === 'grave' ? (
+        <label>
+          {t.ask.type(act.target)}
+          <input
+            value={typed}
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck={false}
+            onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          />
+        </label>
+      ) : null}
+      <label>
+        {act.name === 'acknowledge' ? t.ask.requiredReason : t.ask.reason}
+        <input value={reason} maxLength={1000} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
+      </label>
+      {error && (
+        <div role="alert" class="refusal">
+          <p>{error.message}</p>
+          <p>{error.remedy}</p>
+        </div>
+      )}
+      <footer>
+        <button type="button" class="quiet" autofocus onClick={close}>
+          {t.page.cancel}
+        </button>
+        <button type="submit" class="main" disabled={!mayGo}>
+          {t.actWords(act)}
+        </button>
+      </footer>
+      <p class="command">
+        {t.ask.same}
+        <code>{withReason(act.command, reason)}</code>
+      </p>
+    </form>
+  );
+}
+
+interface QuestionProperties {
+  readonly act: Act;
+  readonly onClose: () => void;
+  /** Called when the cluster has accepted the action. */
+  readonly onDone: () => void;
+}
+
+export function ActQuestion({ act, onClose, onDone }: QuestionProperties) {
+  const answer = useQuery(act.command, () => check(act));
+  // A slow or failed check must not keep the operator from acting. The manager checks the real command anyway.
+  const checked = answer === null || answer instanceof ApiError ? { act, refusal: null } : answer;
+  return (
+    <Modal title={texts().ask.title(act)} weight={checked.act.weight} onClose={onClose}>
+      {(close) => <Form {...checked} isChecked={answer !== null} close={close} onDone={onDone} />}
+    </Modal>
+  );
+}
