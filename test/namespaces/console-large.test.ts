@@ -36,6 +36,17 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     await page.getByText(`nyxctl standby nyx-5 --yes --message='Ann'\\''s patch'`).waitFor();
   });
 
+  it('shows a link that is down between two other nodes on both of their cards', async () => {
+    const { session, visitor } = bed();
+    const page = await visitor.enter('nyx-primary');
+    const fault = { node: 'nyx-3', peer: 'nyx-4', networks: ['link-1'], percent: 100, oneWay: false } as const;
+    await session.lab.request({ command: 'fault', ...fault });
+    const notes = page.locator('.host').getByText(/^Link 1 to/);
+    await expect.poll(() => notes.allTextContents()).toEqual(['Link 1 to nyx-4 is down', 'Link 1 to nyx-3 is down']);
+    await session.lab.heal();
+    await expect.poll(() => notes.count()).toBe(0);
+  });
+
   it('finds where a service runs, and turns green while its only problem is acknowledged', async () => {
     const page = await bed().visitor.enter('nyx-primary', { viewport: { width: 390, height: 664 } });
     await page.locator('.service').first().getByText('license-server').waitFor();
@@ -46,14 +57,14 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
       expect.stringMatching(/^mail-gatewayHealthynyx-/),
     ]);
 
-    await page.locator('.verdict').getByRole('button', { name: 'Acknowledge' }).click();
+    await page.locator('.verdict').getByRole('button', { name: 'Acknowledge' }).press('Enter');
     await page.getByLabel('Reason').fill('The dongle is in nyx-5');
     await page.keyboard.press('Enter');
     await page.locator('.verdict[data-state="healthy"]').waitFor();
     await page
       .locator('.problem', { hasText: /Acknowledged by hacluster .*dongle/ })
       .getByRole('button')
-      .click();
+      .press('Enter');
     await page.getByLabel('Reason').press('Enter');
     await page.locator('.verdict[data-state="no-redundancy"]').waitFor();
   });

@@ -15,7 +15,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     const start = page.locator('.verdict[data-state="stopped"][data-severity="warning"] button.main');
     expect(await start.evaluate((button) => button.getBoundingClientRect().bottom)).toBeLessThan(viewport.height);
     await expect.poll(() => page.title()).toMatch(/^Stopped/);
-    await start.click();
+    await start.press('Enter');
     await confirmDialog(page, 'Start');
     await untilWhole(session);
   });
@@ -45,7 +45,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     const card = page.locator('.host[data-tone="warn"]');
     await card.getByText('promoted · maintenance', { exact: true }).waitFor();
     await page.locator('.host li[data-tone="good"]', { hasText: 'unpromoted' }).waitFor();
-    await card.getByRole('button', { name: 'End maintenance' }).click();
+    await card.getByRole('button', { name: 'End maintenance' }).press('Enter');
     await confirmDialog(page, 'End maintenance');
     await untilWhole(session);
   });

@@ -155,18 +155,18 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     expect(await stop.isDisabled()).toBe(true);
     await page.getByLabel('Type nyx-service to confirm').fill('nyx-service');
     await confirmDialog(page, 'Stop');
-    await says(page, 'nyx-service was stopped by an operator');
+    await says(page, 'nyx-service is stopped');
     await session.untilStatus('the end of the stop', DEADLINE_MS, ({ settled }) => settled);
     await pressInPanel(page, 'resource/res_nginx', 'Start');
     await confirmDialog(page, 'Start', 'start res_nginx');
     // After being stopped, the service may start on either node, so look up the active node again.
     await untilWhole(session);
     const active = await session.activeNode();
-    await says(page, `nyx-service runs on ${active}`);
+    await says(page, `nyx-service is running on ${active}`);
 
     await pressInPanel(page, `node/${active}`, 'Put in standby');
     await confirmDialog(page, 'Put in standby', 'move res_nginx');
-    await says(page, `nyx-service runs on ${otherThan(session, active)}`);
+    await says(page, `nyx-service is running on ${otherThan(session, active)}`);
     await pressInPanel(page, `node/${active}`, 'Bring online');
     await confirmDialog(page, 'Bring online');
     await isWell(page);
@@ -177,7 +177,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     const active = await session.activeNode();
     const page = await visitor.enter(active);
     await session.nyxctl(active, 'maintenance', 'on', 'res_nginx');
-    await says(page, 'nyx-service is in maintenance');
+    await says(page, 'res_nginx is in maintenance');
     await pressInPanel(page, 'resource/res_nginx', 'End maintenance');
     await confirmDialog(page, 'End maintenance');
     await isWell(page);
@@ -206,7 +206,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
       document.replace(new RegExp(`(power-${active}: .* ip: )\\S+`), '$1/run/nobody'),
     );
     const page = await visitor.enter(active);
-    await page.locator('.verdict').getByText('failover is not possible').waitFor();
+    await page.locator('.verdict[data-state="no-redundancy"]').waitFor();
     await goTo(page, '#/simulate');
     await page.getByRole('row', { name: `${active} fails nyx-service would stop` }).waitFor();
     await page.getByRole('button', { name: `${active} fails` }).click();
@@ -315,7 +315,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     await page.getByRole('button', { name: 'Cluster maintenance' }).click();
     await confirmDialog(page, 'Start maintenance', 'No running resources are affected');
-    await says(page, 'Maintenance mode: monitoring and failover are paused');
+    await says(page, 'The cluster is in maintenance mode');
     await page.getByRole('button', { name: 'End maintenance' }).click();
     await confirmDialog(page, 'End maintenance', 'No running resources are affected');
     await isWell(page);
@@ -455,7 +455,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     const other = otherThan(session, active);
     const [watching, orphaned] = [await visitor.enter(other), await visitor.enter(active)];
     await session.lab.kill(active);
-    await says(watching, `nyx-service runs on ${other}`);
+    await says(watching, `nyx-service is running on ${other}`);
     await watching.getByText('fenced', { exact: true }).first().waitFor();
     const old = orphaned.getByRole('alert');
     await old.getByText(`${active} has not responded for`).waitFor();

@@ -6,7 +6,7 @@ import { panelAddress } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { duration } from '../texts/times.ts';
 import { Icon } from './icon.tsx';
-import { LinkLines } from './link-lines.tsx';
+import { DownLinks, LinkLines } from './link-lines.tsx';
 import { Chains } from './resource-chains.tsx';
 
 /** Returns whether and how a node can be fenced. */
@@ -76,6 +76,7 @@ export const Host = ({ status, node, children }: HostProperties) => (
   <Frame status={status} node={node}>
     <Chains status={status} node={node} />
     {status.nodes.length === 2 ? null : <LinkLines links={node.links} />}
+    {status.nodes.length === 2 ? null : <DownLinks node={node} />}
     <footer>
       <Power {...fencingOf(status, node.name)} />
       {children}
@@ -91,7 +92,11 @@ export function CompactHost({ status, node, children }: HostProperties) {
   const fencing = fencingOf(status, node.name);
   return (
     <Frame status={status} node={node}>
-      <LinkLines links={node.links.filter(({ state }) => state === 'down')} />
+      {node.downLinks ? (
+        <DownLinks node={node} />
+      ) : (
+        <LinkLines links={node.links.filter(({ state }) => state === 'down')} />
+      )}
       {fencing.tone === 'good' ? null : <Power {...fencing} />}
       <footer>
         <p class="muted">{isLastSeen ? t.lastRan(here.length) : t.resourceCount(here.length)}</p>

@@ -3,6 +3,7 @@ import type { NodeStatus, StatusView, WitnessStatus } from '@nyx/crm/contract';
 import { linkTo } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { roundTripWords } from '../texts/times.ts';
+import { Icon } from './icon.tsx';
 
 export function LinkLines({ links }: Pick<NodeStatus, 'links'>) {
   const t = texts().node;
@@ -16,6 +17,18 @@ export function LinkLines({ links }: Pick<NodeStatus, 'links'>) {
     </ul>
   );
 }
+
+/** Lists the links of a node that are down, including those to peers other than the responding node. */
+export const DownLinks = ({ node: { downLinks = [] } }: { readonly node: NodeStatus }) =>
+  [...Map.groupBy(downLinks, ({ link }) => link)].map(([link, ends]) => (
+    <p key={link} class="power" data-tone="bad">
+      <Icon name="cross" />
+      {texts().node.linkDownTo(
+        link,
+        ends.map(({ peer }) => peer),
+      )}
+    </p>
+  ));
 
 const TONE_OF_WITNESS: Partial<Record<WitnessStatus['state'], string>> = {
   ready: 'good',

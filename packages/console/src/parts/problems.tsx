@@ -24,7 +24,7 @@ export function ProblemDetails({ status, problem, isMain = false }: ProblemPrope
   const { summary, cause, nextStep, acknowledgeable, acknowledgment: known } = problem;
   return (
     <div class="problem" data-tone={known ? 'none' : toneOfHealth(problem)}>
-      {isMain && summary === status.verdict.headline ? null : <p class="summary">{summary}</p>}
+      {isMain && status.verdict.headline.includes(summary) ? null : <p class="summary">{summary}</p>}
       {cause === null ? null : <p class="cause">{cause}</p>}
       {known ? (
         <p>{texts().problems.acknowledgedBy(known.by, moment(known.at, minuteMs.value), known.reason)}</p>

@@ -53,6 +53,7 @@ function ServiceRows({ status, service, members, matches }: ServiceRow & { reado
   const t = texts();
   const [isOpen, setOpen] = useState(false);
   const { id, state, nodes, cause, takeoverNode } = service;
+  const isLastSeen = members.some((each) => each.state === 'unknown' && service.resources.includes(each.id));
   const note = cause ?? (takeoverNode && t.services.failsOverTo(takeoverNode));
   return (
     <tbody data-state={state} data-tone={toneOfHealth(service)}>
@@ -74,7 +75,7 @@ function ServiceRows({ status, service, members, matches }: ServiceRow & { reado
           {nodes.length > NODE_NAMES_MAX
             ? t.services.nodeCount(nodes.length)
             : nodes.map((name) => <NodeLink key={name} name={name} />)}
-          {state === 'unknown' && nodes.length > 0 ? <small>{t.services.lastSeen}</small> : null}
+          {isLastSeen && nodes.length > 0 ? <small>{t.services.lastSeen}</small> : null}
         </td>
         <td>
           <FailCount count={service.failCount} />

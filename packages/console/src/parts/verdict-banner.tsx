@@ -20,10 +20,11 @@ export const displayedHealth = ({ verdict }: StatusView) =>
 /** Sets the names of services and nodes apart, and keeps them from wrapping at a hyphen. */
 function Headline({ status: { verdict, services, nodes } }: { readonly status: StatusView }) {
   const names = new Set([...services.map(({ id }) => id), ...nodes.map(({ name }) => name)]);
-  const words = verdict.headline.replace(/[.。]$/, '').split(/([\w.-]+)/);
+  // A single sentence is a title and needs no period. Other punctuation stays with its word, so it never starts a line.
+  const words = verdict.headline.replace(/^([^.。]*)[.。]$/, '$1').split(/([\w.-]+[,、]?)/);
   return (
     <h1 data-long={verdict.headline.length > LONG_HEADLINE} data-running={RUNNING.includes(verdict.state)}>
-      {words.map((word) => (names.has(word) ? <b key={word}>{word}</b> : word))}
+      {words.map((word) => (names.has(word.replace(/[.,、]$/, '')) ? <b key={word}>{word}</b> : word))}
     </h1>
   );
 }

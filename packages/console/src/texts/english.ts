@@ -117,6 +117,7 @@ export const english = {
     watchdogIdle: 'Watchdog not armed',
     noPower: 'Cannot be fenced',
     link: (number: number) => `link ${number}`,
+    linkDownTo: (link: number, peers: readonly string[]) => `Link ${link} to ${list(peers)} is down`,
     linkDown: 'down',
     links: 'Links',
     nowhere: 'Not running',

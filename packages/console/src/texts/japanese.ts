@@ -114,6 +114,7 @@ export const japanese: Wording = {
     watchdogIdle: 'ウォッチドッグは停止中',
     noPower: 'フェンシングできません',
     link: (number) => `リンク ${number}`,
+    linkDownTo: (link, peers) => `${list(peers)} へのリンク ${link} が切断されています`,
     linkDown: '切断',
     links: 'リンク',
     nowhere: 'どこでも稼働していません',

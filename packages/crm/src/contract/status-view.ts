@@ -73,6 +73,11 @@ export const NodeStatus = Type.Object(
       description:
         'The links from the node that answered the request to the listed node; empty if they are the same node.',
     }),
+    downLinks: Type.Optional(
+      Type.Array(Type.Object({ link: Type.Integer(), peer: Type.String() }), {
+        description: 'The links that are down between the listed node and any online node. Absent if there are none.',
+      }),
+    ),
     pending: Nullable(
       Type.String({
         description: 'What the cluster is waiting for regarding this node, such as its fencing, in one sentence.',

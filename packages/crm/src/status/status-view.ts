@@ -10,6 +10,7 @@ import { listFailures } from '../controller/instances/failures.ts';
 import { knownNodes } from '../controller/instances/queries.ts';
 import { findNode, isInStandby, type NodeRecord, versionOf } from '../controller/state/cluster-state.ts';
 import { isoTime } from '../controller/state/journal.ts';
+import { linkOutages } from '../controller/state/link-outages.ts';
 import { effectiveOverrides } from '../controller/state/overrides.ts';
 import { ticketModels } from '../controller/state/tickets.ts';
 import { usesWitness } from '../controller/witness/terms.ts';
@@ -131,7 +132,12 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
   const names = input.configuration
     ? knownNodes(input.state, input.configuration)
     : input.roster.map((node) => ({ ...node, isConfigured: true }));
+  const { state, configuration, isCurrent } = input;
+  const outages = configuration && isCurrent ? linkOutages({ state, configuration }) : [];
   return names.map(({ name, id, isConfigured }) => {
+    const downLinks = outages
+      .filter(({ nodes }) => nodes.includes(name))
+      .map(({ link, nodes: [one, other] }) => ({ link, peer: one === name ? other : one }));
     const record = findNode(input.state, name);
     const version = input.nyxVersions.get(name);
     return {
@@ -142,6 +148,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       standby: !isConfigured || isInStandby(input.state, name),
       dc: input.isCurrent && input.state.dc === name,
       links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
+      ...(downLinks.length > 0 && { downLinks }),
       pending: describeNodeWaitWithRemedy(input, name, record) ?? describeSelfFenced(input, record),
     };
   });
