@@ -37,6 +37,25 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     await page.locator('.nowhere').getByText('nyx-data').waitFor();
   });
 
+  it('fits long names and a DRBD resynchronization on every screen size', async () => {
+    const { session, visitor } = bed();
+    const page = await visitor.enter('nyx-primary');
+    // The lab has no DRBD, so the page gets an altered status and no updates.
+    const replica = { resource: 'nyx-data', disk: 'Inconsistent', connection: 'SyncTarget', donePercent: 42.5 };
+    const body = JSON.stringify({ ...(await session.status()), replicas: [{ ...replica, node: 'nyx-secondary' }] })
+      .replaceAll('heartbeat:Stateful', 'linbit:drbd')
+      .replaceAll(/nyx-|res_/g, 'w'.repeat(50));
+    await page.route(/\/api\/v1\/status/, (route) => route.fulfill({ body }));
+    await page.route(/\/api\/v1\/live/, (route) => route.abort());
+    await page.reload();
+    await page.locator('.host li', { hasText: /(Primary|Secondary)Inconsistent · SyncTarget 42 %/ }).waitFor();
+    for (const width of [1366, 920, 390]) {
+      await page.setViewportSize({ width, height: 768 });
+      expect([width, await page.evaluate('document.documentElement.scrollWidth - innerWidth')]).toEqual([width, 0]);
+      expect((await page.locator('.top').boundingBox())?.height).toBeLessThan(110);
+    }
+  });
+
   it('keeps the role of an instance that cannot be checked, and leaves the other instance green', async () => {
     const { session, visitor } = bed();
     const active = await session.activeNode();

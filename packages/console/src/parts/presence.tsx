@@ -38,9 +38,11 @@ function wordsOf({ agent }: ResourceStatus, { node, state, role }: Presence): st
 /** Returns the color and the words for a resource on a node, and a line about its replica if it has one. */
 export function displayPresence(status: StatusView, resource: ResourceStatus, presence: Presence) {
   const replicas = status.replicas.filter((each) => each.resource === resource.id && each.node === presence.node);
-  const isBehind = presence.state === 'started' && replicas.some(({ disk }) => disk !== 'UpToDate');
+  const isOutOfSync =
+    presence.state === 'started' &&
+    replicas.some(({ disk, connection }) => disk !== 'UpToDate' || connection !== 'Connected');
   return {
-    tone: replicas.some(({ frozen }) => frozen) ? 'bad' : isBehind ? 'warn' : TONE_OF_RESOURCE[presence.state],
+    tone: replicas.some(({ frozen }) => frozen) ? 'bad' : isOutOfSync ? 'warn' : TONE_OF_RESOURCE[presence.state],
     words: wordsOf(resource, presence),
     replica: replicas.map((replica) => <Replica key={replica.node} replica={replica} />),
   };

@@ -65,8 +65,8 @@ export function Nowhere({ status }: { readonly status: StatusView }) {
 export const Chains = ({ status, node: { name: node } }: { readonly status: StatusView; readonly node: NodeStatus }) =>
   [...Map.groupBy(status.resources, ({ id, group }) => group ?? id)].map(([id, members]) => {
     const isElsewhere = !members.some((resource) => presenceOn({ status, resource, node }));
-    const isNext = isElsewhere && status.services.some((each) => each.id === id && each.takeoverNode === node);
-    const note = isNext ? <small>{texts().node.takesOver}</small> : null;
+    const isNext = status.services.some((each) => each.id === id && each.takeoverNode === node);
+    const note = isElsewhere ? <small>{texts().node[isNext ? 'takesOver' : 'notHere']}</small> : null;
     const isGroup = members[0]?.group === id;
     return (
       <section key={id} class="chain" data-folds={isGroup && isElsewhere}>

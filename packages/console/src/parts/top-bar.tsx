@@ -90,7 +90,7 @@ export const TopBar = ({ status }: { readonly status: StatusView }) => (
   <header class="top">
     <a class="brand" href={linkTo('cluster')}>
       <img src="/icon.svg" alt="Nyx" width="26" height="26" />
-      <b>{status.cluster}</b>
+      <b title={status.cluster}>{status.cluster}</b>
     </a>
     <nav>
       {SCREENS.map((screen) => (

@@ -107,6 +107,7 @@ export const english = {
     dcHelp: 'This node is the designated controller (DC), which schedules the resources.',
     version: (version: string) => `This node runs Nyx ${version}.`,
     takesOver: 'Ready to take over',
+    notHere: 'Not running here',
     resourceCount: (count: number) => `${count} ${count === 1 ? 'resource' : 'resources'}`,
     lastRan: (count: number) => `Last ran ${count} ${count === 1 ? 'resource' : 'resources'}`,
     fencingFailed: 'Fencing failed',

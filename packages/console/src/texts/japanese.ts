@@ -104,6 +104,7 @@ export const japanese: Wording = {
     dcHelp: '現在、このノードがクラスタの判断を行っています（DC）。',
     version: (version) => `このノードでは Nyx ${version} が稼働しています。`,
     takesOver: '引き継ぎ可能',
+    notHere: 'このノードでは停止',
     resourceCount: (count) => `リソース ${count} 個`,
     lastRan: (count) => `最終確認時はリソース ${count} 個`,
     fencingFailed: 'フェンシングに失敗しました',
