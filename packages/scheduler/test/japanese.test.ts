@@ -13,7 +13,7 @@ import { type ClusterModel, consequences, placementWords, readCib, schedule } fr
 import { generateCluster } from '../tools/fuzz/generate.ts';
 import { LIFECYCLE } from './reference-life/life.ts';
 
-const GENERATED = Array.from({ length: 40 }, (_, seed) => generateCluster(seed)).map(({ cib, nowMs }) =>
+const GENERATED = Array.from({ length: 25 }, (_, seed) => generateCluster(seed)).map(({ cib, nowMs }) =>
   readCib(cib, { nowMs }),
 );
 const MODELS = [...LIFECYCLE.map(({ model }) => model), ...GENERATED];

@@ -2,7 +2,7 @@
  * Rejects inconsistent cluster models. A dangling reference, such as a constraint on a resource that is not configured,
  * is not an error: it just has no effect.
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from './cluster-model.ts';
 import type { ConstraintsModel, ResourceSet } from './constraint.ts';
 import type { ResourceModel } from './resource.ts';
@@ -38,7 +38,7 @@ function refuseManyPairs({ orders, colocations }: ConstraintsModel): void {
     const { id } = constraint;
     throw new NyxError(
       'NYX_SCHEDULER_INVALID_MODEL',
-      `the resource sets of "${id}" expand to more than ${PAIRS_MAX} pairs of resources`,
+      t`the resource sets of "${id}" expand to more than ${PAIRS_MAX} pairs of resources`,
       {
         data: { constraint: id },
       },

@@ -2,7 +2,7 @@
  * Applies all orderings until the action flags reach a fixed point. An ordering can make one action required or
  * unrunnable because another action is.
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { clearFlag, has, orderActions, setFlag } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
 import { type Action, type Cluster, outermost, type Relation, type Resource } from '../state/cluster.ts';
@@ -83,8 +83,7 @@ class DepthFirst implements Propagation {
     if (this.#evaluations <= this.#evaluationsMax) return;
     throw new NyxError(
       'NYX_SCHEDULER_UNSETTLED',
-      `the ordering constraints that involve ${action.key} conflict: ` +
-        `their effects did not converge after ${this.#evaluations} evaluations`,
+      t`the ordering constraints that involve ${action.key} conflict: their effects did not converge after ${this.#evaluations} evaluations`,
       { data: { action: action.key, evaluations: this.#evaluations } },
     );
   }

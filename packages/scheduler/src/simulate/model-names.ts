@@ -1,5 +1,5 @@
 /** Looks up nodes, resources and tickets by name in a cluster model, and rejects unknown names. */
-import { NyxError, nearestWord } from '@nyx/foundation';
+import { NyxError, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { CloneModel, PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { stripInstance } from '../state/names.ts';
@@ -49,10 +49,10 @@ export function nodeNames(model: ClusterModel): readonly string[] {
 /** Creates the error for an unknown name. It suggests the closest known name or lists the known names. */
 export function unknownName(what: string, name: string, known: readonly string[]): NyxError {
   const nearest = nearestWord(name, known);
-  const listed = known.length === 0 ? 'none is configured' : `known: ${known.slice(0, 20).join(', ')}`;
-  return new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', `there is no ${what} "${name}"`, {
+  const listed = known.length === 0 ? t`none is configured` : t`known: ${known.slice(0, 20).join(', ')}`;
+  return new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', t`there is no ${what} "${name}"`, {
     data: { what, name },
-    remedy: nearest === null ? `Use an existing name (${listed}).` : `Did you mean "${nearest}"?`,
+    remedy: nearest === null ? t`Use an existing name (${listed}).` : t`Did you mean "${nearest}"?`,
   });
 }
 

@@ -2,7 +2,7 @@
  * Builds the working state of primitives, groups and clones from the configuration: flags, inherited meta attributes
  * and clone instances. Bundles and guest nodes are expanded in `build-bundle.ts` and `build-remote.ts`.
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { isSameAgent } from '../model/implied-agents.ts';
 import type { CloneModel, GroupModel, MetaAttributes, PrimitiveModel, ResourceAgent } from '../model/resource.ts';
 import { INFINITY } from '../model/score.ts';
@@ -41,7 +41,7 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
   const index = cluster.resourceCount;
   cluster.resourceCount += 1;
   if (cluster.resourceCount > RESOURCES_MAX)
-    refuse(id, `the cluster has more than ${RESOURCES_MAX} resources; "${id}" exceeds that limit`);
+    refuse(id, t`the cluster has more than ${RESOURCES_MAX} resources; "${id}" exceeds that limit`);
   return {
     ...blankState(),
     id,
@@ -91,7 +91,7 @@ const INSTANCES_MAX = 1000;
 /** Throws if the number of instances is so large that it must be a configuration error. */
 export function checkInstances(resource: string, count: number): void {
   if (count > INSTANCES_MAX)
-    refuse(resource, `"${resource}" would have ${count} instances; the limit is ${INSTANCES_MAX}`);
+    refuse(resource, t`"${resource}" would have ${count} instances; the limit is ${INSTANCES_MAX}`);
 }
 
 function refuse(resource: string, message: string): never {

@@ -15,7 +15,6 @@ interface Unavailability {
 
 const back = (node: string): Remedy =>
   remedy({ instructions: t`bring ${node} back online`, command: 'status', assumption: `node ${node} up` });
-const isOrAre = (nodes: readonly string[]): string => (nodes.length > 1 ? 'are' : 'is');
 const wait = (): Remedy => remedy({ command: 'status' });
 
 function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, name: string): Unavailability | null {
@@ -27,27 +26,44 @@ function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, na
     return { say: (nodes) => t`${listed(nodes)} must be fenced first (${reason})`, remedy: lost };
   }
   if (node?.presence === 'joining') {
-    return { say: (nodes) => t`${listed(nodes)} ${nodes.length > 1 ? 'have' : 'has'} not joined yet`, remedy: wait };
+    return {
+      say: (nodes) =>
+        nodes.length > 1 ? t`${listed(nodes)} have not joined yet` : t`${listed(nodes)} has not joined yet`,
+      remedy: wait,
+    };
   }
   if (verdict && !verdict.online) {
     return node === undefined
-      ? { say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} not connected`, remedy: back }
-      : { say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} offline`, remedy: back };
+      ? {
+          say: (nodes) =>
+            nodes.length > 1 ? t`${listed(nodes)} are not connected` : t`${listed(nodes)} is not connected`,
+          remedy: back,
+        }
+      : {
+          say: (nodes) => (nodes.length > 1 ? t`${listed(nodes)} are offline` : t`${listed(nodes)} is offline`),
+          remedy: back,
+        };
   }
   if (node?.shutdownRequested)
-    return { say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} shutting down`, remedy: wait };
+    return {
+      say: (nodes) => (nodes.length > 1 ? t`${listed(nodes)} are shutting down` : t`${listed(nodes)} is shutting down`),
+      remedy: wait,
+    };
   if (verdict?.standby && !node?.standby) {
     const forget = (): Remedy =>
       remedy({ instructions: t`fix the failed resource on that node, then clear the failure`, command: 'cleanup' });
     return {
-      say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} in standby because of a resource failure`,
+      say: (nodes) =>
+        nodes.length > 1
+          ? t`${listed(nodes)} are in standby because of a resource failure`
+          : t`${listed(nodes)} is in standby because of a resource failure`,
       remedy: forget,
     };
   }
   if (verdict?.standby) {
     const assumption = (each: string): string => `node ${each} unstandby`;
     return {
-      say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} in standby`,
+      say: (nodes) => (nodes.length > 1 ? t`${listed(nodes)} are in standby` : t`${listed(nodes)} is in standby`),
       remedy: (each) => remedy({ command: `unstandby ${each}`, assumption: assumption(each) }),
     };
   }

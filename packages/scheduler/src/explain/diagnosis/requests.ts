@@ -111,7 +111,8 @@ export function nodeMaintenance({ model }: Pick<PlanIndex, 'model'>, node: strin
       remedy: remedy({ command: `maintenance off ${node}`, assumption }),
     };
   }
-  const say = (nodes: readonly string[]) => t`${listed(nodes)} ${nodes.length > 1 ? 'are' : 'is'} in maintenance mode`;
+  const say = (nodes: readonly string[]) =>
+    nodes.length > 1 ? t`${listed(nodes)} are in maintenance mode` : t`${listed(nodes)} is in maintenance mode`;
   return model.overrides
     ? { say, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) }
     : { say, remedy: remedy({ instructions: t`take ${node} out of maintenance mode`, assumption }) };
