@@ -21,6 +21,9 @@ const defaultRemedies = (): readonly MarkedMessage[] =>
     .filter(([code]) => !/^NYX_(CLI|LAB)_/.test(code))
     .map(([code, { remedy }]) => ({ key: remedy, place: code, isInFunction: true }));
 
+/** The origins of a configuration change that clients send, and that events quote. */
+const ORIGINS = ['the console', 'the request'].map((key) => ({ key, place: 'origin', isInFunction: true }));
+
 /** Returns every use of the tag in product code, in source order, followed by the default remedies of errors. */
 export function markedMessages(): readonly MarkedMessage[] {
   const found: MarkedMessage[] = [];
@@ -39,5 +42,5 @@ export function markedMessages(): readonly MarkedMessage[] {
       });
     });
   }
-  return [...found, ...defaultRemedies()];
+  return [...found, ...defaultRemedies(), ...ORIGINS];
 }

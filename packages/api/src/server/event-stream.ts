@@ -5,8 +5,9 @@
  * client therefore uses no extra memory, and later receives the events that are still available.
  */
 import type { ServerResponse } from 'node:http';
+import { translatedResponse } from '@nyx/foundation/language';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { forReader, translatedResponse } from './language.ts';
+import { forReader } from './language.ts';
 import { visibleText } from './redaction.ts';
 
 const KEEP_ALIVE_MS = 15_000;

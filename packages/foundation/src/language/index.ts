@@ -4,6 +4,7 @@ import japanese from './ja.json' with { type: 'json' };
 import { type MessageLanguage, type Translator, withTranslator } from './message.ts';
 
 export { messageKey } from './message.ts';
+export { translatedResponse } from './translated-response.ts';
 
 const JAPANESE: Grammar = {
   sentenceGap: '',

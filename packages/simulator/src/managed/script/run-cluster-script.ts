@@ -77,7 +77,7 @@ import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
-import type { OperatorRequest } from '../checkers/checker.ts';
+import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
 import { releaseOf } from '../scenario/mixed-releases.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
 import { corrupt } from '../world/corruption.ts';
@@ -97,8 +97,12 @@ const LOOK_MS = 20;
 const STICKINESS = 100;
 
 /** Runs a cluster script. Throws a {@link Violation} if a property or an expectation fails. */
-export function runClusterScript(text: string, onTrace: (line: string) => void = () => {}): void {
-  const script = new ClusterScript(onTrace);
+export function runClusterScript(
+  text: string,
+  onTrace: (line: string) => void = () => {},
+  moreCheckers: readonly ManagedChecker[] = [],
+): void {
+  const script = new ClusterScript(onTrace, moreCheckers);
   for (const command of commandsOf(text)) script.execute(command);
   script.rest();
 }
@@ -121,13 +125,15 @@ function commandsOf(text: string): readonly string[] {
 
 class ClusterScript {
   readonly #behavior = new ScriptedBehavior();
+  readonly #moreCheckers: readonly ManagedChecker[];
   readonly #onTrace: (line: string) => void;
   #cluster: ManagedCluster | null = null;
   #terms: DocumentTerms | null = null;
   #latest: OperatorRequest | null = null;
   #always: readonly string[] = [];
 
-  constructor(onTrace: (line: string) => void) {
+  constructor(onTrace: (line: string) => void, moreCheckers: readonly ManagedChecker[]) {
+    this.#moreCheckers = moreCheckers;
     this.#onTrace = onTrace;
   }
 
@@ -196,7 +202,8 @@ class ClusterScript {
       new SeededRandom('script'),
       (words) => this.#onTrace(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
-    for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster)]) cluster.addChecker(checker);
+    for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster), ...this.#moreCheckers])
+      cluster.addChecker(checker);
     this.#cluster = cluster;
     this.#terms = terms;
     if (isVm) this.#setTiming(['all', 'vm']);

@@ -1,0 +1,63 @@
+/** Reads the status, events, replies and alerts of eventful runs as a Japanese operator gets them. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { ManagerCore, messageOf } from '@nyx/crm/core';
+import { translated } from '@nyx/foundation';
+import { inLanguage, translatedResponse } from '@nyx/foundation/language';
+import { expect, test } from 'vitest';
+import type { ManagedChecker } from '../src/managed/checkers/checker.ts';
+import { runClusterScript } from '../src/managed/script/run-cluster-script.ts';
+
+const FOLDER = new URL('clusters/', import.meta.url);
+/** `NYX_TEST_ALL_SCRIPTS=1` runs every script, which takes minutes. */
+const SCRIPTS = process.env.NYX_TEST_ALL_SCRIPTS
+  ? readdirSync(FOLDER)
+  : [
+      'bmc-dies-with-its-host.txt',
+      'change-while-peer-is-lost.txt',
+      'failures-under-maintenance.txt',
+      'one-of-two-returns.txt',
+      'probe-not-launched.txt',
+      'stop-fails-on-both.txt',
+      'witness-nobody-wins.txt',
+    ];
+
+const COMMAND = /(nyxctl|journalctl|systemctl|drbdadm) [ -~]*/g;
+/** The output of the simulated agents, devices and disks. */
+const FOREIGN = /FOREIGNTEXT/g;
+const hasEnglish = (text: string): boolean => /[a-z]{2} [a-z]{2}/i.test(text.replace(COMMAND, '').replace(FOREIGN, ''));
+
+function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [value];
+  return Object.entries(value ?? {}).flatMap(([key, each]) => (key === 'id' ? [] : stringsIn(each)));
+}
+
+test.each(SCRIPTS)(
+  'a Japanese reader sees no English, and leaves no Japanese in the cluster: %s',
+  (name) => {
+    const shown = new Set<string>();
+    const show = (render: () => unknown): void => {
+      for (const text of stringsIn(inLanguage('ja', () => translatedResponse(render())))) shown.add(text);
+    };
+    const reader: ManagedChecker = {
+      property: 'the language of a reader affects only that reader',
+      evaluations: 0,
+      onAlert: (_, { payload }) => show(() => translated(payload.text)),
+      onAnswer: ({ answer }) => show(() => answer),
+      onStep({ manager }, _, effects) {
+        if (!manager || effects.journal.length === 0) return;
+        const { core } = manager;
+        // The simulator's own core caches its status.
+        show(() => [ManagerCore.prototype.status.call(core), core.recovery()]);
+        for (const { message, code = '', parameters = {}, ...entry } of effects.journal) {
+          // An alert or a stored outage is translated from the English text of its event.
+          show(() => [messageOf({ ...entry, code, parameters }), translated(message)]);
+        }
+        expect(JSON.stringify([core.state, effects, core.status()]).match(/[\u3000-\u9fff]+/g)).toBeNull();
+      },
+    };
+    runClusterScript(readFileSync(new URL(name, FOLDER), 'utf8'), () => {}, [reader]);
+    expect(shown).toContain('クラスタの状態遷移が完了しました');
+    expect([...shown].filter(hasEnglish)).toEqual([]);
+  },
+  600_000,
+);
