@@ -69,6 +69,36 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     await untilWhole(session);
   });
 
+  it('shows the status, explanations and history in Japanese after a switch, and stores only English', async () => {
+    const { session, visitor } = bed();
+    const page = await visitor.enter('nyx-primary');
+    await goTo(page, '#/cluster/resource/nyx-service');
+    await page
+      .getByRole('complementary')
+      .getByText(/runs? on nyx-/)
+      .first()
+      .waitFor();
+    await page.locator('select:has([value="ja"])').selectOption('ja', { force: true });
+    const english = async () =>
+      (await page.locator('.body').innerText()).replace(/nyxctl [ -~]*/g, '').match(/.*[a-z]+ [a-z]+ [a-z]+.*/g);
+    await page
+      .getByRole('complementary')
+      .getByText(/で稼働/)
+      .first()
+      .waitFor();
+    await expect.poll(english, { timeout: 20_000 }).toBeNull();
+    await goTo(page, '#/incidents');
+    await page
+      .locator('main')
+      .getByText(/ました/)
+      .first()
+      .waitFor();
+    expect(await english()).toBeNull();
+    for (const command of ['status', 'events', 'audit']) {
+      expect((await session.nyxctl('nyx-primary', command, '--json')).stdout).not.toMatch(/[\u3000-\u9fff]/);
+    }
+  });
+
   it('has no accessibility violations', async () => {
     const { visitor } = bed();
     expect(await visitor.barriersOf(await visitor.enter('nyx-primary'))).toEqual([]);

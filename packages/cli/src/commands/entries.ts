@@ -247,7 +247,7 @@ export const alertAdd: Command = {
   details: [
     'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
     'By default, an alert is sent when a service goes down or recovers, and when redundancy is lost or restored; an ocf alert ' +
-      'agent receives fencing, node and operation events instead. Use events=[...] to change that. To send a test message: nyxctl alert test ALERT',
+      'agent receives fencing, node and operation events instead. Use events=[...] to change that. For Japanese alerts, add language=ja. To send a test message: nyxctl alert test ALERT',
   ],
   examples: [
     "nyxctl alert add chat mattermost webhook='{ secret: mattermost }'",

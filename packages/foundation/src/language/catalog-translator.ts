@@ -22,6 +22,8 @@ interface Pattern {
   /** The literal parts of the English template. A value stands between each two. */
   readonly parts: readonly string[];
   readonly literalLength: number;
+  /** True if the template is too general to be recognized outside another message. */
+  readonly isFragment: boolean;
   readonly translation: string;
   /** For each value, whether the translation can take a clause there. */
   readonly takesClause: readonly boolean[];
@@ -38,6 +40,11 @@ const NAMES = /^(\S+, )*\S*$|^`[^`]*`$/;
 /** A shorter template, such as `{0} failed`, could match any text if its values were not restricted. */
 const DISTINCTIVE_LENGTH = 16;
 const OPENS_QUOTATION = /(: |[("])$/;
+/** A template of these words alone, such as `{0} on {1}`, also matches "operation on socket". */
+const PARTICLES = /^[ ()]*((as|at|by|from|in|of|on|or|to|until)\b[ ()]*)+$/;
+/** Words of typical errors that a short template must not take for a name, as `probe {0}` would in "probe failed". */
+const NOT_A_NAME =
+  /^(an|connection|device|error|failed|file|host|is|network|no|not|out|socket|the|to|unable|unreachable)\W?$/i;
 /** Limits for one text, which a client or an agent may have chosen to be expensive. */
 const TEXT_LENGTH_MAX = 4000;
 const STEPS_MAX = 20_000;
@@ -79,16 +86,18 @@ class MessageParser {
     this.#grammar = grammar;
   }
 
-  message(text: string): Reading<string> | null {
-    const known = this.#readings.get(text);
+  /** `isFragment` says that the text is a phrase inside a sentence, where no quoted error can stand. */
+  message(text: string, isFragment = false): Reading<string> | null {
+    const key = `${isFragment} ${text}`;
+    const known = this.#readings.get(key);
     if (known !== undefined) return known;
     let best: Reading<string> | null = null;
     for (const pattern of this.#patterns) {
       if (best?.foreignLength === 0 || ++this.#steps > STEPS_MAX) break;
-      best = better(best, this.#match(pattern, text));
+      if (isFragment || !pattern.isFragment) best = better(best, this.#match(pattern, text));
     }
     if (best?.foreignLength !== 0) best = better(best, this.#paragraph(text));
-    this.#readings.set(text, best);
+    this.#readings.set(key, best);
     return best;
   }
 
@@ -113,7 +122,8 @@ class MessageParser {
     let end = text.indexOf(part, index === pattern.parts.length - 1 ? text.length - part.length : 0);
     while (end >= 0 && best?.foreignLength !== 0 && ++this.#steps <= STEPS_MAX) {
       if (isOmitted && text.slice(0, end).includes(' ')) break;
-      const rest = this.#values(pattern, index + 1, text.slice(end + part.length));
+      const isProse = !mayBeForeign && !isOmitted && NOT_A_NAME.test(text.slice(0, end));
+      const rest = isProse ? null : this.#values(pattern, index + 1, text.slice(end + part.length));
       const value = rest && this.#value(text.slice(0, end), mayBeForeign, pattern.takesClause[index - 1]);
       if (rest && value) {
         const foreignLength = value.foreignLength + rest.foreignLength;
@@ -129,7 +139,7 @@ class MessageParser {
     // Foreign text is usually a quoted error, so a reading that takes it for a name is less likely.
     const foreign = mayBeForeign ? { result: text, foreignLength: text.length * (takesClause ? 1 : 2) } : null;
     if (!takesClause && (/[;:] /.test(text) || !isBalanced(text))) return foreign;
-    const reading = this.message(text);
+    const reading = this.message(text, !takesClause);
     // In "a is offline; b must be fenced", the subject of "must be fenced" could also be read as "a is offline; b".
     const isMisplaced = reading && !takesClause && this.#grammar.clause.test(reading.result);
     return isMisplaced ? { ...reading, foreignLength: reading.foreignLength + 1 } : (reading ?? foreign);
@@ -175,7 +185,13 @@ export class CatalogTranslator implements Translator {
         const [before = '', after] = translation.split(`{${index}}`);
         return after !== undefined && grammar.beforeClause.test(before) && grammar.afterClause.test(after);
       });
-      patterns.push({ parts, literalLength: parts.join('').length, translation, takesClause });
+      patterns.push({
+        parts,
+        literalLength: parts.join('').length,
+        isFragment: PARTICLES.test(parts.join('')),
+        translation,
+        takesClause,
+      });
       this.#patterns.set(word, patterns);
     }
   }

@@ -27,10 +27,14 @@ test('errors of the operating system and of agents stay as they are, so that ope
   const errors = [
     ...[...getSystemErrorMap().values()].map(([, message]) => message),
     'Out of memory',
+    'probe failed',
+    'write error on /dev/sda',
+    'curl: (7) Failed to connect to 10.0.0.1 port 443: No route to host',
     'Failed: Unable to obtain correct plug status or plug is not available',
     'Unable to connect/login to fencing device',
     "Couldn't mount device [/dev/drbd0] as /srv",
   ];
+  expect(errors.map(late)).toEqual(errors);
   expect(errors.map((error) => late(`unfencing of alpha failed: ${error}`))).toEqual(
     errors.map((error) => `alpha のフェンシング解除に失敗しました: ${error}`),
   );
