@@ -32,8 +32,8 @@ function AgentSearch({ field, common, agents, enter }: ControlProperties) {
   // An input method may produce full-width letters.
   const typed = search.normalize('NFKC').trim();
   const words = typed.toLowerCase().split(/\s+/);
-  const found = [...new Set([...agents.used, ...names])].filter((name) =>
-    words.every((word) => name.toLowerCase().includes(word)),
+  const found = [...new Set([...agents.used, ...names.filter((name) => name.startsWith('ocf:')), ...names])].filter(
+    (name) => words.every((word) => name.toLowerCase().includes(word)),
   );
   // The instances of a systemd template unit are not listed.
   const matches = found.length === 0 && /^\w+:\S+$/.test(typed) ? [typed] : found;
@@ -61,7 +61,7 @@ function AgentSearch({ field, common, agents, enter }: ControlProperties) {
       />
       {field.value === '' ? (
         <div class="matches">
-          {matches.slice(0, MATCHES_MAX).map((name) => (
+          {matches.slice(0, (typed === '' && new Set(agents.used).size) || MATCHES_MAX).map((name) => (
             <button key={name} type="button" onClick={() => choose(name)}>
               {name}
             </button>

@@ -10,7 +10,7 @@ import type {
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { FormButton, type FormSubject, openForm } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';
-import { ApiError, post } from '../session.ts';
+import { ApiError, get, post } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
 import { constraintForm } from './constraint-form.ts';
@@ -34,7 +34,7 @@ interface StepProperties {
   readonly subject: FormSubject;
   readonly status: StatusView;
   readonly entries: EditableEntries;
-  readonly reload: () => void;
+  readonly reload: () => Promise<void>;
   readonly close: () => void;
 }
 
@@ -56,11 +56,11 @@ function PreviewStep({
   const { document, origin, plan, command, differences } = preview.proposal;
   const [result, setResult] = useState<AppliedChange | null>(null);
   const [isRefused, setRefused] = useState(plan.refusal !== null);
-  if (result) return <DialogResult result={result} close={close} />;
+  if (result) return <DialogResult result={result} isBrief close={close} />;
   // The form moves on to a newer version only after the user has seen that there is one.
   const isOvertaken = isRefused && Math.max(plan.version, status.configuration.version) > base;
-  const leave = (): void => {
-    if (isOvertaken) reload();
+  const leave = async (): Promise<void> => {
+    if (isOvertaken) await reload();
     back();
   };
   return (
@@ -78,7 +78,11 @@ function PreviewStep({
       {preview.problems.map((problem) => (
         <ProblemText key={problem.message} problem={problem} />
       ))}
-      <PlanView plan={plan} />
+      {plan.refusal && isOvertaken ? (
+        <ProblemText problem={{ ...plan.refusal, remedy: '' }} />
+      ) : (
+        <PlanView plan={plan} />
+      )}
       <ApplyForm
         change={plan.changed ? { document, origin, base } : null}
         command={plan.changed ? command : ''}
@@ -260,8 +264,9 @@ const Unavailable = ({ error, close }: { readonly error: ApiError | null; readon
 
 export function FormDialog({ status }: { readonly status: StatusView }) {
   const t = formTexts();
-  const [round, setRound] = useState(0);
-  const entries = useLoaded<EditableEntries>('configuration/entries', round);
+  const [entries, setEntries] = useState<EditableEntries | ApiError | null>(null);
+  const reload = () => get<EditableEntries>('configuration/entries').catch(asApiError).then(setEntries);
+  useEffect(() => void reload(), []);
   const subject = openForm.value;
   if (subject === null) return null;
   return (
@@ -275,7 +280,7 @@ export function FormDialog({ status }: { readonly status: StatusView }) {
         entries === null || entries instanceof ApiError ? (
           <Unavailable error={entries} close={close} />
         ) : (
-          <FormSteps key={subject} {...{ subject, status, entries, close }} reload={() => setRound(round + 1)} />
+          <FormSteps key={subject} {...{ subject, status, entries, close, reload }} />
         )
       }
     </Modal>

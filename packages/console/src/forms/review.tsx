@@ -48,7 +48,10 @@ export const Pending = ({ error }: { readonly error: ApiError | null }) =>
 export function differenceText({ change, section, id, keys }: EntryDifference): string {
   const t = formTexts();
   const subject = id === '' ? section : `${t.sections[section] ?? section} ${id}`;
-  return t.differences[change](subject) + (keys.length > 0 ? ` (${keys.join(', ')})` : '');
+  return (
+    t.differences[change](subject) +
+    (keys.length > 0 ? ` (${keys.map((key) => (key === 'group' ? t.membership : key)).join(', ')})` : '')
+  );
 }
 
 /** Shows what a configuration would cause, or why it cannot be applied. */
@@ -93,11 +96,13 @@ export interface AppliedChange extends CommandAnswer {
   readonly missingSecrets: readonly (readonly [secret: string, node: string])[];
 }
 
-export function ChangeResult({
-  result: { changed, acceptance, outcome, missingSecrets },
-}: {
+interface ResultProperties {
   readonly result: AppliedChange;
-}) {
+  /** Omits the cluster's summary, which matters only if the change can require a reload or a restart. */
+  readonly isBrief?: boolean;
+}
+
+export function ChangeResult({ result: { changed, acceptance, outcome, missingSecrets }, isBrief }: ResultProperties) {
   const t = formTexts().result;
   const { moved = [], restarted = [], blocked = [], incidents = [] } = outcome ?? {};
   const errors = [
@@ -112,19 +117,18 @@ export function ChangeResult({
         : t[isPromotion ? 'promoted' : 'started'](resource, to),
     ),
     ...restarted.map(({ resource, on }) => t.restarted(resource, on)),
-    ...(outcome?.settled ? [] : [t.unsettled]),
   ];
   return (
     <div class="consequences applied" role="status">
       <b>{changed ? t.applied(acceptance.version) : t.unchanged}</b>
-      <p class="muted">{acceptance.summary}</p>
+      {isBrief ? null : <p class="muted">{acceptance.summary}</p>}
       <ul>
         {errors.map((text) => (
           <li key={text} data-tone="bad">
             {text}
           </li>
         ))}
-        {effects.map((text) => (
+        {(outcome?.settled ? effects : [t.unsettled]).map((text) => (
           <li key={text}>{text}</li>
         ))}
       </ul>
@@ -163,7 +167,7 @@ export function ApplyForm({ change, command, secrets = {}, words, onApplied, onR
       for (const [name, value] of Object.entries(secrets))
         for (const node of (await put<StoredSecret>(`secrets/${name}`, { value })).missingOn)
           missingSecrets.push([name, node]);
-      const query = new URLSearchParams({ wait: 'settled', timeout: '30s', reason: reason.trim() });
+      const query = new URLSearchParams({ wait: 'settled', reason: reason.trim() });
       onApplied({ ...(await put<CommandAnswer>(`configuration?${query}`, change)), missingSecrets });
       setReason('');
     } catch (cause) {
@@ -200,11 +204,14 @@ export function ApplyForm({ change, command, secrets = {}, words, onApplied, onR
 }
 
 /** Gives the keyboard focus to an element that replaces the focused one. */
-export const takeFocus = (element: HTMLElement | null): void => element?.focus();
+export function takeFocus(element: HTMLElement | null): void {
+  element?.focus();
+  element?.closest('dialog')?.scrollTo(0, 0);
+}
 
-export const DialogResult = ({ result, close }: { readonly result: AppliedChange; readonly close: () => void }) => (
+export const DialogResult = ({ close, ...shown }: ResultProperties & { readonly close: () => void }) => (
   <>
-    <ChangeResult result={result} />
+    <ChangeResult {...shown} />
     <footer>
       <button type="button" class="main" ref={takeFocus} onClick={close}>
         {texts().page.close}

@@ -110,6 +110,7 @@ export const englishForms = {
     removed: (subject: string) => `Remove ${subject}`,
     changed: (subject: string) => `Change ${subject}`,
   },
+  membership: 'members or their order',
   onlyLayout: 'Only comments or formatting changed.',
   moreChanges: (count: number) => `and ${count} more`,
   older: 'Show older versions',

@@ -112,6 +112,7 @@ export const japaneseForms: FormWording = {
     removed: (subject) => `${subject} を削除`,
     changed: (subject) => `${subject} を変更`,
   },
+  membership: 'メンバーまたはその順序',
   onlyLayout: 'コメントまたは書式のみの変更です。',
   moreChanges: (count) => `ほか ${count} 件`,
   older: '古いバージョンを表示',
