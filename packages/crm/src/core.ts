@@ -1,7 +1,13 @@
 /**
  * The manager without its I/O: the decision logic, the message codec and the state log format. The simulator uses it.
  */
-export { detectionSkewMs, placedPrimitives, settingsOfNode, stoppingBefore } from './configuration/index.ts';
+export {
+  detectionSkewMs,
+  type PlacedPrimitive,
+  placedPrimitives,
+  settingsOfNode,
+  stoppingBefore,
+} from './configuration/index.ts';
 export type { ClusterCommand, TicketState } from './contract/commands.ts';
 export type { JournalEntry } from './contract/journal.ts';
 export type { StatusView } from './contract/status-view.ts';

@@ -56,6 +56,12 @@ export const HealthProblem = Type.Object({
   nextStep: Type.Union([NextStep, Type.Null()]),
   services: Type.Array(Type.String(), { description: 'The affected services.' }),
   nodes: Type.Array(Type.String(), { description: 'The affected nodes.' }),
+  failure: Type.Optional(
+    Type.Object(
+      { resource: Type.String(), node: Type.String(), operation: Type.String() },
+      { description: 'The failed operation that `cause` describes.' },
+    ),
+  ),
   acknowledgeable: Type.Boolean(),
   acknowledgment: Type.Union([
     Type.Object({ by: Type.String(), reason: Type.String(), at: Type.String({ format: 'date-time' }) }),

@@ -61,7 +61,7 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     cluster,
     epochMs,
     localRole: localRole.state,
-    localRoleReason: localRole.reason,
+    localRoleReason: localRole.reason(inSync),
     isCurrent: inSync,
     isFrozen: freeze.isFrozen,
     state,

@@ -371,7 +371,7 @@ export class ManagerCore {
       quorate: this.quorate,
       isRecovered: this.#isRecovered,
       ready: inSync && isNodeOnline(state, this.#options.self.name),
-      reason: this.#localRole.reason,
+      reason: this.#localRole.reason(inSync),
       schedule: this.#options.environment.schedule,
       problems: () => this.status().verdict.problems,
     };

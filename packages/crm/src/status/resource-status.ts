@@ -214,6 +214,7 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   if (subject.stop && waitReason === null && activity?.activeOn.length === 0) {
     return t`stopped by ${describeRequester(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource ?? id}`;
   }
+  if (subject.operation?.kind === 'start' && !subject.isClone) return t`it is starting on ${subject.operation.node}`;
   const forMember = input.configuration && describeWaitForMember(input.state, input.configuration, id);
   const placement = renderPhrase(
     waitReason ?? forMember ?? (plan ? placementWords(model, plan, id) : t`it has not been scheduled yet`),

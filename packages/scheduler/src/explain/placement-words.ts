@@ -30,13 +30,25 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   if (!managed) return t`the cluster will not start or stop it`;
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return noQuorum();
-  const held = heldBackWords(model, plan, [assignment], resource);
+  const held = heldBackWords(model, plan, [assignment], resource) ?? changeWords(model, plan, resource, nextNode);
   if (held !== null) return held;
   const chosen = candidates.find(({ node }) => node === nextNode);
   const parts = (chosen?.contributions ?? [])
     .filter(({ score }) => score !== 0)
     .map((contribution) => scoreWords(nextNode, contribution));
   return parts.length === 0 ? t`the resource is assigned to ${nextNode}` : joinClauses(parts);
+}
+
+/** Describes the planned change of a resource that is not simply running. Its scores would not say why it is down. */
+function changeWords(model: ClusterModel, plan: Schedule, resource: string, node: string): string | null {
+  const entry = plan.summary.find((each) => each.resource === resource);
+  if (entry?.verb === 'Stop')
+    return withCauses(t`the resource must be stopped`, whyChanged(new PlanIndex(model, plan), resource));
+  if (!entry || !['Start', 'Recover', 'Restart', 'Move'].includes(entry.verb)) return null;
+  if (entry.blocked) return t`the resource cannot be started on ${node} yet`;
+  return entry.verb === 'Start'
+    ? t`the resource will be started on ${node}`
+    : t`the resource will be restarted on ${node}`;
 }
 
 function scoreWords(node: string, part: ScoreContribution): string {

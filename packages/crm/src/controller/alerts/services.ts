@@ -17,6 +17,7 @@ import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts'
 import { isOnline } from '../nodes/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
+import { describeResourceWait } from '../planning/resource-waits.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
 import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
@@ -289,15 +290,17 @@ interface Absence {
 }
 
 /** Returns the latest failure, unless the resource has recovered from it. `state` has only its records. */
-function unrecoveredFailure(state: ClusterState, { isFailed, placed }: Absence) {
+function unrecoveredFailure(state: ClusterState, { isFailed, placed, names }: Absence) {
   const failure = listFailures(state).at(-1);
   if (!failure || isFailed) return failure;
-  const failedAt = Math.max(...state.instances.flatMap(({ failures }) => failures.map(({ latest }) => latest.callId)));
   const recovery = placed.clone?.promotion ? 'promote' : 'start';
-  const hasRecovered = state.instances.some(({ history }) =>
-    history.some(({ operation, exitCode, callId }) => operation === recovery && exitCode === 0 && callId > failedAt),
+  // Fencing and probes discard the history that shows a recovery, but keep the failure.
+  const last = state.journal.findLast(
+    ({ kind, resource, node, data }) =>
+      names.includes(resource ?? '') &&
+      (kind === 'failure' ? node === failure.node : kind === 'operation-finished' && data.operation === recovery),
   );
-  return hasRecovered ? undefined : failure;
+  return last?.kind === 'failure' ? failure : undefined;
 }
 
 function outageCause({ state, configuration }: ServiceView, absence: Absence): OutageCause {
@@ -320,6 +323,9 @@ function outageCause({ state, configuration }: ServiceView, absence: Absence): O
     lastNode: record?.name ?? null,
     lastNodeState: record ? unavailability(state, record) : null,
     startingOn: start?.node ?? null,
-    blockedBy: state.blocked.find(({ resource }) => resource === placed.primitive.id)?.why ?? null,
+    // The recorded reason is from the last time that the cluster settled, and may have ended since.
+    blockedBy: state.settled
+      ? (state.blocked.find(({ resource }) => resource === placed.primitive.id)?.why ?? null)
+      : describeResourceWait(state, configuration, placed.primitive.id),
   };
 }

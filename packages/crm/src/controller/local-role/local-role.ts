@@ -19,8 +19,7 @@ function proposeToContinue({ epoch, round }: Replica, effects: Effects): void {
 }
 
 export class LocalRole {
-  /** The reason for the current state, as text for operators. */
-  reason = t`this node has not contacted the other nodes yet`;
+  #reason = t`this node has not contacted the other nodes yet`;
   #snapshot: SnapshotFrom<typeof localRoleMachine> = begin(localRoleMachine, undefined).snapshot;
   /** The peer that must be reported as powered off before this node may become the primary partition. */
   #unobservedPeer: string | null = null;
@@ -34,9 +33,15 @@ export class LocalRole {
     return this.#snapshot.value as LocalRoleState;
   }
 
+  /** The reason for the current state, as text for operators. A member keeps its role during a round, but is not in sync. */
+  reason(inSync: boolean): string {
+    const isInRound = !inSync && (this.state === 'member' || this.state === 'dc');
+    return isInRound ? t`the nodes are comparing their cluster states after a membership change` : this.#reason;
+  }
+
   take(event: LocalRoleEvent, reason: string, effects: Effects): void {
     this.#advance(event, effects);
-    this.reason = reason;
+    this.#reason = reason;
   }
 
   /** Applies the agreement that began the epoch. `name` is this node. */

@@ -64,6 +64,7 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
         nextStep: outageStep(facts, id, cause),
         services: facts.servicesWith(idsOf(all)),
         nodes: cause && 'node' in cause ? [cause.node] : [],
+        ...(cause?.type === 'failed' && { failure: cause }),
       };
     }),
   );

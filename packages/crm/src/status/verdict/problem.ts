@@ -38,6 +38,7 @@ export interface ProblemDraft {
   readonly nextStep: NextStep | null;
   readonly services?: readonly string[];
   readonly nodes?: readonly string[];
+  readonly failure?: NonNullable<HealthProblem['failure']>;
   /** Only this node knows of the problem, so the DC could not end an acknowledgment. */
   readonly isLocal?: boolean;
 }
@@ -63,7 +64,7 @@ function asSentence(text: string, names: ReadonlySet<string>): string {
 
 /** Completes a draft. `names` are the names of nodes, resources and devices. */
 export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>): HealthProblem {
-  const { kind, state = 'degraded', severity = 'warning', services = [], nodes = [], nextStep } = draft;
+  const { kind, state = 'degraded', severity = 'warning', services = [], nodes = [], nextStep, failure } = draft;
   const causes = new Set(draft.causes?.flatMap((cause) => (cause ? asSentence(translated(cause), names) : [])));
   const isTolerable = severity === 'warning' && state !== 'down' && state !== 'unknown';
   return {
@@ -76,6 +77,7 @@ export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>)
     nextStep,
     services: [...services],
     nodes: [...nodes],
+    ...(failure && { failure: { resource: failure.resource, node: failure.node, operation: failure.operation } }),
     acknowledgeable: isTolerable && nextStep !== null && !draft.isLocal,
     acknowledgment: null,
   };

@@ -158,6 +158,7 @@ function failureProblems({ status, failures, assessments, servicesWith }: Health
         {
           kind: 'failure',
           identity: [id, count, failure.at],
+          failure,
           summary: isCounted ? t`${id} has failed ${count} times on ${node}.` : t`${id} has failed on ${node}.`,
           causes: [describeOutageCause({ type: 'failed', ...failure }, 1)],
           nextStep: cleanupStep(id),

@@ -156,8 +156,8 @@ function sentenceAbout(lookup: PlanIndex, members: readonly ResourceAssignment[]
 }
 
 /**
- * Returns a sentence such as `web runs on alpha`. Group members that differ are listed as exceptions:
- * `site runs on alpha, but web runs nowhere`.
+ * Returns a sentence such as `web runs on alpha`. Group members that differ are listed as exceptions. A group with a
+ * member that runs nowhere is not said to run.
  */
 export function describeOutcome(lookup: PlanIndex, resource: string, name = resource): string {
   const primitives = Map.groupBy(lookup.members(resource), (each) => stripInstance(each.resource));
@@ -169,6 +169,10 @@ export function describeOutcome(lookup: PlanIndex, resource: string, name = reso
   });
   const [first, ...others] = outcomes.toSorted((left, right) => right.weight - left.weight);
   if (first === undefined) return t`the state of ${resource} is unknown`;
+  if (first.weight > 0 && others.some(({ weight }) => weight === 0)) {
+    const parts = [first, ...others].map(({ members, names }) => sentenceAbout(lookup, members, names));
+    return t`${name} is not fully running: ${joinClauses(parts)}`;
+  }
   const main = sentenceAbout(lookup, first.members, [name]);
   if (others.length === 0) return main;
   const exceptions = others.map(({ members, names }) => sentenceAbout(lookup, members, names));
