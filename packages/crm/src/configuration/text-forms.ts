@@ -309,7 +309,7 @@ function addressProblem(text: string, name: string): DocumentProblem | null {
     remedy: parseAddress(withoutPrefix)?.usable
       ? t`Write ${quoted(withoutPrefix)} without the prefix length.`
       : isHostName(text)
-        ? t`Write the IP address. nyxctl replaces a host name under \`links\` only if it resolves to one address that is not a loopback address.`
+        ? t`Write the IP address. \`nyxctl\` replaces a host name under \`links\` only if it resolves to one address that is not a loopback address.`
         : t`Write the node's IP address on that network.`,
   };
 }
