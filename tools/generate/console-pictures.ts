@@ -57,7 +57,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
     await page.getByRole('button', { name: 'Test now' }).first().click();
     await page.locator('.outcome p').waitFor();
   },
-  panel: at('#/cluster/resource/res_nginx', '.panel .facts'),
+  panel: at('#/cluster/resource/res_nginx', '.panel .properties'),
   async act(page) {
     await page.getByRole('button', { name: 'Move to' }).click();
     await page.locator('.consequences').waitFor();

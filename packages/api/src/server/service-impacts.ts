@@ -5,14 +5,11 @@ import { listed, t } from '@nyx/foundation';
 type Placement = WhatIfAnswer['placements'][number];
 
 /** The scheduler assumes that fencing works. Where the manager knows better, the resources stay where they were. */
-function withTakeoverGap(answer: WhatIfAnswer, { takeoverGaps, resources, services }: StatusView): WhatIfAnswer {
+function withTakeoverGap(answer: WhatIfAnswer, { takeoverGaps, resources }: StatusView): WhatIfAnswer {
   const gap = takeoverGaps?.find(({ node }) => answer.lostNodes.includes(node));
   // Another assumption, such as the end of a standby, may close the gap.
   if (!gap || answer.assumed.length > 1) return answer;
-  const held = new Set([
-    ...resources.filter(({ id, group }) => gap.resources.includes(group ?? id)).map(({ id }) => id),
-    ...services.filter(({ id }) => gap.resources.includes(id)).flatMap(({ dependencies }) => dependencies),
-  ]);
+  const held = new Set(resources.filter(({ id, group }) => gap.resources.includes(group ?? id)).map(({ id }) => id));
   const placements = answer.placements.map((each): Placement => {
     if (each.impact !== 'interrupted' || !held.has(each.resource)) return each;
     return { ...each, after: each.before.filter(({ node }) => node !== gap.node), impact: 'down' };

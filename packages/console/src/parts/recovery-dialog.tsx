@@ -21,7 +21,7 @@ function Evidence({ node: { name, how, at, addresses, answers, mayRun } }: { rea
   return (
     <section class="consequences">
       <h3>{name}</h3>
-      <dl class="facts">
+      <dl class="properties">
         <dt>{t.lastState}</dt>
         <dd>{at === null ? how : `${moment(at, minuteMs.value)} ${how}`}</dd>
         <dt>{t.responding}</dt>

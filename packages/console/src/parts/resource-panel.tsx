@@ -159,8 +159,8 @@ const settingRows = (settings: object, parent = ''): ComponentChildren =>
     const isMember = parent === 'group' && isMapping(value);
     return (
       <Fragment key={key}>
-        <dt class={isMember ? 'member' : undefined}>{key === 'agent' ? detailTexts().agent : key}</dt>
-        <dd>{isMember ? <dl class="facts">{settingRows(value)}</dl> : inline(value)}</dd>
+        <dt class={isMember ? 'part' : undefined}>{key === 'agent' ? detailTexts().agent : key}</dt>
+        <dd>{isMember ? <dl class="properties">{settingRows(value)}</dl> : inline(value)}</dd>
       </Fragment>
     );
   });
@@ -202,7 +202,9 @@ function Details({ id, members }: Subject) {
         </Section>
       )}
       <Section title={t.settings}>
-        <dl class="facts">{settingRows({ ...details.settings, ...(detection && { [t.detection]: detection }) })}</dl>
+        <dl class="properties">
+          {settingRows({ ...details.settings, ...(detection && { [t.detection]: detection }) })}
+        </dl>
       </Section>
       <Section title={t.constraints}>
         <ul class="constraints">

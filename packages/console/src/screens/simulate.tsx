@@ -145,8 +145,11 @@ const Matrix = ({
 const Picker = ({ questions, chosen, toggle }: Choice) => (
   <label>
     {simulateTexts().resource}
-    <select value={chosen} onChange={({ currentTarget }) => toggle(currentTarget.value)}>
-      {[{ title: '–', assume: '' }, ...questions].map(({ title, assume }) => (
+    <select
+      value={questions.some(({ assume }) => assume === chosen) ? chosen : ''}
+      onChange={({ currentTarget }) => toggle(currentTarget.value)}
+    >
+      {[{ title: simulateTexts().select, assume: '' }, ...questions].map(({ title, assume }) => (
         <option key={assume} value={assume}>
           {title}
         </option>
@@ -161,8 +164,8 @@ export function SimulateScreen({ status }: { readonly status: StatusView }) {
   const isSmall = fitsDiagram(status);
   const ofResources = resourceFailures(status);
   const questions = [...clusterFailures(status), ...ofResources.filter(({ assume }) => isSmall || assume === chosen)];
-  const outcomes = useOutcomes(status, questions);
   const question = questions.find(({ assume }) => assume === chosen);
+  const outcomes = useOutcomes(status, question ? [question, ...questions] : questions);
   const outcome = outcomes.get(chosen);
   const answer = outcome instanceof ApiError ? undefined : outcome;
   const toggle = (assume: string): void => setChosen(chosen === assume ? '' : assume);
