@@ -80,7 +80,10 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
       .waitFor();
     await page.locator('select:has([value="ja"])').selectOption('ja', { force: true });
     const english = async () =>
-      (await page.locator('.body').innerText()).replace(/nyxctl [ -~]*/g, '').match(/.*[a-z]+ [a-z]+ [a-z]+.*/g);
+      (await page.locator('.body').allInnerTexts())
+        .join()
+        .replace(/nyxctl [ -~]*/g, '')
+        .match(/.*[a-z]+ [a-z]+ [a-z]+.*/g);
     await page
       .getByRole('complementary')
       .getByText(/で稼働/)

@@ -26,12 +26,9 @@ const COMMAND = /(nyxctl|journalctl|systemctl|drbdadm) [ -~]*/g;
 const FOREIGN = /the device does not answer|connection refused|it failed|no space is left in \/run|E[A-Z]+: [a-z -]+/gi;
 const hasEnglish = (text: string): boolean => /[a-z]{2} [a-z]{2}/i.test(text.replace(COMMAND, '').replace(FOREIGN, ''));
 
-/** The fields whose values are for programs. */
-const IDENTIFIERS = ['id', 'by', 'watchedBy'];
-
 function stringsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value];
-  return Object.entries(value ?? {}).flatMap(([key, each]) => (IDENTIFIERS.includes(key) ? [] : stringsIn(each)));
+  return Object.entries(value ?? {}).flatMap(([key, each]) => (key === 'id' ? [] : stringsIn(each)));
 }
 
 test.each(SCRIPTS)(

@@ -14,6 +14,7 @@ import { sharedNames } from './shared-names.ts';
 import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
 import { testsWithoutTime } from './tests-without-time.ts';
+import { untranslated } from './untranslated.ts';
 import { words } from './words.ts';
 
 /** A rule that returns the violations in one file. */
@@ -25,6 +26,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'blocking-io': blockingIo,
   'file-creation': fileCreation,
   'message-catalog': messageCatalog,
+  untranslated,
   sizes,
   words,
   'retired-terms': retiredTerms,

@@ -2,15 +2,24 @@
 import { isNode, isTest, type RepositoryFile, type SourceFile, type SyntaxNode, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
-const TRANSLATED = /^packages\/(SCOPE)/;
+const TRANSLATED = [
+  /^packages\/agents\/src\/(io\/|core\/(alert|unit-state|unit-hazards|fence-protocol))/,
+  /^packages\/api\/src\/(access|listener|server)\/(?!.*(metrics|openapi))/,
+  /^packages\/api\/src\/(io\/(sessions|passwords|remote-access|(site-)?certificate)|routes\/(?!health|registry|resource-routes))/,
+  /^packages\/crm\/src\/(configuration\/checks|controller|history|query-worker|reporting|status)\/(?!invariants)/,
+  /^packages\/daemon\/src\/(equipment|network\/)/,
+  /^packages\/doctor\/src\/core\/(?!preflight)/,
+  /^packages\/membership\/src\/core\/(links|quorum)\//,
+];
 
 /** Three words in a row, or two next to a value. `_` stands for a value. */
 const PROSE = /[a-z_]+[,:;]? [a-z]+[,:;]? [a-z_]|[a-z]+ _ [a-z]/i;
-const COMMAND = /^(nyxctl|systemctl|journalctl|drbdadm|apt|ip|chmod|chown) /;
+/** Shell commands, lists of keywords and the name of an access level. */
+const VERBATIM = /^(nyxctl|systemctl|journalctl|drbdadm|update-rc\.d) |^(\S+, )+\S+$|^viewer or peer$/;
 
-/** Calls whose text is for developers, for the log or for the OpenAPI document. */
-const ENGLISH_CALL = /^(assert\w*|invariant|Error|guard|raise|change|adoptState|log|createMachine)$/;
-const ENGLISH_KEY = /^(description|schema)$/;
+/** Calls whose text is for developers, the log or a shell. */
+const ENGLISH_CALL = /^(assert\w*|invariant|Error|guard|raise|change|adoptState|log|createMachine|acceptAt)$/;
+const ENGLISH_NAME = /^(command|description|logLine|schema|untriedBecause)$/;
 
 const nameOf = (node: unknown): string => (isNode(node) ? String(node.name ?? nameOf(node.property)) : '');
 
@@ -32,7 +41,12 @@ export function proseIn({ root }: SourceFile): readonly Prose[] {
   const exempt = new Set<SyntaxNode | null>();
   walk(root, (node, parent) => {
     const isInExempt = exempt.has(parent) && !node.type.endsWith('FunctionExpression');
-    if (isInExempt || ENGLISH_CALL.test(nameOf(node.callee)) || ENGLISH_KEY.test(nameOf(node.key))) exempt.add(node);
+    if (
+      isInExempt ||
+      ENGLISH_CALL.test(nameOf(node.callee)) ||
+      ENGLISH_NAME.test(nameOf(node.key ?? (node.init && node.id)))
+    )
+      exempt.add(node);
     const text = textOf(node);
     if (!exempt.has(node) && PROSE.test(text)) found.push({ node, text, isTagged: nameOf(parent?.tag) === 't' });
   });
@@ -40,9 +54,9 @@ export function proseIn({ root }: SourceFile): readonly Prose[] {
 }
 
 export function untranslated({ path, source }: RepositoryFile): readonly Violation[] {
-  if (!source || isTest(path) || !TRANSLATED.test(path)) return [];
+  if (!source || isTest(path) || !TRANSLATED.some((pattern) => pattern.test(path))) return [];
   return proseIn(source)
-    .filter(({ text, isTagged }) => !isTagged && !COMMAND.test(text))
+    .filter(({ text, isTagged }) => !isTagged && !VERBATIM.test(text))
     .map(({ node, text }) => ({
       path,
       line: source.lineAt(node.start),

@@ -69,7 +69,7 @@ function withSettings(document: string, entry: DocumentEntry, change: NamedEntry
     const operation = operationAt(entry, path);
     const isLast =
       operation?.length === path.length - 1 && Object.keys(writtenValue(text, operation) ?? {}).length === 1;
-    if (writtenValue(text, path) === undefined) note(`${key} is not set for ${id || noun} in the configuration.`);
+    if (writtenValue(text, path) === undefined) note(t`${key} is not set for ${id || noun} in the configuration.`);
     else text = editDocument(text, [{ type: 'remove', path: isLast ? operation : path }]);
   }
   return text;
@@ -112,7 +112,7 @@ function withEntry(document: string, change: NamedEntryChange, note: Note): stri
       'NYX_CLI_ENTRY_EXISTS',
       t`The configuration already has an entry named ${id}, with other settings.`,
       {
-        remedy: `To replace the whole entry, add --replace. To change single settings: nyxctl ${noun} set ${id} KEY=VALUE`,
+        remedy: t`To replace the whole entry, add --replace. To change single settings: nyxctl ${noun} set ${id} KEY=VALUE`,
       },
     );
   }

@@ -3,7 +3,7 @@
  * `resources.web.parameters.port`, or the equivalent path if `web` is in a group or clone.
  */
 
-import { NyxError, nearestWord } from '@nyx/foundation';
+import { joinSentences, NyxError, nearestWord, t } from '@nyx/foundation';
 import {
   type DocumentEdit,
   type DocumentPath,
@@ -80,7 +80,10 @@ export function entriesIn(document: string, noun: Noun): ReadonlyMap<string, Doc
 
 export function unknownEntry(document: string, noun: Noun, id: string): string {
   const near = nearestWord(id, [...entriesIn(document, noun).keys()]);
-  return `Unknown ${noun === 'fence' ? 'fence device' : noun} "${id}".${near === null ? '' : ` Did you mean ${near}?`}`;
+  return joinSentences([
+    noun === 'fence' ? t`Unknown fence device "${id}".` : t`Unknown ${noun} "${id}".`,
+    near && t`Did you mean ${near}?`,
+  ]);
 }
 
 /** Returns the entry with this ID. Throws if the configuration has no such entry. */

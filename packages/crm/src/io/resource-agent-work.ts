@@ -183,7 +183,7 @@ export class ResourceAgentRunner {
 
   #detection(resource: string): string | null {
     try {
-      return this.#ports.executor.deathDetection(resource).by === 'kernel event' ? 'kernel event' : null;
+      return this.#ports.executor.deathDetection(resource).by === 'kernel event' ? t`kernel event` : null;
     } catch {
       return null;
     }

@@ -3,6 +3,7 @@
  * nodes with the same state differ only in their local observations.
  */
 
+import { t } from '@nyx/foundation';
 import type { NodeState, NodeStatus, StatusView } from '../contract/status-view.ts';
 import type { WitnessStatus } from '../contract/witness-status.ts';
 import { isRuledOutWhenReady } from '../controller/alerts/readiness.ts';
@@ -116,9 +117,9 @@ function ticketStatuses({ state, configuration }: StatusInput): Pick<StatusView,
 }
 
 function quorumReason({ membership, isRecovered }: StatusInput): string {
-  if (!membership) return 'the membership layer has not reported the quorum state yet';
+  if (!membership) return t`the membership layer has not reported the quorum state yet`;
   const { quorate, reason } = membership.quorum;
-  return isRecovered && !quorate ? 'an operator confirmed that the other nodes are powered off' : reason;
+  return isRecovered && !quorate ? t`an operator confirmed that the other nodes are powered off` : reason;
 }
 
 /** The ring gives quorum to either of two nodes. With a witness, a lone node has it only if it may continue. */

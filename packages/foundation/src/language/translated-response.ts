@@ -5,7 +5,7 @@ import { selectedLanguage, translated } from './message.ts';
 const MESSAGE_FIELDS = new Set([
   ...['answers', 'blockedBy', 'cause', 'detail', 'error', 'exitReason', 'headline', 'how', 'lastError', 'message'],
   ...['origin', 'passed', 'pending', 'reason', 'remarks', 'remedy', 'risk', 'sentence', 'summary', 'problem', 'why'],
-  ...['assumed', 'witness'],
+  ...['assumed', 'detection', 'witness'],
 ]);
 /** The fields whose content is for programs, or is named by the operator. */
 const DATA_FIELDS = new Set(['attributes', 'data', 'meta', 'object', 'parameters', 'params', 'settings']);

@@ -1,0 +1,32 @@
+import { translated } from '@nyx/foundation';
+import { assert, expect, it } from 'vitest';
+import { readConfiguration } from '../configuration/index.ts';
+import type { AlertPort } from '../ports.ts';
+import { deliverAlert } from './alerts.ts';
+
+const DOCUMENT = `
+cluster: shop
+nodes: { alpha: { id: 1, links: [10.0.0.1] } }
+fencing: unfenced
+alerts:
+  tokyo: { to: mail, recipients: [root], language: ja }
+  london: { to: mail, recipients: [root] }
+`;
+
+it('gives each recipient its own language, which needs feature level 5', async () => {
+  const read = readConfiguration(DOCUMENT, 'nyx.yaml');
+  assert(read.ok, JSON.stringify(read));
+  expect(read.featureLevel).toBe(5);
+  const texts: unknown[] = [];
+  const sender: AlertPort = {
+    async send({ payload, localize }) {
+      texts.push(localize?.(() => translated(payload.text)));
+      return { delivered: true };
+    },
+  };
+  const text = 'This is a test alert sent by root from alpha. No action is needed.';
+  const event = { kind: 'test', event: 'test', seq: 0, at: '', node: null, nodeId: null, resource: null } as const;
+  for (const alert of read.configuration.alerts)
+    await deliverAlert({ sender, resolveSecret: async () => '' }, alert, { ...event, cluster: 'shop', text, data: {} });
+  expect(texts).toEqual(['これは root が alpha から送信したテストアラートです。対応は不要です。', text]);
+});
