@@ -23,7 +23,8 @@ const SCRIPTS = process.env.NYX_TEST_ALL_SCRIPTS
 
 const COMMAND = /(nyxctl|journalctl|systemctl|drbdadm) [ -~]*/g;
 /** The output of the simulated agents, devices and disks. */
-const FOREIGN = /the device does not answer|connection refused|it failed|no space is left in \/run|E[A-Z]+: [a-z -]+/gi;
+const FOREIGN =
+  /the device does not answer|connection refused|reservation conflict|it failed|no space is left in \/run|E[A-Z]+: [a-z -]+/gi;
 const hasEnglish = (text: string): boolean => /[a-z]{2} [a-z]{2}/i.test(text.replace(COMMAND, '').replace(FOREIGN, ''));
 
 function stringsIn(value: unknown): readonly string[] {

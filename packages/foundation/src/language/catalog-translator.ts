@@ -116,13 +116,14 @@ class MessageParser {
     if (part === undefined) return text === '' ? { result: [], foreignLength: 0 } : null;
     const mayBeForeign =
       pattern.literalLength >= DISTINCTIVE_LENGTH || OPENS_QUOTATION.test(pattern.parts[index - 1] ?? '');
+    const isShort = !mayBeForeign || (index === 1 && wordsOf(pattern.parts.join(' ')).length <= 3);
     // A value that the translation omits is one word of English grammar. Anything longer would be lost.
     const isOmitted = !pattern.translation.includes(`{${index - 1}}`);
     let best: Reading<string[]> | null = null;
     let end = text.indexOf(part, index === pattern.parts.length - 1 ? text.length - part.length : 0);
     while (end >= 0 && best?.foreignLength !== 0 && ++this.#steps <= STEPS_MAX) {
       if (isOmitted && text.slice(0, end).includes(' ')) break;
-      const isProse = !mayBeForeign && !isOmitted && NOT_A_NAME.test(text.slice(0, end));
+      const isProse = isShort && !isOmitted && NOT_A_NAME.test(text.slice(0, end));
       const rest = isProse ? null : this.#values(pattern, index + 1, text.slice(end + part.length));
       const value = rest && this.#value(text.slice(0, end), mayBeForeign, pattern.takesClause[index - 1]);
       if (rest && value) {
