@@ -77,7 +77,7 @@ function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterComma
   if (command.type === 'recover' && basis.isWaiting) return recoveryRefusal(context, command.confirm);
   const { state, configuration, environment, sender } = context;
   const refusal = refusalBeforeSending(
-    { ...basis, state, configuration, schedule: environment.schedule },
+    { ...basis, state, configuration, schedule: environment.schedule, problems: () => [] },
     command,
     sender,
   );
