@@ -1,6 +1,5 @@
 # Prometheus alert rules for Nyx: rule_files: [nyx-alerts.yaml]. Give each cluster its own job label.
 # The rules use the worst value that any node reports, because a dead or partitioned node reports nothing or stale data.
-# `unless ... nyx_problems ... == 0` silences a rule while all problems of its kind are acknowledged.
 groups:
   - name: nyx
     rules:
@@ -37,7 +36,7 @@ groups:
           description: "The node cannot start resources until it has quorum. If you have verified that the other nodes are off, run: nyxctl recover"
 
       - alert: NyxNodeLost
-        expr: max by (job, node) (nyx_node_state{state=~"lost|fencing|fenced"} and on (job, instance) nyx_quorate == 1) == 1 unless on (job) max by (job) (nyx_problems{kind="node"}) == 0
+        expr: max by (job, node) (nyx_node_state{state=~"lost|fencing|fenced"} and on (job, instance) nyx_quorate == 1) == 1 unless on (job) nyx_problems_acknowledged{kind="node"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -53,7 +52,7 @@ groups:
           description: "If this node failed now, a service of {{ $labels.job }} would stay down. For the reason, run: nyxctl status"
 
       - alert: NyxFenceDeviceFailing
-        expr: min by (job, device) (nyx_fencing_device_up) == 0 unless on (job) max by (job) (nyx_problems{kind="device"}) == 0
+        expr: min by (job, device) (nyx_fencing_device_up) == 0 unless on (job) nyx_problems_acknowledged{kind="device"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -61,7 +60,7 @@ groups:
           description: "If a target of this device fails, failover may be blocked. On any node, run: nyxctl doctor"
 
       - alert: NyxWitnessUnusable
-        expr: min by (job, node) (nyx_witness_up) == 0 unless on (job) max by (job) (nyx_problems{kind="witness"}) == 0
+        expr: min by (job, node) (nyx_witness_up) == 0 unless on (job) nyx_problems_acknowledged{kind="witness"} == 1
         for: 2m
         labels: { severity: warning }
         annotations:
@@ -69,7 +68,7 @@ groups:
           description: "Failover may be blocked. For the reason and the consequence, run: nyxctl status"
 
       - alert: NyxWitnessNotReady
-        expr: max by (job, state) (nyx_witness_state{state=~"changing|degraded|disarmed"}) == 1 unless on (job) max by (job) (nyx_problems{kind="witness"}) == 0
+        expr: max by (job, state) (nyx_witness_state{state=~"changing|degraded|disarmed"}) == 1 unless on (job) nyx_problems_acknowledged{kind="witness"} == 1
         for: 1h
         labels: { severity: warning }
         annotations:
@@ -77,7 +76,7 @@ groups:
           description: "Failover may need an operator. On any node, run: nyxctl status"
 
       - alert: NyxUnfenced
-        expr: min by (job) (nyx_fencing_enabled) == 0 unless on (job) max by (job) (nyx_problems{kind="unfenced"}) == 0
+        expr: min by (job) (nyx_fencing_enabled) == 0 unless on (job) nyx_problems_acknowledged{kind="unfenced"} == 1
         for: 1h
         labels: { severity: warning }
         annotations:
@@ -90,7 +89,7 @@ groups:
             nyx_link_up
             and on (job, instance, peer)
             label_replace(nyx_node_state{state=~"online|standby"} == 1, "peer", "$1", "node", "(.*)")
-          ) == 0 unless on (job) max by (job) (nyx_problems{kind="link"}) == 0
+          ) == 0 unless on (job) nyx_problems_acknowledged{kind="link"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:

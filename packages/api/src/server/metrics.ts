@@ -14,6 +14,7 @@ import {
   type StatusView,
   WitnessStatus,
 } from '@nyx/crm/contract';
+import { PROBLEM_KINDS } from '@nyx/crm/verdict';
 import { drbdMetrics } from './drbd-metrics.ts';
 import { haClusterMetrics } from './ha-cluster-metrics.ts';
 import { family, gauge, type Sample } from './metrics-text.ts';
@@ -223,7 +224,10 @@ function serviceMetrics({ nodes, services, verdict, quorum, dc }: StatusView): s
   const isDown = ({ state, severity }: ServiceStatus): boolean =>
     severity === 'critical' && (state === 'down' || (state === 'unknown' && quorum.quorate && dc !== null));
   const exposed = new Set(services.flatMap((service) => (service.state === 'no-redundancy' ? service.nodes : [])));
-  const problems = Map.groupBy(verdict.problems, ({ id }) => id.slice(0, id.indexOf('-')));
+  const byKind = PROBLEM_KINDS.map((kind) => {
+    const all = verdict.problems.filter(({ id }) => id.startsWith(`${kind}-`));
+    return { kind, total: all.length, open: all.filter(({ acknowledgment }) => !acknowledgment).length };
+  });
   return [
     family(
       'nyx_cluster_state',
@@ -240,8 +244,14 @@ function serviceMetrics({ nodes, services, verdict, quorum, dc }: StatusView): s
     family(
       'nyx_problems',
       'gauge',
-      'The number of unacknowledged problems, for each kind that the cluster has.',
-      [...problems].map(([kind, all]) => [{ kind }, all.filter(({ acknowledgment }) => !acknowledgment).length]),
+      'The number of unacknowledged problems of the kind.',
+      byKind.map(({ kind, open }) => [{ kind }, open]),
+    ),
+    family(
+      'nyx_problems_acknowledged',
+      'gauge',
+      '1 if there are problems of the kind, and all of them are acknowledged.',
+      byKind.map(({ kind, total, open }) => [{ kind }, Number(total > 0 && open === 0)]),
     ),
     family(
       'nyx_service_state',

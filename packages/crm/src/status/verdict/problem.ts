@@ -16,14 +16,14 @@ import type {
 } from '../../contract/verdict.ts';
 
 /** The prefixes of problem ids. Among problems of equal severity and state, an earlier kind ranks first. */
-const KINDS = [
+export const PROBLEM_KINDS = [
   ...(['manager', 'quorum', 'fencing', 'outage', 'resource', 'maintenance', 'stop', 'node', 'standby'] as const),
   ...(['unfenced', 'device', 'witness', 'data', 'link', 'warning', 'failure', 'failover', 'busy'] as const),
 ];
 
 /** A problem before it has an id and an acknowledgment. The defaults describe a warning that degrades the cluster. */
 export interface ProblemDraft {
-  readonly kind: (typeof KINDS)[number];
+  readonly kind: (typeof PROBLEM_KINDS)[number];
   /** The values that identify the cause, in any language and on any node. A change ends an acknowledgment. */
   readonly identity: readonly unknown[];
   readonly state?: HealthState;
@@ -92,7 +92,7 @@ export const worstState = (all: readonly { readonly state: HealthState }[]): Hea
 export const worstSeverity = (all: readonly { readonly severity: HealthSeverity }[]): HealthSeverity =>
   SEVERITIES.find((severity) => all.some((each) => each.severity === severity)) ?? 'ok';
 
-const kindRank = ({ id }: HealthProblem): number => KINDS.findIndex((kind) => id.startsWith(kind));
+const kindRank = ({ id }: HealthProblem): number => PROBLEM_KINDS.findIndex((kind) => id.startsWith(kind));
 
 /** Ranks the problems. `resting` is the state of the cluster if all of them are acknowledged. */
 export function rankProblems(
