@@ -69,6 +69,33 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     await page.locator('.verdict[data-state="no-redundancy"]').waitFor();
   });
 
+  it('adds an address to the middle of a group with a form, on a phone in Japanese, and removes it', async () => {
+    const { session, visitor } = bed();
+    const configured = async () => (await session.lab.api('nyx-primary').configuration()).document;
+    const before = await configured();
+    const page = await visitor.enter('nyx-primary', { locale: 'ja', viewport: { width: 390, height: 664 } });
+    const dialog = page.getByRole('dialog');
+    const press = (name: string) => dialog.getByRole('button', { name }).click();
+    await pressInPanel(page, 'resource/print-service', 'メンバーを追加');
+    await press('IPaddr2');
+    await dialog.getByLabel('名前').fill('fax-address');
+    await dialog.getByLabel('グループ内の位置').selectOption('print-legacy-address');
+    await press('プレビュー');
+    await dialog.locator('[aria-invalid="true"]:focus').fill('192.168.2.230');
+    await press('プレビュー');
+    await dialog.locator('li[data-tone="warn"]', { hasText: 'print-spooler' }).waitFor();
+    await press('適用');
+    await dialog.getByText(/^fax-address は .* で稼働中です/).waitFor();
+    expect(await configured()).toMatch(/print-legacy-address.*\n +fax-address.*ip: 192.168.2.230.*\n +print-spooler/);
+    await press('閉じる');
+
+    await pressInPanel(page, 'resource/fax-address', '編集');
+    await press('削除');
+    await dialog.getByLabel('理由').press('Enter');
+    await press('閉じる');
+    expect(await configured()).toBe(before);
+  });
+
   it('has no accessibility violations', async () => {
     const { visitor } = bed();
     expect(await visitor.barriersOf(await visitor.enter('nyx-primary'))).toEqual([]);

@@ -102,6 +102,37 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     }
   });
 
+  it('stores the password of a fence device as a secret on all nodes, and keeps a concurrent change', async () => {
+    const { session, visitor } = bed();
+    const [node, password] = ['nyx-primary', " it's hidden "];
+    const { version } = await session.lab.api(node).configuration();
+    const page = await visitor.enter(node);
+    const dialog = page.getByRole('dialog');
+    const press = (name: string) => dialog.getByRole('button', { name }).click();
+    await page.getByRole('button', { name: 'Add…' }).click();
+    await press('Fence device');
+    await dialog.getByLabel('Agent').fill('ipmilan');
+    await dialog.getByRole('button', { name: 'fence_ipmilan', exact: true }).click();
+    for (const [label, value] of Object.entries({ Name: 'bmc', ip: '127.0.0.1', password }))
+      await dialog.getByLabel(label, { exact: true }).fill(value);
+    await dialog.getByRole('checkbox', { name: node }).check();
+    await session.nyxctl(node, 'defaults', 'set', 'priority=1');
+    for (const name of ['Preview', 'Reload and keep my input', 'Preview']) await press(name);
+    const commands = await dialog.locator('.command').innerText();
+    for (const name of ['Apply', 'Close']) await press(name);
+
+    const secret = /secret add (\S+)/.exec(commands)?.[1] ?? '';
+    const { document } = await session.lab.api(node).configuration();
+    for (const part of ['priority: 1', `password: { secret: ${secret} }`]) expect(document).toContain(part);
+    expect(document + commands).not.toContain('hidden');
+    const add = (value: string) => session.lab.exec(node, ['nyxctl', 'secret', 'add', secret], `${value}\n`);
+    expect((await add(password)).stdout).toContain('unchanged');
+    expect((await add('another')).stderr).toContain('already exists');
+    for (const each of session.nodes)
+      expect((await session.lab.exec(each, ['cat', `/etc/nyx/secrets/${secret}`])).stdout).toBe(password);
+    await session.nyxctl(node, 'config', 'restore', String(version));
+  });
+
   it('has no accessibility violations', async () => {
     const { visitor } = bed();
     expect(await visitor.barriersOf(await visitor.enter('nyx-primary'))).toEqual([]);

@@ -89,13 +89,14 @@ async function fill(subject: string, inputs: Inputs) {
 async function submitted(subject: string, inputs: Inputs): Promise<string> {
   const { proposal, problems } = await fill(subject, inputs);
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([]);
-  const { command = '', document = '', origin } = proposal ?? {};
+  const { command = '', data } = proposal ?? {};
+  const document = data?.document ?? '';
   const script = `nyxctl() { printf '%s\\0' "$@"; }; ${withReason(command, "-it's $late")}`;
   const { code, stderr } = await bed.ask(
     ...execFileSync('bash', ['-c', script], { encoding: 'utf8' }).split('\0').slice(0, -1),
   );
   expect(code, command + stderr).toBe(0);
-  expect(bed.service.commands.pop(), command).toEqual({ type: 'configure', document, origin, base: 4 });
+  expect(bed.service.commands.pop(), command).toEqual({ type: 'configure', ...data });
   for (const comment of DOCUMENT.match(/#.*/g) ?? []) expect(document).toContain(comment);
   expect(command + document).not.toMatch(/REDACTED|typed-secret/);
   return document;
@@ -180,7 +181,7 @@ it.each([
 ])('shows no secret, and changes nothing without input: %s', async (subject) => {
   const { fields, proposal } = await fill(subject, {});
   expect(JSON.stringify(fields)).not.toContain('inline-');
-  expect(proposal?.document).toBe(DOCUMENT);
+  expect(proposal?.data.document).toBe(DOCUMENT);
 });
 
 it.each<[string, Inputs, string]>([

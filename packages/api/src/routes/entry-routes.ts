@@ -24,7 +24,7 @@ export const entryRoutes: RoutePlugin = async (app, { service }) => {
       schema: {
         operationId: 'draftConfiguration',
         summary: 'Preview a change of one entry, and get the edited configuration',
-        description: 'To apply the proposal, store its secrets, and then put its document with the same `base`.',
+        description: 'To apply the proposal, store its secrets, and then send its `data` to `PUT configuration`.',
         tags: ['configuration'],
         body: EntryDraftRequest,
         response: { 200: EntryDraft },

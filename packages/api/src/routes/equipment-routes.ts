@@ -48,6 +48,7 @@ export const secretRoutes: RoutePlugin = async (app, { equipment }) => {
   app.put(
     '/secrets/:name',
     {
+      config: { keepsBody: true },
       schema: {
         operationId: 'addSecret',
         summary: 'Store a secret on all online nodes',

@@ -10,6 +10,7 @@ import type {
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { FormButton, type FormSubject, openForm } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';
+import { untilAnswered } from '../parts/queries.ts';
 import { ApiError, get, post } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
@@ -39,7 +40,6 @@ interface StepProperties {
 }
 
 interface Preview extends Required<EntryDraft> {
-  readonly base: number;
   readonly secrets: Readonly<Record<string, string>>;
   readonly isRemoval: boolean;
 }
@@ -52,13 +52,13 @@ function PreviewStep({
   close,
 }: StepProperties & { readonly preview: Preview; readonly back: () => void }) {
   const t = formTexts();
-  const { base, secrets, isRemoval } = preview;
-  const { document, origin, plan, command, differences } = preview.proposal;
+  const { secrets, isRemoval } = preview;
+  const { data, plan, command, differences } = preview.proposal;
   const [result, setResult] = useState<AppliedChange | null>(null);
   const [isRefused, setRefused] = useState(plan.refusal !== null);
   if (result) return <DialogResult result={result} isBrief close={close} />;
   // The form moves on to a newer version only after the user has seen that there is one.
-  const isOvertaken = isRefused && Math.max(plan.version, status.configuration.version) > base;
+  const isOvertaken = isRefused && Math.max(plan.version, status.configuration.version) > data.base;
   const leave = async (): Promise<void> => {
     if (isOvertaken) await reload();
     back();
@@ -84,14 +84,14 @@ function PreviewStep({
         <PlanView plan={plan} />
       )}
       <ApplyForm
-        change={plan.changed ? { document, origin, base } : null}
+        change={plan.changed && !isOvertaken ? data : null}
         command={plan.changed ? command : ''}
         secrets={secrets}
         words={isRemoval ? t.remove : undefined}
         onApplied={setResult}
         onRefused={() => setRefused(true)}
       >
-        <button type="button" class={isOvertaken ? '' : 'quiet'} onClick={leave}>
+        <button type="button" class={isOvertaken ? 'main' : 'quiet'} onClick={leave}>
           {isOvertaken ? t.reload : t.back}
         </button>
       </ApplyForm>
@@ -147,7 +147,7 @@ async function draftOf(
       Object.entries(proposal.secrets).map(([key, name]) => [name, values[key] ?? '']),
     );
     const isRemoval = change.noun === 'constraint' ? change.add === undefined : change.verb === 'remove';
-    return { problems: isRemoval ? [] : problems, preview: { problems, proposal, base, secrets, isRemoval } };
+    return { problems: isRemoval ? [] : problems, preview: { problems, proposal, secrets, isRemoval } };
   } catch (error) {
     const { message, remedy } = asApiError(error);
     return { problems: [{ severity: 'error', field: '', message, remedy }] };
@@ -265,8 +265,13 @@ const Unavailable = ({ error, close }: { readonly error: ApiError | null; readon
 export function FormDialog({ status }: { readonly status: StatusView }) {
   const t = formTexts();
   const [entries, setEntries] = useState<EditableEntries | ApiError | null>(null);
-  const reload = () => get<EditableEntries>('configuration/entries').catch(asApiError).then(setEntries);
-  useEffect(() => void reload(), []);
+  const [closing] = useState(() => new AbortController());
+  const reload = () =>
+    untilAnswered(() => get<EditableEntries>('configuration/entries'), closing.signal).then(setEntries, () => {});
+  useEffect(() => {
+    void reload();
+    return () => closing.abort();
+  }, []);
   const subject = openForm.value;
   if (subject === null) return null;
   return (

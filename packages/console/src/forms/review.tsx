@@ -10,6 +10,8 @@ import type {
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { withReason } from '../model/acts.ts';
+import { PlanEffects } from '../parts/plan-effects.tsx';
+import { untilAnswered } from '../parts/queries.ts';
 import { ApiError, get, put } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
@@ -17,13 +19,13 @@ import { texts } from '../texts/index.ts';
 export const asApiError = (error: unknown): ApiError =>
   error instanceof ApiError ? error : new ApiError(0, texts().page.failed);
 
-/** Returns the answer to `GET path`, or `null` while it loads. A change of `round` loads it again. */
+/** Returns the answer to `GET path`, or `null` while it loads. Only a change of `round` loads it again. */
 export function useLoaded<Answer>(path: string | null, round = 0): Answer | ApiError | null {
   const [loaded, setLoaded] = useState<{ path: string; answer: Answer | ApiError } | null>(null);
   useEffect(() => {
     if (path === null) return;
     const own = new AbortController();
-    void get<Answer>(path, own.signal)
+    void untilAnswered(() => get<Answer>(path, own.signal), own.signal)
       .catch(asApiError)
       .then((answer) => own.signal.aborted || setLoaded({ path, answer }));
     return () => own.abort();
@@ -70,26 +72,7 @@ export function PlanView({ plan }: { readonly plan: ConfigurationPlan }) {
     );
   }
   if (plan.changed === false) return <p>{t.configuration.noChange}</p>;
-  const { changes, blocked } = consequences;
-  return (
-    <section class="consequences">
-      <h3>{t.ask.follows}</h3>
-      {changes.length + blocked.length === 0 ? <p>{t.ask.nothingFollows}</p> : null}
-      <ul>
-        {changes.map(({ sentence, interrupts }) => (
-          <li key={sentence} data-tone={interrupts ? 'warn' : undefined}>
-            {sentence}
-            {interrupts ? <b> ({t.configuration.interrupts})</b> : null}
-          </li>
-        ))}
-        {blocked.map(({ resource, sentence }) => (
-          <li key={resource} data-tone="bad">
-            {t.ask.stays(resource, sentence)}
-          </li>
-        ))}
-      </ul>
-    </section>
-  );
+  return <PlanEffects {...consequences} />;
 }
 
 export interface AppliedChange extends CommandAnswer {

@@ -8,32 +8,14 @@ import { type Act, withReason } from '../model/acts.ts';
 import { ApiError, post, send } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { Modal } from './modal.tsx';
+import { PlanEffects } from './plan-effects.tsx';
 import { checkCommand, useQuery } from './queries.ts';
 
 function Consequences({ act }: { readonly act: Act }) {
   const t = texts();
   const plan = useQuery(act.command, (signal) => post<CommandPlan>('plan', act.planned, signal));
   if (plan === null || plan instanceof ApiError) return <p class="muted">{plan?.message ?? t.page.loading}</p>;
-  const { changes, blocked } = plan;
-  return (
-    <section class="consequences">
-      <h3>{t.ask.follows}</h3>
-      {changes.length + blocked.length === 0 ? (
-        <p>{t.ask.nothingFollows}</p>
-      ) : (
-        <ul>
-          {changes.map(({ sentence }) => (
-            <li key={sentence}>{sentence}</li>
-          ))}
-          {blocked.map(({ resource, sentence }) => (
-            <li key={resource} data-tone="bad">
-              {t.ask.stays(resource, sentence)}
-            </li>
-          ))}
-        </ul>
-      )}
-    </section>
-  );
+  return <PlanEffects {...plan} />;
 }
 
 interface Checked {

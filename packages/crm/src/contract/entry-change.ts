@@ -71,8 +71,7 @@ export const EntryDraft = Type.Object({
   proposal: Type.Optional(
     Type.Object(
       {
-        document: Type.String(),
-        origin: Type.String(),
+        data: Type.Object({ document: Type.String(), origin: Type.String(), base: Type.Integer() }),
         command: Type.String({ description: 'The `nyxctl` command that makes the same change, quoted for a shell.' }),
         secrets: Settings('By key, the names of the secrets to store before the document is applied.'),
         differences: Type.Array(EntryDifference),

@@ -113,7 +113,8 @@ export function draftEntryChange(
   const relevant = check.problems.filter(({ severity, message }) => severity === 'error' || !known.includes(message));
   const problems = atFields(document, change, relevant);
   if (!check.valid) return { problems };
-  const plan = planOf({ document, origin, base: source.base }, check);
+  const data = { document, origin, base: source.base };
+  const plan = planOf(data, check);
   const differences = entryDifferences(source.document, document);
-  return { problems, proposal: { document, origin, command: commandOfChange(change), secrets, differences, plan } };
+  return { problems, proposal: { data, command: commandOfChange(change), secrets, differences, plan } };
 }

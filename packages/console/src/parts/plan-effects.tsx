@@ -1,0 +1,26 @@
+/** The preview of an action or of a configuration change. */
+import type { CommandPlan } from '@nyx/crm/contract';
+import { texts } from '../texts/index.ts';
+
+export function PlanEffects({ changes, blocked }: CommandPlan) {
+  const t = texts();
+  return (
+    <section class="consequences">
+      <h3>{t.ask.follows}</h3>
+      {changes.length + blocked.length === 0 ? <p>{t.ask.nothingFollows}</p> : null}
+      <ul>
+        {changes.map(({ sentence, interrupts }) => (
+          <li key={sentence} data-tone={interrupts ? 'warn' : undefined}>
+            {sentence}
+            {interrupts ? <b> ({t.configuration.interrupts})</b> : null}
+          </li>
+        ))}
+        {blocked.map(({ resource, sentence }) => (
+          <li key={resource} data-tone="bad">
+            {t.ask.stays(resource, sentence)}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
