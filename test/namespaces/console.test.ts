@@ -108,6 +108,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await cluster().lab.api(second).setRole('alice', 'operator');
     await tryWith(page, 'correct horse battery');
     await page.getByRole('button', { name: 'Stop' }).waitFor();
+    expect(await page.getByRole('button', { name: /^(Add|Edit)/ }).count()).toBe(0);
     await goTo(page, `#/cluster/node/${first}`);
     const panel = page.getByRole('complementary');
     await panel.getByRole('button', { name: 'standby' }).waitFor();

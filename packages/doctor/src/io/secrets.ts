@@ -40,7 +40,7 @@ const exists = async (path: string): Promise<boolean> => (await lstat(path).catc
 const notWritten =
   (path: string) =>
   (cause: NodeJS.ErrnoException): never => {
-    throw new NyxError('NYX_WITNESS_NOT_ADDED', t`${path} cannot be written (${cause.code})`, {
+    throw new NyxError('NYX_WITNESS_NOT_ADDED', t`${path} cannot be written (${String(cause.code)})`, {
       remedy: 'Make the directory writable on that node, or put the credentials in that file yourself, with mode 0600.',
     });
   };
