@@ -65,7 +65,8 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
       .locator('.problem', { hasText: /Acknowledged by hacluster .*dongle/ })
       .getByRole('button')
       .press('Enter');
-    await page.getByLabel('Reason').press('Enter');
+    await page.getByLabel('Reason').fill('A second dongle is ordered');
+    await page.keyboard.press('Enter');
     await page.locator('.verdict[data-state="no-redundancy"]').waitFor();
   });
 
