@@ -24,7 +24,7 @@ it('keeps an outage and its causes after the event log has dropped them and the 
 
 const back = (seq: number, day: number, awayMs: number | null): JournalEntry => ({
   seq,
-  at: new Date(Date.UTC(2026, 0, day)).toISOString(),
+  at: new Date(Date.UTC(2026, 0, day, 0, seq)).toISOString(),
   by: 'beta',
   kind: 'service-back',
   message: 'shop is back',

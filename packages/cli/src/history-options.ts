@@ -1,6 +1,6 @@
 /** The filter options that `events` and `outages` share. */
-import type { EventFilter } from '@nyx/crm/contract';
-import type { Command, GivenOptions } from './command.ts';
+import type { EventFilter, StatusView } from '@nyx/crm/contract';
+import type { Command, CommandContext, GivenOptions } from './command.ts';
 import { timeOption } from './time-of-text.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -11,19 +11,16 @@ export const HISTORY_OPTIONS: Command['options'] = {
   until: { value: 'WHEN', help: 'End at this local time or duration ago' },
 };
 
-/** Returns the filter. Durations count back from `now`, the node's time. Only the options in `times` are read as times. */
-export function historyFilter(
-  options: GivenOptions,
-  now: string,
-  times: readonly ('since' | 'until')[] = ['since', 'until'],
-): EventFilter {
+type TimeOptions = readonly ('since' | 'until')[];
+
+function filterAt(nowMs: number, options: GivenOptions, times: TimeOptions): EventFilter {
   const filter: EventFilter = {};
   for (const name of ['resource', 'node'] as const) {
     const value = options.value(name);
     if (value !== null) filter[name] = value;
   }
   for (const name of times) {
-    const epochMs = timeOption(options, name, 'local', Date.parse(now));
+    const epochMs = timeOption(options, name, 'local', nowMs);
     if (epochMs !== null) filter[name] = new Date(epochMs).toISOString();
   }
   if (filter.since && filter.until && filter.since > filter.until) {
@@ -33,4 +30,16 @@ export function historyFilter(
     );
   }
   return filter;
+}
+
+/** Returns the filter, and the status from whose time durations count back. Only the options in `times` are read as times. */
+export async function historyFilter(
+  context: CommandContext,
+  options: GivenOptions,
+  times: TimeOptions = ['since', 'until'],
+): Promise<{ readonly filter: EventFilter; readonly status: StatusView }> {
+  // An invalid time is a usage error even if the node cannot be reached.
+  for (const name of times) timeOption(options, name, 'local');
+  const status = await context.api().status();
+  return { filter: filterAt(Date.parse(status.at), options, times), status };
 }

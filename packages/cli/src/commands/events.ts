@@ -78,11 +78,11 @@ export const events: Command = {
   ],
   async run(context, _given, options) {
     const asJson = options.has('json');
-    const { at, manager } = await context.api().status();
     const since = options.value('since');
     const isNumber = /^\d{1,15}$/.test(since ?? '');
     const after = isNumber ? Number(since) : 0;
-    const filter = historyFilter(options, at, isNumber ? ['until'] : ['since', 'until']);
+    const { filter, status } = await historyFilter(context, options, isNumber ? ['until'] : ['since', 'until']);
+    const { at, manager } = status;
     const { events: found, missed, oldest } = await context.api().events(after, filter);
     const entries = since === null ? found.slice(-LAST_SHOWN) : found;
     if (missed) printMissed(context, oldest);

@@ -24,14 +24,13 @@ export const outagesCommand: Command = {
         `Invalid outage ID: ${id}.`,
         'Use a number from the first column of nyxctl outages, or filter with --resource or --node.',
       );
-    const { at } = await context.api().status();
-    const filter = historyFilter(options, at);
+    const { filter, status } = await historyFilter(context, options);
     const isFiltered = Object.keys(filter).length > 0;
     if (id !== undefined) {
       if (isFiltered) throw new UsageError('An outage ID cannot be combined with filters.');
       const incident = await context.api().incident(Number(id));
       if (options.has('json')) context.emit(incident);
-      else for (const line of incidentLines(incident, at, terminal)) terminal.print(line);
+      else for (const line of incidentLines(incident, status.at, terminal)) terminal.print(line);
       return EXIT.done;
     }
     const outages = (await context.api().incidents({ ...filter, only: 'outages' })).sort(
@@ -40,7 +39,7 @@ export const outagesCommand: Command = {
     const latest = outages.at(-1);
     if (options.has('json')) for (const outage of outages) context.emit(outage);
     else if (latest) {
-      for (const line of outageTable(outages, at, terminal)) terminal.print(line);
+      for (const line of outageTable(outages, status.at, terminal)) terminal.print(line);
       terminal.note(terminal.noteStyles.dim(`For details: nyxctl outages ${latest.id}`));
     } else
       terminal.note(
