@@ -204,9 +204,9 @@ describe('responses', () => {
   beforeAll(async () => {
     const { registry } = await (await rings.start(0)).client();
     app = await localApi(service, [], async () => registry);
-    service.append('failover', 'res_ip runs on nyx-secondary now.', {
+    service.append('failure', 'res_ip failed on nyx-secondary.', {
       resource: 'res_ip',
-      data: { from: 'nyx-primary', to: 'nyx-secondary' },
+      data: { operation: 'monitor' },
     });
     service.outcome = {
       settled: true,
