@@ -137,4 +137,20 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     const { visitor } = bed();
     expect(await visitor.barriersOf(await visitor.enter('nyx-primary'))).toEqual([]);
   });
+
+  it('lists a failed link while it is down, and finds it in the history afterward', async () => {
+    const { session, visitor } = bed();
+    const page = await visitor.enter('nyx-secondary');
+    const fault = { node: 'nyx-secondary', peer: null, networks: ['link-1'], percent: 100, oneWay: false } as const;
+    await session.lab.request({ command: 'fault', ...fault });
+    const incident = page.locator('.incident', { hasText: 'link 1' });
+    await incident.getByText('ongoing').waitFor();
+    await session.lab.heal();
+    await goTo(page, '#/incidents');
+    await page.getByText('the cluster was created').waitFor();
+    await page.getByRole('searchbox').fill('link 1');
+    await page.getByText('the cluster was created').waitFor({ state: 'detached' });
+    await incident.getByText('recovered after').click();
+    await incident.locator('.timeline [data-kind="link"]').first().waitFor();
+  });
 });

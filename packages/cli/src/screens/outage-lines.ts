@@ -5,13 +5,19 @@ import type { Terminal } from '../terminal.ts';
 import { foldLine, hangingText, localDate, momentNear, spokenDuration, timeOfDay, widest } from './text.ts';
 
 const SERVICES_WIDTH = 22;
+/** One long cell must not widen all other lines. */
+const PADDED_WIDTH_MAX = 60;
 
 const dateAndTime = (at: string): string => `${localDate(at)} ${timeOfDay(at)}`;
 const clipped = (text: string, width: number): string => (text.length > width ? `${text.slice(0, width - 1)}…` : text);
 
+/** Keeps the seconds of a short outage, as the messages of events do. */
+const lengthOf = (ms: number): string =>
+  ms >= 10_000 && ms < 120_000 ? `${Math.round(ms / 1000)} s` : spokenDuration(ms);
+
 function durationOf({ startedAt, endedAt, downtimeMs, estimated }: IncidentOutage, now: string): string {
-  if (endedAt === null) return `${spokenDuration(Math.max(0, Date.parse(now) - Date.parse(startedAt)))}, ongoing`;
-  return downtimeMs === null ? 'unknown' : `${estimated ? '~' : ''}${spokenDuration(downtimeMs)}`;
+  if (endedAt === null) return `${lengthOf(Math.max(0, Date.parse(now) - Date.parse(startedAt)))}, ongoing`;
+  return downtimeMs === null ? 'unknown' : `${estimated ? '~' : ''}${lengthOf(downtimeMs)}`;
 }
 
 function shortList(services: readonly string[], width: number): string {
@@ -35,7 +41,8 @@ export function outageTable(incidents: readonly Incident[], now: string, termina
       printable(outage.cause.message),
     ]),
   ];
-  const widthOf = (column: number): number => widest(rows.map((row) => row[column] ?? ''));
+  const widthOf = (column: number): number =>
+    widest(rows.map((row) => row[column] ?? '').filter(({ length }) => length <= PADDED_WIDTH_MAX));
   return rows.map((row, index) => {
     const line = clipped(
       row
@@ -54,7 +61,7 @@ export function incidentLines(incident: IncidentDetail, now: string, { columns, 
   const { cause, outage, steps, phases, eventCount, id } = incident;
   const waits = phases.flatMap(({ kind, startedAt, endedAt }) =>
     kind === 'detection' || kind === 'fencing'
-      ? [`${kind} ${spokenDuration(Date.parse(endedAt ?? now) - Date.parse(startedAt))}`]
+      ? [`${kind} ${lengthOf(Date.parse(endedAt ?? now) - Date.parse(startedAt))}`]
       : [],
   );
   const end = outage ? outage.endedAt : incident.recoveredAt;

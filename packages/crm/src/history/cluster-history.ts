@@ -15,7 +15,14 @@ import {
   resourceFamilies,
   topLevelName,
 } from './event-subjects.ts';
-import { combinedOutage, foldEvents, incidentPhases, orderedEvents, stepOfFold } from './incident-view.ts';
+import {
+  combinedOutage,
+  foldEvents,
+  incidentPhases,
+  incidentSteps,
+  orderedEvents,
+  stepOfFold,
+} from './incident-view.ts';
 import { selectOutages } from './saved-outages.ts';
 import { serviceOutages } from './service-outages.ts';
 
@@ -149,7 +156,7 @@ export const clusterHistory = (source: Source, saved: Saved): ClusterHistory => 
     return {
       ...summary,
       phases: phases.filter(({ endedAt }) => endedAt !== null || summary.ongoing),
-      steps: foldEvents(events).map(stepOfFold),
+      steps: incidentSteps(events),
       events: events.map(renderEntry),
     };
   },

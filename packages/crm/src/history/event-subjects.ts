@@ -66,6 +66,8 @@ const WARNINGS: ReadonlySet<string> = new Set([
 ]);
 
 export function eventLevel(entry: StoredEntry): EventLevel {
+  // These also occur in a planned restart. A node that does not return is logged again.
+  if (entry.data.managerOnly === true || entry.data.awaited === true) return 'warning';
   if (ERRORS.has(entry.kind)) return 'error';
   return WARNINGS.has(eventCode(entry) || entry.kind) || entry.data.quorate === false ? 'warning' : 'info';
 }

@@ -52,13 +52,15 @@ export function orderedEvents(group: EventGroup): StoredEntry[] {
   return ordered;
 }
 
-/** What differs between attempts: their number and delay, and timestamps in the output of an agent. */
-const VARYING = /"(attempt|delayMs)":[\d.]+|\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d([.,]\d+)?/g;
+/** What differs between attempts: their number, delay and node, and timestamps in the output of an agent. */
+const VARYING = /"(attempt|delayMs)":[\d.]+|"by":"[^"]*"|\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d([.,]\d+)?/g;
 
-const repetitionKey = (entry: StoredEntry): string | number =>
-  entry.kind === 'command'
-    ? entry.seq
-    : JSON.stringify('code' in entry ? [entry.code, entry.parameters] : entry.message).replace(VARYING, '');
+function repetitionKey(entry: StoredEntry): string | number {
+  if (entry.kind === 'command') return entry.seq;
+  const key = JSON.stringify('code' in entry ? [entry.code, entry.parameters] : entry.message).replace(VARYING, '');
+  // The nodes take turns at fencing, and each appends its name to the error.
+  return entry.kind === 'fencing-failed' ? key.replace(`${entry.by})`, '') : key;
+}
 
 /**
  * Returns the significant events, each with its repetitions, in the order of their first occurrence. The last successful
@@ -85,7 +87,20 @@ export function stepOfFold(fold: readonly StoredEntry[]): IncidentStep {
   assert(first && last, 'a fold has an event');
   const { seq, at, data } = first;
   const [count, level] = [fold.length, eventLevel(first)];
-  return { seq, at: String(data.since ?? at), lastAt: last.at, count, level, message: messageOf(last) };
+  return { seq, at: String(data.since ?? at), lastAt: last.at, count, level, message: messageOf(first) };
+}
+
+/** Returns the folded events. If a link has failed again, that is repeated, so that the list does not end with its recovery. */
+export function incidentSteps(entries: readonly StoredEntry[]): IncidentStep[] {
+  const folds = foldEvents(entries);
+  const isUpAfter = (down: StoredEntry): boolean =>
+    entries.some(
+      (each) => each.kind === 'link-up' && each.seq > down.seq && `${linkEnds(each)}` === `${linkEnds(down)}`,
+    );
+  const relapses = folds
+    .flatMap((fold) => fold.slice(1).slice(-1))
+    .filter((last) => last.kind === 'link-down' && !isUpAfter(last));
+  return [...folds, ...relapses.map((entry) => [entry])].map(stepOfFold);
 }
 
 /** Returns the periods in which a link was down or a node had to be fenced. */

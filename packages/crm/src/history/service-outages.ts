@@ -14,8 +14,8 @@ export interface ServiceOutage extends OutagePeriod {
   readonly reports: readonly StoredEntry[];
 }
 
-/** How long before an outage without a recorded cause the stop of the service is looked for. */
-const STOPPED_WITHIN_MS = 120_000;
+/** How long before an outage without a recorded cause the last work on the service is looked for. */
+const WORKED_WITHIN_MS = 120_000;
 const PLANNING_MS = 500;
 
 function periodsIn(entry: StoredEntry): readonly OutagePeriod[] {
@@ -73,20 +73,21 @@ export function serviceOutages(
   );
 }
 
-/** The manager records no cause if the service was stopped in an orderly way, or if all nodes were down. */
+/** The manager records no cause if the service was stopped in an orderly way or has not started yet, or if all nodes were down. */
 function likelyCause(
   entries: readonly StoredEntry[],
   { service, startMs, downtimeMs, reports }: ServiceOutage,
   serviceOf: (resource: string) => string,
 ): StoredEntry | undefined {
   const isCause = (entry: StoredEntry): boolean => {
-    if (entry.kind !== 'transition-started' && !isClusterRestart(entry)) return false;
+    if (entry.kind !== 'transition-started' && entry.kind !== 'operation-finished' && !isClusterRestart(entry))
+      return false;
     const agoMs = startMs - eventMs(entry);
     // The DC notes the outage while it plans, a moment before it announces the plan.
     if (agoMs < -PLANNING_MS) return false;
     if (isClusterRestart(entry))
-      return agoMs < STOPPED_WITHIN_MS || (downtimeMs === null && reports.at(-1)?.kind === 'service-back');
-    return agoMs < STOPPED_WITHIN_MS && namedIn(entry, 'resource').some((name) => serviceOf(name) === service);
+      return agoMs < WORKED_WITHIN_MS || (downtimeMs === null && reports.at(-1)?.kind === 'service-back');
+    return agoMs < WORKED_WITHIN_MS && namedIn(entry, 'resource').some((name) => serviceOf(name) === service);
   };
   return entries.findLast(isCause) ?? reports[0] ?? entries.find((entry) => eventMs(entry) >= startMs);
 }

@@ -46,6 +46,11 @@ describe('a failed link', () => {
     }
     const found = () => historyOf(scene).incidents({ search: 'LINK 0' });
     expect(found()).toMatchObject([{ ongoing: true, level: 'warning', outage: null, cause: { count: 3 } }]);
+    expect(
+      historyOf(scene)
+        .incident(found()[0]?.id ?? 0)
+        ?.steps.at(-1)?.level,
+    ).toBe('warning');
     pollLinks(scene, null);
     expect(found()).toMatchObject([{ ongoing: false, recoveredAt: expect.any(String), eventCount: 12 }]);
   });
@@ -147,5 +152,6 @@ describe('an outage', () => {
       ...['node-unresponsive', 'resource-failure-detected', 'resource-failure-detected'],
       ...['standby-started', 'cluster-rebooted'],
     ]);
+    expect(problemsOf(scene).filter(({ outage, ongoing }) => !outage || ongoing)).toEqual([]);
   });
 });
