@@ -87,7 +87,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
 }
 
 function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
-  const nodes = (): string[] => namedIn(entry, 'node');
+  const nodes = () => namedIn(entry, 'node');
   switch (eventCode(entry)) {
     case 'power-off-confirmed':
     case 'change-awaits-fencing':

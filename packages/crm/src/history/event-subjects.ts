@@ -5,8 +5,20 @@ import type { EventFilter, EventLevel } from '../contract/history.ts';
 import type { JournalKind } from '../contract/journal.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 
+/** Remembers a result for each entry. Entries never change, and the whole log is grouped again after each new one. */
+function perEntry<Result>(compute: (entry: StoredEntry) => Result): (entry: StoredEntry) => Result {
+  const results = new WeakMap<StoredEntry, Result>();
+  return (entry) => {
+    const known = results.get(entry);
+    if (known !== undefined) return known;
+    const result = compute(entry);
+    results.set(entry, result);
+    return result;
+  };
+}
+
 export const eventCode = (entry: StoredEntry): string => ('code' in entry ? entry.code : '');
-export const eventMs = ({ at }: StoredEntry): number => Date.parse(at);
+export const eventMs = perEntry(({ at }) => Date.parse(at));
 export const eventParameters = (entry: StoredEntry): Readonly<Record<string, unknown>> =>
   'parameters' in entry ? entry.parameters : {};
 
@@ -16,19 +28,27 @@ const NAME_PARAMETERS = {
   resource: new Set(['resource', 'resources', 'services', 'targets', 'mayRun', 'waiting', 'probes', 'interrupted']),
 };
 
-/** Returns the nodes or resources that an event names, possibly more than once. Instance numbers are removed. */
-export function namedIn(entry: StoredEntry, kind: 'node' | 'resource'): string[] {
+function findNames(entry: StoredEntry, kind: 'node' | 'resource'): string[] {
   const names: string[] = [];
   const visit = (key: string, value: unknown): void => {
     if (typeof value === 'string' && NAME_PARAMETERS[kind].has(key)) names.push(withoutNumber(value));
     else if (Array.isArray(value)) for (const item of value) visit(key, item);
-    else if (typeof value === 'object' && value !== null) for (const field of Object.entries(value)) visit(...field);
+    else if (typeof value === 'object' && value !== null)
+      for (const field in value) visit(field, Reflect.get(value, field));
   };
   visit(kind, entry[kind]);
   visit('from', entry.data.from);
   visit('', eventParameters(entry));
-  return names;
+  return [...new Set(names)];
 }
+
+const NAMES = {
+  node: perEntry((entry) => findNames(entry, 'node')),
+  resource: perEntry((entry) => findNames(entry, 'resource')),
+};
+
+/** Returns the nodes or resources that an event names, without instance numbers. */
+export const namedIn = (entry: StoredEntry, kind: 'node' | 'resource'): readonly string[] => NAMES[kind](entry);
 
 /** Returns, for each primitive, its id and the ids of its group and clone. */
 export const resourceFamilies = (configuration: ClusterConfiguration | null): string[][] =>

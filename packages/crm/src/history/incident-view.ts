@@ -34,7 +34,7 @@ function ownPart(entry: StoredEntry, { outages }: EventGroup): StoredEntry {
   if (entry.kind !== 'service-back' || !('code' in entry)) return entry;
   const own = outages.filter(({ reports }) => reports.includes(entry));
   const outage = combinedOutage(own);
-  if (!outage?.endedAt || own.length === new Set(namedIn(entry, 'resource')).size) return entry;
+  if (!outage?.endedAt || own.length === namedIn(entry, 'resource').length) return entry;
   const { services, downtimeMs, estimated: isEstimated, endedAt: at } = outage;
   const parameters = { services, nodes: [], downtimeMs, isEstimated };
   return { ...entry, at, node: null, resource: services[0] ?? null, parameters, data: {} };
@@ -116,7 +116,7 @@ function waitsIn(entries: readonly StoredEntry[]): IncidentPhase[] {
     const ends =
       isLink || ['fencing-succeeded', 'node-joined'].includes(entry.kind) || eventCode(entry) === 'power-off-confirmed';
     if (!begins && !ends) continue;
-    for (const subject of isLink ? [linkEnds(entry).join(' – ')] : new Set(namedIn(entry, 'node'))) {
+    for (const subject of isLink ? [linkEnds(entry).join(' – ')] : namedIn(entry, 'node')) {
       const phase = running(kind, subject);
       const loss = entries.find((each) => each.kind === 'node-lost' && each.node === subject && each.seq < entry.seq);
       if (begins && !phase)

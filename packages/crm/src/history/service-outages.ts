@@ -89,5 +89,6 @@ function likelyCause(
       return agoMs < WORKED_WITHIN_MS || (downtimeMs === null && reports.at(-1)?.kind === 'service-back');
     return agoMs < WORKED_WITHIN_MS && namedIn(entry, 'resource').some((name) => serviceOf(name) === service);
   };
-  return entries.findLast(isCause) ?? reports[0] ?? entries.find((entry) => eventMs(entry) >= startMs);
+  const end = reports[0] ? entries.indexOf(reports[0]) : entries.length;
+  return entries.slice(0, end).findLast(isCause) ?? reports[0] ?? entries.find((entry) => eventMs(entry) >= startMs);
 }

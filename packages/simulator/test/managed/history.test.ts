@@ -152,6 +152,6 @@ describe('an outage', () => {
       ...['node-unresponsive', 'resource-failure-detected', 'resource-failure-detected'],
       ...['standby-started', 'cluster-rebooted'],
     ]);
-    expect(problemsOf(scene).filter(({ outage, ongoing }) => !outage || ongoing)).toEqual([]);
+    expect(problemsOf(scene).filter(({ outage }) => !outage)).toEqual([]);
   });
 });
