@@ -16,7 +16,7 @@ const CONTENT = {
   incidents: '.incident',
   simulate: '.trial td[data-tone="good"]',
   configuration: '.cm-content',
-  health: '.measure',
+  health: '.curve',
 } as const;
 const SCREENS = ['cluster', 'incidents', 'simulate', 'configuration', 'health'] as const;
 const PHONE = { viewport: { width: 390, height: 844 } };

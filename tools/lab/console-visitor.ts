@@ -2,7 +2,7 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import type { ClusterSession } from './cluster-session.ts';
-import { DEADLINE_MS } from './deadline.ts';
+import { DEADLINE_MS, waitFor } from './deadline.ts';
 import { findProgram } from './packages.ts';
 
 /** Chromium flags that stop the browser from contacting outside servers. */
@@ -75,8 +75,11 @@ export class Visitor {
     // Set the password only once, because changing it would end the existing sessions.
     if (!this.#hasUser) await this.#session.lab.exec(node, ['nyxctl', 'passwd'], `${PASSWORD}\n`);
     this.#hasUser = true;
-    const { stdout } = await this.#session.nyxctl(node, 'console', '--json');
-    const { url } = JSON.parse(stdout) as { readonly url: string };
+    // A node can run services before its HTTPS port is open.
+    const url = await waitFor(`a sign-in link from ${node}`, DEADLINE_MS, async () => {
+      const { stdout } = await this.#session.nyxctl(node, 'console', '--json');
+      return (JSON.parse(stdout) as { readonly url?: string }).url ?? null;
+    });
     const page = await this.open(await this.browse(options), node, new URL(url).hash);
     await page.locator('.verdict').waitFor();
     return page;
