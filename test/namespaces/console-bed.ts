@@ -1,8 +1,9 @@
 /** Test fixtures for the web console: a real browser and a real cluster. */
-import type { Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll } from 'vitest';
+import type { BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { CONSOLE_CLUSTERS, untilWhole } from '../../tools/lab/console-clusters.ts';
+import { SCENES } from '../../tools/lab/console-scenes.ts';
 import { goTo, Visitor } from '../../tools/lab/console-visitor.ts';
 import { findProgram } from '../../tools/lab/packages.ts';
 import { useCluster } from './bed.ts';
@@ -43,4 +44,14 @@ export async function confirmDialog(page: Page, act: string, follows = 'Expected
   await page.locator('dialog .consequences', { hasText: follows }).waitFor();
   await page.getByRole('dialog').getByRole('button', { name: act }).click();
   await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
+}
+
+/** Visits every screen and dialog, and expects no accessibility violation, horizontal overflow or browser error. */
+export async function expectAccessibleScenes(visitor: Visitor, look: BrowserContextOptions): Promise<void> {
+  const page = await visitor.enter('nyx-primary', { ...look, reducedMotion: 'reduce' });
+  for (const [name, scene] of Object.entries(SCENES)) {
+    await scene(page);
+    expect.soft(await visitor.barriersOf(page), name).toEqual([]);
+  }
+  expect(visitor.complaints).toEqual([]);
 }

@@ -1,7 +1,7 @@
 /** Tests the web console on five nodes with 40 resources. */
 import { describe, expect, it } from 'vitest';
 import { goTo } from '../../tools/lab/console-visitor.ts';
-import { canBrowse, pressInPanel, useConsole } from './console-bed.ts';
+import { canBrowse, expectAccessibleScenes, pressInPanel, useConsole } from './console-bed.ts';
 
 describe.skipIf(!canBrowse)('the console on the large cluster', () => {
   const bed = useConsole('large');
@@ -97,8 +97,7 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     expect(await configured()).toBe(before);
   });
 
-  it('has no accessibility violations', async () => {
-    const { visitor } = bed();
-    expect(await visitor.barriersOf(await visitor.enter('nyx-primary'))).toEqual([]);
+  it('is accessible on every screen: on a phone', async () => {
+    await expectAccessibleScenes(bed().visitor, { viewport: { width: 390, height: 844 } });
   });
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
 import { goTo } from '../../tools/lab/console-visitor.ts';
-import { canBrowse, confirmDialog, useConsole } from './console-bed.ts';
+import { canBrowse, confirmDialog, expectAccessibleScenes, useConsole } from './console-bed.ts';
 
 describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   const bed = useConsole('reference');
@@ -133,9 +133,12 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     await session.nyxctl(node, 'config', 'restore', String(version));
   });
 
-  it('has no accessibility violations', async () => {
-    const { visitor } = bed();
-    expect(await visitor.barriersOf(await visitor.enter('nyx-primary'))).toEqual([]);
+  it('is accessible on every screen: dark, in Japanese', async () => {
+    await expectAccessibleScenes(bed().visitor, {
+      colorScheme: 'dark',
+      locale: 'ja',
+      viewport: { width: 1366, height: 768 },
+    });
   });
 
   it('lists a failed link while it is down, and finds it in the history afterward', async () => {

@@ -8,7 +8,7 @@ import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
 import { goTo, Visitor } from '../../tools/lab/console-visitor.ts';
 import { beginCluster, DEADLINE_MS, otherThan, outputOf } from './bed.ts';
-import { canBrowse, confirmDialog, pressInPanel } from './console-bed.ts';
+import { canBrowse, confirmDialog, expectAccessibleScenes, pressInPanel } from './console-bed.ts';
 
 /** For each screen, a selector that matches once the screen has loaded. */
 const CONTENT = {
@@ -115,34 +115,13 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     expect(await panel.getByRole('button', { name: 'Fence' }).count()).toBe(0);
   });
 
-  it.each(LOOKS)('has no accessibility violation, console error or horizontal overflow: %s', async (_, options) => {
-    const page = await visitor.enter(cluster().nodes[0] ?? '', { ...options, reducedMotion: 'reduce' });
-    for (const screen of SCREENS) {
-      await openScreen(page, screen);
-      expect([screen, await visitor.barriersOf(page)]).toEqual([screen, []]);
-      const overflow = await page.evaluate<number>('document.documentElement.scrollWidth - innerWidth');
-      expect([screen, overflow > 0]).toEqual([screen, false]);
-    }
-    expect(visitor.complaints).toEqual([]);
-  });
+  it('is accessible on every screen', () => expectAccessibleScenes(visitor, {}));
 
-  it.each(LOOKS)(
-    'has no accessibility violation in the sign-in form, detail panel and confirmation dialog: %s',
-    async (_, options) => {
-      const [node = ''] = cluster().nodes;
-      const calm = { ...options, reducedMotion: 'reduce' } as const;
-      const door = await visitor.open(await visitor.browse(calm), node);
-      await door.getByLabel('Password').waitFor();
-      expect(await visitor.barriersOf(door)).toEqual([]);
-      const page = await visitor.enter(node, calm);
-      await goTo(page, '#/cluster/resource/res_nginx');
-      await page.getByRole('complementary').getByText('Agent', { exact: true }).waitFor();
-      expect(await visitor.barriersOf(page)).toEqual([]);
-      await pressInPanel(page, 'resource/res_nginx', 'Stop');
-      await page.locator('dialog .consequences', { hasText: 'stop res_nginx' }).waitFor();
-      expect(await visitor.barriersOf(page)).toEqual([]);
-    },
-  );
+  it.each(LOOKS)('has an accessible sign-in form: %s', async (_, options) => {
+    const page = await visitor.open(await visitor.browse({ ...options, reducedMotion: 'reduce' }), 'nyx-primary');
+    await page.getByLabel('Password').waitFor();
+    expect(await visitor.barriersOf(page)).toEqual([]);
+  });
 
   it('stops and starts a service, and moves it off a node and back', async () => {
     const session = cluster();

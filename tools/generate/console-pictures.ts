@@ -1,163 +1,188 @@
 /**
- * `pnpm gen:pictures` takes the console screenshots for the documentation. It runs a lab cluster through a failover and
- * captures each screen in the light and dark themes, at desktop and phone width side by side.
+ * `pnpm gen:pictures [--review DIRECTORY] [CLUSTER...]` takes the console screenshots for the documentation. It runs each
+ * test cluster through a failover whose fencing fails at first.
+ *
+ * With `--review`, it also writes a contact sheet of every scene in both languages, themes and widths, and exits with 1
+ * if any of them has an accessibility violation or scrolls sideways.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import type { Page } from 'playwright-core';
-import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
-import { untilWhole } from '../lab/console-clusters.ts';
-import { goTo, Visitor } from '../lab/console-visitor.ts';
+import { CONSOLE_CLUSTERS, untilWhole } from '../lab/console-clusters.ts';
+import { OUTAGE_SCENES, SCENES, type Scene } from '../lab/console-scenes.ts';
+import { Visitor } from '../lab/console-visitor.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
+import { layOutInstalled } from '../lab/installed-form.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { findProgram } from '../lab/packages.ts';
 
-const DIRECTORY = fileURLToPath(new URL('../../docs/console/', import.meta.url));
+const DIRECTORY = join(import.meta.dirname, '../../docs/console');
 const HEIGHT = 900;
-const WIDTHS = [1200, 390];
+const WIDTHS = [1366, 390];
 const MARGIN = 24;
-const GROUNDS = { light: '#dedde4', dark: '#2b2c3d' } as const;
+const BACKGROUNDS = { light: '#dedde4', dark: '#2b2c3d' } as const;
+const LOCALES = ['en-GB', 'ja'];
 
-/** Navigates a page to the state that its screenshot should show. */
-type Scene = (page: Page) => Promise<unknown>;
-
-const at =
-  (place: string, shows: string): Scene =>
-  async (page) => {
-    await goTo(page, place);
-    await page.locator(shows).first().waitFor();
-    await page.locator('[aria-busy="true"]').first().waitFor({ state: 'detached' });
-  };
-
-const SCENES: Readonly<Record<string, Scene>> = {
-  cluster: at('#/cluster', '.host'),
-  incidents: at('#/incidents', '.incident[open] .timeline'),
-  async try(page) {
-    await at('#/simulate', '.trial')(page);
-    await page.locator('.host:has([data-moves]) button').click();
-    await page.locator('.answer').waitFor();
-  },
-  async configuration(page) {
-    await at('#/configuration', '.cm-content')(page);
-    await page.locator('.cm-content').focus();
-    const line = page.locator('.cm-line', { hasText: 'cidr_netmask' });
-    // The editor renders only the lines near the viewport, so scroll until the line exists.
-    for (let step = 0; step < 10 && (await line.count()) === 0; step++) await page.keyboard.press('PageDown');
-    await line.evaluate((element) => element.scrollIntoView({ block: 'center' }));
-    await line.getByText('ip', { exact: true }).click({ position: { x: 1, y: 4 } });
-    await page.keyboard.insertText('iflabel: web, ');
-    await page.locator('.follows li').first().waitFor();
-    await page.keyboard.press('Control+Space');
-    await page.locator('.cm-completionInfo').waitFor();
-  },
-  async health(page) {
-    await at('#/health', '.curve')(page);
-    await page.getByRole('button', { name: 'Test now' }).first().click();
-    await page.locator('.outcome p').waitFor();
-  },
-  panel: at('#/cluster/resource/res_nginx', '.panel .properties'),
-  async act(page) {
-    await page.getByRole('button', { name: 'Move to' }).click();
-    await page.locator('.consequences').waitFor();
-  },
+/** The file names of the pictures in the documentation, by cluster, scene and locale. */
+const DOCUMENTED: Readonly<Record<string, string>> = {
+  'simple configuration en-GB': 'configuration',
+  'simple health en-GB': 'health',
+  'simple stale en-GB': 'old',
+  'simple sign-in en-GB': 'sign-in',
+  'reference cluster en-GB': 'cluster',
+  'reference cluster ja': 'japanese',
+  'reference incidents en-GB': 'incidents',
+  'reference simulate en-GB': 'try',
+  'reference panel en-GB': 'panel',
+  'reference action en-GB': 'act',
+  'reference outage en-GB': 'outage',
+  'large cluster en-GB': 'large',
+  'large form en-GB': 'form',
+  'large recovery en-GB': 'recovery',
 };
 
-/** Combines screenshots side by side into one WebP image, using the browser as the encoder. */
-async function sideBySide(easel: Page, shots: readonly Buffer[], ground: string): Promise<Buffer> {
+const {
+  values: { review },
+  positionals,
+} = parseArgs({ options: { review: { type: 'string' } }, allowPositionals: true });
+
+interface Studio {
+  readonly cluster: string;
+  readonly visitor: Visitor;
+  /** An empty page that combines and encodes the screenshots. */
+  readonly canvas: Page;
+}
+
+/** Combines screenshots into one image with `pairs` desktop and phone pairs in each row. */
+async function combine(
+  canvas: Page,
+  shots: readonly Buffer[],
+  pairs: number,
+  background: string,
+  format: 'webp' | 'jpeg',
+) {
+  const width = MARGIN + pairs * WIDTHS.reduce((sum, each) => sum + each + MARGIN, 0);
+  await canvas.setViewportSize({ width, height: MARGIN + (shots.length / WIDTHS.length / pairs) * (HEIGHT + MARGIN) });
   const images = shots.map(
     (shot) => `<img style="border-radius:16px" src="data:image/png;base64,${shot.toString('base64')}">`,
   );
-  await easel.setContent(
-    `<body style="margin:${MARGIN}px;display:flex;gap:${MARGIN}px;background:${ground}">${images.join('')}`,
+  await canvas.setContent(
+    `<body style="margin:${MARGIN}px;display:flex;flex-wrap:wrap;gap:${MARGIN}px;background:${background}">${images.join('')}`,
   );
-  const devtools = await easel.context().newCDPSession(easel);
-  const { data } = await devtools.send('Page.captureScreenshot', { format: 'webp', quality: 70 });
-  return Buffer.from(data, 'base64');
+  const devtools = await canvas.context().newCDPSession(canvas);
+  return Buffer.from((await devtools.send('Page.captureScreenshot', { format, quality: 70 })).data, 'base64');
 }
 
-async function take(easel: Page, pages: readonly Page[], name: string, scene: Scene): Promise<void> {
-  for (const page of pages) await scene(page);
-  for (const colorScheme of ['light', 'dark'] as const) {
-    const shots = pages.map(async (page) => {
-      await page.emulateMedia({ colorScheme });
-      await page.mouse.move(0, 0);
-      await page.evaluate('scrollTo(0, 0)');
-      return page.screenshot();
-    });
-    const picture = await sideBySide(easel, await Promise.all(shots), GROUNDS[colorScheme]);
-    writeFileSync(`${DIRECTORY}${name}-${colorScheme}.webp`, picture);
+async function shoot({ visitor }: Studio, page: Page, label: string): Promise<readonly Buffer[]> {
+  const shots: Buffer[] = [];
+  for (const width of WIDTHS) {
+    await page.setViewportSize({ width, height: HEIGHT });
+    await page.evaluate('scrollTo(0, 0)');
+    shots.push(await page.screenshot());
+    for (const barrier of review ? await visitor.barriersOf(page) : []) {
+      process.stderr.write(`${label} ${width}: ${barrier}\n`);
+      process.exitCode = 1;
+    }
+  }
+  return shots;
+}
+
+/** `pages` has one page for each of the locales. */
+async function take(studio: Studio, pages: readonly Page[], scenes: Readonly<Record<string, Scene>>): Promise<void> {
+  const { cluster, canvas } = studio;
+  for (const [name, scene] of Object.entries(scenes)) {
+    const sheet: Buffer[] = [];
+    for (const [index, page] of pages.entries()) {
+      const label = `${cluster} ${name} ${LOCALES[index]}`;
+      const file = DOCUMENTED[label];
+      if (!file && !review) continue;
+      await scene(page);
+      for (const colorScheme of ['light', 'dark'] as const) {
+        await page.emulateMedia({ colorScheme });
+        const shots = await shoot(studio, page, `${label} ${colorScheme}`);
+        sheet.push(...shots);
+        const picture = file && (await combine(canvas, shots, 1, BACKGROUNDS[colorScheme], 'webp'));
+        if (picture) writeFileSync(join(DIRECTORY, `${file}-${colorScheme}.webp`), picture);
+      }
+    }
+    if (review) writeFileSync(join(review, `${cluster}-${name}.jpg`), await combine(canvas, sheet, 2, 'gray', 'jpeg'));
   }
 }
 
-/** Gives the console something to show: a node attribute, a token, an alert recipient and a past failover. */
-async function createHistory(session: ClusterSession): Promise<void> {
+/** Gives the console something to show, and moves the web server to `nyx-primary`, which is going to fail. */
+async function prepare(session: ClusterSession): Promise<void> {
   await untilWhole(session);
-  const active = await session.activeNode();
-  await session.nyxctl(active, 'node', 'set', active, 'attributes.rack=left');
-  await session.nyxctl(active, 'token', 'create', 'prometheus');
-  const { stdout: document } = await session.nyxctl(active, 'config', 'show');
-  const alerts = 'alerts:\n  chat: { to: mattermost, webhook: { secret: mattermost } }\n';
-  await session.lab.exec(active, ['nyxctl', 'config', 'apply', '-'], document + alerts);
-  await session.lab.kill(active);
-  // Wait until the outage's downtime has been recorded, so that the console shows a completed incident.
-  await waitFor('the end of the outage', DEADLINE_MS, async () =>
-    (await session.eventsAfter(0)).some(({ kind }) => kind === 'service-back'),
-  );
-  await session.lab.start(active);
-  await untilWhole(session);
+  for (const command of [
+    ['node', 'set', 'nyx-primary', 'attributes.rack=left'],
+    ['token', 'create', 'prometheus'],
+    ['alert', 'add', 'chat', 'mattermost', 'webhook={ secret: mattermost }'],
+    ['move', 'res_nginx', 'nyx-primary'],
+  ]) {
+    const { status, stderr } = await session.nyxctl('nyx-primary', ...command);
+    if (status !== 0) throw new Error(stderr);
+  }
 }
 
-async function takeAll(session: ClusterSession, visitor: Visitor): Promise<void> {
-  const viewport = { width: WIDTHS.reduce((sum, width) => sum + width + MARGIN, MARGIN), height: HEIGHT + 2 * MARGIN };
-  const easel = await (await visitor.browse({ viewport })).newPage();
-  const active = await session.activeNode();
-  const other = session.nodes.find((node) => node !== active) ?? '';
-  const enter = async (node: string, locale = 'en-GB'): Promise<readonly Page[]> => {
+async function takeAll(session: ClusterSession, studio: Studio): Promise<void> {
+  const enter = async (node: string): Promise<readonly Page[]> => {
     const entered: Page[] = [];
-    for (const width of WIDTHS) {
-      entered.push(await visitor.enter(node, { viewport: { width, height: HEIGHT }, reducedMotion: 'reduce', locale }));
-    }
+    for (const locale of LOCALES) entered.push(await studio.visitor.enter(node, { reducedMotion: 'reduce', locale }));
     return entered;
   };
-  const pages = await enter(other);
-  for (const [name, scene] of Object.entries(SCENES)) await take(easel, pages, name, scene);
-  for (const page of pages) await page.getByRole('button', { name: 'Cancel' }).click();
-  const japanese = await enter(other, 'ja');
-  await take(easel, japanese, 'japanese', at('#/health', '.curve'));
-  for (const page of japanese) await page.close();
-  const orphans = await enter(active);
+  const [pages, orphans] = [await enter('nyx-secondary'), await enter('nyx-primary')];
   const knowsAddresses = "performance.getEntriesByType('resource').some(({ name }) => name.endsWith('/addresses'))";
   for (const page of orphans)
-    await waitFor('the addresses of the other node', DEADLINE_MS, () => page.evaluate<boolean>(knowsAddresses));
-  // Break fencing so that the outage lasts long enough for a screenshot.
+    await waitFor('the addresses of the other nodes', DEADLINE_MS, () => page.evaluate<boolean>(knowsAddresses));
   await session.lab.request({ command: 'fencing', works: false });
-  await session.lab.kill(active);
-  await take(easel, pages, 'outage', at('#/cluster', '.clock'));
-  await take(easel, orphans, 'old', (page) => page.locator('.old').waitFor());
-  await take(easel, pages, 'sign-in', async (page) => {
-    await page.locator('.own summary').click();
-    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
-    await page.getByLabel('Password').waitFor();
+  await session.lab.kill('nyx-primary');
+  await take(studio, orphans, { stale: (page) => page.locator('.old').waitFor() });
+  for (const page of orphans) await page.close();
+  await take(studio, pages, OUTAGE_SCENES);
+  await session.nyxctl('nyx-secondary', 'recover', '--confirm=nyx-primary', '-m', 'checked in the server room');
+  await session.lab.request({ command: 'fencing', works: true });
+  await session.lab.start('nyx-primary');
+  await untilWhole(session);
+  await session.untilStatus('working fence devices', 3 * DEADLINE_MS, ({ warnings }) => warnings.length === 0);
+  await take(studio, pages, SCENES);
+  await take(studio, pages, {
+    async 'sign-in'(page) {
+      await SCENES.cluster(page);
+      await page.locator('.own summary').click();
+      await page.getByRole('button', { name: /^(Sign out|サインアウト)$/ }).click();
+      await page.locator('[type="password"]').waitFor();
+    },
   });
 }
 
 // Without a Japanese font, the browser would silently draw empty boxes.
 const fontList = findProgram('fc-list');
 if (fontList === null || execFileSync(fontList, [':lang=ja']).length === 0)
-  throw new Error('No Japanese font is installed. Run: apt install fonts-ipafont-gothic');
-await buildConsole();
-mkdirSync(DIRECTORY, { recursive: true });
-await withOwnLab('pictures', async (directory) => {
-  const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true });
-  const visitor = await Visitor.begin(session);
-  try {
-    await createHistory(session);
-    await takeAll(session, visitor);
-  } finally {
-    await visitor.end();
-    await session.end();
-  }
-});
-process.exit(0);
+  throw new Error('No Japanese font is installed. Run: apt install fonts-noto-cjk');
+const unknown = positionals.find((name) => !Object.hasOwn(CONSOLE_CLUSTERS, name));
+if (unknown) throw new Error(`Unknown cluster ${unknown}. Choose from: ${Object.keys(CONSOLE_CLUSTERS).join(', ')}`);
+if (review) mkdirSync(review, { recursive: true });
+const installed = await layOutInstalled();
+for (const [cluster, options] of Object.entries(CONSOLE_CLUSTERS)) {
+  if (positionals.length > 0 && !positionals.includes(cluster)) continue;
+  await withOwnLab('pictures', async (directory) => {
+    const session = await ClusterSession.begin(directory, {
+      ...options,
+      installed,
+      fencingTakesSeconds: 0,
+      owned: true,
+    });
+    await session.watch.end();
+    const visitor = await Visitor.begin(session);
+    try {
+      await prepare(session);
+      await takeAll(session, { cluster, visitor, canvas: await (await visitor.browse()).newPage() });
+    } finally {
+      await visitor.end();
+      await session.end();
+    }
+  });
+}
+process.exit();

@@ -85,11 +85,15 @@ export class Visitor {
     return page;
   }
 
-  /** Returns the accessibility violations that axe finds on the page in its current state. */
+  /** Returns the accessibility violations that axe finds on the page in its current state, and horizontal overflow. */
   async barriersOf(page: Page): Promise<readonly string[]> {
     // By default axe opens another page for each analysis. Only cross-origin frames need that, and the console has none.
     const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
-    return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
+    const overflow = await page.evaluate<number>('document.documentElement.scrollWidth - innerWidth');
+    return [
+      ...violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`),
+      ...(overflow > 0 ? [`the page is ${overflow} px too wide`] : []),
+    ];
   }
 
   /** Closes all pages and clears the recorded errors. */

@@ -7,6 +7,7 @@ const KEBAB = /^\.?[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)*$/;
 /** Conventional names that readers and tools expect in exactly this spelling. */
 const CUSTOMARY: ReadonlySet<string> = new Set([
   'README.md',
+  'README.ja.md',
   'CHANGELOG.md',
   'CONTRIBUTING.md',
   'SECURITY.md',

@@ -6,7 +6,7 @@ import type { RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
 const TOP: readonly RegExp[] = [
-  /^(README|CHANGELOG|CONTRIBUTING|SECURITY)\.md$/,
+  /^(README|README\.ja|CHANGELOG|CONTRIBUTING|SECURITY)\.md$/,
   /^LICENSE$/,
   /^package\.json$/,
   /^pnpm-(lock|workspace)\.yaml$/,
