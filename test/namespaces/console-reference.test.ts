@@ -82,7 +82,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     const english = async () =>
       (await page.locator('.body').allInnerTexts())
         .join()
-        .replace(/nyxctl [ -~]*/g, '')
+        .replace(/(nyxctl|^colocate|^order) [ -~]*/gm, '')
         .match(/.*[a-z]+ [a-z]+ [a-z]+.*/g);
     await page
       .getByRole('complementary')

@@ -4,6 +4,7 @@ import { t } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import type { FastifyRequest } from 'fastify';
 import { expect, it, onTestFinished } from 'vitest';
+import { CLIENT_ADDRESS_HEADER } from '../src/access/client-address.ts';
 import { languageOf } from '../src/server/language.ts';
 import { visibleText } from '../src/server/redaction.ts';
 import { apiBed, localApi } from './fixtures.ts';
@@ -78,4 +79,20 @@ it('hides the digest of a configuration from a viewer in Japanese too', () => {
   const viewer = { principal: { role: 'viewer', credential: { kind: 'token' } } } as FastifyRequest;
   expect(text).toContain(digest);
   expect(visibleText(viewer, text)).not.toContain(digest);
+});
+
+it('translates a failed sign-in, but does not parse text that an anonymous client has chosen', async () => {
+  const app = await localApi(new ScriptedCluster());
+  onTestFinished(() => app.close());
+  const signIn = async (payload: object) =>
+    (
+      await app.inject({
+        method: 'POST',
+        url: '/api/v1/session',
+        payload,
+        headers: { 'accept-language': 'ja', [CLIENT_ADDRESS_HEADER]: '192.0.2.1' },
+      })
+    ).json().detail;
+  expect(await signIn({ code: 'wrong' })).toContain('サインインコード');
+  expect(await signIn({ 'a and b': 1 })).toContain('has an unknown key');
 });

@@ -236,6 +236,24 @@ function throttleRemoteRequests(app: FastifyInstance): void {
   });
 }
 
+/**
+ * Translates the English messages of each response. Parsing a crafted text can take 100 ms of the manager's thread, so a
+ * response that quotes the request is translated only for operators and administrators.
+ */
+function translateResponses(app: FastifyInstance): void {
+  app.addHook('preSerialization', (request, reply, response, done) => {
+    reply.header('vary', 'accept-language');
+    const quotesRequest =
+      [400, 404, 405, 415].includes(reply.statusCode) ||
+      request.routeOptions.schema?.operationId === 'checkConfiguration';
+    if (quotesRequest && !contract.hasRole(request.principal?.role ?? null, 'operator')) return done(null, response);
+    done(
+      null,
+      forReader(request, () => translatedResponse(response)),
+    );
+  });
+}
+
 /** Creates the API application, ready to handle requests. Closing it ends its event streams. */
 export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   const { log } = options;
@@ -273,13 +291,7 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   app.addHook('preValidation', async ({ body }) => refuseManyKeys(body));
   app.addHook('preValidation', async (request) => refuseUndescribed(request));
   cleanCallerTexts(app);
-  app.addHook('preSerialization', (request, reply, response, done) => {
-    reply.header('vary', 'accept-language');
-    done(
-      null,
-      forReader(request, () => translatedResponse(response)),
-    );
-  });
+  translateResponses(app);
   hideDigests(app);
   app.addHook('onRoute', (route) => {
     if (route.method !== 'HEAD') known.set(route.url, [...(known.get(route.url) ?? []), ...[route.method].flat()]);

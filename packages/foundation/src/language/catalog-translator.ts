@@ -45,6 +45,8 @@ const PARTICLES = /^[ ()]*((as|at|by|from|in|of|on|or|to|until)\b[ ()]*)+$/;
 /** Words of typical errors that a short template must not take for a name, as `probe {0}` would in "probe failed". */
 const NOT_A_NAME =
   /^(an|connection|device|error|failed|file|host|is|network|no|not|out|socket|the|to|unable|unreachable)\W?$/i;
+/** An English message has Japanese only where it quotes an operator or an agent. */
+const ALREADY_TRANSLATED = /^[^:("]*[\u3000-\u9fff]/;
 /** Limits for one text, which a client or an agent may have chosen to be expensive. */
 const TEXT_LENGTH_MAX = 4000;
 const STEPS_MAX = 20_000;
@@ -146,12 +148,18 @@ class MessageParser {
     return isMisplaced ? { ...reading, foreignLength: reading.foreignLength + 1 } : (reading ?? foreign);
   }
 
+  /** Reads a sentence that has lost its period, because it is quoted at the end of another one. */
+  #unterminated(text: string): Reading<string> | null {
+    const reading = text.endsWith('.') ? null : this.message(`${text}.`);
+    return reading && { ...reading, result: reading.result.replace(/。$/, '') };
+  }
+
   #paragraph(text: string): Reading<string> | null {
     let best: Reading<string> | null = null;
     for (const { index } of text.matchAll(/(?<=[.?]) /g)) {
       if (best?.foreignLength === 0 || ++this.#steps > STEPS_MAX) break;
       const first = this.message(text.slice(0, index));
-      const rest = first && this.message(text.slice(index + 1));
+      const rest = first && (this.message(text.slice(index + 1)) ?? this.#unterminated(text.slice(index + 1)));
       if (!first || !rest) continue;
       const foreignLength = first.foreignLength + rest.foreignLength;
       best = better(best, { result: first.result + this.#grammar.sentenceGap + rest.result, foreignLength });
@@ -203,7 +211,7 @@ export class CatalogTranslator implements Translator {
   }
 
   translate(english: string): string {
-    if (english.length > TEXT_LENGTH_MAX || NAMES.test(english)) return english;
+    if (english.length > TEXT_LENGTH_MAX || NAMES.test(english) || ALREADY_TRANSLATED.test(english)) return english;
     const text = this.#cache.get(english) ?? this.#parse(english);
     if (this.#cache.size >= CACHED_TEXTS_MAX) this.#cache.clear();
     this.#cache.set(english, text);
@@ -211,9 +219,12 @@ export class CatalogTranslator implements Translator {
   }
 
   #parse(english: string): string {
+    // The filter ignores a capital at the start of a template, and a period at its end.
     const candidates = ['', ...new Set(wordsOf(english))]
       .flatMap((word) => this.#patterns.get(word) ?? [])
-      .filter(({ parts }) => parts.every((part, index) => english.includes(index === 0 ? part.slice(1) : part)))
+      .filter(({ parts }) =>
+        parts.every((part, index) => english.includes(part.slice(index === 0 ? 1 : 0).replace(/\.$/, ''))),
+      )
       .sort((one, other) => rank(other) - rank(one));
     const parser = new MessageParser(candidates, this.#grammar);
     return parser.message(english)?.result ?? english.replace(/\S.*/g, (line) => parser.message(line)?.result ?? line);

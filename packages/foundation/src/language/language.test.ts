@@ -53,3 +53,9 @@ test('only the messages of a response are translated', () => {
   });
   expect(response.findings).toEqual([{ message }]);
 });
+
+test('an error is translated together with the remedy that it quotes', () => {
+  expect(late('a cannot use the witness: the witness is full (507). Free space on the witness')).toBe(
+    'a はウィットネスを使用できません: ウィットネスに空き容量がありません (507)。ウィットネスの空き容量を確保してください',
+  );
+});
