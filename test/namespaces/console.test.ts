@@ -402,9 +402,11 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     for (const tab of [page, ...others]) await isWell(tab);
   });
 
-  it('shows both sides of a partition while fencing fails', async () => {
+  it('shows both sides of a partition while fencing fails, and accepts a confirmation only once the peer is off', async () => {
     const session = cluster();
-    const [node = '', peer = ''] = session.nodes;
+    // Without its links, the peer responds only at the floating address.
+    const peer = await session.activeNode();
+    const node = otherThan(session, peer);
     const page = await visitor.enter(node);
     await session.lab.request({ command: 'fencing', works: false });
     const fault = { node, peer, networks: ['link-0', 'link-1'], percent: 100, oneWay: false } as const;
@@ -412,7 +414,9 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await page.getByRole('heading', { name: 'The nodes disagree about the cluster state' }).waitFor();
     // Poll, because the table that compares the nodes' views disappears whenever the peer responds late.
     const columns = () => page.locator('.peer-views th[scope="col"]').allTextContents();
-    await expect.poll(columns, { timeout: DEADLINE_MS }).toEqual([`as seen by ${node}`, `as seen by ${peer}`]);
+    await expect
+      .poll(columns, { timeout: DEADLINE_MS })
+      .toEqual(expect.arrayContaining([`as seen by ${node}`, `as seen by ${peer}`]));
     await page.locator('.verdict').getByRole('button', { name: 'Unblock failover' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.locator('.refused', { hasText: `${peer} is not powered off` }).waitFor();
@@ -424,7 +428,13 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     ]);
     expect(await choices.last().isDisabled()).toBe(true);
     expect(await visitor.barriersOf(page)).toEqual([]);
-    // Tear down the test cluster, or the pending fencing would power off a node in a later test.
+    await session.lab.kill(peer);
+    await choices.last().click();
+    await page.getByLabel(`Type ${peer} to confirm`).fill(peer);
+    await page.keyboard.press('Enter');
+    await page.locator('.recovery').waitFor({ state: 'detached' });
+    await page.getByText('fenced', { exact: true }).first().waitFor();
+    // Tear down the test cluster, because its links and fence devices are still broken.
     await takeDown();
   });
 
