@@ -2,7 +2,7 @@
 import type { StatusView } from '@nyx/crm/contract';
 import type { ClusterCommand } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
-import { document } from './documents.ts';
+import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
 import { agreedStatus, ON_DISK, PINNED, setSecondLink, spreadOut } from './verdict-scenes.ts';
 
@@ -147,4 +147,18 @@ it('alerts with the sentences of the status', () => {
   scene.kill('node-2');
   scene.runUntil(() => scene.alerts.length > 0);
   expect(scene.alerts[0]).toContain(agreedStatus(scene).verdict.headline);
+});
+
+it('keeps a running service down until the database that it needs is promoted again', () => {
+  const text = document('  - { locate: service, prefer: node-3 }\n', 3, { resources: [...GROUP, 'data'] });
+  const scene = Scene.started({ nodeCount: 3, document: text.replace(/.*colocate.*\n/, '') });
+  const services = () => scene.core('node-3').status().services;
+  scene.kill(services()[1]?.nodes[0] ?? '');
+  scene.runUntil(() => services()[1]?.state === 'down');
+  expect(scene.placeOf('web')).toBe('node-3');
+  scene.runUntil(() => {
+    const [portal, database] = services();
+    if (database?.state === 'down') expect(portal?.state).toBe('down');
+    return database?.state !== 'down';
+  });
 });

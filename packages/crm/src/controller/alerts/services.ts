@@ -5,6 +5,7 @@
  * instance of a clone is enough; for a promotable clone, that instance must be promoted.
  */
 
+import { t } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import { namesInState, type PlacedPrimitive, placedPrimitives, withoutNumber } from '../../configuration/index.ts';
@@ -168,18 +169,34 @@ function inheritOutages(
   stops: ReadonlyMap<string, Stop>,
 ): void {
   const { neededBy } = serviceLayout(view.configuration);
-  const hasOwnCause = (health?: ServiceHealth): boolean => health?.is === 'down' && health.cause?.type !== 'stopped';
-  const sources = new Set([...healths.keys()].filter((id) => hasOwnCause(healths.get(id)) && !stops.has(id)));
-  for (const id of sources) {
-    const outage = healths.get(id);
-    for (const { dependent, acceptsUnpromoted } of neededBy.get(id) ?? []) {
-      const own = healths.get(dependent);
-      if (outage?.is !== 'down' || acceptsUnpromoted || sources.has(dependent)) continue;
-      if (own?.is === 'up') healths.set(dependent, { ...outage, node: own.node });
-      else if (own?.is === 'down') healths.set(dependent, { ...outage, node: own.node, isUncertain: own.isUncertain });
-      sources.add(dependent);
-    }
+  const specific: string[] = [];
+  // A resource that waits for its start after a fencing has no cause that would explain the outage of another.
+  const waiting: string[] = [];
+  for (const [id, health] of healths) {
+    if (health.is !== 'down' || stops.has(id)) continue;
+    if (health.cause?.type !== 'stopped') specific.push(id);
+    else if (health.isSudden) waiting.push(id);
   }
+  for (const sources of [new Set(specific), new Set(waiting)])
+    for (const id of sources)
+      for (const { dependent, acceptsUnpromoted } of neededBy.get(id) ?? []) {
+        const [outage, own] = [healths.get(id), healths.get(dependent)];
+        if (!outage || !own || acceptsUnpromoted || sources.has(dependent)) continue;
+        healths.set(dependent, inheritedHealth(own, id, outage));
+        sources.add(dependent);
+      }
+}
+
+function inheritedHealth(own: ServiceHealth, needed: string, outage: ServiceHealth): ServiceHealth {
+  if (outage.is !== 'down') return own;
+  const isWaiting = outage.cause?.type === 'stopped';
+  if (own.is === 'down' && own.cause?.type === 'stopped' && !isWaiting)
+    return { ...outage, node: own.node, isUncertain: own.isUncertain };
+  if (own.is !== 'up') return own;
+  if (!isWaiting) return { ...outage, node: own.node };
+  const blockedBy = t`the required resource ${needed} is down`;
+  const cause = { type: 'stopped', lastNode: own.node, lastNodeState: null, startingOn: null, blockedBy } as const;
+  return { ...outage, node: own.node, cause };
 }
 
 function assessMember(

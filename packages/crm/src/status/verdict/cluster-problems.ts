@@ -87,6 +87,9 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
     ];
   }
   if (facts.isCurrent && configuration.version > 0) return [];
+  // After each membership change, even the DC has no current state until the members have agreed again.
+  if (manager.state !== 'joining')
+    return [{ ...own, severity: 'unknown', summary: t`${seenBy} is synchronizing the cluster state`, nextStep: null }];
   const summary = t`${seenBy} is joining the cluster.`;
   return [{ ...own, severity: 'unknown', summary, causes: [manager.reason], nextStep: null }];
 }
