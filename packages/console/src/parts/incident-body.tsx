@@ -6,7 +6,7 @@ import { timelineOf } from '../model/timeline.ts';
 import { historyTexts } from '../texts/history.ts';
 import { texts } from '../texts/index.ts';
 import { duration, secondsOf } from '../texts/times.ts';
-import { outcomeText, StepText, TONE_OF_LEVEL } from './incident-card.tsx';
+import { outcomeText, StepText, TONE_OF_LEVEL } from './incident-text.tsx';
 import { useLatest } from './latest.ts';
 import { phaseLabel, Timeline } from './timeline.tsx';
 

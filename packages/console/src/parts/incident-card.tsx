@@ -1,13 +1,13 @@
 /** The card of one incident: its cause and outcome, and when opened its timeline and events. */
-import type { Incident, IncidentQuery, IncidentStep } from '@nyx/crm/contract';
+import type { Incident, IncidentQuery } from '@nyx/crm/contract';
 import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { historyVersion, minuteMs } from '../live.ts';
 import { texts } from '../texts/index.ts';
-import { duration, moment } from '../texts/times.ts';
+import { moment } from '../texts/times.ts';
+import { outcomeText, StepText, TONE_OF_LEVEL } from './incident-text.tsx';
 import { useLatest } from './latest.ts';
 
-export const TONE_OF_LEVEL = { info: 'none', warning: 'warn', error: 'bad' } as const;
 const SERVICES_SHOWN = 3;
 
 /** Returns the matching incidents and keeps them current; `null` while they load. Empty filters are ignored. */
@@ -15,23 +15,6 @@ export function useIncidents(query: { readonly [Key in keyof IncidentQuery]?: st
   const given = Object.entries(query).flatMap(([name, value]) => (value ? [[name, String(value)]] : []));
   return useLatest<readonly Incident[]>(`incidents?${new URLSearchParams(given)}`, undefined, historyVersion.value);
 }
-
-/** Returns the downtime of an outage, or else whether and when the fault ended. */
-export function outcomeText({ outage, ongoing, recoveredAt, cause, level }: Incident): string {
-  const t = texts().incident;
-  if (outage?.endedAt === null) return outage.certain ? t.stillDown : t.mayBeDown;
-  if (outage) return outage.downtimeMs === null ? t.awayUnknown : t.away(duration(outage.downtimeMs), outage.estimated);
-  if (ongoing) return t.ongoing;
-  if (recoveredAt === null || level === 'info') return '';
-  return t.recovered(duration(Math.max(0, Date.parse(recoveredAt) - Date.parse(cause.at))));
-}
-
-export const StepText = ({ step: { message, count, lastAt } }: { readonly step: IncidentStep }) => (
-  <>
-    {message}{' '}
-    {count > 1 ? <small class="repeats">{texts().incident.times(count, moment(lastAt, minuteMs.value))}</small> : null}
-  </>
-);
 
 export function IncidentCard({ incident, isOpen = false }: { readonly incident: Incident; readonly isOpen?: boolean }) {
   const [isExpanded, setExpanded] = useState(isOpen);

@@ -93,13 +93,13 @@ export function eventLevel(entry: StoredEntry): EventLevel {
 }
 
 /** Whether the event is about an operation that changes where or in which role a resource runs. */
-export const changesResource = ({ data }: StoredEntry): boolean =>
+export const isRoleChange = ({ data }: StoredEntry): boolean =>
   ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'].includes(String(data.operation));
 
 /** Whether the event is bookkeeping, or says the same as another event. */
 export const isRoutineEvent = (entry: StoredEntry): boolean =>
   ['settled', 'dc', 'operation-started', 'failover', 'transition-started', 'attribute'].includes(entry.kind) ||
-  (entry.kind === 'operation-finished' && !changesResource(entry));
+  (entry.kind === 'operation-finished' && !isRoleChange(entry));
 
 /** Whether the event is the start of the cluster after all its nodes were down. */
 export const isClusterRestart = ({ kind, data }: StoredEntry): boolean => kind === 'quorum' && data.fromDisk === true;

@@ -5,7 +5,7 @@ import { isoTime } from '../controller/state/journal.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { linkEnds } from './conditions.ts';
 import type { EventGroup } from './event-groups.ts';
-import { changesResource, eventCode, eventLevel, eventMs, isRoutineEvent, namedIn } from './event-subjects.ts';
+import { eventCode, eventLevel, eventMs, isRoleChange, isRoutineEvent, namedIn } from './event-subjects.ts';
 import type { ServiceOutage } from './service-outages.ts';
 
 /** A downtime of 0 means that the service turned out to have kept running on an unreachable node. */
@@ -68,7 +68,7 @@ function repetitionKey(entry: StoredEntry): string | number {
  */
 export function foldEvents(entries: readonly StoredEntry[]): StoredEntry[][] {
   const failures = new Set(entries.filter(({ kind }) => kind === 'failure').map(({ cause }) => cause));
-  const successes = entries.filter((entry) => entry.kind === 'operation-finished' && changesResource(entry));
+  const successes = entries.filter((entry) => entry.kind === 'operation-finished' && isRoleChange(entry));
   const outcomes = new Map(successes.map((entry) => [entry.resource, entry]));
   const folds = new Map<string | number, StoredEntry[]>();
   for (const entry of entries) {
@@ -147,7 +147,7 @@ export function incidentPhases(
     if (kind === 'node-lost' && data.silentMs)
       return [{ kind: 'detection', subject: node ?? '', startedAt: before(data.silentMs), endedAt }];
     const failed = kind === 'operation-failed';
-    if (resource === null || !changesResource(entry) || !(failed || kind === 'operation-finished')) return [];
+    if (resource === null || !isRoleChange(entry) || !(failed || kind === 'operation-finished')) return [];
     const about = { subject: resource, service: serviceOf(resource), operation: String(data.operation), failed };
     return [{ kind: 'operation', ...about, startedAt: before(data.durationMs), endedAt }];
   });
