@@ -29,6 +29,7 @@ const PLACES: readonly RegExp[] = [
   /^packages\/[^/]+\/index\.html$/,
   /^packages\/[^/]+\/proto\/[^/]+\.proto$/,
   /^packages\/[^/]+\/src\/generated\/.+\.(js|d\.ts|json|ts)$/,
+  /^packages\/foundation\/src\/language\/[a-z]{2}\.json$/,
   /^packages\/[^/]+\/src\/.+\.(ts|tsx|css|svg)$/,
   /^packages\/[^/]+\/(tools|bench|examples)\/.+\.(ts|c)$/,
   /^packages\/[^/]+\/test\/.+$/,
