@@ -50,6 +50,9 @@ const ALREADY_TRANSLATED = /^[^:("]*[\u3000-\u9fff]/;
 /** Limits for one text, which a client or an agent may have chosen to be expensive. */
 const TEXT_LENGTH_MAX = 4000;
 const STEPS_MAX = 20_000;
+const DEPTH_MAX = 100;
+/** The limit for all texts of a response, which can have thousands and is rendered on the manager's thread. */
+const RESPONSE_STEPS_MAX = 10 * STEPS_MAX;
 const CACHED_TEXTS_MAX = 1000;
 
 /** Translations put spaces around a value, as a Latin name needs. Between two Japanese words, they are dropped. */
@@ -82,10 +85,15 @@ class MessageParser {
   readonly #grammar: Grammar;
   readonly #readings = new Map<string, Reading<string> | null>();
   #steps = 0;
+  #depth = 0;
 
   constructor(patterns: readonly Pattern[], grammar: Grammar) {
     this.#patterns = patterns;
     this.#grammar = grammar;
+  }
+
+  get steps(): number {
+    return this.#steps;
   }
 
   /** `isFragment` says that the text is a phrase inside a sentence, where no quoted error can stand. */
@@ -93,12 +101,15 @@ class MessageParser {
     const key = `${isFragment} ${text}`;
     const known = this.#readings.get(key);
     if (known !== undefined) return known;
+    if (this.#depth >= DEPTH_MAX) return null;
+    this.#depth++;
     let best: Reading<string> | null = null;
     for (const pattern of this.#patterns) {
       if (best?.foreignLength === 0 || ++this.#steps > STEPS_MAX) break;
       if (isFragment || !pattern.isFragment) best = better(best, this.#match(pattern, text));
     }
     if (best?.foreignLength !== 0) best = better(best, this.#paragraph(text));
+    this.#depth--;
     this.#readings.set(key, best);
     return best;
   }
@@ -176,6 +187,7 @@ export class CatalogTranslator implements Translator {
   /** The patterns by their longest word, or by the empty string if they have none. */
   readonly #patterns = new Map<string, Pattern[]>();
   readonly #cache = new Map<string, string>();
+  #stepsLeft = RESPONSE_STEPS_MAX;
 
   constructor(language: MessageLanguage, catalog: Readonly<Record<string, string>>, grammar: Grammar) {
     this.language = language;
@@ -205,6 +217,11 @@ export class CatalogTranslator implements Translator {
     }
   }
 
+  /** Renews the limit on parsing. Beyond that limit, `translate` translates only the texts in its cache. */
+  beginResponse(): void {
+    this.#stepsLeft = RESPONSE_STEPS_MAX;
+  }
+
   render(key: string, values: readonly string[]): string | null {
     const translation = this.#translations.get(key);
     return translation === undefined ? null : fill(translation, values);
@@ -212,7 +229,9 @@ export class CatalogTranslator implements Translator {
 
   translate(english: string): string {
     if (english.length > TEXT_LENGTH_MAX || NAMES.test(english) || ALREADY_TRANSLATED.test(english)) return english;
-    const text = this.#cache.get(english) ?? this.#parse(english);
+    const known = this.#cache.get(english);
+    if (known !== undefined || this.#stepsLeft <= 0) return known ?? english;
+    const text = this.#parse(english);
     if (this.#cache.size >= CACHED_TEXTS_MAX) this.#cache.clear();
     this.#cache.set(english, text);
     return text;
@@ -227,6 +246,9 @@ export class CatalogTranslator implements Translator {
       )
       .sort((one, other) => rank(other) - rank(one));
     const parser = new MessageParser(candidates, this.#grammar);
-    return parser.message(english)?.result ?? english.replace(/\S.*/g, (line) => parser.message(line)?.result ?? line);
+    const text =
+      parser.message(english)?.result ?? english.replace(/\S.*/g, (line) => parser.message(line)?.result ?? line);
+    this.#stepsLeft -= parser.steps;
+    return text;
   }
 }

@@ -13,11 +13,12 @@ const JAPANESE: Grammar = {
   afterClause: /^($|[。、」):]| \()/,
 };
 
-let japaneseTranslator: Translator | undefined;
+let japaneseTranslator: CatalogTranslator | undefined;
 
 function translatorOf(language: MessageLanguage): Translator | null {
   if (language === 'en') return null;
   japaneseTranslator ??= new CatalogTranslator(language, japanese, JAPANESE);
+  japaneseTranslator.beginResponse();
   return japaneseTranslator;
 }
 

@@ -44,6 +44,17 @@ test('a text with exponentially many readings is given up', () => {
   expect(late(`${'a and b; c, d: '.repeat(250)}x y z`)).toContain('x y z');
 });
 
+test.each([', ', '; ', '.'])('a text that repeats "%s" does not overflow the stack', (mark) => {
+  expect(late(`please wait${mark.repeat(3900 / mark.length)}.`)).toContain('please wait');
+});
+
+test('a response with many expensive texts is given up, and the next one is translated', () => {
+  const expensive = Array.from({ length: 30 }, (_, index) => `${'a and b; c, d: '.repeat(60)}x y ${index}`);
+  const last = t`${'omega'} joined the cluster`;
+  expect(inLanguage('ja', () => [...expensive, last].map(translated)).at(-1)).toBe(last);
+  expect(late(last)).toBe('omega がクラスタに参加しました');
+});
+
 test('only the messages of a response are translated', () => {
   const message = joined();
   const response = { document: message, name: message, data: { message }, findings: [{ message }] };
