@@ -1,10 +1,11 @@
 /** Tests that requests become the right commands, and that invalid requests get an error code and a remedy. */
 import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import type { FastifyInstance, InjectOptions } from 'fastify';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Problem } from '../src/schemas.ts';
 import { localApi } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
+import { scriptedEquipment } from './scripted-equipment.ts';
 
 let service: ScriptedCluster;
 let app: FastifyInstance;
@@ -20,6 +21,17 @@ const post = (url: string, payload?: object): Request => ({
   method: 'POST',
   url: `/api/v1${url}`,
   ...(payload === undefined ? {} : { payload }),
+});
+
+it.each([' padded ', 'with\ttab', 'first line\nsecond line'])('the secret %j is stored exactly', async (value) => {
+  const store = vi.spyOn(scriptedEquipment, 'storeSecret');
+  await app.inject({ method: 'PUT', url: '/api/v1/secrets/bmc', payload: { value } });
+  expect(store).toHaveBeenLastCalledWith('bmc', value);
+});
+
+it('a secret with a NUL is refused', async () => {
+  const response = await app.inject({ method: 'PUT', url: '/api/v1/secrets/bmc', payload: { value: 'a\0b' } });
+  expect(response.statusCode).toBe(400);
 });
 
 describe('a change', () => {

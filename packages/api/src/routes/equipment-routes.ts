@@ -55,7 +55,11 @@ export const secretRoutes: RoutePlugin = async (app, { equipment }) => {
         description: 'Never replaces a secret. The configuration refers to it as `{ secret: NAME }`.',
         tags: ['configuration'],
         params: Type.Object({ name: Type.String({ pattern: '^[A-Za-z_][A-Za-z0-9_.-]*$', maxLength: 128 }) }),
-        body: Type.Object({ value: Type.String({ minLength: 1, maxLength: 8192 }) }, { additionalProperties: false }),
+        // No agent can receive a NUL, and Node.js would quote the value in its error.
+        body: Type.Object(
+          { value: Type.String({ minLength: 1, maxLength: 8192, pattern: '^[^\\x00]*$' }) },
+          { additionalProperties: false },
+        ),
         response: { 200: StoredSecret },
       },
     },

@@ -6,6 +6,7 @@ import { isIdentifier, NyxError, t } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory } from '@nyx/foundation/files';
 
 const GROUP_AND_OTHERS = 0o077;
+const FINAL_NEWLINE = /\r?\n$/;
 
 function secretPath(directory: string, name: string): string {
   if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', t`"${name}" is not a valid secret name`);
@@ -31,7 +32,7 @@ export function secretsIn(directory: string): (name: string) => Promise<string> 
         remedy: t`Run chmod 600 ${path}, and change the secret if other users may have read it.`,
       });
     }
-    return (await readFile(path, 'utf8')).replace(/\r?\n$/, '');
+    return (await readFile(path, 'utf8')).replace(FINAL_NEWLINE, '');
   };
 }
 
@@ -56,7 +57,7 @@ export async function checkNewSecret(directory: string, name: string, value: str
     return true;
   }
   const stored = await secretsIn(directory)(name);
-  if (stored === value || stored.trim() === value) return false;
+  if (stored === value.replace(FINAL_NEWLINE, '') || stored.trim() === value) return false;
   throw new NyxError('NYX_WITNESS_NOT_ADDED', t`${path} already exists with different content`, {
     remedy: 'Pass --secret with a new name. Or delete the file on that node, if it is not in use.',
   });
