@@ -3,7 +3,7 @@ import { get, type IncomingMessage } from 'node:http';
 import { t } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import type { FastifyRequest } from 'fastify';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { CLIENT_ADDRESS_HEADER } from '../src/access/client-address.ts';
 import { languageOf } from '../src/server/language.ts';
 import { visibleText } from '../src/server/redaction.ts';
@@ -95,4 +95,15 @@ it('translates a failed sign-in, but does not parse text that an anonymous clien
     ).json().detail;
   expect(await signIn({ code: 'wrong' })).toContain('サインインコード');
   expect(await signIn({ 'a and b': 1 })).toContain('has an unknown key');
+});
+
+it('ends only the stream if a status cannot be rendered', async () => {
+  const bed = apiBed();
+  onTestFinished(() => bed.remove());
+  await bed.start({ tls: null });
+  const request = { socketPath: bed.socketPath, path: '/api/v1/live?after=0' };
+  const stream = await new Promise<IncomingMessage>((resolve) => get(request, resolve));
+  vi.spyOn(bed.service, 'status').mockImplementationOnce(() => JSON.parse(''));
+  bed.service.show({});
+  await expect(stream.toArray()).rejects.toThrow('aborted');
 });

@@ -86,7 +86,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
   oldest = 1;
   #status: StatusView;
   readonly #journal: JournalEntry[] = [];
-  readonly #statusListeners = new Set<(status: StatusView) => void>();
+  readonly #statusListeners = new Set<() => void>();
   readonly #eventListeners = new Set<(entry: JournalEntry) => void>();
 
   constructor(status: StatusView = healthyStatus()) {
@@ -99,7 +99,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
 
   show(change: Partial<StatusView>): void {
     this.#status = { ...this.#status, ...change };
-    for (const listener of this.#statusListeners) listener(this.#status);
+    for (const listener of this.#statusListeners) listener();
   }
 
   append(kind: JournalKind, message: string, more: Partial<JournalEntry> = {}): JournalEntry {
@@ -134,7 +134,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return monitoringOf(this.#status);
   }
 
-  onStatus(listener: (status: StatusView) => void): () => void {
+  onStatus(listener: () => void): () => void {
     this.#statusListeners.add(listener);
     return () => this.#statusListeners.delete(listener);
   }

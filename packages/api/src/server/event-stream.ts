@@ -41,9 +41,18 @@ export function streamEvents(
     'x-accel-buffering': 'no',
   });
   raw.write(': nyx\n\n');
+  const nextText = (): string | null => {
+    try {
+      return forReader(reply.request, next);
+    } catch {
+      // In a timer or listener, the error would end the manager. A plain request for the same data logs it.
+      raw.destroy();
+      return null;
+    }
+  };
   const wake = (): void => {
     while (!raw.writableNeedDrain && !raw.writableEnded && !raw.destroyed) {
-      const text = forReader(reply.request, next);
+      const text = nextText();
       if (text === null) return;
       raw.write(visibleText(reply.request, text));
     }

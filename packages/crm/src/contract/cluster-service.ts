@@ -45,7 +45,7 @@ export interface ClusterQueries {
   /**
    * Calls `listener` after the status changes, at most once per event-loop tick. Returns a function that unsubscribes.
    */
-  onStatus(listener: (status: StatusView) => void): () => void;
+  onStatus(listener: () => void): () => void;
   /** Returns the stored events after `seq`, oldest first. */
   eventsAfter(seq: number): readonly JournalEntry[];
   /** Returns the seq of the oldest stored event. A reader that needs older events has missed them. */

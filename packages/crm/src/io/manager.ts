@@ -127,7 +127,7 @@ class Manager implements RunningManager {
   readonly #queryWorker: QueryWorker;
   readonly #store: StateStore;
   readonly #services = new LocalServices();
-  readonly #statusListeners = new Set<(status: StatusView) => void>();
+  readonly #statusListeners = new Set<() => void>();
   readonly #eventListeners = new Set<(entry: JournalEntry) => void>();
   readonly #commands: PendingCommands;
   readonly #probes = sharedProbes((addresses) => this.#options.network.answersOf(addresses));
@@ -283,8 +283,7 @@ class Manager implements RunningManager {
     setImmediate(() => {
       this.#statusQueued = false;
       if (this.#over) return;
-      const status = this.#core.status();
-      for (const listener of this.#statusListeners) listener(status);
+      for (const listener of this.#statusListeners) listener();
     });
   }
 
@@ -347,7 +346,7 @@ class Manager implements RunningManager {
     return monitoringView(this.#core.statusInput());
   }
 
-  onStatus(listener: (status: StatusView) => void): () => void {
+  onStatus(listener: () => void): () => void {
     this.#statusListeners.add(listener);
     return () => this.#statusListeners.delete(listener);
   }

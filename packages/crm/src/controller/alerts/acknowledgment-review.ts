@@ -8,6 +8,15 @@ import type { ClusterState } from '../state/cluster-state.ts';
 const isInFlux = ({ settled, nodes }: ClusterState): boolean =>
   !settled || nodes.some(({ condition }) => ['joining', 'manager-gone', 'pending', 'leaving'].includes(condition));
 
+/** An exception in the core freezes the cluster. A bug in the verdict must not, and a status request logs it. */
+function problemsOrNull(problemsNow: () => readonly HealthProblem[]): readonly HealthProblem[] | null {
+  try {
+    return problemsNow();
+  } catch {
+    return null;
+  }
+}
+
 export class AcknowledgmentReview {
   #isDue = false;
   /** The takeover gaps as JSON, if all of them were acknowledged at the last review. */
@@ -24,7 +33,8 @@ export class AcknowledgmentReview {
     this.#isDue = false;
     if (!isDue) return [];
     const known = acknowledgmentsIn(state);
-    const problems = known.length === 0 ? [] : problemsNow();
+    const problems = known.length === 0 ? [] : problemsOrNull(problemsNow);
+    if (problems === null) return [];
     const gaps = problems.filter((problem) => problem.state === 'no-redundancy');
     const isCovered = gaps.length > 0 && gaps.every(({ acknowledgment }) => acknowledgment !== null);
     this.#acknowledgedGaps = isCovered ? JSON.stringify(state.alerting.takeoverGaps) : null;
