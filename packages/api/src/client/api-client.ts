@@ -342,6 +342,22 @@ const nodeDataCalls = (transport: Transport): Pick<ApiClient, 'registry' | 'audi
   resourceLog: (id, query) => askAllNodes(transport, `/api/v1/resources/${encodeURIComponent(id)}/logs`, query),
 });
 
+const historyCalls = (
+  ask: <Answer>(path: string, options?: RequestOptions) => Promise<Answer>,
+  follow: (path: string, query: Record<string, string>, signal?: AbortSignal) => ReturnType<typeof messagesOfStream>,
+): Pick<ApiClient, 'incidents' | 'incident' | 'events' | 'followEvents'> => ({
+  incidents: (query) => ask('/api/v1/incidents', { query }),
+  incident: (seq) => ask(`/api/v1/incidents/${seq}`),
+  events: (after, filter) => ask('/api/v1/events', { query: { ...filter, after: String(after), format: 'json' } }),
+  async *followEvents(after, signal, filter) {
+    for await (const message of follow('/api/v1/events', { ...filter, after: String(after) }, signal)) {
+      const value = JSON.parse(message.data) as unknown;
+      if (message.event === 'missed') yield { type: 'missed', oldest: (value as { oldest: number }).oldest };
+      else yield { type: 'entry', entry: value as JournalEntry };
+    }
+  },
+});
+
 /**
  * Creates a client for one node's API. `reason` is recorded in the event log with each change. The client connects only
  * when a method is called and does not need to be closed.
@@ -374,16 +390,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     },
     nodes: () => ask('/api/v1/nodes'),
     resources: () => ask('/api/v1/resources'),
-    incidents: (query) => ask('/api/v1/incidents', { query }),
-    incident: (seq) => ask(`/api/v1/incidents/${seq}`),
-    events: (after, filter) => ask('/api/v1/events', { query: { ...filter, after: String(after), format: 'json' } }),
-    async *followEvents(after, signal, filter) {
-      for await (const message of follow('/api/v1/events', { ...filter, after: String(after) }, signal)) {
-        const value = JSON.parse(message.data) as unknown;
-        if (message.event === 'missed') yield { type: 'missed', oldest: (value as { oldest: number }).oldest };
-        else yield { type: 'entry', entry: value as JournalEntry };
-      }
-    },
+    ...historyCalls(ask, follow),
     configuration: () => ask('/api/v1/configuration'),
     configurationHistory: () => ask('/api/v1/configuration/versions'),
     configurationAt: (version) => ask(`/api/v1/configuration/versions/${version}`),

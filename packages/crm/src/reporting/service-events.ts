@@ -1,7 +1,6 @@
 /** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
 import { joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
-import type { OutagePeriod } from '../controller/state/incidents.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
 import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
 import { type EventOf, event, joinWithCommas, type Names } from './template.ts';
@@ -124,6 +123,18 @@ function describeReturn(services: Names, nodes: Names, wasDown: boolean): string
 
 /** An alert may be read on a phone, so it gives only the first reasons. */
 const REASONS_MAX = 2;
+
+/** The outage of one service, as `service-down` and `service-back` record it. Times are wall-clock times. */
+export interface OutagePeriod {
+  readonly service: string;
+  readonly causeSeq: number | null;
+  readonly startMs: number;
+  /** `null` while it lasts. */
+  readonly endMs: number | null;
+  /** `null` if it is unknown, and while it lasts. */
+  readonly downtimeMs: number | null;
+  readonly isEstimated: boolean;
+}
 
 /** `periods` has the cause and the times for each service. Release 0.1.0 does not log it. */
 type OfServices = { services: Names; periods?: readonly OutagePeriod[] };

@@ -5,6 +5,7 @@
  */
 
 import type { Static } from 'typebox';
+import type { OutagePeriod } from '../../reporting/service-events.ts';
 import { Count, Flag, Name, Nullable, Num, NumOrNull, ReadonlyFields, Text } from '../../schema-parts.ts';
 
 /** The subject of an incident: the id of a top-level resource, `WITNESS_SUBJECT`, or `null` for failover readiness. */
@@ -42,18 +43,6 @@ export const ServiceIncident = ReadonlyFields({
   isAlertedOutsidePrimary: Flag,
 });
 export type ServiceIncident = Static<typeof ServiceIncident>;
-
-/** The outage of one service, as `service-down` and `service-back` record it. Times are wall-clock times. */
-export interface OutagePeriod {
-  readonly service: string;
-  readonly causeSeq: number | null;
-  readonly startMs: number;
-  /** `null` while it lasts. */
-  readonly endMs: number | null;
-  /** `null` if it is unknown, and while it lasts. */
-  readonly downtimeMs: number | null;
-  readonly isEstimated: boolean;
-}
 
 /**
  * `measuredMs` is how long clients got no response. Without it, the downtime is estimated as the time from when the
