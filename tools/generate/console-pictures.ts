@@ -62,7 +62,7 @@ async function combine(
   shots: readonly Buffer[],
   pairs: number,
   background: string,
-  format: 'webp' | 'jpeg',
+  format: 'webp' | 'png',
 ) {
   const width = MARGIN + pairs * WIDTHS.reduce((sum, each) => sum + each + MARGIN, 0);
   await canvas.setViewportSize({ width, height: MARGIN + (shots.length / WIDTHS.length / pairs) * (HEIGHT + MARGIN) });
@@ -108,7 +108,7 @@ async function take(studio: Studio, pages: readonly Page[], scenes: Readonly<Rec
         if (picture) writeFileSync(join(DIRECTORY, `${file}-${colorScheme}.webp`), picture);
       }
     }
-    if (review) writeFileSync(join(review, `${cluster}-${name}.jpg`), await combine(canvas, sheet, 2, 'gray', 'jpeg'));
+    if (review) writeFileSync(join(review, `${cluster}-${name}.png`), await combine(canvas, sheet, 2, 'gray', 'png'));
   }
 }
 
