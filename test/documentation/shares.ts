@@ -50,7 +50,6 @@ export const NAMES: readonly string[] = [
   'nyxctl recover --confirm',
   'nyxctl remove',
   'nyxctl replicate',
-  'nyxctl secret add',
   'nyxctl stop',
   'nyxctl why',
   'nyxctl witness add',

@@ -76,6 +76,10 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     expect(JSON.parse(await type('nyxctl status --json'))).toMatchObject({ seenBy: PRIMARY });
     await says('nyxctl status --short', /nyx-service +healthy +nyx-primary/);
     await says('nyxctl status --check', /^NYX OK/);
+    await says('nyxctl secret add NAME', 'Stored the secret pdu', {
+      NAME: 'pdu',
+      nyxctl: 'echo hidden-value | nyxctl',
+    });
     await goesOn('nyxctl status --watch', 'res_nginx');
     await says('nyxctl events', /\d+ +\d\d:\d\d:\d\d/);
     await says('nyxctl events --since 0', 'the cluster was created');

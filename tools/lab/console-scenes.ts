@@ -30,7 +30,7 @@ export const SCENES = {
     await page.locator('.answer').waitFor();
   },
   configuration: at('#/configuration', '.cm-content'),
-  health: at('#/health', '.measure'),
+  health: at('#/health', '.curve'),
   panel,
   async action(page) {
     await at('#/cluster/node/nyx-secondary', '.panel')(page);

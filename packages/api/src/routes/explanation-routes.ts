@@ -10,6 +10,16 @@ import { withServiceImpacts } from '../server/service-impacts.ts';
 const ResourceParams = Type.Object({ id: Type.String() });
 /** The maximum number of assumptions in one request, far more than an operator needs. */
 const ASSUMPTIONS_MAX = 100;
+const WhatIfBody = Type.Object(
+  {
+    assume: Type.Array(Type.String({ minLength: 1, maxLength: 500 }), {
+      minItems: 1,
+      maxItems: ASSUMPTIONS_MAX,
+      description: 'The hypothetical changes to the cluster, applied in order.',
+    }),
+  },
+  { additionalProperties: false },
+);
 
 export const explanationRoutes: RoutePlugin = async (app, { service }) => {
   app.get(
@@ -65,16 +75,7 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
           'Assumptions are phrases such as `node nyx-primary down`; `nyxctl what-if --help` lists the forms. ' +
           'Changes nothing.',
         tags: ['reasons'],
-        body: Type.Object(
-          {
-            assume: Type.Array(Type.String({ minLength: 1, maxLength: 500 }), {
-              minItems: 1,
-              maxItems: ASSUMPTIONS_MAX,
-              description: 'The hypothetical changes to the cluster, applied in order.',
-            }),
-          },
-          { additionalProperties: false },
-        ),
+        body: WhatIfBody,
         response: { 200: Type.Unsafe<WhatIfAnswer>(Type.Ref('WhatIfAnswer')) },
       },
     },

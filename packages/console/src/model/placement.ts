@@ -48,7 +48,7 @@ export const hasMaintenance = ({ overrides }: StatusView, node: string | null): 
   overrides.some((each) => each.kind === 'maintenance' && each.resource === null && each.node === node);
 
 /** The state of a resource on one node. */
-export interface Presence {
+export interface ResourcePresence {
   /** Null if the resource is on no node. */
   readonly node: string | null;
   readonly state: ResourceStatus['state'];
@@ -60,9 +60,9 @@ export interface Presence {
  * Returns one entry for each node on which the resource is active or was last seen, or else one entry without a node.
  * An instance of a clone has its own state, whatever happens to the instances on other nodes.
  */
-export function presencesOf(status: StatusView, resource: ResourceStatus): readonly Presence[] {
+export function presencesOf(status: StatusView, resource: ResourceStatus): readonly ResourcePresence[] {
   const { instances, lastSeen = [], activeOn, state } = resource;
-  const found = status.nodes.flatMap(({ name: node, state: nodeState }): Presence[] => {
+  const found = status.nodes.flatMap(({ name: node, state: nodeState }): ResourcePresence[] => {
     const active = instances?.filter((each) => each.node === node) ?? [];
     const here = [...active, ...lastSeen.filter((each) => each.node === node)];
     const { role = 'Started' } = here.find((each) => each.role === 'Promoted') ?? here[0] ?? {};

@@ -9,7 +9,7 @@ import { hasMaintenance } from '../model/placement.ts';
 import { closePanel, place } from '../place.ts';
 import { LazyScreen } from '../screens/lazy-screen.tsx';
 import { texts } from '../texts/index.ts';
-import { ActButtons, StepButton } from './act-dialog.tsx';
+import { ActButtons, StepButton } from './act-buttons.tsx';
 import { Icon } from './icon.tsx';
 import { RecentEvents } from './recent-events.tsx';
 

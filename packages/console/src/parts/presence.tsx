@@ -1,12 +1,12 @@
 /** Shows the state of a resource on one node: its role, its fail count, and the state of its DRBD replica. */
 import type { ReplicaStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
-import { type Presence, TONE_OF_RESOURCE } from '../model/placement.ts';
+import { type ResourcePresence, TONE_OF_RESOURCE } from '../model/placement.ts';
 import { texts } from '../texts/index.ts';
 
 /** The fail count that stands for INFINITY. A failed start sets it. */
 const INFINITE_FAIL_COUNT = 1_000_000;
 
-export function FailCount({ count }: { readonly count: number }) {
+export function FailCountBadge({ count }: { readonly count: number }) {
   const words = texts().resource.failCount(count >= INFINITE_FAIL_COUNT ? '∞' : String(count));
   return count === 0 ? null : <span class="fail-count">{words}</span>;
 }
@@ -26,7 +26,7 @@ function Replica({ replica: { disk, connection, donePercent, frozen } }: { reado
   );
 }
 
-function wordsOf({ agent }: ResourceStatus, { node, state, role }: Presence): string {
+function wordsOf({ agent }: ResourceStatus, { node, state, role }: ResourcePresence): string {
   const t = texts();
   const isLastSeen = state === 'unknown' && node !== null;
   if (role === 'Started') return isLastSeen ? t.resource.lastSeen : t.resourceStates[state];
@@ -36,7 +36,7 @@ function wordsOf({ agent }: ResourceStatus, { node, state, role }: Presence): st
 }
 
 /** Returns the color and the words for a resource on a node, and a line about its replica if it has one. */
-export function displayPresence(status: StatusView, resource: ResourceStatus, presence: Presence) {
+export function displayPresence(status: StatusView, resource: ResourceStatus, presence: ResourcePresence) {
   const replicas = status.replicas.filter((each) => each.resource === resource.id && each.node === presence.node);
   const isOutOfSync =
     presence.state === 'started' &&

@@ -5,7 +5,7 @@ import { ACTS } from '../model/acts.ts';
 import { toneOfHealth } from '../model/placement.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
-import { ActButton, StepButton } from './act-dialog.tsx';
+import { ActButton, StepButton } from './act-buttons.tsx';
 
 /** Divides the problems between the banner, which shows `first`, and the lists below the diagram. */
 export function divideProblems({ problems }: ClusterVerdict) {

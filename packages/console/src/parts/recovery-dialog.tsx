@@ -9,7 +9,7 @@ import { session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { recoveryTexts } from '../texts/recovery.ts';
 import { moment } from '../texts/times.ts';
-import { ActButton, isRecovering } from './act-dialog.tsx';
+import { ActButton, isRecovering } from './act-buttons.tsx';
 import { TestNow } from './equipment.tsx';
 import { useLatest } from './latest.ts';
 import { Modal } from './modal.tsx';

@@ -4,7 +4,7 @@ import { failCountOn, presencesOf } from '../model/placement.ts';
 import { panelAddress } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { Icon, iconOf } from './icon.tsx';
-import { displayPresence, FailCount } from './presence.tsx';
+import { displayPresence, FailCountBadge } from './presence.tsx';
 
 interface StepProperties {
   readonly status: StatusView;
@@ -23,7 +23,7 @@ function Step({ status, resource, node }: StepProperties) {
     <>
       <Icon name={iconOf(resource.agent)} />
       <span class="name">{resource.id}</span>
-      <FailCount count={count} />
+      <FailCountBadge count={count} />
     </>
   );
   if (!presence) {

@@ -10,9 +10,9 @@ import { ApiError, get, session } from '../session.ts';
 import { detailTexts } from '../texts/details.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
-import { ActButtons } from './act-dialog.tsx';
+import { ActButtons } from './act-buttons.tsx';
 import { FormButton, ResourceEditButtons } from './edit-buttons.tsx';
-import { displayPresence, FailCount } from './presence.tsx';
+import { displayPresence, FailCountBadge } from './presence.tsx';
 import { useQuery } from './queries.ts';
 import { RecentEvents } from './recent-events.tsx';
 
@@ -72,7 +72,7 @@ const States = ({ status, id, members }: Subject) => (
           <li key={`${member.id} ${presence.node}`} data-tone={tone}>
             {member.id === id ? null : <a href={panelAddress('resource', member.id)}>{member.id}</a>}
             <b>{words}</b> {presence.node}
-            <FailCount count={failCountOn(member, presence.node)} />
+            <FailCountBadge count={failCountOn(member, presence.node)} />
             {replica}
           </li>
         );

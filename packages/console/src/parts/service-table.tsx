@@ -7,7 +7,7 @@ import { type ServiceRow, serviceRowsOf } from '../model/service-rows.ts';
 import { panelAddress } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { Icon } from './icon.tsx';
-import { displayPresence, FailCount } from './presence.tsx';
+import { displayPresence, FailCountBadge } from './presence.tsx';
 
 /** The number of services that are listed until the operator asks for all. */
 const ROWS_AT_FIRST = 30;
@@ -41,7 +41,7 @@ function MemberRows({ status, resource, isDependency }: MemberProperties) {
         <td class="where">{presence.node === null ? null : <NodeLink name={presence.node} />}</td>
         {index > 0 ? null : (
           <td rowSpan={presences.length}>
-            <FailCount count={failCountOn(resource, null)} />
+            <FailCountBadge count={failCountOn(resource, null)} />
           </td>
         )}
       </tr>
@@ -78,7 +78,7 @@ function ServiceRows({ status, service, members, matches }: ServiceRow & { reado
           {isLastSeen && nodes.length > 0 ? <small>{t.services.lastSeen}</small> : null}
         </td>
         <td>
-          <FailCount count={service.failCount} />
+          <FailCountBadge count={service.failCount} />
         </td>
       </tr>
       {isOpen && note ? (

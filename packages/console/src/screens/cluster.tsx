@@ -2,7 +2,7 @@
 import type { StatusView } from '@nyx/crm/contract';
 import { ACTS } from '../model/acts.ts';
 import { hasMaintenance } from '../model/placement.ts';
-import { ActButton, StepButton } from '../parts/act-dialog.tsx';
+import { ActButton, StepButton } from '../parts/act-buttons.tsx';
 import { ClusterDiagram } from '../parts/cluster-diagram.tsx';
 import { AddButton } from '../parts/edit-buttons.tsx';
 import { OtherViews } from '../parts/other-views.tsx';

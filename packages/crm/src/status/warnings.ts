@@ -22,7 +22,7 @@ import { isChecked } from './fencing-status.ts';
 import { linkWarnings } from './link-warnings.ts';
 import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
-import { type DetailedWarning, stepOf } from './verdict/problem.ts';
+import { type DetailedWarning, nextStepOf } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
 import { recoveryRemedy, waitWarnings } from './waits.ts';
 import { awaitsWatchdogOf, witnessStatus } from './witness-status.ts';
@@ -186,7 +186,7 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
       ? t`fence device ${device.id} is no longer trusted`
       : t`fence device ${device.id} is not working`;
     const remedy = deviceRemedy(device.id, record);
-    const nextStep = stepOf(remedy, { type: 'test-fencing' });
+    const nextStep = nextStepOf(remedy, { type: 'test-fencing' });
     warnings.push({
       ...warning('NYX_CLUSTER_FENCING_FAILS', `${summary}: ${renderPhrase(error)}`, remedy),
       problem: { summary, error: renderPhrase(error), nextStep, nodes: device.targets },
@@ -213,7 +213,7 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
       severity: 'critical',
       summary: t`Failover is blocked: ${target} could not be fenced.`,
       ...(hasDevice ? { error } : { causes: [error] }),
-      nextStep: stepOf(remedy, { type: 'recover', node: target }),
+      nextStep: nextStepOf(remedy, { type: 'recover', node: target }),
       nodes: [target],
     } as const;
     return [{ ...base, problem }];

@@ -2,7 +2,7 @@
 import { type NyxErrorCode, t } from '@nyx/foundation';
 import type { NodeStatus } from '../../contract/status-view.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { type ProblemDraft, stepOf } from './problem.ts';
+import { nextStepOf, type ProblemDraft } from './problem.ts';
 
 /** The warnings whose problem is more than a plain warning. */
 const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
@@ -53,7 +53,7 @@ const warningProblems = ({ warnings }: HealthFacts): readonly ProblemDraft[] =>
       identity: [code],
       code,
       summary: message,
-      nextStep: stepOf(remedy),
+      nextStep: nextStepOf(remedy),
       ...WARNING_PROBLEMS[code],
       ...problem,
     }));
@@ -64,7 +64,7 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
   const services = facts.services.map(({ id }) => id);
   const own = { kind: 'manager', identity: [manager.state], state: 'unknown', nodes: [seenBy], services } as const;
   if (manager.state === 'refused') {
-    const nextStep = warned[0]?.nextStep ?? stepOf(t`Check the log on ${seenBy}: journalctl -u nyxd -n 20`);
+    const nextStep = warned[0]?.nextStep ?? nextStepOf(t`Check the log on ${seenBy}: journalctl -u nyxd -n 20`);
     const summary = t`${seenBy} cannot join the cluster.`;
     return [{ ...own, severity: 'critical', summary, causes: [manager.reason], nextStep }];
   }
@@ -80,7 +80,7 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
           ? t`This partition is waiting for other nodes and starts no resources.`
           : t`This partition has no quorum and starts no resources.`,
         causes: [wait?.summary ?? quorum.reason],
-        nextStep: stepOf(remedy, wait && configuration.version > 0 ? { type: 'recover' } : null),
+        nextStep: nextStepOf(remedy, wait && configuration.version > 0 ? { type: 'recover' } : null),
         nodes: nodes.filter(({ state }) => !['online', 'standby', 'joining'].includes(state)).map(({ name }) => name),
         services,
       },
@@ -97,7 +97,7 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
 function nodeProblems({ status, absenceOf }: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
   const { name, state, pending } = node;
   const about = { kind: 'node', identity: [state, absenceOf(name)], nodes: [name], causes: [pending] } as const;
-  const start = stepOf(t`Make sure that ${name} is powered on and connected, and run there: systemctl start nyxd`);
+  const start = nextStepOf(t`Make sure that ${name} is powered on and connected, and run there: systemctl start nyxd`);
   const fencing = status.fencing.pending.find(({ target }) => target === name);
   if (fencing) {
     const summary =
@@ -126,7 +126,10 @@ function nodeProblems({ status, absenceOf }: HealthFacts, node: NodeStatus): rea
     case 'online': {
       // A standby after a failure has its own warning.
       if (!node.standby) return pending === null ? [] : [{ ...about, summary: pending, causes: [], nextStep: null }];
-      const nextStep = stepOf(t`To bring it online, run: nyxctl unstandby ${name}`, { type: 'unstandby', node: name });
+      const nextStep = nextStepOf(t`To bring it online, run: nyxctl unstandby ${name}`, {
+        type: 'unstandby',
+        node: name,
+      });
       return [{ ...about, kind: 'standby', identity: [], summary: t`${name} is in standby.`, nextStep }];
     }
   }
@@ -137,6 +140,6 @@ const linkProblems = ({ links }: HealthFacts): readonly ProblemDraft[] =>
     kind: 'link',
     identity: [link, since],
     summary: t`Link ${link} between ${nodes[0]} and ${nodes[1]} is down.`,
-    nextStep: stepOf(t`Check the cable, the interfaces and the firewall of link ${link} on both nodes.`),
+    nextStep: nextStepOf(t`Check the cable, the interfaces and the firewall of link ${link} on both nodes.`),
     nodes,
   }));

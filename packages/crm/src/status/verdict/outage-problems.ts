@@ -5,14 +5,14 @@ import type { ResourceAssessment } from '../../controller/alerts/services.ts';
 import { hasPhraseCode, renderPhrase } from '../../reporting/phrases.ts';
 import { describeOutageCause, type OutageCause, type RecordedGap } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { type ProblemDraft, stepOf, worstState } from './problem.ts';
+import { nextStepOf, type ProblemDraft, worstState } from './problem.ts';
 import { listedBriefly, type StatedCondition, stateSentence } from './wording.ts';
 
 export const explainStep = (resource: string): NextStep =>
-  stepOf(t`To see the details, run: nyxctl why ${resource}`, { type: 'explain', resource });
+  nextStepOf(t`To see the details, run: nyxctl why ${resource}`, { type: 'explain', resource });
 
 export const cleanupStep = (resource: string): NextStep =>
-  stepOf(t`Fix the cause, then run: nyxctl cleanup ${resource}`, { type: 'cleanup', resource });
+  nextStepOf(t`Fix the cause, then run: nyxctl cleanup ${resource}`, { type: 'cleanup', resource });
 
 /** Classifies a resource that should be running and is not known to be. Returns `null` for any other. */
 export function outageCondition({ health, isPlanned }: ResourceAssessment): StatedCondition | null {
@@ -95,15 +95,15 @@ function awaitedNode(cause: OutageCause): string | null {
 }
 
 function outageStep({ status }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
-  if (cause?.type === 'replica-frozen') return stepOf(renderPhrase(cause.remedy));
-  if (cause?.type === 'unreachable') return stepOf(t`Repair the network of ${cause.node}.`);
+  if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
+  if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
   if (!status.settled) return null;
   if (cause?.type === 'failed') return cleanupStep(cause.resource);
   const node = cause?.type === 'no-node' && cause.nodes.find(({ state }) => state === 'standby')?.node;
-  if (node) return stepOf(t`To bring ${node} online, run: nyxctl unstandby ${node}`, { type: 'unstandby', node });
+  if (node) return nextStepOf(t`To bring ${node} online, run: nyxctl unstandby ${node}`, { type: 'unstandby', node });
   const left = cause === null && status.nodes.find(({ state, pending }) => state === 'left' && pending !== null)?.name;
   return left
-    ? stepOf(t`Start ${left}. If it is powered off, run: nyxctl recover`, { type: 'recover', node: left })
+    ? nextStepOf(t`Start ${left}. If it is powered off, run: nyxctl recover`, { type: 'recover', node: left })
     : explainStep(resource);
 }
 
@@ -175,10 +175,10 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
   return [...extended, { kind: 'failover', identity: [], state: 'no-redundancy', summary, nextStep: inviteStep() }];
 }
 
-const inviteStep = (): NextStep => stepOf(t`To add a node, run: nyxctl invite`);
+const inviteStep = (): NextStep => nextStepOf(t`To add a node, run: nyxctl invite`);
 
 function gapStep({ why, resources: [resource = ''] }: RecordedGap): NextStep {
   if (hasPhraseCode(why, 'no-other-node')) return inviteStep();
   if (!hasPhraseCode(why, 'pinned-to-node')) return explainStep(resource);
-  return stepOf(t`Allow another node in the location constraints, or acknowledge this warning.`);
+  return nextStepOf(t`Allow another node in the location constraints, or acknowledge this warning.`);
 }

@@ -46,7 +46,7 @@ export interface ProblemDraft {
 /** A warning, with the fields in which its problem differs from the default. */
 export type DetailedWarning = Warning & { readonly problem?: Partial<ProblemDraft> };
 
-export const stepOf = (text: string, action: StepAction | null = null): NextStep => ({ text, action });
+export const nextStepOf = (text: string, action: StepAction | null = null): NextStep => ({ text, action });
 
 /** FNV-1a, as six characters. */
 function shortHash(text: string): string {
@@ -119,7 +119,7 @@ export function withLocalWarnings(status: StatusView, warnings: readonly Warning
   const names = new Set(nodes.map(({ name }) => name));
   const problems = warnings.map(({ code, message, remedy }, index) => {
     const about = { code, identity: [code, index], nodes: [seenBy], isLocal: true };
-    return completeProblem({ kind: 'warning', ...about, summary: message, nextStep: stepOf(remedy) }, names);
+    return completeProblem({ kind: 'warning', ...about, summary: message, nextStep: nextStepOf(remedy) }, names);
   });
   return {
     ...status,
@@ -133,11 +133,11 @@ function describeAbsence(node: string, why: 'starting' | 'down' | 'older'): Pick
   if (why === 'down')
     return {
       summary: t`The manager on ${node} is down.`,
-      nextStep: stepOf(t`Check the log on ${node}: journalctl -u nyxd -n 20`),
+      nextStep: nextStepOf(t`Check the log on ${node}: journalctl -u nyxd -n 20`),
     };
   return {
     summary: t`${node} runs an earlier release of Nyx, which does not report the health of services.`,
-    nextStep: stepOf(t`Finish the upgrade of ${node}.`),
+    nextStep: nextStepOf(t`Finish the upgrade of ${node}.`),
   };
 }
 

@@ -8,7 +8,7 @@ import { BY_CONFIGURATION } from '../../controller/state/overrides.ts';
 import { describeOutageCause } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { cleanupStep, explainStep } from './outage-problems.ts';
-import { type ProblemDraft, stepOf } from './problem.ts';
+import { nextStepOf, type ProblemDraft } from './problem.ts';
 import { listedBriefly, stateSentence } from './wording.ts';
 
 export const resourceProblems = (facts: HealthFacts): readonly ProblemDraft[] =>
@@ -38,7 +38,7 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       state: services.some((id) => assessments.get(id)?.health.is === 'stopped') ? 'stopped' : 'degraded',
       summary: t`${resource} was stopped by ${override.by}.`,
       causes: [describeRequest(override)],
-      nextStep: stepOf(t`To start it, run: nyxctl start ${resource}`, { type: 'start', resource }),
+      nextStep: nextStepOf(t`To start it, run: nyxctl start ${resource}`, { type: 'start', resource }),
       services,
     };
   },
@@ -57,7 +57,9 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       summary: target === null ? t`The cluster is in maintenance mode.` : stateSentence('maintenance', [target]),
       causes: [describeRequest(override), t`Monitoring and failover are paused.`],
       nextStep:
-        by === BY_CONFIGURATION ? editStep('maintenance') : stepOf(t`To end maintenance mode, run: ${command}`, action),
+        by === BY_CONFIGURATION
+          ? editStep('maintenance')
+          : nextStepOf(t`To end maintenance mode, run: ${command}`, action),
       services: servicesWith(affected),
       nodes: node === null ? [] : [node],
     };
@@ -67,13 +69,13 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
     identity: [resource, at],
     state: 'no-redundancy',
     summary: t`Only ${node ?? ''} has up-to-date data for ${resource ?? ''}.`,
-    nextStep: stepOf(t`Reconnect the other replica, and wait until it has synchronized.`),
+    nextStep: nextStepOf(t`Reconnect the other replica, and wait until it has synchronized.`),
     services: servicesWith([resource ?? '']),
     nodes: [node ?? ''],
   }),
 };
 
-const editStep = (setting: string) => stepOf(t`To remove the setting ${setting}, run: nyxctl edit`);
+const editStep = (setting: string) => nextStepOf(t`To remove the setting ${setting}, run: nyxctl edit`);
 
 /** A spare is no problem. A target role is one if it stops other resources too, or leaves no service running. */
 function configuredStopProblems({ assessments, services, servicesWith }: HealthFacts): readonly ProblemDraft[] {
