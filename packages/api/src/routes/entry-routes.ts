@@ -1,5 +1,5 @@
 /** Routes under `configuration` that list, compare and draft single entries. They change nothing. */
-import { EditableEntries, EntryDifference, EntryDraft, EntryDraftRequest } from '@nyx/crm/contract';
+import { EditableEntries, EntryDifference, EntryDraftAnswer, EntryDraftRequest } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
@@ -27,7 +27,7 @@ export const entryRoutes: RoutePlugin = async (app, { service }) => {
         description: 'To apply the proposal, store its secrets, and then send its `data` to `PUT configuration`.',
         tags: ['configuration'],
         body: EntryDraftRequest,
-        response: { 200: EntryDraft },
+        response: { 200: EntryDraftAnswer },
       },
     },
     async ({ body, caller, headers }) => forReader({ headers }, () => service.editor.draft(body, caller)),

@@ -3,7 +3,7 @@ import type {
   AgentManual,
   EditableEntries,
   EntryChange,
-  EntryDraft,
+  EntryDraftAnswer,
   FieldProblem,
   StatusView,
 } from '@nyx/crm/contract';
@@ -39,7 +39,7 @@ interface StepProperties {
   readonly close: () => void;
 }
 
-interface Preview extends Required<EntryDraft> {
+interface Preview extends Required<EntryDraftAnswer> {
   readonly secrets: Readonly<Record<string, string>>;
   readonly isRemoval: boolean;
 }
@@ -136,7 +136,7 @@ async function draftOf(
       problems: missing.map(({ key }) => ({ severity: 'error', field: key, message: formTexts().missing, remedy: '' })),
     };
   try {
-    const { problems, proposal } = await post<EntryDraft>('configuration/draft', {
+    const { problems, proposal } = await post<EntryDraftAnswer>('configuration/draft', {
       base,
       change,
       secretKeys: Object.keys(passwords),

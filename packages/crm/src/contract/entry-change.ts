@@ -66,7 +66,7 @@ const FieldProblem = Type.Object({
 });
 export type FieldProblem = Static<typeof FieldProblem>;
 
-export const EntryDraft = Type.Object({
+export const EntryDraftAnswer = Type.Object({
   problems: Type.Array(FieldProblem, { description: 'All errors, and the warnings that the change introduces.' }),
   proposal: Type.Optional(
     Type.Object(
@@ -81,7 +81,7 @@ export const EntryDraft = Type.Object({
     ),
   ),
 });
-export type EntryDraft = Static<typeof EntryDraft>;
+export type EntryDraftAnswer = Static<typeof EntryDraftAnswer>;
 
 const EditableEntry = Type.Object({
   id: Type.String(),
@@ -105,7 +105,7 @@ export type EditableEntries = Static<typeof EditableEntries>;
 /** Queries that run in the query worker, and change nothing. They reject an unknown version. */
 export interface ConfigurationEditor {
   entries(caller: string): Promise<EditableEntries>;
-  draft(request: EntryDraftRequest, caller: string): Promise<EntryDraft>;
+  draft(request: EntryDraftRequest, caller: string): Promise<EntryDraftAnswer>;
   /** Compares a version with the one before it. */
   differences(version: number, caller: string): Promise<EntryDifference[]>;
 }

@@ -22,7 +22,7 @@ export {
   type EditableEntry,
   type EntryChange,
   EntryDifference,
-  EntryDraft,
+  EntryDraftAnswer,
   EntryDraftRequest,
   type FieldProblem,
   type NamedEntryChange,

@@ -10,7 +10,7 @@ import {
 import type { ConfigurationChange } from '../contract/commands.ts';
 import type { ConfigurationCheck, ConfigurationProblem } from '../contract/configuration-check.ts';
 import type { ConfigurationPlan } from '../contract/configuration-plan.ts';
-import type { EntryChange, EntryDraft, EntryDraftRequest, FieldProblem } from '../contract/entry-change.ts';
+import type { EntryChange, EntryDraftAnswer, EntryDraftRequest, FieldProblem } from '../contract/entry-change.ts';
 import { applyEntryChange, isSecretReference } from './apply-change.ts';
 import { commandOfChange, originOfChange } from './change-words.ts';
 import { constraintIndex } from './constraint-syntax.ts';
@@ -102,7 +102,7 @@ export function draftEntryChange(
   source: DraftSource,
   host: ValidationEnvironment,
   planOf: (change: ConfigurationChange, check: ConfigurationCheck) => ConfigurationPlan,
-): EntryDraft {
+): EntryDraftAnswer {
   const { change, secrets } = withReferences(source);
   const document = editOrProblem(source.document, change);
   if (typeof document !== 'string') return { problems: [document] };
