@@ -112,6 +112,16 @@ it('an obstacle that has been removed is not given as the reason while the servi
   expect(statements(scene, 1)).not.toContain('in standby');
 });
 
+it('a service whose monitor cannot be launched is not said to run', () => {
+  const scene = Scene.started();
+  scene.host('node-1').unlaunchable.add('web');
+  scene.crash('web');
+  for (let look = 0; look < 4; look++) {
+    scene.runFor(11_000);
+    expect(statusOf(scene).services).toMatchObject([{ state: 'unknown', takeoverNode: null }]);
+  }
+});
+
 it('fencing that waits for an earlier order says so', () => {
   const scene = Scene.started({ nodeCount: 4, deviceMs: 2000 });
   for (const node of ['node-3', 'node-4']) scene.ask('node-2', { type: 'fence', node, confirm: node });

@@ -14,7 +14,7 @@ import type { Override } from '../../contract/overrides.ts';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { OutageCause } from '../../reporting/service-events.ts';
 import { listFailures } from '../instances/failures.ts';
-import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
+import { hasLaunchFailure, makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
@@ -216,9 +216,14 @@ function assessMember(
     const cause: OutageCause = { type: 'replica-frozen', reason: frozen.why, remedy: frozen.remedy };
     return { ...OUTAGE, node: frozen.node, isSudden: false, cause };
   }
-  const node = activity?.instances
+  const running = (activity?.instances ?? [])
     .flatMap((each) => (isHealthy(each) ? each.activeOn : []))
-    .find((name) => isNodeOnline(state, name) && !maintenanceOf(overrides, placed, name));
+    .filter((name) => isNodeOnline(state, name) && !maintenanceOf(overrides, placed, name));
+  // An instance whose agent cannot be launched is not monitored, and may have died.
+  const node = running.find(
+    (name) => !namesInState(configuration, placed).some((each) => hasLaunchFailure(state, each, name)),
+  );
+  if (node === undefined && running.length > 0) return { is: 'unknown' };
   if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
   const places = (mustBePromoted ? activity?.promotedOn : activity?.activeOn) ?? [];
   if ([null, ...places].some((place) => maintenanceOf(overrides, placed, place))) return { is: 'maintenance' };

@@ -18,6 +18,7 @@ import { RedundancyComesBack } from './redundancy.ts';
 import { ResourcesStopBeforeShutdown } from './stopped-before-shutdown.ts';
 import { AlertsAreTrue } from './true-alerts.ts';
 import { ReportedStatusIsTrue } from './true-status.ts';
+import { verdictCheckers } from './true-verdict.ts';
 import { NoNeedlessReset, OneNodeContinues, PromisesAreKept } from './witness.ts';
 
 export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
@@ -38,6 +39,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new TheJournalOnlyGrows(cluster),
   new AcknowledgedChangesAreOnDisk(cluster),
   new ReportedStatusIsTrue(cluster),
+  ...verdictCheckers(cluster),
 ];
 
 /** The checkers that apply only once a cluster has a witness. */

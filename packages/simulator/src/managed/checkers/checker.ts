@@ -11,6 +11,7 @@ import {
   type OperationInFlight,
   placedPrimitives,
   type Reply,
+  type StatusView,
   unmanagedBy,
   type Write,
 } from '@nyx/crm/core';
@@ -86,6 +87,16 @@ export interface ManagedChecker {
   onAnswer?(request: OperatorRequest): void;
   /** Called periodically, independent of events. */
   onLook?(): void;
+  /** Called after every few looks, with the status of each host whose manager responds. */
+  onStatuses?(statuses: ReadonlyMap<ManagedHost, StatusView>): void;
   /** Called after all faults have been repaired and the cluster has settled. */
   atRest?(): void;
+}
+
+/** Builds each status once for all checkers, and not at all if none of them reads it. */
+export function showStatuses(hosts: readonly ManagedHost[], checkers: readonly ManagedChecker[]): void {
+  if (!checkers.some(({ onStatuses }) => onStatuses)) return;
+  const statuses = new Map<ManagedHost, StatusView>();
+  for (const host of hosts) if (host.answers && host.manager) statuses.set(host, host.manager.core.status());
+  for (const checker of checkers) checker.onStatuses?.(statuses);
 }

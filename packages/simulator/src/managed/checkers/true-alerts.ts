@@ -109,6 +109,9 @@ export class AlertsAreTrue implements ManagedChecker {
         (document) => !document.includes(`${subject}:`),
       );
       if (subject !== 'redundancy' && wasRemoved) continue;
+      // An acknowledgment closes the incident of lost redundancy without a recovery alert.
+      if (subject === 'redundancy' && this.#cluster.requests.some(({ command }) => command.type === 'acknowledge'))
+        continue;
       const hasOpenIncident =
         state?.alerting.incidents.some((incident) => (incident.subject ?? 'redundancy') === subject) ?? false;
       this.evaluations++;

@@ -2,6 +2,7 @@
  * Checks that the status reported by managers is true: a fenced node runs nothing, a stopped resource runs nowhere, and
  * a started resource runs somewhere.
  */
+import type { StatusView } from '@nyx/crm/core';
 import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -14,26 +15,20 @@ import { hasWitness } from './votes.ts';
  * resource.
  */
 const NOTICED_MS = 35_000;
-const LOOKS_BETWEEN = 8;
 
 export class ReportedStatusIsTrue implements ManagedChecker {
   readonly property = 'the reported status of nodes and resources is true';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #sinceMs = new Map<string, number>();
-  #looks = 0;
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
   }
 
-  onLook(): void {
-    if (this.#looks++ % LOOKS_BETWEEN !== 0) return;
-    const wrong = new Set<string>();
-    for (const host of this.#cluster.hosts) {
-      this.#refuseAccusations(host);
-      if (host.answers) for (const words of this.#falseReports(host)) wrong.add(words);
-    }
+  onStatuses(statuses: ReadonlyMap<ManagedHost, StatusView>): void {
+    for (const host of this.#cluster.hosts) this.#refuseAccusations(host);
+    const wrong = new Set([...statuses].flatMap(([host, status]) => this.#falseReports(host, status)));
     const { nowMs } = this.#cluster.queue;
     for (const words of this.#sinceMs.keys()) if (!wrong.has(words)) this.#sinceMs.delete(words);
     for (const words of wrong) {
@@ -57,9 +52,8 @@ export class ReportedStatusIsTrue implements ManagedChecker {
     }
   }
 
-  #falseReports(host: ManagedHost): readonly string[] {
-    const status = host.manager?.core.status();
-    if (!status || (status.manager.state !== 'member' && status.manager.state !== 'dc')) return [];
+  #falseReports(host: ManagedHost, status: StatusView): readonly string[] {
+    if (status.manager.state !== 'member' && status.manager.state !== 'dc') return [];
     return [
       ...status.nodes.flatMap(({ name, state }) => this.#falseNodeReports(host, name, state)),
       ...status.resources.flatMap(({ id, state, activeOn }) => this.#falseResourceReports(host, id, state, activeOn)),

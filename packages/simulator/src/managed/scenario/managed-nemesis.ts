@@ -111,8 +111,8 @@ export class ManagedNemesis {
   }
 
   #draw(random: SeededRandom): FaultName | null {
-    const { faults, hasProcedures, hasRecoveries } = this.#scenario;
-    if (this.#operators.knowsWitness && !hasProcedures && random.chance(0.45))
+    const { faults, hasProcedures, hasRecoveries, testsPromises } = this.#scenario;
+    if (this.#operators.knowsWitness && !hasProcedures && !testsPromises && random.chance(0.45))
       return hasRecoveries || random.chance(0.75) ? 'witness' : 'changeWitness';
     let left = random.unit() * MANAGED_FAULTS.reduce((sum, name) => sum + faults[name], 0);
     for (const name of MANAGED_FAULTS) {

@@ -92,6 +92,10 @@ export interface ManagedScenario {
   readonly hasProcedures?: boolean;
   /** True if one failure at a time strikes the healthy cluster, instead of `faults`. */
   readonly hasSingleFailures?: boolean;
+  /** True if operators watch the status closely and acknowledge its problems. */
+  readonly hasAcknowledgments?: boolean;
+  /** True if `faults` only prepare the cluster for tests of the takeovers that its status promises. */
+  readonly testsPromises?: boolean;
 }
 
 export const MANAGED_FAULTS = [
@@ -269,6 +273,39 @@ const withWitness: Narrowed = (drawn, random) => {
   }
 };
 
+const withSettings: Narrowed = (drawn, random) => ({
+  ...drawn,
+  terms: { ...drawn.terms, settings: RARE_SETTINGS.flatMap((choices) => drawSetting(choices, random)) },
+  faults: { ...drawn.faults, crashResource: 6, configure: 10, standby: 0 },
+});
+
+/** Faults are far enough apart for the status to catch up with each. Half of the runs test its promises. */
+const withVerdicts: Narrowed = (drawn, random) => {
+  const nodes = drawn.terms.nodes.slice(0, 3);
+  const small = { ...drawn, nodeCount: nodes.length, terms: { ...drawn.terms, nodes } };
+  const testsPromises = random.chance(0.5);
+  const base = testsPromises && random.chance(0.3) ? withSettings(small, random) : small;
+  const watched = { ...base, terms: { ...base.terms, hasSpareLink: true }, hasAcknowledgments: true };
+  if (!testsPromises) {
+    const faults = { ...base.faults, crashResource: 20, losePower: 10 };
+    return { ...watched, faults, faultIntervalMs: [4000, 16_000], faultPhaseMs: 60_000 };
+  }
+  const { faults } = withFaults('move', 'leave', 'configure', 'maintenance', 'stop', 'losePower')(base);
+  const hasWitness = base === small && base.nodeCount === 2 && random.chance(0.4);
+  return {
+    ...watched,
+    terms: {
+      ...watched.terms,
+      ...(hasWitness && { fencing: random.pick(['devices', 'none'] as const), witness: drawWitness(random) }),
+    },
+    faults: { ...faults, crashResource: 9, standby: base === small ? 3 : 0 },
+    failProbability: 0,
+    hangProbability: 0,
+    faultPhaseMs: 0,
+    testsPromises,
+  };
+};
+
 const NAMED: Readonly<Record<string, Narrowed>> = {
   quiet: (drawn) => ({ ...withFaults()(drawn), failProbability: 0, hangProbability: 0 }),
   managers: withFaults('crashManager', 'crashAllManagers', 'stallManager', 'stallAllManagers', 'blackout', 'crashRing'),
@@ -333,14 +370,8 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     faultPhaseMs: 150_000,
     hasRecoveries: true,
   }),
-  settings: (drawn, random) => ({
-    ...drawn,
-    terms: {
-      ...drawn.terms,
-      settings: RARE_SETTINGS.flatMap((choices) => drawSetting(choices, random)),
-    },
-    faults: { ...drawn.faults, crashResource: 6, configure: 10, standby: 0 },
-  }),
+  settings: withSettings,
+  verdicts: withVerdicts,
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   tickets: withTickets,
   witness: withWitness,

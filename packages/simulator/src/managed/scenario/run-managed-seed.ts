@@ -10,10 +10,12 @@ import type { ManagedChecker } from '../checkers/checker.ts';
 import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
 import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
 import { TicketsAreEnforced } from '../checkers/tickets.ts';
+import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
 import { type DocumentTerms, documentOf } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
+import { acknowledgingOperators } from './acknowledging-operators.ts';
 import { RingReloads } from './changing-votes.ts';
 import { describeIncompleteRecovery } from './full-recovery.ts';
 import { injectLaunchFaults } from './launch-faults.ts';
@@ -23,10 +25,12 @@ import { type ManagedScenario, makeManagedScenario } from './managed-scenario.ts
 import { MixedReleases } from './mixed-releases.ts';
 import { Operators } from './operators.ts';
 import { Procedures } from './procedures.ts';
+import { PromisedTakeovers } from './promised-takeovers.ts';
 import { RandomBehavior } from './random-behavior.ts';
 import { ReplicatedData } from './replicated-data.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
 import { SingleFailures } from './single-failures.ts';
+import { flapSpareLink } from './spare-links.ts';
 import { TicketOperators } from './ticket-operators.ts';
 import { drawWitnessEquipment } from './witness-faults.ts';
 import { WritingAgents } from './writing-agents.ts';
@@ -73,11 +77,12 @@ const mayFenceReachableNodes = ({ settings, tickets = [] }: DocumentTerms): bool
 /** Returns the checkers that apply only to some scenarios. */
 const checkersOf = (
   cluster: ManagedCluster,
-  { terms: { tickets, onFail, alertEvents, witness }, hasProcedures }: ManagedScenario,
+  { terms: { tickets, onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments }: ManagedScenario,
   behavior: RandomBehavior,
 ): readonly ManagedChecker[] => [
   ...(witness === undefined ? [] : [...witnessCheckers(cluster), new ReplicatedData(cluster, () => behavior.isCalm)]),
   ...(hasProcedures ? [new ProceduresNeverFence()] : []),
+  ...(hasAcknowledgments ? verdictCheckers(cluster, SCENARIO_VERDICT_CHECKS) : []),
   ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),
   ...(tickets ? [new TicketsAreEnforced(cluster, tickets)] : []),
   ...(onFail ? [new BlockedResourcesAreNotTouched(cluster, (operation) => onFail[operation] === 'block')] : []),
@@ -118,14 +123,20 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
     !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const checkers = [...managedCheckers(cluster), ...checkersOf(cluster, scenario, behavior), writers].filter(isWanted);
+  const promises = scenario.testsPromises ? [new PromisedTakeovers(cluster, random.stream('promises'))] : [];
+  const checkers = [
+    ...managedCheckers(cluster),
+    ...checkersOf(cluster, scenario, behavior),
+    writers,
+    ...promises,
+  ].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
   if (scenario.terms.votes) cluster.addChecker(new RingReloads(cluster));
   const releases = random.stream('releases');
   if (!scenario.hasProcedures && !scenario.hasSingleFailures && releases.chance(0.25))
     cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
-  const parts = { scenario, behavior, operators };
+  const parts = { scenario, behavior, operators, promises };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
     coverage.count(`fault: ${fault.name}`);
@@ -145,21 +156,19 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     say(`VIOLATION ${message}`);
   }
   for (const { property, evaluations } of checkers) coverage.counts.set(`checked: ${property}`, evaluations);
-  const { stepCount } = cluster.ring.pace;
-  return {
-    seed,
-    scenario,
-    steps: stepCount,
-    virtualMs: cluster.queue.nowMs,
-    violation,
-    faults,
-    coverage: coverage.counts,
-  };
+  const steps = cluster.ring.pace.stepCount;
+  return { seed, scenario, steps, virtualMs: cluster.queue.nowMs, violation, faults, coverage: coverage.counts };
+}
+
+interface RunParts {
+  readonly scenario: ManagedScenario;
+  readonly operators: Operators;
+  readonly promises: readonly PromisedTakeovers[];
 }
 
 function runPhases(
   cluster: ManagedCluster,
-  { scenario, operators }: { readonly scenario: ManagedScenario; readonly operators: Operators },
+  { scenario, operators, promises }: RunParts,
   nemesis: ManagedNemesis,
   random: SeededRandom,
 ): void {
@@ -170,7 +179,13 @@ function runPhases(
   drawWitnessEquipment(cluster, random.stream('witness'));
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
   runUntil(scenario.firstBootsMs);
-  const faultsEndMs = scenario.firstBootsMs + scenario.faultPhaseMs;
+  if (scenario.hasAcknowledgments) {
+    cluster.looksPerStatus = 2;
+    cluster.addChecker(acknowledgingOperators(cluster, random.stream('acknowledgments')));
+  }
+  if (scenario.terms.hasSpareLink) flapSpareLink(cluster, random.pick(cluster.hosts), random.stream('links'));
+  for (const each of promises) each.perform(() => nemesis.strikeNow());
+  const faultsEndMs = queue.nowMs + scenario.faultPhaseMs;
   if (scenario.hasProcedures)
     new Procedures(cluster, operators, random.stream('procedures'), () => nemesis.strikeNow()).perform(faultsEndMs);
   else if (scenario.hasSingleFailures) new SingleFailures(cluster, random.stream('failures')).perform(faultsEndMs);

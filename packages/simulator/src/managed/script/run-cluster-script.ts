@@ -43,6 +43,7 @@
  *     kill web                        crashes a resource wherever it runs
  *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE [NODE], cleanup,
  *                                     fence, leave, announce-restart 60s, recover NODE...
+ *     ask 1 acknowledge               tries to acknowledge every problem that the manager reports
  *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
  *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`,
  *                                     `timing wide-area`, `votes 3 1 1`, `stickiness 0`, `witness 2|none|disarmed`
@@ -78,6 +79,7 @@ import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
 import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
+import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
 import { releaseOf } from '../scenario/mixed-releases.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
 import { corrupt } from '../world/corruption.ts';
@@ -202,7 +204,8 @@ class ClusterScript {
       new SeededRandom('script'),
       (words) => this.#onTrace(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
-    for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster), ...this.#moreCheckers])
+    const optional = [...witnessCheckers(cluster), ...verdictCheckers(cluster, SCENARIO_VERDICT_CHECKS)];
+    for (const checker of [...managedCheckers(cluster), ...optional, ...this.#moreCheckers])
       cluster.addChecker(checker);
     this.#cluster = cluster;
     this.#terms = terms;
@@ -347,9 +350,16 @@ class ClusterScript {
 
   #ask(cluster: ManagedCluster, [asked, ...words]: readonly string[]): void {
     assert(this.#terms, 'a script begins with a "nodes" line');
+    if (words[0] === 'acknowledge') return this.#acknowledge(cluster, asked);
     const { command, terms } = commandOf(words, this.#terms);
     this.#terms = terms;
     for (const host of this.#hosts(asked)) this.#latest = cluster.ask(host, command);
+  }
+
+  #acknowledge(cluster: ManagedCluster, asked: string | undefined): void {
+    for (const host of this.#hosts(asked))
+      for (const { id, summary } of host.manager?.core.status().verdict.problems ?? [])
+        this.#latest = cluster.ask(host, { type: 'acknowledge', id, summary }, 'known');
   }
 
   #run(durationMs: number): void {

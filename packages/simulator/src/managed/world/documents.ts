@@ -30,6 +30,7 @@ export interface DocumentTerms {
   readonly votes?: readonly number[];
   /** The `events` of a second alert recipient. */
   readonly alertEvents?: readonly string[];
+  readonly hasSpareLink?: boolean;
   readonly resources: readonly string[];
   readonly stickiness: number;
   /** The value of each resource's `variant` parameter. A resource without an entry does not have the parameter. */
@@ -188,7 +189,8 @@ function nodeLine(terms: DocumentTerms, id: number): string {
     id === 1 ? more(terms, 'first node') : '',
     attributes.length > 0 ? `, attributes: { ${attributes.join(', ')} }` : '',
   ];
-  return forNode(id, `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}]${settings.join('')} }`);
+  const spare = terms.hasSpareLink ? `, 10.1.1.${id}` : '';
+  return forNode(id, `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}${spare}]${settings.join('')} }`);
 }
 
 /** The alert recipient that has its own `events`. */

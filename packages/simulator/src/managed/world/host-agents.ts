@@ -169,6 +169,11 @@ export class HostAgents {
     target.#startOrStop({ ...operation, operation: 'start' });
   }
 
+  /** True if any agent is running, other than a recurring monitor. */
+  get isBusy(): boolean {
+    return [...this.#runs.values()].some((runs) => runs.length > 0);
+  }
+
   /** True if agents started by a previous manager are still running. */
   get hasOrphans(): boolean {
     return [...this.#runs.values()].some((runs) => runs.some((run) => run.state === 'orphaned'));

@@ -20,7 +20,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
+import { type ManagedChecker, type OperatorRequest, showStatuses } from '../checkers/checker.ts';
 import { nameOfNode, SHARED_DISK } from './documents.ts';
 import { FenceDevices, type FenceOrder, type FenceRun, type PowerQueryRun } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
@@ -89,6 +89,8 @@ export class ManagedCluster implements Checker {
    * manager's last safety check before running an action can then hold it back.
    */
   unorderedAction: 'start' | 'promote' | null = null;
+  /** Building a status runs the scheduler, so checkers do not get one at every look. */
+  looksPerStatus = 8;
   behavior: ClusterBehavior;
   readonly terms: ClusterTerms;
   readonly #random: SeededRandom;
@@ -472,10 +474,11 @@ export class ManagedCluster implements Checker {
     });
   }
 
-  #lookLater(): void {
+  #lookLater(count = 0): void {
     this.queue.after(LOOK_MS, () => {
       for (const checker of this.#checkers) checker.onLook?.();
-      this.#lookLater();
+      if (count % this.looksPerStatus === 0) showStatuses(this.hosts, this.#checkers);
+      this.#lookLater(count + 1);
     });
   }
 

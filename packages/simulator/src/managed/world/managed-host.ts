@@ -38,6 +38,8 @@ export class ManagedHost {
   readonly missingAgents = new Set<string>();
   /** The resources whose agents cannot be launched on this host. `all` stands for every resource, as with a full `/run`. */
   readonly unlaunchable = new Set<string>();
+  /** The adapter of the second link, in the scenario that has one. `changedMs` is -1 until it first fails. */
+  spareLink = { isCut: false, changedMs: -1 };
   /** How far the host's wall clock is ahead of the simulated time. */
   readonly clockSkewMs: number;
   /** The watchdog that the host uses with a witness. By default it is as slow as the assumptions allow. */

@@ -1,0 +1,8 @@
+description: An operator can acknowledge an outage.
+caught-by: --script packages/simulator/test/clusters/verdict-follows-the-world.txt
+edits:
+  - file: packages/crm/src/status/verdict/problem.ts
+    find: |
+      isTolerable && nextStep !== null &&
+    replace: |
+      true &&

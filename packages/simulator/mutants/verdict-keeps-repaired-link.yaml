@@ -1,0 +1,8 @@
+description: A link that has recovered is still reported as down.
+caught-by: --cluster --scenario verdicts --seeds 20 --from 1
+edits:
+  - file: packages/crm/src/controller/state/link-outages.ts
+    find: |
+      entry.kind === 'link-up'
+    replace: |
+      false

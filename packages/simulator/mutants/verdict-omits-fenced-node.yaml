@@ -1,0 +1,8 @@
+description: A node that was fenced and has not rejoined is no problem.
+caught-by: --script packages/simulator/test/clusters/verdict-follows-the-world.txt
+edits:
+  - file: packages/crm/src/status/verdict/cluster-problems.ts
+    find: |
+      nodes.flatMap((node) => nodeProblems(facts, node))
+    replace: |
+      nodes.flatMap((node) => (node.state === 'fenced' ? [] : nodeProblems(facts, node)))
