@@ -12,6 +12,8 @@ import { ApiError, get, send, session } from './session.ts';
 import { language } from './texts/index.ts';
 
 const OLD_AFTER_MS = 3000;
+/** A busy node can take longer to open a stream than to send a heartbeat on an open one. */
+const CONNECT_TIMEOUT_MS = 15_000;
 const RETRY_MS = 1000;
 /** How often components that display a time are redrawn. */
 const TICK_MS = 500;
@@ -94,7 +96,8 @@ export function followCluster(): void {
       const beganMs = Date.now();
       // Reconnect when heartbeats stop, because an idle connection to a powered-off host never closes by itself.
       const stallTimer = setInterval(() => {
-        if (Date.now() - Math.max(beganMs, heardAtMs.peek()) > OLD_AFTER_MS) attempt.abort();
+        const heardMs = heardAtMs.peek();
+        if (Date.now() > (heardMs > beganMs ? heardMs + OLD_AFTER_MS : beganMs + CONNECT_TIMEOUT_MS)) attempt.abort();
       }, TICK_MS);
       await follow(AbortSignal.any([own.signal, attempt.signal])).catch((error) => {
         if (!(error instanceof ApiError) && !attempt.signal.aborted && !own.signal.aborted) console.error(error);

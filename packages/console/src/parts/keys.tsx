@@ -28,9 +28,11 @@ export function Keys() {
       if (event.ctrlKey || event.metaKey || event.altKey || isTyping(target) || document.querySelector('dialog[open]'))
         return;
       const screen = isGoing ? LETTERS[key] : undefined;
+      const menu = document.querySelector('.own[open]');
       isGoing = key === 'g';
       if (screen !== undefined) location.hash = linkTo(screen);
       else if (key === '?') setOpen(true);
+      else if (key === 'Escape' && menu) menu.removeAttribute('open');
       else if (key === 'Escape' && place.value.panel !== null) closePanel();
       else if (key === '/') {
         event.preventDefault();

@@ -15,17 +15,26 @@ export function useLatest<Answer>(path: string, everyMs = DEFAULT_INTERVAL_MS, v
   useEffect(() => {
     const own = new AbortController();
     let [sent, shown] = [0, 0];
-    poll.current = async () => {
+    let [isWaiting, isOutdated] = [false, false];
+    const ask = async (): Promise<void> => {
       if (document.visibilityState !== 'visible') return;
       const number = ++sent;
+      [isWaiting, isOutdated] = [true, false];
       const response = await get<Answer>(path, own.signal).catch(() => null);
+      if (number === sent) isWaiting = false;
+      if (isOutdated && !isWaiting) void ask();
       // Responses can overtake each other.
       if (response === null || number < shown) return;
       shown = number;
       setAnswer(response);
     };
-    poll.current();
-    const timer = setInterval(poll.current, everyMs);
+    // Changes wait for the pending response, so that they do not flood a busy node. The timer replaces a lost request.
+    poll.current = () => {
+      if (isWaiting) isOutdated = true;
+      else void ask();
+    };
+    void ask();
+    const timer = setInterval(ask, everyMs);
     return () => {
       clearInterval(timer);
       own.abort();

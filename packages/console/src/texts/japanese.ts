@@ -18,7 +18,7 @@ export const japanese: Wording = {
     look: { system: 'システムに合わせる', light: 'ライト', dark: 'ダーク' },
     lookLabel: '配色',
     signOut: 'サインアウト',
-    signOutEverywhere: 'すべての端末でサインアウト',
+    signOutEverywhere: '全端末でサインアウト',
     signedInAs: (name, role) => `${name}（${role}）`,
     seenBy: (node) => `${node} から見た状態`,
     close: '閉じる',
