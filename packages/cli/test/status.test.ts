@@ -75,6 +75,34 @@ describe('the status screen', () => {
     ).toHaveLength(1);
   });
 
+  it('prints a fencing error once, whichever nodes ran the agents', () => {
+    const warnings = (['fencing', 'device'] as const).map((kind, index) => ({
+      code: 'NYX_CLUSTER_FENCING_FAILS',
+      message: `${kind} failed`,
+      remedy: 'Repair it.',
+      problem: { kind, error: `no route (on node-${index})` },
+    }));
+    const screen = statusScreen(statuses.healthyStatus({}, { warnings }), WIDE).join();
+    expect(screen.match(/no route/g)).toHaveLength(1);
+  });
+
+  it('does not repeat a fencing error for each resource', () => {
+    const status = statuses.failoverStatus();
+    const error = status.fencing.pending[0]?.lastError ?? expect.fail();
+    const resources = status.resources.map((each) => ({ ...each, why: `its node is being fenced (${error})` }));
+    const screen = statusScreen({ ...status, resources }, WIDE).join();
+    expect(screen).toContain('its node is being fenced');
+    expect(screen).not.toContain(`its node is being fenced (${error})`);
+  });
+
+  it.each(['started', 'unknown'] as const)('says "last seen" only of a location that is in doubt: %s', (state) => {
+    const status = statuses.healthyStatus();
+    const services = status.services.map((each) => ({ ...each, state: 'unknown' as const }));
+    const resources = status.resources.map((each) => ({ ...each, state }));
+    const screen = shortStatusScreen({ ...status, services, resources }, WIDE).join();
+    expect(screen.includes('last seen')).toBe(state === 'unknown');
+  });
+
   it('has a short form, in which one long name does not pad the other lines', async () => {
     const status = statuses.linkDownStatus();
     const services = ['web', 'mail', 'a-name-that-is-wider-than-half-of-the-terminal'].flatMap((id, failCount) =>

@@ -52,13 +52,17 @@ export function healthProblemLines(problem: HealthProblem, now: string, columns:
   ];
 }
 
-function placeWords({ state, nodes }: ServiceStatus): string {
+function placeWords({ state, nodes, resources }: ServiceStatus, status: StatusView): string {
   const place = nodes.length > 2 ? counted(nodes.length, 'node') : nodes.join(', ');
-  return place !== '' && (state === 'unknown' || state === 'maintenance') ? `last seen on ${place}` : place;
+  // A service is also unknown if only a resource that it needs is. Its own location is then certain.
+  const isStarted = status.resources.every((each) => each.state === 'started' || !resources.includes(each.id));
+  const isLastSeen = state === 'maintenance' || (state === 'unknown' && !isStarted);
+  return place !== '' && isLastSeen ? `last seen on ${place}` : place;
 }
 
 /** Returns one line for each service: its state, its node and its fail count. */
-export function serviceLines({ services }: StatusView, columns: number, styles: Styles): string[] {
+export function serviceLines(status: StatusView, columns: number, styles: Styles): string[] {
+  const { services } = status;
   const idWidth = columnWidth(
     services.map(({ id }) => id),
     columns / 2,
@@ -68,7 +72,7 @@ export function serviceLines({ services }: StatusView, columns: number, styles: 
     const { id, state, severity, failCount } = service;
     const [mark, style] = severity === 'ok' && state !== 'healthy' ? (['○', 'dim'] as const) : LOOKS[severity];
     const failures = failCount > 0 ? `fail count ${failCount >= FAIL_COUNT_INFINITY ? 'INFINITY' : failCount}` : '';
-    const rest = [placeWords(service), failures].filter((text) => text !== '').join(', ');
+    const rest = [placeWords(service, status), failures].filter((text) => text !== '').join(', ');
     const words = stateWords(state).padEnd(id.length > idWidth || rest === '' ? 0 : stateWidth);
     return `  ${styles[style](mark)} ${id.padEnd(idWidth)}  ${styles[style](words)}  ${rest}`.trimEnd();
   });

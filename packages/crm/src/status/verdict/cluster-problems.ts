@@ -33,7 +33,9 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
   // Devices that share a management network fail with the same error as the fencing.
   const withoutRepeatedError = (problem: ProblemDraft): ProblemDraft => {
     const { error, ...rest } = problem;
-    const isShown = error && warned.some((other) => other.kind === 'fencing' && other.error?.includes(error));
+    // The suffix names the node that ran the agent, which differs between devices.
+    const output = error?.replace(/ \(on \S+\)$/, '');
+    const isShown = output && warned.some((other) => other.kind === 'fencing' && other.error?.includes(output));
     return isShown && problem.kind === 'device' ? rest : problem;
   };
   return [
