@@ -6,6 +6,11 @@ function arrivalOf(events: readonly JournalEntry[], entry: JournalEntry): Resour
   for (let next: JournalEntry | undefined = entry; next; next = events.find(({ seq }) => seq === first.cause))
     first = next;
   const { from, to = entry.node } = entry.data;
+  // If the old node was already lost, a later event such as an operator's confirmation only unblocked the move.
+  const departure = events.findLast(
+    ({ kind, node, seq }) => node === from && seq < entry.seq && (kind === 'node-lost' || kind === 'node-joined'),
+  );
+  if (departure?.kind === 'node-lost' && departure.seq < first.seq) first = departure;
   return {
     at: entry.at,
     resource: entry.resource ?? '',
