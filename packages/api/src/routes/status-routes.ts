@@ -11,6 +11,9 @@ import { pagesAfter } from './event-routes.ts';
 
 /** The minimum time between streamed status updates. The stream is for display, so faster updates are useless. */
 const STATUS_INTERVAL_MS = 100;
+/** The pause after an update, as a multiple of the time that it took. It leaves a busy manager time for its own work. */
+const PAUSE_FACTOR = 4;
+const PAUSE_MAX_MS = 2000;
 
 /**
  * How often the server sends an `alive` heartbeat event. Clients need heartbeats to detect that the server's host has
@@ -64,11 +67,16 @@ class StatusFeed {
   #publish(): void {
     this.#hasChanged = false;
     this.#texts.clear();
-    this.#timer = setTimeout(() => {
-      this.#timer = null;
-      if (this.#hasChanged) this.#publish();
-    }, STATUS_INTERVAL_MS);
+    const beganMs = performance.now();
     for (const reader of this.#readers) reader();
+    const pauseMs = Math.max(STATUS_INTERVAL_MS, PAUSE_FACTOR * (performance.now() - beganMs));
+    this.#timer = setTimeout(
+      () => {
+        this.#timer = null;
+        if (this.#hasChanged) this.#publish();
+      },
+      Math.min(pauseMs, PAUSE_MAX_MS),
+    );
   }
 }
 
