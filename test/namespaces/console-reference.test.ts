@@ -2,6 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
 import { goTo } from '../../tools/lab/console-visitor.ts';
+import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
+import { DEADLINE_MS, outputOf } from './bed.ts';
 import { canBrowse, confirmDialog, expectAccessibleScenes, useConsole } from './console-bed.ts';
 
 describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
@@ -155,5 +157,60 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     await page.getByText('the cluster was created').waitFor({ state: 'detached' });
     await incident.getByText('recovered after').click();
     await incident.locator('.timeline [data-kind="link"]').first().waitFor();
+  });
+
+  it('shows the same verdict as nyxctl status --check, and says "running" only if the client is served', async () => {
+    const { session, visitor } = bed();
+    const { lab } = session;
+    const node = await session.activeNode();
+    const [api, page] = [lab.api(node), await visitor.enter(node)];
+    const { document } = await api.configuration();
+    const wait = { timeoutMs: DEADLINE_MS };
+    const edit =
+      (from = '', to = '') =>
+      () =>
+        api.configure({ document: document.replace(from, to), origin: 'test' }, wait);
+    const addSpare = edit('resources:', '$&\n  spare: { agent: ocf:heartbeat:Dummy, target-role: Stopped }');
+    const cut = () =>
+      lab.request({ command: 'fault', node, peer: null, networks: ['link-1'], percent: 100, oneWay: false });
+    const stop = (id: string) => [() => api.hold('stop', id, wait), () => api.hold('start', id, wait)] as const;
+    const crash = () => outputOf(session, node, 'sh', '-c', 'kill $(cat /run/nginx.pid)');
+    const cleanup = () => api.cleanup(null, null, wait);
+    const sed = (script: string) =>
+      Promise.all(session.nodes.map((each) => outputOf(session, each, 'sed', '-i', script, '/etc/nyx-lab/nginx.conf')));
+    const breakNginx = () => sed('$a broken;').then(crash);
+    const situations = [
+      ['healthy', 0, 'nyx-service is running', addSpare, edit()],
+      ['degraded', 1, 'Link 1 between', cut, lab.heal],
+      ['degraded', 1, 'res_mattermost is stopped', ...stop('res_mattermost')],
+      ['degraded', 1, 'res_nginx has failed', crash, cleanup],
+      ['stopped', 1, 'nyx-service was stopped by', ...stop('nyx-service')],
+      ['down', 2, 'is in standby', () => api.standby('all', true, wait), () => api.unstandby('all', wait)],
+      ['down', 2, 'unknown directive', breakNginx, () => sed('$d').then(cleanup)],
+    ] as const;
+    for (const [state, exitCode, text, cause, undo] of situations) {
+      await cause();
+      const { verdict } = await session.untilStatus(
+        text,
+        DEADLINE_MS,
+        ({ settled, verdict }) => settled && verdict.state === state && JSON.stringify(verdict).includes(text),
+      );
+      const banner = page.locator(`.verdict[data-state="${state}"][data-severity="${verdict.severity}"]`, {
+        hasText: text,
+      });
+      await banner.locator('h1', { hasText: verdict.headline.slice(0, -1) }).waitFor();
+      const [check, client] = await Promise.all([
+        session.nyxctl(node, 'status', '--check'),
+        lab.exec('client', ['curl', '-sf', '--connect-timeout', '1', `http://${SERVICE_ADDRESS}/`]),
+      ]);
+      for (const part of [`(${state}): ${verdict.headline}`, text]) expect(check.stdout).toContain(part);
+      expect(check.status, text).toBe(exitCode);
+      expect(/served by ([\w-]+)/.exec(client.stdout)?.[1], text).toBe(
+        /running on ([\w-]+)/.exec(verdict.headline)?.[1],
+      );
+      await undo();
+      await page.locator('.verdict[data-state="healthy"]').waitFor();
+    }
+    if ((await session.activeNode()) !== node) await api.move('nyx-service', node, wait);
   });
 });

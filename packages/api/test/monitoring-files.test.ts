@@ -32,7 +32,14 @@ const inquorateStatus = (): StatusView => {
 
 function acknowledgedStatus(): StatusView {
   const { fencing, warnings, verdict, at } = unfencedStatus();
-  const acknowledgments = verdict.problems.map(({ id, summary }) => ({ id, summary, by: 'root', reason: 'a lab', at }));
+  const acknowledgments = verdict.problems.map(({ id, summary }) => ({
+    id,
+    summary,
+    by: 'root',
+    reason: 'a lab',
+    at,
+    seq: 0,
+  }));
   return healthyStatus({ fencing, warnings }, { acknowledgments });
 }
 

@@ -105,6 +105,7 @@ function assessed(
     acknowledgments: [],
     servicesWith: () => [id],
     absenceOf: () => null,
+    standbyEndOf: () => 0,
     ...known,
   });
 }

@@ -37,6 +37,17 @@ it('prints one line per outage, and one outage with its errors folded', async ()
   await expect(`${list.stdout}\n${detail.stdout}`).toMatchFileSnapshot('golden/outages.txt');
 });
 
+it('does not list an uncertain outage as a fact', async () => {
+  const history = bed.service.history([]);
+  const incidents = history.incidents({ only: 'outages' }).map((each) => ({
+    ...each,
+    outage: each.outage && { ...each.outage, endedAt: null, certain: each.id !== 1 },
+  }));
+  const spy = vi.spyOn(bed.service, 'history').mockReturnValue({ ...history, incidents: () => incidents });
+  onTestFinished(() => spy.mockRestore());
+  expect((await bed.ask('outages')).stdout).toMatch(/may be down +shop.*\n.*ongoing +mail/);
+});
+
 it.each([
   ['events --node alpha --until 2026-01-01T03:00:10', [1, 2]],
   ['events --resource mail --since 6', [7]],

@@ -15,8 +15,9 @@ const clipped = (text: string, width: number): string => (text.length > width ? 
 const lengthOf = (ms: number): string =>
   ms >= 10_000 && ms < 120_000 ? `${Math.round(ms / 1000)} s` : spokenDuration(ms);
 
-function durationOf({ startedAt, endedAt, downtimeMs, estimated }: IncidentOutage, now: string): string {
-  if (endedAt === null) return `${lengthOf(Math.max(0, Date.parse(now) - Date.parse(startedAt)))}, ongoing`;
+function durationOf({ startedAt, endedAt, downtimeMs, estimated, certain }: IncidentOutage, now: string): string {
+  if (endedAt === null)
+    return `${lengthOf(Math.max(0, Date.parse(now) - Date.parse(startedAt)))}, ${certain ? 'ongoing' : 'may be down'}`;
   return downtimeMs === null ? 'unknown' : `${estimated ? '~' : ''}${lengthOf(downtimeMs)}`;
 }
 

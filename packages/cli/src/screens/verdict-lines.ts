@@ -84,7 +84,7 @@ export function verdictSummary({ cluster, verdict: { state, headline, problems }
   const [first] = open;
   return [
     `${cluster} (${stateWords(state)}): ${headline}`,
-    first && (headline.includes(first.summary) ? first.cause : first.summary),
+    first && (headline.includes(first.summary) || first.id.startsWith('outage') ? first.cause : first.summary),
     open.length > 1 && `${counted(open.length - 1, 'more problem')}.`,
     open.length < problems.length && `${counted(problems.length - open.length, 'acknowledged problem')}.`,
   ]

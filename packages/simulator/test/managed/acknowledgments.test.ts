@@ -14,7 +14,6 @@ function acknowledgeFirst(scene: Scene, reason = 'known') {
 
 function setStandby(scene: Scene, type: 'standby' | 'unstandby'): void {
   scene.ask('node-1', { type, nodes: ['node-2'], stopServices: false });
-  scene.runFor(3000);
 }
 
 function configure(scene: Scene, ...constraints: string[]): void {
@@ -69,7 +68,7 @@ it.each<[string, typeof ON_DISK, Act, Act]>([
     (scene) => [scene.crash('web'), scene.runFor(10_000)],
   ],
   [
-    'a node is put in standby again',
+    'a node is put in standby again at once',
     ON_DISK,
     (scene) => setStandby(scene, 'standby'),
     (scene) => [setStandby(scene, 'unstandby'), setStandby(scene, 'standby')],

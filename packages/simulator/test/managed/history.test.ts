@@ -133,6 +133,33 @@ describe('an outage', () => {
     expect(startsIn(outage?.events).at(-1)).toBe('web');
   });
 
+  it('begins when the node is lost, also in maintenance mode', () => {
+    const scene = Scene.started();
+    const maintain = (begins: boolean) =>
+      scene.ask('node-2', { type: 'maintenance', begins, nodes: [], resources: [] });
+    maintain(true);
+    scene.settle();
+    scene.kill('node-1');
+    scene.runFor(100_000);
+    expect(scene.core('node-2').status().verdict.headline).toContain('service may be down');
+    expect(scene.alerts.join()).toContain('service may be down');
+    maintain(false);
+    scene.runFor(60_000);
+    expect(outagesOf(scene)[0]?.outage?.downtimeMs).toBeGreaterThan(100_000);
+  });
+
+  it('is kept unchanged if the service is stopped directly after its recovery', () => {
+    const scene = Scene.started();
+    scene.crash('web');
+    scene.runUntil(() => Boolean(outagesOf(scene)[0]?.outage?.endedAt));
+    const outage = outagesOf(scene)[0]?.outage;
+    for (const type of ['stop', 'start'] as const) {
+      scene.ask('node-2', { type, resource: 'service' });
+      scene.runFor(30_000);
+      expect(outagesOf(scene)).toMatchObject([{ outage }]);
+    }
+  });
+
   it('has its own cause when it follows another one', () => {
     const scene = Scene.started();
     const faults = [

@@ -38,7 +38,7 @@ export class AcknowledgmentReview {
     const gaps = problems.filter((problem) => problem.state === 'no-redundancy');
     const isCovered = gaps.length > 0 && gaps.every(({ acknowledgment }) => acknowledgment !== null);
     this.#acknowledgedGaps = isCovered ? JSON.stringify(state.alerting.takeoverGaps) : null;
-    const current = new Set(problems.map(({ id }) => id));
+    const current = new Set(problems.flatMap(({ id, acknowledgment }) => (acknowledgment ? id : [])));
     return known.map(({ id }) => id).filter((id) => !current.has(id));
   }
 

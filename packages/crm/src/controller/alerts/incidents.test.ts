@@ -110,6 +110,16 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     ['+3633 web back'],
   ],
   [
+    'forgets a brief loss of contact in maintenance mode',
+    (watch) => {
+      watch.see({ web: away({ isUncertain: true, node: 'a' }) }, SECOND_MS);
+      watch.see({ web: { is: 'maintenance', lastSeenOn: ['a'] } }, HOUR_MS);
+      watch.see({ web: away({ isSudden: false }) }, SECOND_MS);
+      watch.see({ web: there }, HOUR_MS);
+    },
+    [],
+  ],
+  [
     'reports the recovery of a service that an operator stopped during the outage once it runs again',
     (watch) => {
       watch.see({ web: away() }, HOUR_MS);

@@ -120,11 +120,14 @@ function updatedIncident(
   epochMs: number,
 ): ServiceIncident | null {
   switch (health.is) {
-    case 'maintenance':
+    case 'maintenance': {
+      const wasOnlyUnreachable = before?.isUncertain && health.lastSeenOn?.includes(before.node ?? '');
+      return wasOnlyUnreachable && !before.isAlerted ? null : (before ?? null);
+    }
     case 'unknown':
       return before ?? null;
     case 'stopped':
-      return before?.isAlerted ? before : null;
+      return before && (before.isAlerted || before.endedMs !== null) ? before : null;
     case 'up':
       if (before === undefined || before.endedMs !== null) return before ?? null;
       // If the service is up on the same node, that node was only unreachable and there was no outage.
@@ -174,6 +177,8 @@ function dueOf(
 ): Pick<OpenIncident, 'dueMs' | 'isOver'> {
   const { endedMs } = incident;
   if (endedMs !== null && health.is === 'up') return { isOver: true, dueMs: STEADY_MS - ageOf(endedMs) };
+  // A stop soon after a recovery must neither erase the outage nor count as part of it.
+  if (endedMs !== null && health.is === 'stopped') return { isOver: true, dueMs: 0 };
   if (incident.isAlerted || health.is !== 'down') return { isOver: false, dueMs: null };
   const { isSudden, subject } = incident;
   if (isFinalReview && isService(subject) && !health.isUncertain) return { isOver: false, dueMs: 0 };

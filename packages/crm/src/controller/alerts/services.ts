@@ -39,7 +39,8 @@ import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 export type ServiceHealth =
   | { readonly is: 'up'; readonly node: string | null }
   /** `stopped`: the service need not run. `unknown`: its state cannot be checked now. */
-  | { readonly is: 'stopped' | 'maintenance' | 'unknown' }
+  | { readonly is: 'stopped' | 'unknown' }
+  | { readonly is: 'maintenance'; readonly lastSeenOn?: readonly string[] }
   | (Pick<ServiceIncident, 'node' | 'causeSeq' | 'isSudden' | 'isUncertain'> & {
       readonly is: 'down';
       /** How long ago the service was last known to be up, or `null` if that is unknown. */
@@ -226,7 +227,11 @@ function assessMember(
   if (node === undefined && running.length > 0) return { is: 'unknown' };
   if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
   const places = (mustBePromoted ? activity?.promotedOn : activity?.activeOn) ?? [];
-  if ([null, ...places].some((place) => maintenanceOf(overrides, placed, place))) return { is: 'maintenance' };
+  // Maintenance mode pauses monitors, but the loss of a node is still detected.
+  const lost = state.nodes.filter(({ condition, backByMs }) => condition === 'lost' && backByMs <= view.epochMs);
+  const isLost = places.length > 0 && places.every((place) => lost.some(({ name }) => name === place));
+  if (!isLost && [null, ...places].some((place) => maintenanceOf(overrides, placed, place)))
+    return { is: 'maintenance', lastSeenOn: places };
   return assessDownMember(view, placed, activity, mustBePromoted);
 }
 

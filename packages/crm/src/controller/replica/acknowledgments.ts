@@ -29,7 +29,7 @@ export function decideAcknowledgment(
   const isAdded = command.type === 'acknowledge';
   if (isAdded && reason.trim() === '') return refusalFor('reason-missing', { id });
   const summary = isAdded ? command.summary : (known.find((each) => each.id === id)?.summary ?? '');
-  const added = isAdded ? [{ id, summary, by, reason, at: isoTime(writer.epochMs) }] : [];
+  const added = isAdded ? [{ id, summary, by, reason, at: isoTime(writer.epochMs), seq: state.lastSeq }] : [];
   return {
     summary: { code: isAdded ? 'problem-acknowledged' : 'acknowledgment-withdrawn', parameters: { id, summary } },
     durable: true,

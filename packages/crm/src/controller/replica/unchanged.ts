@@ -65,9 +65,15 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
       const after = overridesAfter(configuration, state, command, { by: '', reason: '', at: '' });
       return !('code' in after) && scopesOf(after) === scopesOf(state.committed);
     }
-    case 'acknowledge':
+    case 'acknowledge': {
+      // The acknowledgment of an earlier standby has no effect, but is stored until the DC ends it.
+      const end = command.id.startsWith('standby')
+        ? state.journal.findLast((entry) => 'code' in entry && entry.code === 'standby-ended')
+        : undefined;
+      return acknowledgmentsIn(state).some(({ id, seq }) => id === command.id && seq >= (end?.seq ?? 0));
+    }
     case 'unacknowledge':
-      return acknowledgmentsIn(state).some(({ id }) => id === command.id) === (command.type === 'acknowledge');
+      return !acknowledgmentsIn(state).some(({ id }) => id === command.id);
     case 'move':
       return isAtDestination(context, command);
     case 'ticket':

@@ -82,5 +82,13 @@ export const Successor = ReadonlyFields({ resource: Text, from: Text, to: Text }
 export type Successor = Static<typeof Successor>;
 
 /** An operator's acknowledgment of the problem `id`. `summary` is its English text, for the event log. */
-export const StoredAcknowledgment = ReadonlyFields({ id: Text, summary: Text, by: Text, reason: Text, at: Text });
+export const StoredAcknowledgment = ReadonlyFields({
+  id: Text,
+  summary: Text,
+  by: Text,
+  reason: Text,
+  at: Text,
+  /** The latest event at that time. */
+  seq: Count,
+});
 export type StoredAcknowledgment = Static<typeof StoredAcknowledgment>;

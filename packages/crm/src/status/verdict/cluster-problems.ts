@@ -96,7 +96,7 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
   return [{ ...own, severity: 'unknown', summary, causes: [manager.reason], nextStep: null }];
 }
 
-function nodeProblems({ status, absenceOf }: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
+function nodeProblems({ status, absenceOf, standbyEndOf }: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
   const { name, state, pending } = node;
   const about = { kind: 'node', identity: [state, absenceOf(name)], nodes: [name], causes: [pending] } as const;
   const start = nextStepOf(t`Make sure that ${name} is powered on and connected, and run there: systemctl start nyxd`);
@@ -132,7 +132,8 @@ function nodeProblems({ status, absenceOf }: HealthFacts, node: NodeStatus): rea
         type: 'unstandby',
         node: name,
       });
-      return [{ ...about, kind: 'standby', identity: [], summary: t`${name} is in standby.`, nextStep }];
+      const summary = t`${name} is in standby.`;
+      return [{ ...about, kind: 'standby', identity: [], lastEndedSeq: standbyEndOf(name), summary, nextStep }];
     }
   }
 }

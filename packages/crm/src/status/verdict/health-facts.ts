@@ -11,6 +11,7 @@ import { acknowledgmentsIn } from '../../controller/replica/acknowledgments.ts';
 import { findNode } from '../../controller/state/cluster-state.ts';
 import type { StoredAcknowledgment } from '../../controller/state/incidents.ts';
 import { type LinkOutage, linkOutages } from '../../controller/state/link-outages.ts';
+import { eventCode, namedIn } from '../../history/event-subjects.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 import type { DetailedWarning } from './problem.ts';
@@ -32,6 +33,8 @@ export interface HealthFacts {
   readonly servicesWith: (resources: readonly string[]) => readonly string[];
   /** Returns a value that differs for each absence of the node. */
   readonly absenceOf: (node: string) => number | null;
+  /** Returns the event that last ended a standby of the node, or 0 if the event log has none. */
+  readonly standbyEndOf: (node: string) => number;
 }
 
 export function collectHealthFacts(
@@ -72,5 +75,8 @@ export function collectHealthFacts(
       ...new Set(resources.flatMap((each) => users.get(tops.get(each) ?? each)?.map(({ id }) => id) ?? [])),
     ],
     absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
+    standbyEndOf: (node) =>
+      state.journal.findLast((entry) => eventCode(entry) === 'standby-ended' && namedIn(entry, 'node').includes(node))
+        ?.seq ?? 0,
   };
 }

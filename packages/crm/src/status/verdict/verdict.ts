@@ -39,12 +39,13 @@ function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
     ...status.nodes.map(({ name }) => name),
     ...[...status.resources, ...status.fencing.devices].map(({ id }) => id),
   ]);
-  const acknowledged = new Map(facts.acknowledgments.map(({ id, by, reason, at }) => [id, { by, reason, at }]));
-  const problems = [...drafts, ...progressProblems(facts, drafts)].map((draft) => completeProblem(draft, names));
-  return problems.map((problem) => ({
-    ...problem,
-    acknowledgment: (problem.acknowledgeable && acknowledged.get(problem.id)) || null,
-  }));
+  const acknowledged = new Map(facts.acknowledgments.map((each) => [each.id, each]));
+  return [...drafts, ...progressProblems(facts, drafts)].map((draft) => {
+    const problem = completeProblem(draft, names);
+    const found = problem.acknowledgeable && acknowledged.get(problem.id);
+    if (!found || found.seq < (draft.lastEndedSeq ?? 0)) return problem;
+    return { ...problem, acknowledgment: { by: found.by, reason: found.reason, at: found.at } };
+  });
 }
 
 /** Reports work in progress, unless a more specific problem accounts for it. */
