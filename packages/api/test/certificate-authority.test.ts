@@ -79,7 +79,7 @@ describe('a client that has pinned the CA', () => {
     const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const fingerprint = new X509Certificate(authority.certificatePem).fingerprint256;
     const error = await createApiClient({ url, token: 'secret', fingerprint })
-      .status()
+      .nodes()
       .then(
         () => null,
         ({ code }) => code,
