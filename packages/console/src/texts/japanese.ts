@@ -39,7 +39,7 @@ export const japanese: Wording = {
     password: 'パスワード',
     act: 'サインイン',
     working: 'サインインしています',
-    hint: 'ユーザーがまだない場合は、いずれかのノードで root として:',
+    hint: 'ユーザーがまだない場合は、いずれかのノードで root として実行してください:',
     wrong: 'ユーザー名またはパスワードが違います。',
     byLink: 'リンクを使えばすぐにサインインできます。このノードで実行してください:',
     tooMany: '試行回数が多すぎます。1 分後にやり直してください。',
@@ -130,7 +130,7 @@ export const japanese: Wording = {
     synchronized: '再同期',
   },
   disagreements: 'ノードによって見え方が異なります',
-  latest: '最近の出来事',
+  latest: '最近のイベント',
   wholeCluster: {
     begin: 'クラスタのメンテナンス',
     end: 'クラスタのメンテナンスを終了',
@@ -169,8 +169,8 @@ export const japanese: Wording = {
     title: ({ name, target, to }: Act): string => {
       const subject = target === '' ? 'クラスタ全体' : target;
       return {
-        standby: `${target} からすべてのサービスを移動しますか？`,
-        unstandby: `${target} でのサービスの稼働を再び許可しますか？`,
+        standby: `${target} をスタンバイにしますか？`,
+        unstandby: `${target} のスタンバイを解除しますか？`,
         move: `${target} を ${to} へ移動しますか？`,
         restart: `${target} を再起動しますか？`,
         stop: `${target} を停止しますか？`,
@@ -186,7 +186,7 @@ export const japanese: Wording = {
     },
     detail: ({ name, target, group }: Act): string =>
       ({
-        standby: 'メンバーとして残り、投票もしますが、解除されるまで何も稼働しません。',
+        standby: 'リソースは他のノードへ移動します。ノードはクラスタに残り、投票権も保持します。',
         unstandby: 'このノードで再びリソースを稼働できるようになります。',
         move: '一度だけ移動します。次に何か起きるまで、移動先で稼働し続けます。',
         restart: 'その間、これと、これに依存するサービスは使えません。',
@@ -203,11 +203,11 @@ export const japanese: Wording = {
         fence: `何が稼働していても、${target} の電源または接続が直ちに切られます。`,
         'confirm-off': `${target} がまだ動いていると、サービスが二重に稼働し、データが失われるおそれがあります。この画面ではなく、機器そのものを確認してください。`,
       })[name],
-    follows: '実行すると起きること',
+    follows: '予想される影響',
     nothingFollows: '稼働中のものには影響しません。',
     stays: (resource, sentence) => `${resource}: ${sentence}`,
     type: (name) => `確認のため ${name} と入力してください`,
-    reason: '理由（後で履歴を読む人のために）',
+    reason: '理由（イベントログに記録されます）',
     requiredReason: '理由（必須）',
     same: '同じ操作のコマンド',
   },
@@ -248,7 +248,7 @@ export const japanese: Wording = {
     metrics: {
       nodesOnline: 'オンラインのノード',
       resourcesStarted: '稼働中のリソース',
-      failures: '記録されている障害',
+      failures: '記録されている故障',
     },
     linksOf: (node) => `${node} からの往復時間`,
     now: '現在',
