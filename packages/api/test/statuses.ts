@@ -104,6 +104,7 @@ function assessed(
     links: [],
     acknowledgments: [],
     servicesWith: () => [id],
+    withoutManager: [],
     absenceOf: () => null,
     standbyEndOf: () => 0,
     ...known,

@@ -96,7 +96,8 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
       : t`${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: nyxctl fence ${name} --confirm=${name}`;
   }
   if (record.condition === 'manager-gone') {
-    return t`the cluster manager on ${name} has ${formatDuration(absenceTimeoutMs('manager-gone', input.configuration))} to come back; after that, ${describeOverdue(input, name)}`;
+    const wholeSecondsMs = 1000 * Math.floor(absenceTimeoutMs('manager-gone', input.configuration) / 1000);
+    return t`the cluster manager on ${name} has ${formatDuration(wholeSecondsMs)} to come back; after that, ${describeOverdue(input, name)}`;
   }
   const left = record.condition === 'left' ? mayRunOn(input.state, name) : [];
   if (left.length > 0)

@@ -162,3 +162,14 @@ it('keeps a running service down until the database that it needs is promoted ag
     return database?.state !== 'down';
   });
 });
+
+it('does not say that a node is joining while its manager is down', () => {
+  const scene = Scene.started(ON_DISK);
+  scene.restartManager('node-2', 30_000);
+  scene.runFor(5000);
+  const summaries = scene
+    .core('node-1')
+    .status()
+    .verdict.problems.map(({ summary }) => summary);
+  expect(summaries).toContain('The manager on node-2 is down.');
+});

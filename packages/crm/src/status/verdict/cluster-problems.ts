@@ -96,7 +96,10 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
   return [{ ...own, severity: 'unknown', summary, causes: [manager.reason], nextStep: null }];
 }
 
-function nodeProblems({ status, absenceOf, standbyEndOf }: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
+function nodeProblems(
+  { status, absenceOf, standbyEndOf, withoutManager }: HealthFacts,
+  node: NodeStatus,
+): readonly ProblemDraft[] {
   const { name, state, pending } = node;
   const about = { kind: 'node', identity: [state, absenceOf(name)], nodes: [name], causes: [pending] } as const;
   const start = nextStepOf(t`Make sure that ${name} is powered on and connected, and run there: systemctl start nyxd`);
@@ -123,6 +126,8 @@ function nodeProblems({ status, absenceOf, standbyEndOf }: HealthFacts, node: No
     case 'never-seen':
       return [{ ...about, summary: t`${name} has not been seen yet.`, nextStep: start }];
     case 'joining':
+      if (withoutManager.includes(name))
+        return [{ ...about, summary: t`The manager on ${name} is down.`, nextStep: null }];
       return [{ ...about, summary: t`${name} is joining the cluster.`, nextStep: null }];
     case 'standby':
     case 'online': {

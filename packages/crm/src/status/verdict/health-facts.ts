@@ -33,6 +33,8 @@ export interface HealthFacts {
   readonly servicesWith: (resources: readonly string[]) => readonly string[];
   /** Returns a value that differs for each absence of the node. */
   readonly absenceOf: (node: string) => number | null;
+  /** The nodes that are in the ring but have lost their manager. The status lists them as joining. */
+  readonly withoutManager: readonly string[];
   /** Returns the event that last ended a standby of the node, or 0 if the event log has none. */
   readonly standbyEndOf: (node: string) => number;
 }
@@ -74,6 +76,7 @@ export function collectHealthFacts(
     servicesWith: (resources) => [
       ...new Set(resources.flatMap((each) => users.get(tops.get(each) ?? each)?.map(({ id }) => id) ?? [])),
     ],
+    withoutManager: state.nodes.filter(({ condition }) => condition === 'manager-gone').map(({ name }) => name),
     absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
     standbyEndOf: (node) =>
       state.journal.findLast((entry) => eventCode(entry) === 'standby-ended' && namedIn(entry, 'node').includes(node))

@@ -164,7 +164,8 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
       identity: [gap.why],
       state: 'no-redundancy',
       summary: describe(gap),
-      causes: [renderPhrase(gap.why)],
+      // The scheduler's reasons describe the cluster after the assumed failure, and would be false as current facts.
+      causes: [typeof gap.why === 'string' ? t`Predicted after that failure: ${gap.why}` : renderPhrase(gap.why)],
       nextStep: gapStep(gap),
       services: facts.servicesWith(gap.resources),
       nodes: [gap.node],
