@@ -9,7 +9,12 @@ const seen = (...links: LinkStatus[]) => ({ nodes: [{ links }] }) as never;
 it('keeps one hour of counts of online nodes, started resources and failures', () => {
   const status = {
     nodes: [{ state: 'online' }, { state: 'lost' }],
-    resources: [{ state: 'started' }, { state: 'started' }, { state: 'blocked' }],
+    resources: [
+      { state: 'started' },
+      { state: 'unknown', activeOn: ['a'] },
+      { state: 'unknown', activeOn: [] },
+      { state: 'blocked' },
+    ],
     failures: [],
   } as never;
   const hour = Array.from({ length: 360 }, (_, failures) => ({ nodesOnline: 2, resourcesStarted: 3, failures }));

@@ -15,7 +15,10 @@ export function withSample(
 ): ClusterSample[] {
   const now = {
     nodesOnline: nodes.filter(({ state }) => state === 'online').length,
-    resourcesStarted: resources.filter(({ state }) => state === 'started').length,
+    // Just after the loss of a node, resources that still run on the other nodes can be unknown too.
+    resourcesStarted: resources.filter(
+      ({ state, activeOn }) => state === 'started' || (state === 'unknown' && activeOn.length > 0),
+    ).length,
     failures: failures.length,
   };
   return [...samples, now].slice(-SAMPLES_MAX);
