@@ -145,7 +145,8 @@ describe('an outage', () => {
     expect(scene.alerts.join()).toContain('service may be down');
     maintain(false);
     scene.runFor(60_000);
-    expect(outagesOf(scene)[0]?.outage?.downtimeMs).toBeGreaterThan(100_000);
+    const simulatedDowntimeMs = outagesOf(scene)[0]?.outage?.downtimeMs;
+    expect(simulatedDowntimeMs).toBeGreaterThan(100_000);
   });
 
   it('is kept unchanged if the service is stopped directly after its recovery', () => {
