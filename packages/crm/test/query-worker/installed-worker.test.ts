@@ -7,7 +7,8 @@ import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { QueryWorker } from '../../src/query-worker/index.ts';
 
-it('an installed manager can start its query worker', async () => {
+// The build shares the processors with the other slow tests.
+it('an installed manager can start its query worker', { timeout: 300_000 }, async () => {
   const destination = mkdtempSync(join(tmpdir(), 'nyx-installed-'));
   try {
     execFileSync(join(import.meta.dirname, '../../../../deploy/install'), [destination]);
