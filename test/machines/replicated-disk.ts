@@ -4,7 +4,7 @@
  *
  * Usage: `node test/machines/replicated-disk.ts [--keep] [--all | FAULT...]`
  */
-import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
+import { alertTextsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
 import { activeFirst, checkRoles, isSyncedSecondary, statusOf, write } from './disk-checks.ts';
 import { RARE_FAULTS } from './disk-faults.ts';
 import { FAILOVER_TRIGGERS, type Fault } from './failover-triggers.ts';
@@ -34,11 +34,7 @@ async function checkRecovery([machine]: Pair<Guest>, alertsBefore: number, outag
     ALERT_DEADLINE_MS,
     async () => isAlertedOnce(chat.slice(alertsBefore), outage) || null,
   ).catch(() => false);
-  report(
-    'each alert was sent exactly once',
-    wereSentOnce,
-    wereSentOnce ? alertKindsIn(chat.slice(alertsBefore)).join(', ') : chat.slice(alertsBefore).join('\n'),
-  );
+  report('each alert was sent exactly once', wereSentOnce, alertTextsIn(chat.slice(alertsBefore)).join(' | '));
 }
 
 async function runFault(machines: Pair<Guest>, name: string, { inject, outage, promotesBoth }: Fault): Promise<void> {
