@@ -120,6 +120,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     await dialog.getByRole('checkbox', { name: node }).check();
     await session.nyxctl(node, 'defaults', 'set', 'priority=1');
     for (const name of ['Preview', 'Reload and keep my input', 'Preview']) await press(name);
+    await dialog.getByText('nyxctl secret add').waitFor();
     const commands = (await dialog.locator('code').allTextContents()).join(' ');
     for (const name of ['Apply', 'Close']) await press(name);
 

@@ -7,7 +7,7 @@ import type {
   FieldProblem,
   StatusView,
 } from '@nyx/crm/contract';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FormButton, type FormSubject, openForm } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';
 import { untilAnswered } from '../parts/queries.ts';
@@ -200,7 +200,8 @@ function FormSteps(properties: StepProperties) {
   const [problems, setProblems] = useState<readonly FieldProblem[]>([]);
   const [step, setStep] = useState<{ isWorking?: boolean; preview?: Preview | undefined }>({});
   const { model, agents, isLoading, about } = useModel(properties, inputs);
-  useEffect(() => {
+  // After the first paint, this could take the focus from a control that the user has already chosen.
+  useLayoutEffect(() => {
     if (!step.isWorking) showFirstError(form.current);
   }, [step]);
   if (step.preview) return <PreviewStep {...properties} preview={step.preview} back={() => setStep({})} />;

@@ -1,6 +1,6 @@
 /** A modal dialog that is open while it is rendered. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 
 interface ModalProperties {
   readonly title: string;
@@ -13,7 +13,7 @@ interface ModalProperties {
 export function Modal({ title, weight, onClose, children }: ModalProperties) {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
-  useEffect(() => dialog.current?.showModal(), []);
+  useLayoutEffect(() => dialog.current?.showModal(), []);
   return (
     <dialog ref={dialog} aria-labelledby={id} data-weight={weight} onClose={onClose}>
       <h2 id={id}>{title}</h2>
