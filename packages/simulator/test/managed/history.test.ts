@@ -70,6 +70,18 @@ describe('a failed link', () => {
 });
 
 describe('an outage', () => {
+  it('is kept if an operator stops the failed service before the first alert', () => {
+    const scene = Scene.started();
+    scene.crash('web');
+    scene.runUntil(() => outagesOf(scene).length > 0);
+    scene.ask('node-2', { type: 'stop', resource: 'service' });
+    scene.runFor(60_000);
+    scene.ask('node-2', { type: 'start', resource: 'service' });
+    scene.runFor(30_000);
+    expect(outagesOf(scene)).toMatchObject([{ outage: { endedAt: expect.any(String) } }]);
+    expect(scene.alerts).toEqual([expect.stringContaining('service is down.'), expect.stringContaining('again')]);
+  });
+
   it('lasts through failed fencing and a confirmation, even if its cause leaves the event log', () => {
     const scene = Scene.started({ deviceWorks: () => false });
     scene.kill('node-1');

@@ -24,7 +24,9 @@ export function downEntry(
     const health = healthBySubject.get(name);
     return health?.is === 'down' ? [{ ...health, name }] : [];
   });
-  const isSure = absences.some(({ isUncertain }) => !isUncertain);
+  const isSure =
+    absences.some(({ isUncertain }) => !isUncertain) ||
+    names.some((name) => healthBySubject.get(name)?.is === 'stopped');
   const uncertain = absences.filter(({ isUncertain }) => isUncertain).map(({ name }) => name);
   const all = absences.flatMap(({ cause }) => cause ?? []);
   const causes = [...new Map(all.map((cause) => [JSON.stringify(cause), cause])).values()];

@@ -109,6 +109,10 @@ export function reviewIncidents(
 const needsRecoveryAlert = ({ subject, isSudden, isAlerted }: ServiceIncident): boolean =>
   isAlerted || (isSudden && isService(subject));
 
+/** Stopping a failed service does not bring it back for its clients, so the outage lasts until it runs again. */
+const outlastsStop = ({ isAlerted, endedMs, isSudden, isUncertain }: ServiceIncident): boolean =>
+  isAlerted || endedMs !== null || (isSudden && !isUncertain);
+
 /**
  * Returns the incident updated for the current health, or `null` if there is none. Returns `before` itself if
  * unchanged.
@@ -127,7 +131,7 @@ function updatedIncident(
     case 'unknown':
       return before ?? null;
     case 'stopped':
-      return before && (before.isAlerted || before.endedMs !== null) ? before : null;
+      return before && outlastsStop(before) ? before : null;
     case 'up':
       if (before === undefined || before.endedMs !== null) return before ?? null;
       // If the service is up on the same node, that node was only unreachable and there was no outage.
@@ -179,6 +183,7 @@ function dueOf(
   if (endedMs !== null && health.is === 'up') return { isOver: true, dueMs: STEADY_MS - ageOf(endedMs) };
   // A stop soon after a recovery must neither erase the outage nor count as part of it.
   if (endedMs !== null && health.is === 'stopped') return { isOver: true, dueMs: 0 };
+  if (!incident.isAlerted && health.is === 'stopped') return { isOver: false, dueMs: 0 };
   if (incident.isAlerted || health.is !== 'down') return { isOver: false, dueMs: null };
   const { isSudden, subject } = incident;
   if (isFinalReview && isService(subject) && !health.isUncertain) return { isOver: false, dueMs: 0 };
