@@ -171,7 +171,8 @@ function describeMultipleActive(input: StatusInput, absent: readonly NodeRecord[
   const services = [
     ...new Set(
       placed
-        .filter(({ primitive }) => resources.has(primitive.id))
+        // A plain clone is meant to run on several nodes.
+        .filter(({ primitive, clone }) => resources.has(primitive.id) && (!clone || clone.promotion))
         .map(({ group, primitive }) => group ?? primitive.id),
     ),
   ];
