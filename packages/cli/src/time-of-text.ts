@@ -27,6 +27,6 @@ export function timeOption(options: GivenOptions, name: string, zone: Zone = 'UT
   if (!Number.isNaN(epochMs)) return Math.max(0, epochMs);
   throw new UsageError(
     `Invalid value for --${name}: ${text}.`,
-    `Use a duration (2h), or ${zone === 'UTC' ? 'a time in UTC' : 'a local time'} (03:00, "2026-12-24 03:00").`,
+    `Use a duration (5min, 2h), or ${zone === 'UTC' ? 'a time in UTC' : 'a local time'} (03:00, "2026-12-24 03:00").`,
   );
 }

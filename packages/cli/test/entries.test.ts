@@ -38,6 +38,13 @@ beforeEach(async () => {
 afterEach(() => bed.remove());
 
 describe('editing the configuration', () => {
+  it('removes the client probe of a service together with the service', async () => {
+    const document = `${DOCUMENT}clients:\n  shop: http://10.0.0.9/\n`;
+    bed.service.documents = bed.service.documents.map((version) => ({ ...version, document }));
+    expect(await bed.ask('resource', 'remove', 'shop', '--yes')).toMatchObject({ code: 0, stderr: '' });
+    expect(bed.service.commands).toMatchObject([{ document: expect.not.stringContaining('shop') }]);
+  });
+
   it.each<[string, readonly string[]]>([
     [
       'resource set web port=8080',
