@@ -153,7 +153,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('patching a host', () => {
     const health = 'curl -s -o /dev/null -w %{http_code} --unix-socket /run/nyx/api.sock http://nyx/healthz/app';
     await active.must('touch /run/hold-start; systemctl restart --no-block app');
     await untilStatus(standby, 'app starting', ({ resources }) => resources[0]?.state === 'starting');
-    expect(await standby.must('nyxctl status')).toMatch(/^.*app is starting/);
+    // A restart soon after the failure of the previous test counts as part of that outage.
+    expect(await standby.must('nyxctl status')).toMatch(/^.*\(down\): app is (starting|down)[\s\S]*package\s+upgrade/);
     expect(await active.must(health)).toBe('503');
     await active.must('rm /run/hold-start');
     await active.until(`${health} | grep 200`);

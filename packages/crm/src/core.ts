@@ -24,7 +24,7 @@ export type {
   Write,
 } from './controller/effects.ts';
 export { listFailures } from './controller/instances/failures.ts';
-export { findInstance, type OperationInFlight } from './controller/instances/instance.ts';
+export { DETECTION_SUSPENDED, findInstance, type OperationInFlight } from './controller/instances/instance.ts';
 export { instanceHistory, operationsInFlight } from './controller/instances/queries.ts';
 export { ManagerCore } from './controller/manager-core.ts';
 export type { AttributeChange } from './controller/messages.ts';

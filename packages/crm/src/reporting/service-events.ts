@@ -16,6 +16,7 @@ export type OutageCause = Readonly<
   | { type: 'node-lost'; node: string; awaitsFencing: boolean }
   | { type: 'awaits-witness' | 'awaits-watchdog'; node: string }
   | { type: 'failed'; resource: string; node: string; operation: string; reason: string }
+  | { type: 'restarting'; resource: string; node: string }
   | { type: 'no-node'; nodes: readonly UnavailableNode[] }
   | {
       type: 'stopped';
@@ -45,6 +46,8 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
       return t`${cause.node} is not responding. Nyx takes over when the watchdog of ${cause.node} has expired.`;
     case 'failed':
       return describeFailedOperation(cause);
+    case 'restarting':
+      return t`${cause.resource} is down until a restart or package upgrade on ${cause.node} has finished.`;
     case 'no-node': {
       const nodes = joinWithCommas(cause.nodes.map(describeUnavailable));
       return count === 1 ? t`No node can run it: ${nodes}.` : t`No node can run them: ${nodes}.`;

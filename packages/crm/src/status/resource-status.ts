@@ -19,14 +19,14 @@ import {
 } from '../configuration/index.ts';
 import type { Override } from '../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../contract/status-view.ts';
-import {
-  DETECTION_SUSPENDED,
-  findInstance,
-  type Instance,
-  type OperationInFlight,
-} from '../controller/instances/instance.ts';
+import type { Instance, OperationInFlight } from '../controller/instances/instance.ts';
 import { describeWaitForMember } from '../controller/instances/launch-reports.ts';
-import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../controller/instances/queries.ts';
+import {
+  hasLaunchFailure,
+  instanceHistory,
+  isRestartedByHost,
+  operationsInFlight,
+} from '../controller/instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../controller/planning/activity.ts';
 import { clusterModel } from '../controller/planning/cluster-model.ts';
 import { describeResourceWait } from '../controller/planning/resource-waits.ts';
@@ -191,9 +191,7 @@ function unverifiedNodes(input: StatusInput, subject: Subject): readonly string[
 
 /** Returns the nodes on which the resource is down for a restart or a package upgrade. */
 const restartingNodes = ({ state }: StatusInput, { names, monitoredOn }: Subject): readonly string[] =>
-  monitoredOn.filter((node) =>
-    names.some((name) => findInstance(state, name, node)?.detection === DETECTION_SUSPENDED),
-  );
+  monitoredOn.filter((node) => names.some((name) => isRestartedByHost(state, name, node)));
 
 /** Explains the resource's placement, preceded by its failure if it has one. */
 function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): string {

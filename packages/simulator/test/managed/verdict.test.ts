@@ -19,6 +19,10 @@ const kill =
   (...nodes: string[]): Act =>
   (scene) => [scene.kill(...nodes), scene.runFor(10_000)];
 const crash: Act = (scene) => [scene.crash('web'), scene.runFor(10_000)];
+const hostRestart =
+  (isInProgress: boolean): Act =>
+  (scene) =>
+    scene.host('node-1').agents?.setRestarting('web', isInProgress);
 const cutLink: Act = (scene) => setSecondLink(scene, 'down');
 const failingStart = (...nodes: string[]): SceneOptions => ({
   ...ON_DISK,
@@ -41,6 +45,7 @@ const SITUATIONS: readonly (readonly [string, SceneOptions, readonly Act[], stri
   ['disabled service', DISABLED, [], 'warning stopped: stopped'],
   ['link down', spreadOut(), [cutLink], 'warning degraded: healthy healthy healthy'],
   ['two failures', ON_DISK, [crash, crash], 'warning degraded: degraded'],
+  ['restart by the host', ON_DISK, [hostRestart(true)], 'warning down: down'],
   ['starts on one node', failingStart('node-1'), [], 'warning no-redundancy: no-redundancy'],
   ['starts nowhere', failingStart('node-1', 'node-2'), [], 'critical down: down'],
   ['pinned', spreadOut(PINNED), [], 'warning no-redundancy: healthy healthy no-redundancy'],
@@ -147,6 +152,18 @@ it('alerts with the sentences of the status', () => {
   scene.kill('node-2');
   scene.runUntil(() => scene.alerts.length > 0);
   expect(scene.alerts[0]).toContain(agreedStatus(scene).verdict.headline);
+});
+
+it.each([
+  [20_000, []],
+  [90_000, [/service is down.*package upgrade on node-1/, /service is running again/]],
+])('alerts on a restart by the host only if it lasts: %i simulated ms', (simulatedMs, alerts) => {
+  const scene = Scene.started(ON_DISK);
+  for (const isInProgress of [true, false]) {
+    hostRestart(isInProgress)(scene);
+    scene.runFor(simulatedMs);
+  }
+  expect(scene.alerts).toEqual(alerts.map((text) => expect.stringMatching(text)));
 });
 
 it('keeps a running service down until the database that it needs is promoted again', () => {

@@ -14,7 +14,7 @@ import type { Override } from '../../contract/overrides.ts';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { OutageCause } from '../../reporting/service-events.ts';
 import { listFailures } from '../instances/failures.ts';
-import { hasLaunchFailure, makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
+import { hasLaunchFailure, isRestartedByHost, makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
@@ -102,14 +102,17 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     const wanted = members.filter(({ primitive }) => !stops.has(primitive.id));
     const critical = wanted.filter(({ meta }) => meta.critical);
     const all = (critical.length > 0 ? critical : wanted).flatMap(({ primitive }) => healths.get(primitive.id) ?? []);
-    const health = all.find(({ is }) => is === 'down' || is === 'unknown') ??
+    const absent = all.filter(({ is }) => is === 'down' || is === 'unknown');
+    const health = absent.find((each) => !isHostRestart(each)) ??
+      absent[0] ??
       all.find(({ is }) => is !== 'up') ??
       all.at(-1) ?? { is: 'stopped' };
-    const isOrderly = health.is === 'down' && !health.isSudden && health.cause?.type === 'stopped';
+    const orderly = health.is === 'down' && !health.isSudden && health.cause?.type;
+    const isInProgress = orderly === 'restarting' || (orderly === 'stopped' && !state.settled);
     return {
       health,
       isCritical: critical.length > 0,
-      isPlanned: isOrderly && !state.settled && !unplanned.has(id),
+      isPlanned: isInProgress && !unplanned.has(id),
       nodes: nodesOf(state, health, activities.get(members[0]?.primitive.id ?? '')),
       stopped: new Map(
         members.flatMap(({ primitive }) => {
@@ -122,6 +125,9 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
   };
   return new Map([...serviceLayout(configuration).members].map(([id, members]) => [id, assess(id, members)]));
 }
+
+/** A restart by the host ends by itself, so it must not hide another outage of the same service. */
+const isHostRestart = (health: ServiceHealth): boolean => health.is === 'down' && health.cause?.type === 'restarting';
 
 function nodesOf(state: ClusterState, health: ServiceHealth, activity?: PrimitiveActivity): readonly string[] {
   if (health.is === 'down') return health.isUncertain && health.node !== null ? [health.node] : [];
@@ -173,12 +179,14 @@ function inheritOutages(
   const specific: string[] = [];
   // A resource that waits for its start after a fencing has no cause that would explain the outage of another.
   const waiting: string[] = [];
+  const restarting: string[] = [];
   for (const [id, health] of healths) {
     if (health.is !== 'down' || stops.has(id)) continue;
-    if (health.cause?.type !== 'stopped') specific.push(id);
+    if (isHostRestart(health)) restarting.push(id);
+    else if (health.cause?.type !== 'stopped') specific.push(id);
     else if (health.isSudden) waiting.push(id);
   }
-  for (const sources of [new Set(specific), new Set(waiting)])
+  for (const sources of [new Set(specific), new Set(waiting), new Set(restarting)])
     for (const id of sources)
       for (const { dependent, acceptsUnpromoted } of neededBy.get(id) ?? []) {
         const [outage, own] = [healths.get(id), healths.get(dependent)];
@@ -190,10 +198,11 @@ function inheritOutages(
 
 function inheritedHealth(own: ServiceHealth, needed: string, outage: ServiceHealth): ServiceHealth {
   if (outage.is !== 'down') return own;
+  if (isHostRestart(outage)) return own.is === 'up' ? { ...outage, node: own.node } : own;
   const isWaiting = outage.cause?.type === 'stopped';
   if (own.is === 'down' && own.cause?.type === 'stopped' && !isWaiting)
     return { ...outage, node: own.node, isUncertain: own.isUncertain };
-  if (own.is !== 'up') return own;
+  if (!('node' in own) || (own.is === 'down' && !isHostRestart(own))) return own;
   if (!isWaiting) return { ...outage, node: own.node };
   const blockedBy = t`the required resource ${needed} is down`;
   const cause = { type: 'stopped', lastNode: own.node, lastNodeState: null, startingOn: null, blockedBy } as const;
@@ -220,12 +229,16 @@ function assessMember(
   const running = (activity?.instances ?? [])
     .flatMap((each) => (isHealthy(each) ? each.activeOn : []))
     .filter((name) => isNodeOnline(state, name) && !maintenanceOf(overrides, placed, name));
+  const names = namesInState(configuration, placed);
   // An instance whose agent cannot be launched is not monitored, and may have died.
-  const node = running.find(
-    (name) => !namesInState(configuration, placed).some((each) => hasLaunchFailure(state, each, name)),
-  );
-  if (node === undefined && running.length > 0) return { is: 'unknown' };
+  const monitored = running.filter((name) => !names.some((each) => hasLaunchFailure(state, each, name)));
+  const node = monitored.find((name) => !names.some((each) => isRestartedByHost(state, each, name)));
   if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
+  if (monitored.length < running.length) return { is: 'unknown' };
+  if (monitored[0] !== undefined) {
+    const cause: OutageCause = { type: 'restarting', resource: placed.primitive.id, node: monitored[0] };
+    return { ...OUTAGE, node: cause.node, isSudden: false, cause };
+  }
   const places = (mustBePromoted ? activity?.promotedOn : activity?.activeOn) ?? [];
   // Maintenance mode pauses monitors, but the loss of a node is still detected.
   const lost = state.nodes.filter(({ condition, backByMs }) => condition === 'lost' && backByMs <= view.epochMs);

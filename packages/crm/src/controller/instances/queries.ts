@@ -7,7 +7,14 @@ import { type GraphAction, OCF, type OperationRecord } from '@nyx/scheduler';
 import { type ClusterConfiguration, namesInState, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
 import { isMember } from '../nodes/node-machine.ts';
 import { type ClusterState, isNodeOnline } from '../state/cluster-state.ts';
-import { findInstance, type Instance, instancesOn, type OperationInFlight, type StartParameters } from './instance.ts';
+import {
+  DETECTION_SUSPENDED,
+  findInstance,
+  type Instance,
+  instancesOn,
+  type OperationInFlight,
+  type StartParameters,
+} from './instance.ts';
 import type { InstanceState } from './instance-machine.ts';
 
 export const stateOf = (state: ClusterState, resource: string, node: string): InstanceState =>
@@ -138,3 +145,7 @@ export const launchFailures = ({ instances }: ClusterState): readonly Instance[]
 
 export const hasLaunchFailure = (state: ClusterState, resource: string, node: string): boolean =>
   (findInstance(state, resource, node)?.launchFailure ?? null) !== null;
+
+/** True while the instance is down for a restart or a package upgrade that the cluster did not request. */
+export const isRestartedByHost = (state: ClusterState, resource: string, node: string): boolean =>
+  findInstance(state, resource, node)?.detection === DETECTION_SUSPENDED;

@@ -97,6 +97,8 @@ function awaitedNode(cause: OutageCause): string | null {
 function outageStep({ status }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
   if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
+  if (cause?.type === 'restarting')
+    return nextStepOf(t`If it does not finish, check on ${cause.node}: systemctl list-jobs`);
   if (!status.settled) return null;
   if (cause?.type === 'failed') return cleanupStep(cause.resource);
   const node = cause?.type === 'no-node' && cause.nodes.find(({ state }) => state === 'standby')?.node;

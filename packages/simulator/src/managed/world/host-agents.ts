@@ -2,7 +2,9 @@
  * The true resource state of one host, and the simulated resource agents that change it. Agents take time, can fail
  * with or without an effect, can hang until their timeout, and outlive the manager that started them.
  */
+
 import type { Ending, InputBody, OperationInFlight } from '@nyx/crm/core';
+import { DETECTION_SUSPENDED } from '@nyx/crm/core';
 import type { EventQueue } from '../../world/event-queue.ts';
 
 /** The timing and outcome of one resource agent run. */
@@ -81,6 +83,8 @@ export class HostAgents {
   readonly #ways = new Map<string, readonly string[]>();
   /** Resources whose last stop failed. */
   readonly stopFailed = new Set<string>();
+  /** Resources that are down while the host restarts them. Their monitors wait instead of failing. */
+  readonly #restarting = new Set<string>();
   readonly #ports: AgentPorts;
   /** The queue of agent runs for each resource. Only the first run in each queue is executing. */
   readonly #runs = new Map<string, Running[]>();
@@ -214,6 +218,18 @@ export class HostAgents {
     }
   }
 
+  /** Begins or finishes a restart outside the cluster's control, as a package upgrade causes. */
+  setRestarting(resource: string, isRestarting: boolean): void {
+    if (isRestarting) this.#restarting.add(resource);
+    else this.#restarting.delete(resource);
+    this.#set(resource, !isRestarting);
+    for (const recurring of this.#recurring.values()) {
+      if (recurring.operation.resource !== resource) continue;
+      recurring.lastExitCode = null;
+      this.#look(recurring, 'kernel event');
+    }
+  }
+
   execute(operation: OperationInFlight, answer: (ending: Ending) => void): void {
     const { resource } = operation;
     if (!CHANGES_NOTHING.includes(operation.operation)) this.#endRecurring((each) => each.resource === resource);
@@ -258,7 +274,8 @@ export class HostAgents {
     const { operation } = recurring;
     const { exitCode, durationMs } = this.#ports.draw(operation);
     const isHanging = durationMs > operation.timeoutMs;
-    const found = exitCode ?? this.#exitCodeOf(operation);
+    const isRestarting = this.#restarting.has(operation.resource);
+    const found = exitCode ?? (isRestarting ? 0 : this.#exitCodeOf(operation));
     const launchError = this.#ports.launchError(operation);
     const hasChanged = recurring.lastExitCode !== found || found !== operation.expectedExitCode;
     recurring.lastExitCode = launchError === null ? found : null;
@@ -272,7 +289,7 @@ export class HostAgents {
       intervalMs,
       expectedExitCode,
       trigger,
-      detection: this.detection,
+      detection: isRestarting ? DETECTION_SUSPENDED : this.detection,
       status: isHanging ? 'timed-out' : 'done',
       exitCode: isHanging ? 1 : found,
       exitReason: '',
