@@ -341,12 +341,14 @@ async function splitBrainIsResolved(holder: Guest, other: Guest): Promise<void> 
  * Runs the failover test from `docs/getting-started.md`. The guide's `nyxctl doctor` step is covered by the namespace
  * tests instead, because it reports these slow machines as overloaded.
  */
-async function failoverTestSucceeds(_: Guest, other: Guest): Promise<void> {
+async function failoverTestSucceeds(holder: Guest, other: Guest): Promise<void> {
   const { status, stdout, stderr } = await other.run(
     `${guideLines('on the host that does not run the service')} --yes`,
   );
   report('the failover test succeeds', status === 0, `\n${stdout}${stderr}`);
   await checkServes(other, 'the service has moved');
+  // The reboot ended the tunnel to the API of the fenced machine.
+  await holder.booted();
 }
 
 /** The scenarios, by the name that selects them on the command line. */
