@@ -155,7 +155,9 @@ export function dryRunCommand(
   if (!before || !after || !configuration)
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message: t`this node has not received the cluster state yet` });
   const assumed = afterProbes(command, before, after, configuration);
-  const { changes, blocked } = consequences(before, assumed);
+  const { changes, blocked } = consequences(before, assumed, {
+    unblocks: command.type === 'recover' && state.nodes.every(({ condition }) => condition !== 'lost'),
+  });
   const input = { state, configuration, partitionRole, quorate, model: assumed, schedule };
   const held = changes.length === 0 ? [] : newlyHeld({ ...input, plan: schedule(assumed) }, before);
   const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));

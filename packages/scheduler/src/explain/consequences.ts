@@ -33,13 +33,16 @@ const INTERRUPTING: ReadonlySet<SummaryVerb> = new Set<SummaryVerb>([
   'Fence',
 ]);
 
-/** Returns the effects of changing the cluster from `before` to `changed`. Throws the same errors as `schedule`. */
-export function consequences(before: ClusterModel, changed: ClusterModel): Consequences {
+/**
+ * Returns the effects of changing the cluster from `before` to `changed`. With `unblocks`, the actions that were already
+ * planned count too, because they were waiting for this change. Throws the same errors as `schedule`.
+ */
+export function consequences(before: ClusterModel, changed: ClusterModel, { unblocks = false } = {}): Consequences {
   const after = withoutAttributes(changed, attributesSet(before), attributesSet(changed));
   const without = schedule(before);
   const planned = schedule(after);
   const lookup = new PlanIndex(after, planned);
-  const known = new Set(without.summary.map(changeWords));
+  const known = new Set(unblocks ? [] : without.summary.map(changeWords));
   const blocked = new Set(blockedIn(without).map(({ resource }) => resource));
   const configured = new Set(after.resources.flatMap(configuredTree).map(({ id }) => id));
   return {

@@ -11,6 +11,7 @@ import { whatIf } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene } from './scene.ts';
+import { spreadOut } from './verdict-scenes.ts';
 
 const TERMS: DocumentTerms = {
   nodes: [1, 2],
@@ -234,4 +235,18 @@ describe('what-if with a promotable resource', () => {
     );
     expect(predicted.sort()).toEqual(real.sort());
   });
+});
+
+it('lists the starts that wait for a confirmation among its effects', () => {
+  const scene = Scene.started({ ...spreadOut(), deviceWorks: () => false });
+  scene.kill('node-2');
+  scene.runFor(30_000);
+  const basis = structuredClone(scene.core('node-1').dryRunBasis());
+  const { consequences } = dryRunCommand(
+    basis,
+    cachingEnvironment(),
+    { type: 'recover', confirm: ['node-2'] },
+    { by: 'alice', reason: '' },
+  );
+  expect(consequences?.changes.map(({ sentence }) => sentence)).toContain('start web on node-1');
 });
