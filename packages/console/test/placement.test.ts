@@ -71,7 +71,7 @@ it.each([
       resource('mail', { group: null, node: null, activeOn: [] }),
     ],
     services: [
-      service('shop', { resources: ['web'], dependencies: ['data'] }),
+      service('shop', { resources: ['web'], dependencies: ['data'], state: 'no-redundancy', severity: 'critical' }),
       service('mail', { state: 'down', severity: 'critical', nodes: [] }),
     ],
   });

@@ -8,7 +8,7 @@ import type {
   StatusView,
 } from '@nyx/crm/contract';
 
-type Tone = 'good' | 'warn' | 'bad' | 'none';
+export type Tone = 'good' | 'warn' | 'bad' | 'none';
 
 export const TONE_OF_SEVERITY: Readonly<Record<HealthSeverity, Tone>> = {
   ok: 'good',

@@ -1,6 +1,6 @@
 /** Sorts and searches the rows of the table of services. */
-import type { HealthSeverity, ResourceStatus, ServiceStatus, StatusView } from '@nyx/crm/contract';
-import { presencesOf } from './placement.ts';
+import type { HealthSeverity, HealthState, ResourceStatus, ServiceStatus, StatusView } from '@nyx/crm/contract';
+import { presencesOf, type Tone, toneOfHealth } from './placement.ts';
 
 export interface ServiceRow {
   readonly service: ServiceStatus;
@@ -11,6 +11,14 @@ export interface ServiceRow {
 }
 
 const URGENCY: readonly HealthSeverity[] = ['critical', 'unknown', 'warning', 'ok'];
+const OUTAGES: readonly HealthState[] = ['unknown', 'down'];
+
+const byUrgency = (a: ServiceStatus, b: ServiceStatus): number =>
+  OUTAGES.indexOf(b.state) - OUTAGES.indexOf(a.state) || URGENCY.indexOf(a.severity) - URGENCY.indexOf(b.severity);
+
+/** Failed fencing is critical for every service. Those that still run must not look like those that are down. */
+export const toneOfService = (service: ServiceStatus): Tone =>
+  service.state === 'no-redundancy' ? 'warn' : toneOfHealth(service);
 
 /**
  * Returns the services that match every word of `query`, ignoring case: the most urgent first, and otherwise in the
@@ -21,14 +29,12 @@ export function serviceRowsOf(status: StatusView, query: string): readonly Servi
   const isMatch = (names: readonly (string | null)[]): boolean =>
     words.every((word) => names.some((name) => name?.toLowerCase().includes(word)));
   const byId = new Map(status.resources.map((resource) => [resource.id, resource]));
-  return status.services
-    .toSorted((a, b) => URGENCY.indexOf(a.severity) - URGENCY.indexOf(b.severity))
-    .flatMap((service) => {
-      const members = [...service.resources, ...service.dependencies].flatMap((id) => byId.get(id) ?? []);
-      if (isMatch([service.id, ...service.nodes])) return [{ service, members, matches: [] }];
-      const matches = members.filter((each) =>
-        isMatch([service.id, each.id, each.group, each.agent, ...presencesOf(status, each).map(({ node }) => node)]),
-      );
-      return matches.length === 0 ? [] : [{ service, members, matches }];
-    });
+  return status.services.toSorted(byUrgency).flatMap((service) => {
+    const members = [...service.resources, ...service.dependencies].flatMap((id) => byId.get(id) ?? []);
+    if (isMatch([service.id, ...service.nodes])) return [{ service, members, matches: [] }];
+    const matches = members.filter((each) =>
+      isMatch([service.id, each.id, each.group, each.agent, ...presencesOf(status, each).map(({ node }) => node)]),
+    );
+    return matches.length === 0 ? [] : [{ service, members, matches }];
+  });
 }

@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
 import { ACTS, type Act } from '../model/acts.ts';
 import { failCountOn, presencesOf } from '../model/placement.ts';
+import { toneOfService } from '../model/service-rows.ts';
 import { panelAddress, place } from '../place.ts';
 import { ApiError, get, session } from '../session.ts';
 import { detailTexts } from '../texts/details.ts';
@@ -80,6 +81,16 @@ const States = ({ status, id, members }: Subject) => (
     )}
   </ul>
 );
+
+/** Members can all be running while their service is down, because of a resource that it depends on. */
+function ServiceProblem({ status, id }: Subject) {
+  const service = status.services.find((each) => each.id === id);
+  return service?.cause ? (
+    <p class="service-problem" data-tone={toneOfService(service)}>
+      <b>{texts().healthStates[service.state]}</b> {service.cause}
+    </p>
+  ) : null;
+}
 
 function Actions({ status, id, members }: Subject) {
   const group = members[0]?.group ?? id;
@@ -240,6 +251,7 @@ export function ResourcePanel({ status }: { readonly status: StatusView }) {
   return (
     <>
       <section>
+        <ServiceProblem {...subject} />
         <States {...subject} />
         {group === id ? null : (
           <p class="muted">

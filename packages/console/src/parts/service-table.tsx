@@ -2,8 +2,8 @@
 import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { failCountOn, presencesOf, toneOfHealth } from '../model/placement.ts';
-import { type ServiceRow, serviceRowsOf } from '../model/service-rows.ts';
+import { failCountOn, presencesOf } from '../model/placement.ts';
+import { type ServiceRow, serviceRowsOf, toneOfService } from '../model/service-rows.ts';
 import { panelAddress } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { Icon } from './icon.tsx';
@@ -56,7 +56,7 @@ function ServiceRows({ status, service, members, matches }: ServiceRow & { reado
   const isLastSeen = members.some((each) => each.state === 'unknown' && service.resources.includes(each.id));
   const note = cause ?? (takeoverNode && t.services.failsOverTo(takeoverNode));
   return (
-    <tbody data-state={state} data-tone={toneOfHealth(service)}>
+    <tbody data-state={state} data-tone={toneOfService(service)}>
       <tr class="service">
         <th scope="row">
           <button

@@ -94,7 +94,12 @@ export const TopBar = ({ status }: { readonly status: StatusView }) => (
     </a>
     <nav>
       {SCREENS.map((screen) => (
-        <a key={screen} href={linkTo(screen)} aria-current={place.value.screen === screen ? 'page' : undefined}>
+        <a
+          key={screen}
+          href={linkTo(screen)}
+          onClick={() => scrollTo(0, 0)}
+          aria-current={place.value.screen === screen ? 'page' : undefined}
+        >
           {texts().screens[screen]}
         </a>
       ))}
