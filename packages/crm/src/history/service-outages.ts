@@ -80,6 +80,9 @@ function likelyCause(
   { service, startMs, downtimeMs, reports }: ServiceOutage,
   serviceOf: (resource: string) => string,
 ): StoredEntry | undefined {
+  // No event precedes a restart by the host.
+  const { causes } = reports[0] ? eventParameters(reports[0]) : {};
+  if (Array.isArray(causes) && causes[0]?.type === 'restarting') return reports[0];
   const isCause = (entry: StoredEntry): boolean => {
     if (entry.kind !== 'transition-started' && entry.kind !== 'operation-finished' && !isClusterRestart(entry))
       return false;

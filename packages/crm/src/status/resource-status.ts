@@ -19,7 +19,7 @@ import {
 } from '../configuration/index.ts';
 import type { Override } from '../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../contract/status-view.ts';
-import type { Instance, OperationInFlight } from '../controller/instances/instance.ts';
+import { findInstance, type Instance, type OperationInFlight } from '../controller/instances/instance.ts';
 import { describeWaitForMember } from '../controller/instances/launch-reports.ts';
 import {
   hasLaunchFailure,
@@ -191,7 +191,7 @@ function unverifiedNodes(input: StatusInput, subject: Subject): readonly string[
 
 /** Returns the nodes on which the resource is down for a restart or a package upgrade. */
 const restartingNodes = ({ state }: StatusInput, { names, monitoredOn }: Subject): readonly string[] =>
-  monitoredOn.filter((node) => names.some((name) => isRestartedByHost(state, name, node)));
+  monitoredOn.filter((node) => names.some((name) => isRestartedByHost(findInstance(state, name, node))));
 
 /** Explains the resource's placement, preceded by its failure if it has one. */
 function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): string {

@@ -70,6 +70,24 @@ describe('a failed link', () => {
 });
 
 describe('an outage', () => {
+  it('is not recorded for the start of a service that was stopped before its node was fenced', () => {
+    const scene = Scene.started();
+    scene.ask('node-2', { type: 'stop', resource: 'service' });
+    scene.settle();
+    scene.lose('node-1');
+    scene.ask('node-2', { type: 'start', resource: 'service' });
+    scene.runFor(30_000);
+    expect([scene.placeOf('web'), outagesOf(scene)]).toEqual(['node-2', []]);
+  });
+
+  it('is not blamed on earlier work if the host restarts the service', () => {
+    const scene = Scene.started();
+    scene.runFor(20_000);
+    scene.host('node-1').agents?.setRestarting('web', true);
+    scene.runFor(70_000);
+    expect(outagesOf(scene)).toMatchObject([{ cause: { message: expect.stringContaining('package upgrade') } }]);
+  });
+
   it('is kept if an operator stops the failed service before the first alert', () => {
     const scene = Scene.started();
     scene.crash('web');

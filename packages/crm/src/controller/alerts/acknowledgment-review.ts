@@ -1,12 +1,15 @@
 /** On the DC, compares the acknowledgments with the verdict (decision 0078). */
 import type { HealthProblem } from '../../contract/verdict.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
+import { isRestartedByHost } from '../instances/queries.ts';
 import { acknowledgmentsIn } from '../replica/acknowledgments.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
-/** A restart of a manager hides some problems for a moment, although their causes last. */
-const isInFlux = ({ settled, nodes }: ClusterState): boolean =>
-  !settled || nodes.some(({ condition }) => ['joining', 'manager-gone', 'pending', 'leaving'].includes(condition));
+/** A restart of a manager or of a resource hides some problems for a moment, although their causes last. */
+const isInFlux = ({ settled, nodes, instances }: ClusterState): boolean =>
+  !settled ||
+  instances.some(isRestartedByHost) ||
+  nodes.some(({ condition }) => ['joining', 'manager-gone', 'pending', 'leaving'].includes(condition));
 
 /** An exception in the core freezes the cluster. A bug in the verdict must not, and a status request logs it. */
 function problemsOrNull(problemsNow: () => readonly HealthProblem[]): readonly HealthProblem[] | null {

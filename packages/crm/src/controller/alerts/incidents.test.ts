@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ServiceIncident, Subject } from '../state/incidents.ts';
+import { type ServiceIncident, type Subject, WITNESS_SUBJECT } from '../state/incidents.ts';
 import { reviewIncidents } from './incidents.ts';
 import type { ServiceHealth } from './services.ts';
 
@@ -127,6 +127,24 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
       watch.see({ web: there }, HOUR_MS);
     },
     ['+10 web down', '+7210 web back'],
+  ],
+  [
+    'does not report a brief failure of a witness that is then no longer used',
+    (watch) => {
+      watch.see({ [WITNESS_SUBJECT]: away() }, SECOND_MS);
+      watch.see({ [WITNESS_SUBJECT]: { is: 'stopped' } }, HOUR_MS);
+    },
+    [],
+  ],
+  [
+    'does not join the planned interruptions before and after maintenance mode',
+    (watch) => {
+      watch.see({ web: away({ isSudden: false }) }, SECOND_MS);
+      watch.see({ web: { is: 'maintenance' } }, HOUR_MS);
+      watch.see({ web: away({ isSudden: false }) }, SECOND_MS);
+      watch.see({ web: there }, HOUR_MS);
+    },
+    [],
   ],
 ])('%s', (_, scenario, alerts) => {
   const watch = new Watch();

@@ -110,8 +110,8 @@ const needsRecoveryAlert = ({ subject, isSudden, isAlerted }: ServiceIncident): 
   isAlerted || (isSudden && isService(subject));
 
 /** Stopping a failed service does not bring it back for its clients, so the outage lasts until it runs again. */
-const outlastsStop = ({ isAlerted, endedMs, isSudden, isUncertain }: ServiceIncident): boolean =>
-  isAlerted || endedMs !== null || (isSudden && !isUncertain);
+const outlastsStop = ({ subject, isAlerted, endedMs, isSudden, isUncertain }: ServiceIncident): boolean =>
+  isAlerted || endedMs !== null || (isService(subject) && isSudden && !isUncertain);
 
 /**
  * Returns the incident updated for the current health, or `null` if there is none. Returns `before` itself if
@@ -126,7 +126,8 @@ function updatedIncident(
   switch (health.is) {
     case 'maintenance': {
       const wasOnlyUnreachable = before?.isUncertain && health.lastSeenOn?.includes(before.node ?? '');
-      return wasOnlyUnreachable && !before.isAlerted ? null : (before ?? null);
+      // A planned interruption that stayed open would count the whole maintenance window as downtime.
+      return before && (before.isAlerted || (before.isSudden && !wasOnlyUnreachable)) ? before : null;
     }
     case 'unknown':
       return before ?? null;

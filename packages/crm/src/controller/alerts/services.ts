@@ -14,6 +14,7 @@ import type { Override } from '../../contract/overrides.ts';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { OutageCause } from '../../reporting/service-events.ts';
 import { listFailures } from '../instances/failures.ts';
+import { findInstance } from '../instances/instance.ts';
 import { hasLaunchFailure, isRestartedByHost, makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
@@ -232,7 +233,7 @@ function assessMember(
   const names = namesInState(configuration, placed);
   // An instance whose agent cannot be launched is not monitored, and may have died.
   const monitored = running.filter((name) => !names.some((each) => hasLaunchFailure(state, each, name)));
-  const node = monitored.find((name) => !names.some((each) => isRestartedByHost(state, each, name)));
+  const node = monitored.find((name) => !names.some((each) => isRestartedByHost(findInstance(state, each, name))));
   if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
   if (monitored.length < running.length) return { is: 'unknown' };
   if (monitored[0] !== undefined) {
@@ -285,7 +286,7 @@ function assessDownMember(
   const places = mustBePromoted ? state.lastPromoted : state.lastNode;
   const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
   const record = node === null ? undefined : findNode(state, node);
-  const isLostOrFenced = record?.condition === 'lost' || record?.condition === 'fenced';
+  const isLostOrFenced = record !== undefined && wasLostWithNode(state, names, record);
   const ranBefore = names.some((name) => state.transition.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
   const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(failure);
@@ -301,6 +302,19 @@ function assessDownMember(
     lastUpAgoMs: isLostOrFenced ? silenceOf(state, record) : sinceStopMs,
     cause: outageCause(view, { placed, names, lost, record, isFailed }),
   };
+}
+
+/** False if the resource had been stopped before its last node was fenced. */
+function wasLostWithNode(
+  { journal }: ClusterState,
+  names: readonly string[],
+  { name, condition }: NodeRecord,
+): boolean {
+  if (condition !== 'fenced') return condition === 'lost';
+  const last = journal.findLast(
+    ({ kind, node, resource }) => kind.startsWith('operation-') && node === name && names.includes(resource ?? ''),
+  );
+  return last?.kind !== 'operation-finished' || last.data.operation !== 'stop';
 }
 
 /** Returns how long a node had been unreachable when it was declared lost. */

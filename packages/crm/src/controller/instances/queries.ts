@@ -146,6 +146,9 @@ export const launchFailures = ({ instances }: ClusterState): readonly Instance[]
 export const hasLaunchFailure = (state: ClusterState, resource: string, node: string): boolean =>
   (findInstance(state, resource, node)?.launchFailure ?? null) !== null;
 
-/** True while the instance is down for a restart or a package upgrade that the cluster did not request. */
-export const isRestartedByHost = (state: ClusterState, resource: string, node: string): boolean =>
-  findInstance(state, resource, node)?.detection === DETECTION_SUSPENDED;
+/**
+ * True while the instance is down for a restart or a package upgrade that the cluster did not request. Only a monitor
+ * reports the end of the restart, so an instance whose monitor was removed counts as running again.
+ */
+export const isRestartedByHost = (instance: Readonly<Instance> | null | undefined): boolean =>
+  instance?.detection === DETECTION_SUSPENDED && instance.history.some(({ intervalMs }) => intervalMs > 0);
