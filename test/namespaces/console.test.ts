@@ -163,11 +163,11 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await isWell(page);
     const idle = otherThan(session, active);
     const panelSays = (text: string) => page.getByRole('complementary').getByText(text).first().waitFor();
-    await panelSays(`can fail over to ${idle}`);
+    await panelSays(`its constraints allow a failover to ${idle}`);
     await session.nyxctl(active, 'standby', idle);
     await panelSays('cannot fail over to any other node');
     await session.nyxctl(active, 'unstandby', idle);
-    await panelSays(`can fail over to ${idle}`);
+    await panelSays(`its constraints allow a failover to ${idle}`);
   });
 
   it('simulates the failure of the active node, even if the first requests are lost', async () => {

@@ -175,7 +175,7 @@ describe('the ability of a service to fail over', () => {
     const { sentence, reasons } = why(model, 'nyx-service');
     expect(sentence).toBe(
       `nyx-service runs on ${HERE}, ` +
-        `and ${isTakenOver ? `can fail over to ${THERE}` : 'cannot fail over to any other node'}`,
+        `and ${isTakenOver ? `its constraints allow a failover to ${THERE}` : 'cannot fail over to any other node'}`,
     );
     expect(reasons.length > 0).toBe(!isTakenOver);
     const without = schedule(inject(model, [{ kind: 'node', node: HERE, state: 'down' }]));

@@ -25,7 +25,9 @@ describe('why', () => {
   it('describes a healthy resource in one sentence', () => {
     const answer = why(twoNodes({ history: serviceOn('nyx-primary') }), 'nyx-service');
     expect(answer).toMatchObject({ reasons: [], because: null, remarks: [], suggestion: null });
-    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and can fail over to nyx-secondary');
+    expect(answer.sentence).toBe(
+      'nyx-service runs on nyx-primary, and its constraints allow a failover to nyx-secondary',
+    );
   });
 
   it('names the failure that causes a recovery, and suggests a cleanup', () => {

@@ -51,6 +51,12 @@ const SITUATIONS: readonly (readonly [string, SceneOptions, readonly Act[], stri
   ['pinned', spreadOut(PINNED), [], 'warning no-redundancy: healthy healthy no-redundancy'],
   ['peer in standby', ON_DISK, [standby('node-2')], 'warning no-redundancy: no-redundancy'],
   ['all in standby after a failure', ON_DISK, [crash, standby('node-1', 'node-2')], 'critical down: down'],
+  [
+    'one of three fenced',
+    spreadOut(),
+    [kill('node-3')],
+    'warning no-redundancy: no-redundancy no-redundancy no-redundancy',
+  ],
   ['peer fenced', ON_DISK, [kill('node-1')], 'warning no-redundancy: no-redundancy'],
   [
     'broken device',
@@ -189,4 +195,23 @@ it('does not say that a node is joining while its manager is down', () => {
     .status()
     .verdict.problems.map(({ summary }) => summary);
   expect(summaries).toContain('The manager on node-2 is down.');
+});
+
+it('names the dependency that keeps a service down', () => {
+  const scene = Scene.started({ ...spreadOut(), ...NO_FENCING });
+  kill('node-2')(scene);
+  const [dependent, needed] = agreedStatus(scene).services;
+  expect(dependent?.cause).toBe(`It depends on ${needed?.id}. ${needed?.cause}`);
+});
+
+it('keeps an acknowledgment through a restart by the host', () => {
+  const scene = Scene.started(ON_DISK);
+  standby('node-2')(scene);
+  const { id, summary } = agreedStatus(scene).verdict.problems[0] ?? expect.fail();
+  scene.ask('node-1', { type: 'acknowledge', id, summary }, 'known');
+  for (const isInProgress of [true, false]) {
+    hostRestart(isInProgress)(scene);
+    scene.runFor(5000);
+  }
+  expect(agreedStatus(scene).verdict.severity).toBe('ok');
 });

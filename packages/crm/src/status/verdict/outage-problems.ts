@@ -153,11 +153,14 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
     const gaps = caused.get(problem);
     if (!gaps) return problem;
     const services = facts.servicesWith(gaps.flatMap(({ resources }) => resources));
+    const losesQuorum = gaps.length > 1 && gaps.every(({ why }) => hasPhraseCode(why, 'successors-inquorate'));
+    const nodes = listedBriefly(gaps.map(({ node }) => node));
+    const risks = losesQuorum ? [t`If one of ${nodes} fails now, the cluster loses quorum.`] : gaps.map(describe);
     return {
       ...problem,
       state: worstState([{ state: problem.state ?? 'degraded' }, { state: 'no-redundancy' }]),
       services: [...new Set([...(problem.services ?? []), ...services])],
-      causes: [...(problem.causes ?? []), ...gaps.map(describe)],
+      causes: [...(problem.causes ?? []), ...risks],
     };
   });
   const own = (caused.get(undefined) ?? []).map(

@@ -1,5 +1,5 @@
 /** Computes the verdict and the state of each service. See docs/reference/status.md. */
-import { t } from '@nyx/foundation';
+import { joinSentences, t } from '@nyx/foundation';
 import type { ServiceDefinition } from '../../configuration/service-layout.ts';
 import type { ResourceStatus, StatusView } from '../../contract/status-view.ts';
 import type { HealthProblem, HealthState, ServiceStatus } from '../../contract/verdict.ts';
@@ -7,9 +7,10 @@ import type { ResourceAssessment } from '../../controller/alerts/services.ts';
 import { clusterProblems } from './cluster-problems.ts';
 import { headlineOf, takeoverSentence } from './headline.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { withGaps, withOutages } from './outage-problems.ts';
+import { outageCondition, withGaps, withOutages } from './outage-problems.ts';
 import { completeProblem, type ProblemDraft, rankProblems, worstSeverity, worstState } from './problem.ts';
 import { resourceProblems } from './resource-problems.ts';
+import { listedBriefly } from './wording.ts';
 
 /** Returns the status of `facts` with its verdict and services. It does not run the scheduler. */
 export function withVerdict(facts: HealthFacts): StatusView {
@@ -70,7 +71,7 @@ function availabilityOf(assessment: ResourceAssessment | undefined): HealthState
 
 function serviceStatus(
   { assessments, takeovers, status }: HealthFacts,
-  { id, resources, dependencies }: ServiceDefinition,
+  { id, resources, dependencies, parts }: ServiceDefinition,
   problems: readonly HealthProblem[],
   byId: ReadonlyMap<string, ResourceStatus>,
 ): ServiceStatus {
@@ -83,6 +84,15 @@ function serviceStatus(
   const whileRunning = open.some(lacksRedundancy) ? 'no-redundancy' : open.length > 0 ? 'degraded' : 'healthy';
   const [first] = isRunning ? open : problems;
   const isConfiguredStop = availability === 'stopped' && !first;
+  const missing = parts.filter((part) => {
+    const needed = assessments.get(part);
+    return part !== id && needed && outageCondition(needed) !== null;
+  });
+  const lacksDependency = missing.length > 0 && (availability === 'down' || availability === 'unknown');
+  const cause = joinSentences([
+    lacksDependency ? t`It depends on ${listedBriefly(missing)}.` : null,
+    serviceCause(first),
+  ]);
   const canFailOver = isRunning && status.settled && !problems.some(lacksRedundancy);
   return {
     id,
@@ -102,7 +112,7 @@ function serviceStatus(
       .flatMap((each) => Object.values(byId.get(each)?.failCounts ?? {}))
       .reduce((sum, count) => sum + count, 0),
     takeoverNode: (canFailOver && takeovers.successors.get(id)) || null,
-    cause: isConfiguredStop ? t`The configuration sets target-role: Stopped for ${id}.` : serviceCause(first),
+    cause: isConfiguredStop ? t`The configuration sets target-role: Stopped for ${id}.` : cause || null,
     nextStep: first?.nextStep ?? null,
   };
 }

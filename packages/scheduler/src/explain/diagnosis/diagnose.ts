@@ -98,7 +98,9 @@ function placed(
   if (lookup.cloneOf(resource)) return clonePlaced(lookup, resource, outcome, kept);
   if (free.length > 0) {
     const obstacles = whyNoFailover(lookup, resource, here);
-    if (obstacles === null) return healthyDiagnosis(t`${outcome}, and can fail over to ${listed(free)}`);
+    // Only the verdict promises a failover, because the scheduler knows neither the votes nor whether fencing works.
+    if (obstacles === null)
+      return healthyDiagnosis(t`${outcome}, and its constraints allow a failover to ${listed(free)}`);
     // The resource could not fail over, but no cause was found to report, so the diagnosis does not mention failover.
     if (obstacles.length === 0) return healthyDiagnosis(outcome);
     return problemDiagnosis(t`${outcome}, and cannot fail over to any other node`, obstacles);
