@@ -68,6 +68,8 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     await page.getByLabel('Reason').fill('A second dongle is ordered');
     await page.keyboard.press('Enter');
     await page.locator('.verdict[data-state="no-redundancy"]').waitFor();
+    await goTo(page, '#/cluster/resource/license-server');
+    await page.locator('.panel .service-problem', { hasText: 'No redundancy If nyx-5 fails now' }).waitFor();
   });
 
   it('adds an address to the middle of a group with a form, on a phone in Japanese, and removes it', async () => {

@@ -145,7 +145,9 @@ async function takeAll(session: ClusterSession, studio: Studio): Promise<void> {
   await session.lab.request({ command: 'fencing', works: true });
   await session.lab.start('nyx-primary');
   await untilWhole(session);
-  await session.untilStatus('working fence devices', 3 * DEADLINE_MS, ({ warnings }) => warnings.length === 0);
+  await session.untilStatus('no problem but a pinned service', 3 * DEADLINE_MS, ({ verdict }) =>
+    verdict.problems.every(({ id }) => id.startsWith('failover')),
+  );
   await take(studio, pages, SCENES);
   await take(studio, pages, {
     async 'sign-in'(page) {
