@@ -26,7 +26,11 @@ export function headlineOf(
     ? [t`The cluster is in maintenance mode.`]
     : sentencesFor('maintenance', [...new Set(targets)]);
   const outages = outageSentences(facts, services);
-  const main = outages.length > 0 ? outages : [...runningSentences(services), ...stopSentences(facts, services)];
+  const partial = services.filter((each) => isRunning(each) && stoppedMembers(facts, each.id, false).length > 0);
+  const main =
+    outages.length > 0
+      ? outages
+      : [...runningSentences(services, partial), ...partialSentences(partial), ...stopSentences(facts, services)];
   return joinSentences([...main, ...maintenance]) || t`No resources are configured.`;
 }
 
@@ -43,8 +47,14 @@ function outageSentences({ assessments }: HealthFacts, services: readonly Servic
   );
 }
 
-function runningSentences(services: readonly ServiceStatus[]): readonly string[] {
-  const running = services.filter(isRunning);
+/** Nyx cannot tell whether clients need the members that are stopped. */
+function partialSentences(partial: readonly ServiceStatus[]): readonly string[] {
+  if (partial.length > 1) return [t`${listedBriefly(partial.map(({ id }) => id))} are partly running.`];
+  return partial.map(({ id, nodes }) => t`${id} is partly running on ${listedBriefly(nodes)}.`);
+}
+
+function runningSentences(services: readonly ServiceStatus[], partial: readonly ServiceStatus[]): readonly string[] {
+  const running = services.filter((each) => isRunning(each) && !partial.includes(each));
   const names = listedBriefly(running.map(({ id }) => id));
   const nodes = [...new Set(running.flatMap((service) => service.nodes))];
   if (running.length === 0) return [];
@@ -56,13 +66,16 @@ function runningSentences(services: readonly ServiceStatus[]): readonly string[]
     : [t`${running.length} of ${services.length} services are running.`];
 }
 
+const stoppedMembers = ({ assessments }: HealthFacts, service: string, withSpares: boolean): readonly string[] =>
+  [...(assessments.get(service)?.stopped ?? [])]
+    .filter(([member, { origin, isConfigured }]) => withSpares || !isConfigured || member !== origin)
+    .map(([member]) => member);
+
 /** Names the stopped services and members. A spare is named only if no service runs. */
-function stopSentences({ assessments }: HealthFacts, services: readonly ServiceStatus[]): readonly string[] {
+function stopSentences(facts: HealthFacts, services: readonly ServiceStatus[]): readonly string[] {
   const isIdle = !services.some(isRunning);
   const stops = services.flatMap(({ id, state, nodes }) => {
-    const members = [...(assessments.get(id)?.stopped ?? [])]
-      .filter(([member, { origin, isConfigured }]) => isIdle || !isConfigured || member !== origin)
-      .map(([name]) => ({ name, isActive: false }));
+    const members = stoppedMembers(facts, id, isIdle).map((name) => ({ name, isActive: false }));
     return state === 'stopped' && members.length > 0 ? [{ name: id, isActive: nodes.length > 0 }] : members;
   });
   const namesOf = (isActive: boolean) => stops.filter((each) => each.isActive === isActive).map(({ name }) => name);
