@@ -80,10 +80,13 @@ export class ClusterSession {
     );
   }
 
-  /** Resolves with the first status that satisfies `holds`. `what` describes the condition in the timeout error. */
-  untilStatus(what: string, deadlineMs: number, holds: (status: StatusView) => boolean): Promise<StatusView> {
+  /**
+   * Returns the first status that satisfies `holds`, once its online and standby nodes accept requests. `what` describes
+   * the condition in the timeout error.
+   */
+  async untilStatus(what: string, deadlineMs: number, holds: (status: StatusView) => boolean): Promise<StatusView> {
     let last: StatusView | null = null;
-    return waitFor(
+    const status = await waitFor(
       what,
       deadlineMs,
       async () => {
@@ -92,16 +95,20 @@ export class ClusterSession {
       },
       () => (last === null ? 'no node responds' : describeStatus(last)),
     );
+    const peers = this.nodes.filter((node) => node !== status.seenBy && hasJoined(status, node));
+    await Promise.all(peers.map((node) => this.#untilListening(node, deadlineMs)));
+    return status;
+  }
+
+  /** A node can join before its API is listening. Waits until the API responds, or the node is gone again. */
+  #untilListening(node: string, deadlineMs: number): Promise<unknown> {
+    const isGone = async (): Promise<boolean> => !hasJoined(await this.status(), node);
+    return waitFor<unknown>(`the API of ${node}`, deadlineMs, () => this.lab.api(node).status().catch(isGone));
   }
 
   /** Resolves once every node is online and responds, the service is running and the client gets steady responses. */
   async untilServing(deadlineMs = BOOTSTRAP_DEADLINE_MS): Promise<StatusView> {
     const status = await this.untilStatus('all nodes online and the service running', deadlineMs, isServing);
-    // A node can join before its API is listening.
-    for (const { name } of status.nodes) {
-      const api = this.lab.api(name);
-      await waitFor(`the API of ${name}`, deadlineMs, () => api.status().catch(() => null));
-    }
     // A watch takes a tenth of a core, so sessions that measure no outage end theirs early.
     const watch = this.watch.isEnded ? await WatchSession.begin(this.lab) : this.watch;
     try {
@@ -158,6 +165,9 @@ export class ClusterSession {
     await this.untilServing(REJOIN_DEADLINE_MS);
   }
 }
+
+const hasJoined = (status: StatusView | null, node: string): boolean =>
+  status?.nodes.some(({ name, state }) => name === node && (state === 'online' || state === 'standby')) ?? false;
 
 /** Returns the node on which the resource is started, or `null`. */
 export function nodeOf(status: StatusView | null, resource: string): string | null {
