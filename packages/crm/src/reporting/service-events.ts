@@ -156,10 +156,15 @@ export const SERVICE_EVENTS = {
       ]);
     },
   ),
-  'service-back': event<OfServices & { nodes: Names; downtimeMs: number | null; isEstimated: boolean }>(
-    'service-back',
-    ({ services, nodes, downtimeMs, isEstimated }) =>
-      joinSentences([describeReturn(services, nodes, downtimeMs !== 0), describeDowntime(downtimeMs, isEstimated)]),
+  // `stopped` lists the members that are stopped on purpose.
+  'service-back': event<
+    OfServices & { nodes: Names; downtimeMs: number | null; isEstimated: boolean; stopped?: Names }
+  >('service-back', ({ services, nodes, downtimeMs, isEstimated, stopped }) =>
+    joinSentences([
+      describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
+      stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
+      describeDowntime(downtimeMs, isEstimated),
+    ]),
   ),
   'redundancy-lost': event<{ gaps: readonly RecordedGap[] }>('redundancy-lost', ({ gaps }) =>
     joinSentences(

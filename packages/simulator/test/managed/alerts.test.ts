@@ -206,3 +206,44 @@ describe('alerts', () => {
     expect(pendingAlerts.get(first)).toBe(0);
   });
 });
+
+describe('a stop by an operator during an outage', () => {
+  function stopAfterFailure(resource: string): Scene {
+    const cluster = Scene.started({ agent: ({ operation }) => (operation === 'stop' ? { durationMs: 5000 } : null) });
+    cluster.crash('web');
+    cluster.runUntil(() => cluster.core('node-1').status().verdict.state === 'down');
+    cluster.ask('node-1', { type: 'stop', resource });
+    cluster.runFor(ROW_MS);
+    return cluster;
+  }
+
+  it('does not hide the failure that caused it', () => {
+    expect(stopAfterFailure('service').alerts).toEqual(['service is down. web failed on node-1: not running.']);
+  });
+
+  it('is not reported as the recovery of the stopped member', () => {
+    expect(stopAfterFailure('web').alerts).toEqual([
+      expect.stringContaining('service is running on node-1. Stopped on purpose: web.'),
+    ]);
+  });
+
+  it.each([
+    ['is fenced', [/^service is down.*node-1 is fenced/, /^service is running again.*about 2 minutes/]],
+    ['returns', []],
+  ])('is reported truthfully if the lost node then %s', (outcome, expected) => {
+    let deviceWorks = true;
+    const cluster = Scene.started({ nodeCount: 3, deviceWorks: () => deviceWorks });
+    deviceWorks = false;
+    cluster.cut('node-1');
+    cluster.runFor(3000);
+    expect(cluster.ask('node-2', { type: 'stop', resource: 'service' }).refusal).toBeUndefined();
+    cluster.runFor(3000);
+    if (outcome === 'returns') cluster.heal();
+    else deviceWorks = true;
+    cluster.runFor(ROW_MS);
+    cluster.ask('node-2', { type: 'start', resource: 'service' });
+    cluster.runFor(ROW_MS);
+    const ofService = cluster.alerts.filter((text) => text.startsWith('service'));
+    expect(ofService).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
+  });
+});

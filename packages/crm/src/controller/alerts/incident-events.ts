@@ -57,12 +57,9 @@ export function backEntry(
   measured: (incident: ServiceIncident) => number | null,
 ): Entry {
   const names = subjectsOf(incidents);
-  const nodes = new Set(
-    names.flatMap((name) => {
-      const health = healthBySubject.get(name);
-      return health?.is === 'up' ? (health.node ?? []) : [];
-    }),
-  );
+  const running = names.map((name) => healthBySubject.get(name)).filter((health) => health?.is === 'up');
+  const nodes = new Set(running.flatMap(({ node }) => node ?? []));
+  const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
   const periods = incidents.map((incident) => outagePeriodOf(incident, measured(incident)));
   const isEstimated = periods.some((period) => period.isEstimated);
   const times = periods.flatMap(({ downtimeMs }) => downtimeMs ?? []);
@@ -71,7 +68,14 @@ export function backEntry(
   return {
     event: {
       code: 'service-back',
-      parameters: { services: names, nodes: [...nodes], downtimeMs: awayMs, isEstimated, periods },
+      parameters: {
+        services: names,
+        nodes: [...nodes],
+        downtimeMs: awayMs,
+        isEstimated,
+        periods,
+        ...(stopped.length > 0 && { stopped }),
+      },
     },
     node: to,
     resource: names[0] ?? null,

@@ -38,7 +38,8 @@ import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service. */
 export type ServiceHealth =
-  | { readonly is: 'up'; readonly node: string | null }
+  /** Only alerts get `stoppedMembers`, the members that are stopped on purpose. */
+  | { readonly is: 'up'; readonly node: string | null; readonly stoppedMembers?: readonly string[] }
   /** `stopped`: the service need not run. `unknown`: its state cannot be checked now. */
   | { readonly is: 'stopped' | 'unknown' }
   | { readonly is: 'maintenance'; readonly lastSeenOn?: readonly string[] }
@@ -76,18 +77,28 @@ export interface ResourceAssessment {
   readonly nodes: readonly string[];
   /** The members that are stopped on purpose. */
   readonly stopped: ReadonlyMap<string, Stop>;
+  /** The outage of a member that failed or was lost with its node, even if it is now stopped on purpose. */
+  readonly unplannedOutage: ServiceHealth | undefined;
   /** The members with `is-managed: false`. */
   readonly unmanaged: readonly string[];
 }
 
-/** Returns the health of each top-level resource for alerts, in which a non-critical resource causes no outage. */
-export const assessServices = (view: ServiceView, model: ClusterModel): ReadonlyMap<string, ServiceHealth> =>
-  new Map(
-    [...assessResources(view, model)].map(([id, { health, isCritical }]) => [
-      id,
-      health.is === 'down' && !isCritical ? { is: 'stopped' } : health,
-    ]),
-  );
+/**
+ * Returns the health of each top-level resource for alerts. A non-critical resource causes no outage. An unplanned
+ * outage goes on when an operator stops the service, so that its cause and the result of fencing are still reported.
+ */
+export function assessServices(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ServiceHealth> {
+  const ongoing = view.state.alerting.incidents.filter(({ isSudden, endedMs }) => isSudden && endedMs === null);
+  const healthOf = (
+    id: string,
+    { health, isCritical, stopped, unplannedOutage }: ResourceAssessment,
+  ): ServiceHealth => {
+    if (health.is === 'up') return { ...health, stoppedMembers: [...stopped.keys()] };
+    if (health.is === 'stopped' && ongoing.some(({ subject }) => subject === id)) return unplannedOutage ?? health;
+    return health.is === 'down' && !isCritical ? { is: 'stopped' } : health;
+  };
+  return new Map([...assessResources(view, model)].map(([id, assessment]) => [id, healthOf(id, assessment)]));
+}
 
 /** Assesses each top-level resource, by id in configuration order. `model` is the scheduler's current input. */
 export function assessResources(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ResourceAssessment> {
@@ -121,6 +132,9 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
           return stop ? [[primitive.id, stop]] : [];
         }),
       ),
+      unplannedOutage: members
+        .map(({ primitive }) => healths.get(primitive.id))
+        .find((each) => each?.is === 'down' && (each.isSudden || each.cause?.type === 'failed')),
       unmanaged: members.filter(({ meta }) => !meta.isManaged).map(({ primitive }) => primitive.id),
     };
   };
