@@ -78,7 +78,7 @@ export interface ResourceAssessment {
   /** The members that are stopped on purpose. */
   readonly stopped: ReadonlyMap<string, Stop>;
   /** The outage of a member that failed or was lost with its node, even if it is now stopped on purpose. */
-  readonly unplannedOutage: ServiceHealth | undefined;
+  readonly unplannedOutage?: ServiceHealth | undefined;
   /** The members with `is-managed: false`. */
   readonly unmanaged: readonly string[];
 }
