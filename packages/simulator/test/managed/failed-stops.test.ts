@@ -42,3 +42,22 @@ it.each([
   expect(cluster.fenced).toEqual(outcome === 'fences' ? ['fenced node-1 by node-2'] : []);
   expect(cluster.warnings('node-2').includes('NYX_CLUSTER_STOP_BLOCKED')).toBe(outcome === 'blocks');
 });
+
+it.each([['stop'], ['demote and stop']])(
+  'a promoted instance that fails to %s is fenced after one attempt',
+  (failing) => {
+    const cluster = Scene.started({
+      document: document(`  data: { promotable: {}, primitive: { agent: ocf:heartbeat:Stateful } }
+constraints: [{ locate: promoted data, prefer: node-1, score: 100 }, { locate: promoted data, prefer: node-2 }]
+`),
+      agent: ({ resource, operation }, node) =>
+        resource === 'data' && node === 'node-1' && failing.includes(operation)
+          ? { exitCode: 1, takesEffect: false }
+          : null,
+    });
+    cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: true });
+    cluster.runUntil(() => cluster.host('node-2').agents?.promoted.has('data') === true, 30_000);
+    expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
+    expect(cluster.log.filter((line) => line === 'stop data node-1')).toHaveLength(1);
+  },
+);
