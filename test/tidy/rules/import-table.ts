@@ -84,6 +84,9 @@ const TYPES_TOO: Readonly<Record<string, readonly string[]>> = {
   console: ['@nyx/crm/contract', '@nyx/api/client'],
 };
 
+const HISTORY_CHECKER = /^packages\/simulator\/src\/history\//;
+const INDEPENDENT = 'The history checker shares no code with the programs that it judges. Add the fact to its log.';
+
 /** Imports that are forbidden within a package. */
 const LAYERS = [
   {
@@ -95,6 +98,11 @@ const LAYERS = [
     files: /^packages\/crm\/src\/controller\/(?!manager-core\.ts|local-status\.ts)/,
     forbidden: /\/src\/status\//,
     remedy: 'No decision may depend on a status view. Move the shared code into the controller.',
+  },
+  {
+    files: HISTORY_CHECKER,
+    forbidden: /^(?!packages\/simulator\/src\/history\/)/,
+    remedy: INDEPENDENT,
   },
 ] as const;
 
@@ -110,14 +118,16 @@ export function importTable(file: RepositoryFile): readonly Violation[] {
   return moduleReferences(source).flatMap((reference) => {
     const problem = reference.specifier.startsWith('.')
       ? relativeProblem(file.path, from, reference)
-      : packageProblem(from, reference);
+      : packageProblem(file.path, from, reference);
     if (problem === null) return [];
     const line = source.lineAt(reference.offset);
     return [{ path: file.path, line, rule: 'import-table', ...problem }];
   });
 }
 
-function packageProblem(from: string, { specifier, typeOnly }: ModuleReference) {
+function packageProblem(path: string, from: string, { specifier, typeOnly }: ModuleReference) {
+  if (HISTORY_CHECKER.test(path) && specifier.startsWith('@nyx/'))
+    return { message: `this file may not import ${specifier}`, remedy: INDEPENDENT };
   // A package may import itself by name, as its examples do.
   if (!specifier.startsWith('@nyx/') || matches(specifier, [`@nyx/${from}`, `@nyx/${from}/*`])) return null;
   const allowed = MAY_IMPORT[from];

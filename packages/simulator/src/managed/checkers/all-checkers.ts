@@ -5,8 +5,8 @@ import { AcknowledgedChangesStay } from './acknowledged.ts';
 import type { ManagedChecker } from './checker.ts';
 import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
+import { HistoryFollowsConstraints } from './history.ts';
 import { LaunchFailuresNeverFence } from './launch-failures.ts';
-import { MembersStartInOrder } from './members-in-order.ts';
 import { NoNeedlessFencing } from './needless-fencing.ts';
 import { OperationsDoNotLoop } from './no-loops.ts';
 import { AcknowledgedChangesAreOnDisk } from './on-disk.ts';
@@ -27,7 +27,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new ExclusiveResourcesRunOnce(cluster),
   new LaunchFailuresNeverFence(),
   new LostNodesAreFencedFirst(cluster),
-  new MembersStartInOrder(cluster),
+  new HistoryFollowsConstraints(cluster),
   new NoNodeFencesItself(),
   new OneNodeSurvives(cluster),
   new RedundancyComesBack(cluster),

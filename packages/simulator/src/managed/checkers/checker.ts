@@ -16,6 +16,7 @@ import {
   type Write,
 } from '@nyx/crm/core';
 import type { FenceOrder } from '../world/fence-devices.ts';
+import type { AgentEnding } from '../world/host-agents.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 
 /** A command that an operator has sent to a host. */
@@ -60,6 +61,11 @@ export interface ManagedChecker {
   onPromoted?(host: ManagedHost, resource: string, isPromoted: boolean): void;
   /** Called when a manager runs a resource agent on its own host. */
   onOperation?(host: ManagedHost, operation: OperationInFlight): void;
+  /**
+   * Called when an agent really begins (`ending` is `null`) and when it ends, even if its manager has exited. A recurring
+   * monitor only ends, and so does an operation that cannot be launched.
+   */
+  onAgent?(host: ManagedHost, operation: OperationInFlight, ending: AgentEnding | null): void;
   /** Called when a fence agent is started on `host`. */
   onFencing?(host: ManagedHost, order: FenceOrder): void;
   /** Called when a fence agent is started on `host` to power another host on. */

@@ -17,12 +17,16 @@ export interface AgentRun {
   readonly exitCode: number | null;
 }
 
+export type AgentEnding = Pick<Ending, 'status' | 'exitCode' | 'exitReason'>;
+
 export interface AgentPorts {
   readonly queue: EventQueue;
   /** Decides the timing and outcome of an agent run. */
   readonly draw: (operation: OperationInFlight) => AgentRun;
   /** Returns why an operation would not reach its agent now, or `null` if it would. */
   readonly launchError: (operation: OperationInFlight) => LaunchError | null;
+  /** Called when an agent begins, with `null`, and when it ends. */
+  readonly onAgent: (operation: OperationInFlight, ending: AgentEnding | null) => void;
   /** Called when a resource starts or stops running on this host. */
   readonly onActive: (resource: string, isActive: boolean) => void;
   /** Called when an instance on this host becomes promoted or stops being promoted. */
@@ -50,7 +54,7 @@ const NOT_RUNNING = 7;
 const RUNNING_PROMOTED = 8;
 const FAILED = 1;
 const FIRST_MONITOR_MS = 10;
-const CANCELLED: Pick<Ending, 'status' | 'exitCode' | 'exitReason'> = {
+const CANCELLED: AgentEnding = {
   status: 'cancelled',
   exitCode: 1,
   exitReason: '',
@@ -281,6 +285,12 @@ export class HostAgents {
     recurring.lastExitCode = launchError === null ? found : null;
     if (!hasChanged && !isHanging && launchError === null) return;
     const { resource, operationId, intervalMs, expectedExitCode } = operation;
+    const ending: AgentEnding = launchError ?? {
+      status: isHanging ? 'timed-out' : 'done',
+      exitCode: isHanging ? 1 : found,
+      exitReason: '',
+    };
+    this.#ports.onAgent(operation, ending);
     this.#report({
       type: 'recurring-report',
       operationId,
@@ -290,11 +300,8 @@ export class HostAgents {
       expectedExitCode,
       trigger,
       detection: isRestarting ? DETECTION_SUSPENDED : this.detection,
-      status: isHanging ? 'timed-out' : 'done',
-      exitCode: isHanging ? 1 : found,
-      exitReason: '',
       durationMs: Math.min(durationMs, operation.timeoutMs),
-      ...launchError,
+      ...ending,
     });
   }
 
@@ -319,6 +326,7 @@ export class HostAgents {
     }
     const { durationMs, effectAt, takesEffect, exitCode } = draw(operation);
     run.startedMs = queue.nowMs;
+    this.#ports.onAgent(operation, null);
     const target = operation.migration && this.#ports.agentsOf(operation.migration.target);
     if (takesEffect && durationMs * effectAt < operation.timeoutMs) {
       queue.after(durationMs * effectAt, () => {
@@ -336,7 +344,7 @@ export class HostAgents {
     });
   }
 
-  #end(runs: Running[], run: Running, ending: Pick<Ending, 'status' | 'exitCode' | 'exitReason'>): void {
+  #end(runs: Running[], run: Running, ending: AgentEnding): void {
     const wasOrphaned = run.state === 'orphaned';
     const wasFirst = runs[0] === run;
     run.state = 'ended';
@@ -346,6 +354,7 @@ export class HostAgents {
       else this.stopFailed.add(run.operation.resource);
     }
     const durationMs = run.startedMs === 0 ? 0 : this.#ports.queue.nowMs - run.startedMs;
+    if (wasFirst) this.#ports.onAgent(run.operation, ending);
     if (!wasOrphaned) run.answer({ ...ending, durationMs });
     if (wasFirst) this.#begin(runs);
   }

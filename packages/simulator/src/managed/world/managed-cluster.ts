@@ -392,6 +392,9 @@ export class ManagedCluster implements Checker {
       queue: this.queue,
       draw: (operation) => this.behavior.agent(host, operation),
       launchError: (operation) => host.launchError(operation),
+      onAgent: (operation, ending) => {
+        for (const checker of this.#checkers) checker.onAgent?.(host, operation, ending);
+      },
       onActive: (resource, isActive) => {
         this.#say(`${resource} ${isActive ? 'runs' : 'has stopped'} on ${host.name}`);
         for (const checker of this.#checkers) checker.onActive?.(host, resource, isActive);

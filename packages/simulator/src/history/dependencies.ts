@@ -1,0 +1,178 @@
+/** Enforces mandatory orders and the order of groups: the Order and Restart guarantees of `docs/reference/guarantees.md`. */
+import type { Problem } from './entries.ts';
+import { ENTERS, type Instance, type Instances, isUp, LEAVES, nameOf, type Period, seemsUp } from './instances.ts';
+import type { Dependency, Role } from './rules.ts';
+
+/** The operations of a dependent that need its prerequisite, by the role that the constraint names. */
+const NEEDS_PREREQUISITE: Readonly<Record<Role, readonly (string | null)[]>> = {
+  started: ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'],
+  promoted: ['promote', 'demote'],
+};
+
+const numberOf = ({ name, primitive }: Instance): string => name.slice(primitive.length);
+const keyOf = (dependency: Dependency): string => JSON.stringify(dependency);
+const describeNeed = ({ prerequisites, needs }: Dependency): string =>
+  `${needs === 'promoted' ? 'promoted ' : ''}${prerequisites.join(' or ')}`;
+
+export class Dependencies {
+  readonly #instances: Instances;
+  /**
+   * For each instance and dependency, the periods of the prerequisites that the instance relies on: those that it
+   * started with, and those that began before the last of them ended. It is due a restart once all of them are over.
+   */
+  readonly #reliances = new Map<Instance, Map<string, Period[]>>();
+
+  constructor(instances: Instances) {
+    this.#instances = instances;
+  }
+
+  /** Judges an operation that begins. Call this before the instance's state changes. */
+  begin(instance: Instance, operation: string): readonly Problem[] {
+    return this.#instances.rules.dependencies.flatMap((dependency) => {
+      const { dependent, role, prerequisites, needs, isSymmetrical } = dependency;
+      if (dependent === instance.primitive && ENTERS[operation] === role)
+        return this.#judgeStart(dependency, instance, operation);
+      const isLeaving = prerequisites.includes(instance.primitive) && LEAVES[operation]?.includes(needs);
+      return isLeaving && isSymmetrical ? this.#judgeStop(dependency, instance, operation) : [];
+    });
+  }
+
+  #judgeStart(dependency: Dependency, instance: Instance, operation: string): readonly Problem[] {
+    const { role, needs, scope, minimum } = dependency;
+    const candidates = this.#candidates(dependency, instance);
+    if (!isUp(instance, role)) this.#rely(dependency, instance);
+    // An inquorate node acts on what it last knew about the other nodes.
+    const isExempt =
+      this.#hasExemptPrerequisite(dependency, instance) ||
+      (scope === 'cluster' && this.#instances.inquorate.has(instance.node));
+    const ready = candidates.filter((each) => seemsUp(each, needs) && !isChanging(each, needs));
+    if (isExempt || ready.length >= minimum) return [];
+    const busy = candidates.find((each) => isChanging(each, needs));
+    const when = busy
+      ? `during the ${busy.operation} of ${nameOf(busy)}`
+      : `without ${minimum > 1 ? `${minimum} instances of ` : ''}${describeNeed(dependency)}`;
+    return [{ rule: 'start-order', message: `the ${operation} of ${nameOf(instance)} began ${when}` }];
+  }
+
+  #judgeStop(dependency: Dependency, prerequisite: Instance, operation: string): readonly Problem[] {
+    const { dependent, role, needs } = dependency;
+    const instances = this.#instances;
+    if (!isUp(prerequisite, needs) || instances.isExempt(prerequisite)) return [];
+    return instances.of(dependent).flatMap((instance): readonly Problem[] => {
+      const isBusy = NEEDS_PREREQUISITE[role].includes(instance.operation);
+      if (!(isBusy || isUp(instance, role)) || instances.isExempt(instance)) return [];
+      if (!instances.areConnected(instance, prerequisite)) return [];
+      const candidates = this.#candidates(dependency, instance);
+      if (!candidates.includes(prerequisite)) return [];
+      if (candidates.some((each) => each !== prerequisite && seemsUp(each, needs))) return [];
+      const when = isBusy ? `during the ${instance.operation} of ${nameOf(instance)}` : `under ${nameOf(instance)}`;
+      return [{ rule: 'stop-order', message: `the ${operation} of ${nameOf(prerequisite)} began ${when}` }];
+    });
+  }
+
+  /**
+   * Notes that an instance has entered a role. Its dependents need no restart if a probe found it there, or if they
+   * cannot be restarted now.
+   */
+  enter(prerequisite: Instance, role: Role, isFound: boolean): void {
+    const held = this.heldPrimitives();
+    for (const dependency of this.#instances.rules.dependencies) {
+      if (dependency.needs !== role || !dependency.prerequisites.includes(prerequisite.primitive)) continue;
+      for (const instance of this.#instances.of(dependency.dependent)) {
+        const periods = this.#reliances.get(instance)?.get(keyOf(dependency));
+        if (!periods || !this.#candidates(dependency, instance).includes(prerequisite)) continue;
+        const takesOver = periods.some(({ state }) => state === 'up' || state === 'failed');
+        if (isFound || takesOver || held.has(instance.primitive)) periods.push(prerequisite.periods[role]);
+      }
+    }
+  }
+
+  /** Forgets what an instance relied on, because the log does not show when it entered its role. */
+  forget(instance: Instance): void {
+    this.#reliances.delete(instance);
+  }
+
+  /** A migrated instance keeps relying on the same prerequisites, except for those on its former node. */
+  migrate(source: Instance, target: Instance): void {
+    const keys = this.#instances.rules.dependencies.filter(({ scope }) => scope === 'cluster').map(keyOf);
+    this.#reliances.set(
+      target,
+      new Map([...(this.#reliances.get(source) ?? [])].filter(([key]) => keys.includes(key))),
+    );
+  }
+
+  /** Drops the reliances of constraints that were removed, so that adding one again starts afresh. */
+  reconfigure(): void {
+    const keys = new Set(this.#instances.rules.dependencies.map(keyOf));
+    for (const reliances of this.#reliances.values())
+      for (const key of reliances.keys()) if (!keys.has(key)) reliances.delete(key);
+  }
+
+  /** Returns the primitives that the cluster may be unable to stop: the exempt ones, and all that they depend on. */
+  heldPrimitives(): ReadonlySet<string> {
+    const { all, rules } = this.#instances;
+    const held = new Set(all.filter((each) => this.#instances.isExempt(each)).map(({ primitive }) => primitive));
+    for (const id of held)
+      for (const { dependent, prerequisites } of rules.dependencies)
+        if (dependent === id) for (const prerequisite of prerequisites) held.add(prerequisite);
+    return held;
+  }
+
+  /** Judges the dependents that run in a settled cluster. */
+  settle(): readonly Problem[] {
+    const held = this.heldPrimitives();
+    return this.#instances.rules.dependencies
+      .filter(({ isSymmetrical }) => isSymmetrical)
+      .flatMap((dependency) =>
+        this.#instances
+          .of(dependency.dependent)
+          .filter((instance) => isUp(instance, dependency.role) && !held.has(instance.primitive))
+          .flatMap((instance) => this.#judgeSettled(dependency, instance)),
+      );
+  }
+
+  #judgeSettled(dependency: Dependency, instance: Instance): readonly Problem[] {
+    const { needs } = dependency;
+    const periods = this.#reliances.get(instance)?.get(keyOf(dependency));
+    if (periods?.some(({ state }) => state !== 'over') || this.#hasExemptPrerequisite(dependency, instance)) return [];
+    const candidates = this.#candidates(dependency, instance);
+    this.#rely(dependency, instance);
+    const current = candidates.find((each) => seemsUp(each, needs));
+    if (!current)
+      return [{ rule: 'requirement', message: `${nameOf(instance)} runs without ${describeNeed(dependency)}` }];
+    if (!periods) return [];
+    return [
+      { rule: 'restart', message: `${nameOf(instance)} was not restarted after ${nameOf(current)} was ${needs}` },
+    ];
+  }
+
+  #rely(dependency: Dependency, instance: Instance): void {
+    const { needs } = dependency;
+    const periods = this.#candidates(dependency, instance)
+      .filter((each) => seemsUp(each, needs))
+      .map((each) => each.periods[needs]);
+    const reliances = this.#reliances.get(instance) ?? new Map<string, Period[]>();
+    this.#reliances.set(instance, reliances);
+    if (periods.length > 0) reliances.set(keyOf(dependency), periods);
+    else reliances.delete(keyOf(dependency));
+  }
+
+  #hasExemptPrerequisite(dependency: Dependency, instance: Instance): boolean {
+    return (
+      this.#candidates(dependency, instance).some((each) => this.#instances.isExempt(each)) ||
+      dependency.prerequisites.some((id) => this.#instances.isUnmanaged(id, instance.node))
+    );
+  }
+
+  /** Returns the instances, running or not, that could satisfy the dependency of `dependent`. */
+  #candidates({ prerequisites, scope }: Dependency, dependent: Instance): readonly Instance[] {
+    return prerequisites
+      .flatMap((id) => this.#instances.of(id))
+      .filter((each) => scope === 'cluster' || each.node === dependent.node)
+      .filter((each) => scope !== 'group' || numberOf(each) === numberOf(dependent));
+  }
+}
+
+/** True if an operation in flight takes the instance into the role or out of it. */
+const isChanging = ({ operation }: Instance, role: Role): boolean =>
+  operation !== null && (ENTERS[operation] === role || (LEAVES[operation]?.includes(role) ?? false));

@@ -1,0 +1,92 @@
+/** Enforces that successful operations of a clone get their post-notifications, and that canceled ones get none. */
+import type { Problem } from './entries.ts';
+import { type Instance, type Instances, isUp, nameOf, type Period } from './instances.ts';
+
+/** A post-notification that an instance must get, unless its period ends first. */
+interface Due {
+  readonly recipient: Instance;
+  readonly period: Period;
+  readonly operation: string;
+  readonly subject: Instance;
+}
+
+const NOTIFIED: readonly string[] = ['start', 'stop', 'promote', 'demote'];
+
+export class Notifications {
+  readonly #instances: Instances;
+  #due: readonly Due[] = [];
+  /** The operations that were announced to each instance, and that no instance of its clone has begun since. */
+  readonly #announced = new Map<Instance, Set<string>>();
+  /** The clones that have had a notification. Without `notify`, that is the only sign that the agent supports them. */
+  readonly #notified = new Set<string | undefined>();
+  /** True if a node may have been fenced since the cluster last settled, which counts as a stop of its instances. */
+  #hasLostNode = false;
+
+  constructor(instances: Instances) {
+    this.#instances = instances;
+  }
+
+  #parentOf({ primitive }: Instance): string | undefined {
+    return this.#instances.rules.primitives.get(primitive)?.parent;
+  }
+
+  #peersOf(instance: Instance): readonly Instance[] {
+    return this.#instances.all.filter((each) => this.#parentOf(each) === this.#parentOf(instance));
+  }
+
+  begin(instance: Instance, operation: string): void {
+    for (const peer of this.#peersOf(instance)) this.#announced.get(peer)?.delete(operation);
+  }
+
+  succeed(subject: Instance, operation: string): void {
+    const clone = this.#instances.rules.primitives.get(subject.primitive)?.clone;
+    if (!NOTIFIED.includes(operation) || !(clone?.notify ?? this.#notified.has(this.#parentOf(subject)))) return;
+    const due = this.#peersOf(subject)
+      .filter((recipient) => isUp(recipient, 'started'))
+      .map((recipient) => ({ recipient, period: recipient.periods.started, operation, subject }));
+    this.#due = [...this.#due, ...due];
+    this.excuse();
+  }
+
+  /** Judges a notification such as `post-start`. */
+  receive(recipient: Instance, notification: string): readonly Problem[] {
+    const [type, operation = ''] = notification.split('-');
+    const announced = this.#announced.get(recipient) ?? new Set();
+    this.#announced.set(recipient, announced);
+    this.#notified.add(this.#parentOf(recipient));
+    if (type === 'pre') {
+      announced.add(operation);
+      return [];
+    }
+    const others = this.#due.filter((due) => due.recipient !== recipient || due.operation !== operation);
+    const wasDue = others.length < this.#due.length;
+    this.#due = others;
+    if (wasDue || !announced.has(operation) || (operation === 'stop' && this.#hasLostNode)) return [];
+    const message = `${nameOf(recipient)} got ${notification}, but no ${operation} has begun since its pre-${operation}`;
+    return [{ rule: 'false-notification', message }];
+  }
+
+  loseNode(): void {
+    this.#hasLostNode = true;
+  }
+
+  /** Drops the notifications that the cluster cannot send, because an instance is exempt or in another partition. */
+  excuse(): void {
+    const instances = this.#instances;
+    this.#due = this.#due.filter(
+      ({ recipient, subject }) =>
+        !instances.isExempt(recipient) && !instances.isExempt(subject) && instances.areConnected(recipient, subject),
+    );
+  }
+
+  settle(): readonly Problem[] {
+    this.excuse();
+    const missing = this.#due.filter(({ period }) => period.state === 'up');
+    this.#due = [];
+    this.#hasLostNode = false;
+    return missing.map(({ recipient, operation, subject }) => ({
+      rule: 'missing-notification',
+      message: `${nameOf(recipient)} got no post-${operation} after the ${operation} of ${nameOf(subject)}`,
+    }));
+  }
+}
