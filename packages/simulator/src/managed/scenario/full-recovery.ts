@@ -14,6 +14,7 @@ import {
 import { wayOf } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { describeIdleResource } from './shape-scenario.ts';
 
 /**
  * Returns the resources that the recovery check skips because of unmanaged resources. One unmanaged group member or
@@ -123,6 +124,10 @@ export function describeIncompleteRecovery(
   if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} still has an override`;
   if (!state || !terms) return 'the current configuration was never submitted by an operator';
   if (terms.settings?.some(({ isTemporary }) => isTemporary)) return 'the configuration still has a temporary setting';
+  if (terms.shape) {
+    const isStandby = Object.values(state.committed.attributes).some(({ standby }) => standby);
+    return isStandby ? 'a node is still in standby' : describeIdleResource(cluster, terms.shape);
+  }
   const unready = state.arbitration ? describeUnreadyWitness(cluster) : null;
   if (unready !== null) return unready;
   const foreign = terms.unmanaged === 'all' ? null : findUnexpectedResource(cluster, terms);

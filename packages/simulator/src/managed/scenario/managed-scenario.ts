@@ -13,6 +13,7 @@ import {
 import { drawSetting, RARE_SETTINGS } from '../world/rare-settings.ts';
 import type { TicketTerms } from '../world/tickets.ts';
 import { drawVotes } from './changing-votes.ts';
+import { withShape } from './shape-scenario.ts';
 import { drawWitness } from './witness-faults.ts';
 
 /** The relative frequency of each fault. */
@@ -76,6 +77,8 @@ export interface ManagedScenario {
   readonly switchOutageMs?: number;
   /** Every host boots for the first time within this period after the simulation starts. */
   readonly firstBootsMs: number;
+  /** When the fault phase begins, if that is later than the last boot. */
+  readonly faultsFromMs?: number;
   readonly faults: ManagedFaultWeights;
   readonly faultIntervalMs: Range;
   readonly faultPhaseMs: number;
@@ -371,6 +374,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     hasRecoveries: true,
   }),
   settings: withSettings,
+  shapes: withShape,
   verdicts: withVerdicts,
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   tickets: withTickets,

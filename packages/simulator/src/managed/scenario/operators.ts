@@ -2,10 +2,11 @@
 
 import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import { type DocumentTerms, documentOf, SERVICE } from '../world/documents.ts';
+import { type DocumentTerms, documentOf, nameOfNode, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
+import { type Shape, withNewConstraints } from '../world/shapes.ts';
 import { drawVotes } from './changing-votes.ts';
 import { otherWitness } from './witness-faults.ts';
 
@@ -118,7 +119,8 @@ export class Operators {
   }
 
   #someResource(random: SeededRandom): string {
-    return random.pick([SERVICE, ...this.#latest.resources.slice(3)]);
+    const { shape, resources } = this.#latest;
+    return random.pick(shape ? shape.resources.map(({ id }) => id) : [SERVICE, ...resources.slice(3)]);
   }
 
   /**
@@ -148,7 +150,7 @@ export class Operators {
   release(): void {
     const { hosts, queue } = this.#cluster;
     const host = hosts.find(({ answers }) => answers);
-    const { overrides = [], document = '' } = host?.manager?.core.state.committed ?? {};
+    const { overrides = [], document = '', attributes = {} } = host?.manager?.core.state.committed ?? {};
     const terms = this.termsOf(document);
     const hasTemporary = terms?.settings?.some(({ isTemporary }) => isTemporary) ?? false;
     if (!host || queue.nowMs < this.#releasedMs + RELEASE_INTERVAL_MS) return;
@@ -156,6 +158,11 @@ export class Operators {
     if (this.#isStopBlocked(host)) {
       this.#releasedMs = queue.nowMs;
       this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
+    }
+    // Whether a shape can run is known only for a cluster in which every node is available.
+    if (terms?.shape && Object.values(attributes).some(({ standby }) => standby)) {
+      this.#releasedMs = queue.nowMs;
+      this.#cluster.ask(host, { type: 'unstandby', nodes: 'all' });
     }
     if (overrides.length === 0 && !hasTemporary) return;
     this.#releasedMs = queue.nowMs;
@@ -181,6 +188,7 @@ export class Operators {
     // produced the current one.
     const stickiness = latest.stickiness + 1;
     if (latest.votes) return { ...latest, stickiness, votes: drawVotes(latest.votes.length, random) };
+    if (latest.shape) return { ...latest, stickiness, ...this.#changedShape(latest.shape, random) };
     if (latest.settings && random.chance(0.7))
       return { ...latest, stickiness, settings: otherSettings(latest.settings, random) };
     // In scenarios with tickets, never remove a resource or make it unmanaged, because the cluster would then not stop
@@ -199,6 +207,13 @@ export class Operators {
       case 'node':
         return { ...latest, stickiness, nodes: this.#otherNodes(random) };
     }
+  }
+
+  /** Changes a parameter, which restarts a primitive, or replaces all constraints. */
+  #changedShape({ resources }: Shape, random: SeededRandom): Partial<DocumentTerms> {
+    const { nodes, variants, stickiness } = this.#latest;
+    if (random.chance(0.4)) return { shape: withNewConstraints(resources, nodes.map(nameOfNode), random) };
+    return { variants: { ...variants, [random.pick(random.pick(resources).members)]: stickiness } };
   }
 
   /** Returns the resource list with standalone resources randomly removed or restored. */
@@ -224,6 +239,7 @@ export class Operators {
   #configure(terms: DocumentTerms): ClusterCommand {
     this.#latest = terms;
     const document = documentOf(terms);
+    this.#cluster.say(`an operator writes this configuration:\n${document}`);
     this.#written.set(document, terms);
     return { type: 'configure', document, origin: 'changed.yaml' };
   }

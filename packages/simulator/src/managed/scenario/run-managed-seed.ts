@@ -29,6 +29,7 @@ import { PromisedTakeovers } from './promised-takeovers.ts';
 import { RandomBehavior } from './random-behavior.ts';
 import { ReplicatedData } from './replicated-data.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
+import { ShapeAgents } from './shape-scenario.ts';
 import { SingleFailures } from './single-failures.ts';
 import { flapSpareLink } from './spare-links.ts';
 import { TicketOperators } from './ticket-operators.ts';
@@ -133,18 +134,20 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
   if (scenario.terms.votes) cluster.addChecker(new RingReloads(cluster));
   const releases = random.stream('releases');
-  if (!scenario.hasProcedures && !scenario.hasSingleFailures && releases.chance(0.25))
+  if (!scenario.hasProcedures && !scenario.hasSingleFailures && !scenario.terms.shape && releases.chance(0.25))
     cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
+  if (scenario.terms.shape) cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));
   const parts = { scenario, behavior, operators, promises };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
     coverage.count(`fault: ${fault.name}`);
     say(`FAULT ${fault.index}: ${fault.words}`);
   });
+  onTrace?.(cluster.terms.document);
   let violation: ManagedRunResult['violation'] = null;
   try {
-    if (random.stream('agents that write').chance(operators.knowsWitness ? 0.1 : 0.5)) {
+    if (!scenario.terms.shape && random.stream('agents that write').chance(operators.knowsWitness ? 0.1 : 0.5)) {
       writers.begin(scenario.firstBootsMs + scenario.faultPhaseMs + WRITES_AFTER_FAULTS_MS);
     }
     runPhases(cluster, parts, nemesis, random.stream('boots'));
@@ -178,7 +181,7 @@ function runPhases(
   };
   drawWitnessEquipment(cluster, random.stream('witness'));
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
-  runUntil(scenario.firstBootsMs);
+  runUntil(scenario.faultsFromMs ?? scenario.firstBootsMs);
   if (scenario.hasAcknowledgments) {
     cluster.looksPerStatus = 2;
     cluster.addChecker(acknowledgingOperators(cluster, random.stream('acknowledgments')));

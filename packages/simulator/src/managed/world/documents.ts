@@ -3,6 +3,7 @@
  * standalone resources.
  */
 import type { RareSetting, SettingPlace } from './rare-settings.ts';
+import { type Shape, shapeResourceLines } from './shapes.ts';
 import { type TicketTerms, ticketConstraint } from './tickets.ts';
 
 export interface WitnessTerms {
@@ -32,6 +33,8 @@ export interface DocumentTerms {
   readonly alertEvents?: readonly string[];
   readonly hasSpareLink?: boolean;
   readonly resources: readonly string[];
+  /** Generated resources and constraints, in addition to `resources`. */
+  readonly shape?: Shape;
   readonly stickiness: number;
   /** The value of each resource's `variant` parameter. A resource without an entry does not have the parameter. */
   readonly variants: Readonly<Record<string, number>>;
@@ -74,13 +77,15 @@ const CLONE_PLACES: Readonly<Record<string, number>> = {
   pair: 2,
   beacon: 2,
 };
+/** The IDs of a generated shape add a suffix to these names, as in `cache-b`. */
+const kindOf = (resource: string): string => resource.replace(/-[a-z]\d?$/, '');
 /**
  * Returns on how many nodes the resource may run at once. Each instance of a unique clone counts as a separate
  * resource.
  */
-export const nodesAllowedFor = (resource: string): number => CLONE_PLACES[resource] ?? 1;
+export const nodesAllowedFor = (resource: string): number => CLONE_PLACES[kindOf(resource)] ?? 1;
 /** Returns on how many nodes the resource may be promoted at once. */
-export const promotionsAllowedFor = (resource: string): number => (resource === 'dual' ? 2 : 1);
+export const promotionsAllowedFor = (resource: string): number => (kindOf(resource) === 'dual' ? 2 : 1);
 /** The resource that uses live migration. */
 export const MIGRATING = 'mail';
 /** The standalone resources, which are not in the service group. */
@@ -153,13 +158,17 @@ function operationsOf(terms: DocumentTerms, resource: string): string {
   return `monitor: ${others === '' ? monitor : `[${monitor}${others}]`}${more(terms, `${whose} operations`)}${oneOff}`;
 }
 
+function primitiveKeys(terms: DocumentTerms, resource: string): string {
+  const written = parametersOf(terms, resource);
+  const parameters = Object.keys(written).length > 0 ? `, parameters: ${JSON.stringify(written)}` : '';
+  return `agent: "${agentOf(resource)}"${parameters}, operations: { ${operationsOf(terms, resource)} }`;
+}
+
 function resourceLine(terms: DocumentTerms, resource: string): string {
   const requires = terms.requires?.[resource] ? `, requires: ${terms.requires[resource]}` : '';
   const meta = `${isUnmanaged(terms, resource) ? ', is-managed: false' : ''}${requires}`;
   const live = resource === MIGRATING ? ', live-migration: true' : '';
-  const written = parametersOf(terms, resource);
-  const parameters = Object.keys(written).length > 0 ? `, parameters: ${JSON.stringify(written)}` : '';
-  const primitive = `agent: "${agentOf(resource)}"${parameters}, operations: { ${operationsOf(terms, resource)} }`;
+  const primitive = primitiveKeys(terms, resource);
   const node = nodeWithOwnParameters(terms, resource);
   const local = node ? `, parameters-on: { ${node}: ${JSON.stringify(LOCAL_PARAMETERS)} }` : '';
   const single = SERVICE_MEMBERS.includes(resource) ? '' : more(terms, 'singles');
@@ -218,6 +227,7 @@ export function documentOf(terms: DocumentTerms): string {
   const constraints = [
     ...(resources.includes(DATA) ? dataConstraints(nodes, members.length > 0) : []),
     ...settingsAt(terms, 'constraints').map((constraint) => `  - ${constraint}`),
+    ...(terms.shape?.constraints ?? []).map((constraint) => `  - ${constraint}`),
     ...(terms.tickets ?? []).map((need) => `  - ${ticketConstraint(need)}`),
   ];
   return [
@@ -233,6 +243,9 @@ export function documentOf(terms: DocumentTerms): string {
     ...members.map((resource) => `      ${resourceLine(terms, resource)}`),
     ...singles.map((resource) => `  ${resourceLine(terms, resource)}`),
     ...settingsAt(terms, 'resources').map((resource) => `  ${resource}`),
+    ...(terms.shape ? shapeResourceLines(terms.shape, (id) => primitiveKeys(terms, id)) : []).map(
+      (line) => `  ${line}`,
+    ),
     ...(constraints.length > 0 ? ['constraints:', ...constraints] : []),
     ...settingsAt(terms, 'document'),
     `defaults: { stickiness: ${terms.stickiness}, failure-timeout: ${terms.failureTimeout}, is-managed: ${terms.unmanaged !== 'all'}${more(terms, 'defaults')} }`,
