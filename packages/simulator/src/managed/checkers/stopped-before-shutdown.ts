@@ -15,7 +15,8 @@ export class ResourcesStopBeforeShutdown implements ManagedChecker {
     const dependentsOf = stoppingBefore(manager.core.configuration);
     // A failed operation, such as a probe that timed out, does not prove that the resource has stopped.
     const failed = manager.core.state?.instances.filter(({ node, state }) => node === name && state === 'failed') ?? [];
-    const mayRun = (id: string): boolean => agents.active.has(id) || failed.some(({ resource }) => resource === id);
+    const mayRun = (id: string): boolean =>
+      [...agents.active, ...failed.map(({ resource }) => resource)].some((name) => name.split(':')[0] === id);
     // A resource cannot be stopped under an unmanaged one, which the node leaves running.
     const isNeeded = (resource: string): boolean =>
       dependentsOf(resource).some((dependent) => !managed.includes(dependent) && mayRun(dependent));
