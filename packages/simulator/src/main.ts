@@ -150,5 +150,9 @@ else if (typeof options === 'string') {
   const others = args.filter((arg, at) => !/^--mutant(=|$)/.test(arg) && args[at - 1] !== '--mutant');
   process.exitCode = runWithMutant(options.mutant, others);
 } else if (options.script !== null) process.exitCode = (await runScriptFile(options.script)) ? 0 : 1;
-else if (options.mutants) process.exitCode = await runMutants(options.mutants, options.jobs, argumentsOf(options.kind));
+else if (options.matrix) {
+  const { runMatrix } = await import('./command-line/matrix.ts');
+  process.exitCode = await runMatrix(options.matrix, options);
+} else if (options.mutants)
+  process.exitCode = await runMutants(options.mutants, options.jobs, argumentsOf(options.kind));
 else process.exitCode = await run(options);

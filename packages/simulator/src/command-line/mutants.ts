@@ -70,7 +70,7 @@ export async function runMutant({ name, caughtBy }: Mutant): Promise<MutantOutco
 }
 
 const needsCluster = ({ caughtBy }: Mutant): boolean =>
-  ['--cluster', '--systematic', '--script'].some((option) => caughtBy.includes(option));
+  ['--cluster', '--systematic', '--matrix', '--script'].some((option) => caughtBy.includes(option));
 
 /** Returns the mutants for the simulation that the arguments `kind` select. Ring mutants run over its transport. */
 function selectMutants(mutants: readonly Mutant[], kind: readonly string[], areNamed: boolean): readonly Mutant[] {

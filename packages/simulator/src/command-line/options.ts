@@ -2,6 +2,18 @@
 import { parseArgs } from 'node:util';
 import { RINGS, RINGS_BY_TRANSPORT, type WorldKind } from './worlds.ts';
 
+const MATRIX_NAMES = ['failures', 'interruptions'] as const;
+
+/** The cells of a matrix to run. */
+export interface MatrixSelection {
+  readonly name: (typeof MATRIX_NAMES)[number];
+  /** Run only this one of `parts` parts, counted from 1. */
+  readonly part: number;
+  readonly parts: number;
+  /** The name of a cell, or its first coordinates. `*` stands for any value of a coordinate. */
+  readonly cell: string | null;
+}
+
 export interface CommandOptions {
   readonly kind: WorldKind;
   readonly from: number;
@@ -17,6 +29,7 @@ export interface CommandOptions {
   readonly untilViolation: boolean;
   /** The path of a cluster script to run instead of seeds. */
   readonly script: string | null;
+  readonly matrix: MatrixSelection | null;
   /** The names of the mutants to check; empty for all, `null` without `--mutants`. */
   readonly mutants: readonly string[] | null;
 }
@@ -30,11 +43,16 @@ export async function usage(): Promise<string> {
                 [--until-violation] [--transport NAME]
        pnpm sim [--cluster] --seed S [--scenario NAME]
        pnpm sim --systematic [--scenario NAME] [--seeds N] [--from S] [--seed S] [--jobs N]
+       pnpm sim --matrix NAME [--part K/N] [--cell NAME] [--jobs N] [--json]
        pnpm sim --script FILE
        pnpm sim [--cluster | --transport NAME] --mutants [NAME...] [--jobs N]
 
   --cluster        Simulate whole clusters: managers, agents, fence devices and operators (default: rings only)
   --systematic     Interrupt transitions of whole clusters with every fault at every message boundary
+  --matrix NAME    failures: every agent failure with every on-fail policy;
+                   interruptions: every command and node fault during every operation
+  --part K/N       Run only part K of N of the matrix
+  --cell NAME      Run one cell and print its trace, or all cells that match a pattern such as 'clone/*/hangs'
   --seeds N        Run N seeds (default: 100; with --systematic: all)
   --from S         Start at seed S (default: 1)
   --seed S         Run one seed and print its full trace
@@ -66,6 +84,16 @@ async function kindOf(flags: {
   return flags.cluster === true ? (await loadClusterWorlds()).CLUSTERS : RINGS;
 }
 
+/** Returns the selected cells, `null` without `--matrix`, or an error message. */
+function matrixOf(flags: Partial<Record<'matrix' | 'part' | 'cell', string>>): MatrixSelection | string | null {
+  if (flags.matrix === undefined) return (flags.part ?? flags.cell) ? '--part and --cell need --matrix' : null;
+  const name = MATRIX_NAMES.find((each) => each === flags.matrix);
+  if (!name) return `unknown matrix ${flags.matrix}; choose one of ${MATRIX_NAMES.join(', ')}`;
+  const [, part = 0, parts = 0] = /^(\d+)\/(\d+)$/.exec(flags.part ?? '1/1')?.map(Number) ?? [];
+  if (part < 1 || part > parts) return `--part must be K/N with K from 1 to N, not ${flags.part}`;
+  return { name, part, parts, cell: flags.cell ?? null };
+}
+
 /** Returns the parsed options, or an error message if they are invalid. */
 export async function readSimulationOptions(args: readonly string[]): Promise<CommandOptions | string> {
   const known = {
@@ -79,6 +107,9 @@ export async function readSimulationOptions(args: readonly string[]): Promise<Co
     jobs: { type: 'string' },
     mutant: { type: 'string' },
     script: { type: 'string' },
+    matrix: { type: 'string' },
+    part: { type: 'string' },
+    cell: { type: 'string' },
     json: { type: 'boolean' },
     'until-violation': { type: 'boolean' },
     mutants: { type: 'boolean' },
@@ -109,6 +140,8 @@ export async function readSimulationOptions(args: readonly string[]): Promise<Co
   if (scenario !== null && !kind.scenarioNames.includes(scenario)) {
     return `unknown scenario ${scenario}; choose one of ${kind.scenarioNames.join(', ')}`;
   }
+  const matrix = matrixOf(values);
+  if (typeof matrix === 'string') return matrix;
   const single = numbers.seed !== undefined;
   return {
     kind,
@@ -120,6 +153,7 @@ export async function readSimulationOptions(args: readonly string[]): Promise<Co
     jobs: Math.max(1, numbers.jobs ?? 1),
     mutant: values.mutant ?? null,
     script: values.script ?? null,
+    matrix,
     untilViolation: values['until-violation'] === true,
     mutants: values.mutants === true ? positionals : null,
   };

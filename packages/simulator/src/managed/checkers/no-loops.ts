@@ -1,47 +1,130 @@
 /**
- * Detects scheduling loops: a plan whose result triggers the opposite plan repeats forever, as fast as the agents can
- * run.
+ * Checks the guarantee "No loops": the number of operations is bounded unless something changes or a documented timer
+ * expires.
+ *
+ * A failure is not a change, because a broken agent fails as often as it is run. But each failure may cost one
+ * recovery. So two limits apply: between changes, an operation may fail only a few times, and between failures and
+ * changes, it may run only a few times. Neither limit depends on the speed of a loop.
  */
-import type { InputBody, OperationInFlight } from '@nyx/crm/core';
+import {
+  type Ending,
+  type InputBody,
+  type OperationInFlight,
+  type PlacedPrimitive,
+  placedPrimitives,
+} from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
 /**
- * An operation that repeats more often than this within `WITHIN_MS` counts as a loop. Faults and operators cause far
- * fewer repetitions.
+ * One recovery runs an operation once. Changes in quick succession can each still cause a recovery after the last of
+ * them, which restarts the count.
  */
-const TIMES_MAX = 100;
-const WITHIN_MS = 10_000;
+const RUNS_MAX = 6;
+/** A recovery continues after the failure that reaches the migration threshold, and its operations can fail again. */
+const FAILURES_BEYOND_THRESHOLD = 3;
+
+/** The inputs with which the world or an operator gives a manager a reason to act. */
+const CHANGES: readonly InputBody['type'][] = [
+  'submit',
+  'membership',
+  'group',
+  'network-failure',
+  'write-attributes',
+  'copies',
+];
+
+/** The exit codes with which a probe reports a state: running, stopped and promoted. */
+const STATES: readonly number[] = [0, 7, 8];
+
+function hasFailed({ kind, expectedExitCode }: Pick<OperationInFlight, 'kind' | 'expectedExitCode'>, ending: Ending) {
+  // Nyx ignores the result of a notification, so it justifies no recovery.
+  if (kind === 'notify' || ['cancelled', 'not-launched'].includes(ending.status)) return false;
+  if (ending.status !== 'done') return true;
+  return kind === 'probe' ? !STATES.includes(ending.exitCode) : ending.exitCode !== expectedExitCode;
+}
+
+function describeOperation(host: ManagedHost, { kind, resource, notify }: OperationInFlight): string {
+  const name = notify?.event ? `${notify.event.type}-${notify.event.operation} notification` : kind;
+  return `the ${name} of ${resource} on ${host.name}`;
+}
+
+function metaOf({ manager }: ManagedHost, resource: string): PlacedPrimitive['meta'] | undefined {
+  const configuration = manager?.core.configuration;
+  const id = resource.replace(/:\d+$/, '');
+  return configuration ? placedPrimitives(configuration).find(({ primitive }) => primitive.id === id)?.meta : undefined;
+}
+
+/** Adds an operation ID under `key`, and returns the number of different IDs there. */
+function count(counts: Map<string, Set<string>>, key: string, operationId: string): number {
+  const ids = counts.get(key) ?? new Set();
+  counts.set(key, ids.add(operationId));
+  return ids.size;
+}
 
 export class OperationsDoNotLoop implements ManagedChecker {
-  readonly property = 'no operation is repeated in an endless loop';
+  readonly property = 'the number of operations is bounded unless something changes or a documented timer expires';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** The IDs of the agent runs in the current time window, for each combination of operation, resource and host. */
-  readonly #begun = new Map<string, { readonly sinceMs: number; readonly ids: Set<string> }>();
+  /** The runs of each operation since the last change or failure. All reports of one monitor are one run. */
+  readonly #runs = new Map<string, Set<string>>();
+  /** The failed runs of each operation since the last change. */
+  readonly #failures = new Map<string, Set<string>>();
+  /** When the `failure-timeout` of each failed instance expires. */
+  readonly #expiresMs = new Map<string, number>();
+  readonly #inFlight = new Map<string, OperationInFlight>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
   }
 
-  onOperation(host: ManagedHost, { operation, resource, operationId }: OperationInFlight): void {
-    this.#count(`${operation} of ${resource} on ${host.name}`, operationId);
+  onOperation(host: ManagedHost, operation: OperationInFlight): void {
+    this.#inFlight.set(operation.operationId, operation);
+    this.#noteRun(describeOperation(host, operation), operation.operationId);
   }
 
   onStep(host: ManagedHost, input: InputBody): void {
-    if (input.type !== 'recurring-report') return;
-    this.#count(`the recurring monitor of ${input.resource} on ${host.name}`, input.operationId);
+    if (CHANGES.includes(input.type) || (input.type === 'launch-checked' && input.status === 'done')) this.#forget();
+    else if (input.type === 'recurring-report') {
+      const what = `the monitor of ${input.resource} on ${host.name}`;
+      this.#noteRun(what, input.operationId);
+      if (hasFailed({ ...input, kind: 'monitor' }, input)) this.#noteFailure(host, what, input);
+    } else if (input.type === 'operation-ended') {
+      const operation = this.#inFlight.get(input.operationId);
+      this.#inFlight.delete(input.operationId);
+      if (operation && hasFailed(operation, input))
+        this.#noteFailure(host, describeOperation(host, operation), operation);
+    }
   }
 
-  #count(what: string, operationId: string): void {
+  #forget(): void {
+    this.#runs.clear();
+    this.#failures.clear();
+  }
+
+  #noteRun(what: string, operationId: string): void {
     this.evaluations++;
-    const { nowMs } = this.#cluster.queue;
-    const known = this.#begun.get(what);
-    const begun = known && nowMs - known.sinceMs < WITHIN_MS ? known : { sinceMs: nowMs, ids: new Set<string>() };
-    this.#begun.set(what, begun);
-    if (begun.ids.add(operationId).size > TIMES_MAX)
-      throw new Violation(this.property, `${what} was run ${begun.ids.size} times within ${WITHIN_MS / 1000} s`);
+    for (const [instance, expiresMs] of this.#expiresMs) {
+      if (expiresMs > this.#cluster.queue.nowMs) continue;
+      this.#expiresMs.delete(instance);
+      this.#forget();
+    }
+    const runs = count(this.#runs, what, operationId);
+    if (runs > RUNS_MAX) throw new Violation(this.property, `${what} ran ${runs} times without a change or a failure`);
+  }
+
+  #noteFailure(host: ManagedHost, what: string, failed: Pick<OperationInFlight, 'resource' | 'operationId'>): void {
+    // With `on-fail: ignore` or `block`, a monitor keeps running and reports the same failure again.
+    if (this.#failures.get(what)?.has(failed.operationId)) return;
+    this.#runs.clear();
+    const { migrationThreshold = 0, failureTimeoutMs = null } = metaOf(host, failed.resource) ?? {};
+    if (failureTimeoutMs !== null)
+      this.#expiresMs.set(`${failed.resource} ${host.name}`, this.#cluster.queue.nowMs + failureTimeoutMs);
+    const failures = count(this.#failures, what, failed.operationId);
+    // `migration-threshold: never` asks for a recovery after every failure.
+    if (migrationThreshold !== null && failures > migrationThreshold + FAILURES_BEYOND_THRESHOLD)
+      throw new Violation(this.property, `${what} failed ${failures} times without a change`);
   }
 }

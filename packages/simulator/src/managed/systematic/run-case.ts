@@ -5,7 +5,7 @@
  * boundaries. The simulator is deterministic, so each case replays that run up to one boundary and injects one fault
  * there. All checkers apply throughout, and once the fault is repaired the cluster must recover without an operator.
  */
-import { cachingEnvironment, type Environment, isOnline } from '@nyx/crm/core';
+import { isOnline } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
@@ -17,6 +17,7 @@ import { parseFenceRun, ScriptedBehavior } from '../script/scripted-behavior.ts'
 import { DATA, type DocumentTerms, documentOf, nameOfNode } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { sharedEnvironment } from '../world/shared-environment.ts';
 import { type Boundary, type BoundaryFault, BoundaryInjector, describeBoundary, faultsAt } from './boundaries.ts';
 import { TRANSITIONS, type TransitionSetup, transitionNamed, WITNESS_TRANSITIONS } from './transitions.ts';
 
@@ -107,28 +108,6 @@ export function runCase(which: SystematicCase, onTrace: (line: string) => void =
     onTrace(`VIOLATION ${violation.message}`);
   }
   return { steps: run.cluster.ring.pace.stepCount, virtualMs: run.cluster.queue.nowMs, violation };
-}
-
-const PLANS_MAX = 2000;
-
-/**
- * Returns an environment that caches parsed configurations and plans, because the cases of a scenario replay the same
- * beginning. This is safe because the scheduler is a pure function.
- */
-function sharedEnvironment(): Environment {
-  const environment = cachingEnvironment();
-  const plans = new Map<string, ReturnType<Environment['schedule']>>();
-  return {
-    ...environment,
-    schedule(model) {
-      const key = JSON.stringify(model);
-      const plan = plans.get(key) ?? environment.schedule(model);
-      plans.delete(key);
-      plans.set(key, plan);
-      if (plans.size > PLANS_MAX) plans.delete(plans.keys().next().value ?? key);
-      return plan;
-    },
-  };
 }
 
 const environment = sharedEnvironment();
