@@ -5,12 +5,13 @@
  */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { removeControlGroup } from '../../tools/lab/control-groups.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
+import { networkNamespaceOf, onlyInNamespace } from '../../tools/lab/namespace-guard.ts';
 import { childrenOf } from '../../tools/lab/processes.ts';
 import { requireCommand, runCommand } from '../../tools/lab/system-command.ts';
 import { CLIENT_NAME, type Machine, machinesOf, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
@@ -113,12 +114,15 @@ export class HostSite {
    * client.
    */
   readonly #enter: readonly string[];
+  /** This machine's PID of the site's init process. */
+  readonly #initPid: number;
 
   private constructor(shared: string, keeper: ChildProcess, machines: readonly Machine[], base: string) {
     this.shared = shared;
     this.#keeper = keeper;
-    const first = String(childrenOf(keeper.pid ?? -1)[0]?.pid);
-    this.#enter = ['nsenter', '--target', first, '--mount', '--net', '--pid', '--'];
+    this.#initPid = childrenOf(keeper.pid ?? -1)[0]?.pid ?? -1;
+    const guard = onlyInNamespace(networkNamespaceOf(this.#initPid));
+    this.#enter = ['nsenter', '--target', String(this.#initPid), '--mount', '--net', '--pid', '--', ...guard];
     this.hosts = machines.map((machine) => this.#place(machine, base));
     this.power = new PowerControl(join(shared, POWER));
     for (const host of this.hosts) this.power.take(host);
@@ -170,13 +174,24 @@ export class HostSite {
     });
   }
 
+  /** Returns the command prefix that refuses to run a program outside the network namespace of the named host. */
+  #guardOf(name: string): readonly string[] {
+    return onlyInNamespace(`net:[${statSync(`/proc/${this.#initPid}/root/run/netns/${name}`).ino}]`);
+  }
+
+  /** Returns the command prefix that runs a program in the site, in the network namespace of the named host. */
+  #enterNetworkOf(name: string): readonly string[] {
+    return [...this.#enter, 'nsenter', `--net=/run/netns/${name}`, ...this.#guardOf(name)];
+  }
+
   #place(machine: Machine, base: string): SystemdHost {
     const { name } = machine;
     return new SystemdHost(name, {
       base,
       disk: join(disksIn(this.shared), name),
       shared: this.shared,
-      enter: [...this.#enter, 'nsenter', `--net=/run/netns/${name}`],
+      enter: () => this.#enterNetworkOf(name),
+      guard: () => this.#guardOf(name),
       network: (state) =>
         this.#network(
           ['-n', name],
@@ -209,8 +224,8 @@ export class HostSite {
    * is powered off.
    */
   spawnIn(name: string, command: readonly string[], options: SpawnOptions): ChildProcess {
-    const there = name === CLIENT_NAME ? [] : ['nsenter', `--net=/run/netns/${name}`];
-    const [program = '', ...words] = [...this.#enter, ...there, ...command];
+    const enter = name === CLIENT_NAME ? this.#enter : this.#enterNetworkOf(name);
+    const [program = '', ...words] = [...enter, ...command];
     return spawn(program, words, options);
   }
 

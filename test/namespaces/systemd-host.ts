@@ -42,8 +42,10 @@ export interface HostPlace {
   readonly disk: string;
   /** The directory that the host sees as `/mnt/shared`. */
   readonly shared: string;
-  /** The command prefix that runs a program in the site, in this host's network namespace. */
-  readonly enter: readonly string[];
+  /** Returns the command prefix that runs a program in the site, in this host's network namespace. */
+  enter(): readonly string[];
+  /** Returns the command prefix that refuses to run a program outside this host's network namespace. */
+  guard(): readonly string[];
   /**
    * Brings the host's network interfaces into the given state: `up` (with their addresses), `down`, or `empty` (down,
    * with the addresses removed).
@@ -109,7 +111,7 @@ export class SystemdHost {
   async #run(): Promise<void> {
     const { base, disk, shared, enter } = this.#place;
     const script = join(import.meta.dirname, 'systemd-host.sh');
-    const [program = '', ...words] = [...enter, 'sh', script, this.name, disk, shared, REPOSITORY, base];
+    const [program = '', ...words] = [...enter(), 'sh', script, this.name, disk, shared, REPOSITORY, base];
     // Capture the host's console output, which has the errors from before journald starts.
     const screen = openSync(join(shared, `${this.name}.screen`), 'a');
     for (let isReboot = true; isReboot; ) {
@@ -152,10 +154,12 @@ export class SystemdHost {
 
   async #runWithin(commands: string, deadlineMs: number): Promise<CommandResult | null> {
     const [first, ...outside] = this.#processes();
-    if (!first || outside.length < DEPTH - 1) return { status: 255, stdout: '', stderr: `${this.name} is off` };
+    // Until the boot script has changed the root directory, a command would modify this machine's files.
+    const hasOwnRoot = first !== undefined && existsSync(`/proc/${first.pid}/root/run/before`);
+    if (!hasOwnRoot || outside.length < DEPTH - 1) return { status: 255, stdout: '', stderr: `${this.name} is off` };
     // systemd briefly stops all processes during a shutdown. nsenter would stop with its child and never continue, which
     // blocks the shutdown. So a shell creates the child and waits for it instead.
-    const shell = ['sh', '-c', 'sh -c "$0"; exit $?', commands];
+    const shell = [...this.#place.guard(), 'sh', '-c', 'sh -c "$0"; exit $?', commands];
     return Promise.race([
       runCommand('nsenter', ['--target', String(first.pid), '--all', '--no-fork', ...ENVIRONMENT, ...shell]),
       pause(deadlineMs, null, { ref: false }),

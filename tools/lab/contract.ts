@@ -34,6 +34,8 @@ export interface MachineStatus {
   readonly offAtMs: number | null;
   /** The PID of the machine's init in the lab's PID namespace. Null while the machine is off. */
   readonly pid: number | null;
+  /** The identifier of the machine's network namespace. Null while the machine is off. */
+  readonly networkNamespace: string | null;
   readonly processes: number;
   readonly interfaces: readonly {
     readonly network: NetworkName;

@@ -15,6 +15,7 @@ import type { LabErrorReply, LabOutcome, LabRequest, LabSpecification, LabStatus
 import { removeControlGroup } from './control-groups.ts';
 import { waitFor } from './deadline.ts';
 import type { LabDirectory, LabRecord } from './lab-directory.ts';
+import { networkNamespaceOf, onlyInNamespace } from './namespace-guard.ts';
 import { childrenOf, isRunning, signalProcess } from './processes.ts';
 import { type CommandResult, requireCommand } from './system-command.ts';
 
@@ -59,10 +60,13 @@ export class Lab {
     return found;
   }
 
-  /** Starts a command as root in a machine, with that machine's PATH. Rejects if the machine is off. */
+  /**
+   * Starts a command as root in a machine, with that machine's PATH. Rejects if the machine is off. The command never
+   * runs in another network namespace: see {@link onlyInNamespace}.
+   */
   async spawnIn(machine: string, command: readonly string[], options: SpawnOptions = {}): Promise<ChildProcess> {
-    const { pid } = await this.machine(machine);
-    if (pid === null) throw new NyxError('NYX_LAB_NODE_OFF', `${machine} is powered off`);
+    const { pid, networkNamespace } = await this.machine(machine);
+    if (pid === null || networkNamespace === null) throw new NyxError('NYX_LAB_NODE_OFF', `${machine} is powered off`);
     const specification = this.#specification();
     const group = specification.cgroupDirectory === null ? [] : ['cgroup'];
     const joinGroup = 'echo 0 >"$1/cgroup.procs"; shift; exec "$@"';
@@ -87,11 +91,8 @@ export class Lab {
       'LANG=C.UTF-8',
       ...(process.env.TERM ? [`TERM=${process.env.TERM}`] : []),
     ];
-    return spawn(
-      'nsenter',
-      [...toLab, '--', 'nsenter', ...toMachine, '--', ...parent, ...joined, 'env', '-i', ...environment, ...command],
-      options,
-    );
+    const enter = [...toLab, '--', 'nsenter', ...toMachine, '--', ...onlyInNamespace(networkNamespace)];
+    return spawn('nsenter', [...enter, ...parent, ...joined, 'env', '-i', ...environment, ...command], options);
   }
 
   /**
@@ -104,13 +105,12 @@ export class Lab {
     const path = `/run/door-${randomUUID()}.sock`;
     const keeper = join(import.meta.dirname, 'door-keeper.ts');
     const client = await this.machine('client');
-    const inside = childrenOf(this.#requireRecord().keeper.pid)[0];
-    if (!inside) throw this.#notUp();
+    const switchPid = this.#switchPid();
     const options: SpawnOptions = { stdio: ['pipe', 'pipe', 'inherit'] };
     const child = await this.spawnIn('client', [process.execPath, keeper, path, host, String(API_PORT)], options);
     if (child.stdout) await once(child.stdout, 'data');
     const server = createServer((outer) => {
-      const inner = connect({ path: `/proc/${inside.pid}/root/proc/${client.pid}/root${path}` });
+      const inner = connect({ path: `/proc/${switchPid}/root/proc/${client.pid}/root${path}` });
       for (const socket of [outer, inner]) socket.on('error', () => outer.destroy());
       outer.on('close', () => inner.destroy());
       inner.on('close', () => outer.destroy());
@@ -158,15 +158,21 @@ export class Lab {
 
   /** Runs a command on the lab's switch and returns its output. Rejects if it fails. */
   execOnSwitch(command: readonly string[], input = ''): Promise<string> {
-    return requireCommand('nsenter', [...this.#switchNamespaces(), '--', ...command], input);
+    const guard = onlyInNamespace(networkNamespaceOf(this.#switchPid()));
+    return requireCommand('nsenter', [...this.#switchNamespaces(), '--', ...guard, ...command], input);
+  }
+
+  /** Returns the host's PID of the first process in the lab's outer namespaces. */
+  #switchPid(): number {
+    const inside = childrenOf(this.#requireRecord().keeper.pid)[0];
+    if (!inside) throw this.#notUp();
+    return inside.pid;
   }
 
   /** Returns the `nsenter` options for the lab's outer namespaces, which contain the switch. */
   #switchNamespaces(): readonly string[] {
-    const inside = childrenOf(this.#requireRecord().keeper.pid)[0];
-    if (!inside) throw this.#notUp();
     const user = this.#specification().mode === 'user' ? ['--user', '--preserve-credentials'] : [];
-    return ['--target', String(inside.pid), ...user, '--mount', '--net', '--pid'];
+    return ['--target', String(this.#switchPid()), ...user, '--mount', '--net', '--pid'];
   }
 
   #specification(): LabSpecification {

@@ -13,6 +13,7 @@ import type { LabSpecification, MachineStatus, PowerState } from './contract.ts'
 import { removeControlGroup } from './control-groups.ts';
 import type { LabDirectory } from './lab-directory.ts';
 import { ModelWatchdog } from './model-watchdog.ts';
+import { networkNamespaceOf } from './namespace-guard.ts';
 import { childrenOf, pidNamespaceOf, processesOfNamespace } from './processes.ts';
 import { plugIn, portsDown, unplug } from './switchboard.ts';
 import type { Machine } from './topology.ts';
@@ -34,6 +35,7 @@ interface Boot {
   /** The PID of the machine's init in the lab's PID namespace. */
   readonly pid: number;
   readonly namespace: string;
+  readonly networkNamespace: string;
   /** Resolves once all processes of the machine have exited, with the terminating signal or null. */
   readonly ended: Promise<NodeJS.Signals | null>;
 }
@@ -153,6 +155,7 @@ export class RunningMachine {
       boots: this.#boots,
       offAtMs: this.#offAtMs,
       pid: this.pid,
+      networkNamespace: this.#boot?.networkNamespace ?? null,
       processes: this.#boot ? processesOfNamespace(this.#boot.namespace).length : 0,
       interfaces: this.machine.interfaces.map(({ network, name, address, port }) => ({
         network,
@@ -238,6 +241,7 @@ export class RunningMachine {
     const first = childrenOf(parent)[0];
     const namespace = first ? pidNamespaceOf(first.pid) : null;
     if (!first || namespace === null) throw this.#bootFailed('its init process has exited');
+    const networkNamespace = networkNamespaceOf(first.pid);
     await within(plugIn(this.machine, first.pid));
     this.#attachWatchdog(first.pid, ended, output);
     const addresses = this.machine.interfaces.map(
@@ -246,7 +250,7 @@ export class RunningMachine {
     stdin.end(`${addresses.join('')}end\n`);
     await within(isReady);
     booting = false;
-    this.#boot = { pid: first.pid, namespace, ended };
+    this.#boot = { pid: first.pid, namespace, networkNamespace, ended };
     this.#namespace = namespace;
     this.#boots += 1;
     this.#paused = false;
