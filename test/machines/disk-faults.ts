@@ -18,10 +18,11 @@ import {
   submitChange,
   write,
 } from './disk-checks.ts';
-import { guideLines } from './documented-setup.ts';
+import { guideLines, withDiskStopTimeout } from './documented-setup.ts';
 import { catchesUp, comesBack, disconnectsFencedPeer, type Fault } from './failover-triggers.ts';
-import { eventually, report } from './findings.ts';
+import { DEADLINE_MS, eventually, report } from './findings.ts';
 import { REPOSITORY } from './image.ts';
+import { until } from './machine.ts';
 import { chat } from './observers.ts';
 import { powerOnByHand } from './power-on.ts';
 import { failOver } from './time-account.ts';
@@ -351,9 +352,38 @@ async function failoverTestSucceeds(holder: Guest, other: Guest): Promise<void> 
   await holder.booted();
 }
 
+/** Sets the timeout of DRBD's demote and stop. Without `timeout`, restores the usual one. */
+async function setDiskStopTimeout(guest: Guest, timeout?: string): Promise<void> {
+  const current = await until('the configuration', DEADLINE_MS, () => guest.api<{ document: string }>('configuration'));
+  await submitChange(guest, 'configuration', { document: withDiskStopTimeout(current.document, timeout) }, 'PUT');
+}
+
+/**
+ * Puts the active node in standby while a process outside the cluster holds the DRBD device open. DRBD refuses to become
+ * secondary, and its agent retries until the timeout, so only fencing can free the promoted role.
+ */
+async function openDeviceGetsNodeFenced(holder: Guest, other: Guest): Promise<void> {
+  await setDiskStopTimeout(other, '20s');
+  await holder.must(`systemd-run --service-type=exec --property=StandardInput=file:/dev/drbd0 sleep infinity`);
+  await write(holder, 'while the device was held open');
+  const events = await failOver(other, () => submitChange(other, `nodes/${holder.name}/standby`));
+  const steps = events.flatMap(({ kind, node, resource, data }) => {
+    if (kind === 'fencing-succeeded') return [`fence ${node}`];
+    if (kind === 'operation-failed') return [`failed ${data.operation} of ${resource}`];
+    return kind === 'operation-started' && data.operation === 'promote' ? [`promote on ${node}`] : [];
+  });
+  const expected = ['failed demote of data', 'failed stop of data', `fence ${holder.name}`, `promote on ${other.name}`];
+  report('the first failed stop fences the node', steps.join() === expected.join(), steps.join(', '));
+  await checkServes(other, 'the other machine takes over');
+  await setDiskStopTimeout(other);
+  await submitChange(other, `nodes/${holder.name}/unstandby`);
+  await comesBack(holder, other);
+}
+
 /** The scenarios, by the name that selects them on the command line. */
 export const RARE_FAULTS: Readonly<Record<string, Fault>> = {
   'failover-test': { inject: failoverTestSucceeds, outage: true },
+  'held-open': { inject: openDeviceGetsNodeFenced, outage: null },
   'failed-handler': { inject: failedHandlerIsSurvived, outage: false },
   'idle-cut': { inject: idleDisconnectHeals, outage: false },
   'dead-standby': { inject: deadStandbyFreezes, outage: true },

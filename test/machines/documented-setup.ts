@@ -70,6 +70,14 @@ export function withLongTimeouts(configuration: string, monitorSeconds: number):
   return document.toString();
 }
 
+/** Returns the configuration with the given timeout for demoting and stopping the DRBD resource `data`. */
+export function withDiskStopTimeout(configuration: string, timeout = LONG_TIMEOUT): string {
+  const document = parseDocument(configuration);
+  for (const operation of ['demote', 'stop'])
+    document.setIn(['resources', 'data', 'primitive', 'operations', operation, 'timeout'], timeout);
+  return document.toString();
+}
+
 function slowOperations(isPromotable: boolean, monitorSeconds: number): Record<string, unknown> {
   const longTimeout = { timeout: LONG_TIMEOUT };
   const operations = { start: longTimeout, stop: longTimeout };

@@ -26,7 +26,9 @@ function account(events: readonly JournalEntry[], faultMs: number): ReadonlyMap<
     if (untilMs > nowMs) spent.set(label, (spent.get(label) ?? 0) + untilMs - nowMs);
     nowMs = Math.max(nowMs, untilMs);
   };
-  for (const [label, startMs, endMs] of events.flatMap(spansOf).toSorted((one, other) => one[1] - other[1])) {
+  // A span without a start follows the operations that began before its end, such as a failed stop before fencing.
+  const spans = events.flatMap(spansOf).toSorted((one, other) => (one[1] || one[2]) - (other[1] || other[2]));
+  for (const [label, startMs, endMs] of spans) {
     spend(spent.size === 0 ? 'detection' : 'between operations', startMs);
     spend(label, endMs);
   }
