@@ -276,10 +276,6 @@ export const Operation = Type.Object({
   ),
 });
 
-/** An operation that starts without a new plan, once all operations in `after` have succeeded. */
-export const FollowUp = Type.Object({ after: Type.Array(Name, { minItems: 1 }), operation: Operation });
-export type FollowUp = Static<typeof FollowUp>;
-
 /** The DC's next actions. Ignored unless `epoch` is the current epoch and the sender is the DC. */
 export const Dispatch = Type.Object({
   type: Type.Literal('dispatch'),
@@ -289,10 +285,6 @@ export const Dispatch = Type.Object({
   /** The attribute changes that caused the plan, if any. */
   because: Nullable(ChangedAttributes),
   operations: Type.Array(Operation),
-  /** The follow-ups, each listed after those that it waits for. Null if they are unchanged. */
-  followUps: Nullable(Type.Array(FollowUp)),
-  /** The `plannedRevision` of the state on which the plan was based. */
-  revision: Count,
   cancels: Type.Array(Type.Object({ resource: Name, node: Name, operation: Name, intervalMs: Count })),
   clearFailCounts: InstanceLocations,
   /** The instances whose state becomes `unknown`. */

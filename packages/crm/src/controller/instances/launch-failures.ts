@@ -11,7 +11,6 @@ import { judgeResult } from '@nyx/scheduler';
 import type { Result } from '../messages.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { abortPlan } from '../state/follow-ups.ts';
 import { writeTrigger } from '../state/journal.ts';
 import {
   findInstance,
@@ -57,7 +56,6 @@ export function recordLaunchFailure(
     cancelMonitor(context, { resource, node, operation: record.operation, intervalMs: record.intervalMs });
   }
   instance.launchFailure = { reason, probe: kind === 'probe' ? operation : null };
-  abortPlan(state);
   if (!isNew || (configuration && isDiscoveryDisabled(state, configuration, resource, node) && kind === 'probe'))
     return;
   const cause = operation?.startedSeq ?? null;

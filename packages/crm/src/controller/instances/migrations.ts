@@ -15,7 +15,6 @@ import { operationModels } from '../planning/operation-settings.ts';
 import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { type ClusterState, findNode, isGone } from '../state/cluster-state.ts';
-import { abortPlan } from '../state/follow-ups.ts';
 import {
   findInstance,
   type InstanceKey,
@@ -155,5 +154,4 @@ function discardStop(state: ClusterState, resource: string, node: string): void 
   sendEvent(instance, 'RESULTS_MISSED');
   sendEvent(instance, 'REPROBE');
   state.settled = false;
-  abortPlan(state);
 }

@@ -1,4 +1,4 @@
-/** Applies the results that nodes report: updates the instance, writes the events, and begins the follow-ups. */
+/** Applies the results that nodes report: updates the instance and writes the events. */
 
 import { isRepeated, judgeResult, OCF } from '@nyx/scheduler';
 import { placesOf, primitiveOf } from '../../configuration/index.ts';
@@ -6,11 +6,9 @@ import type { ClusterEvent } from '../../reporting/catalog.ts';
 import type { ResultParameters } from '../../reporting/resource-events.ts';
 import type { Report, Result } from '../messages.ts';
 import { isLeaving } from '../nodes/node-machine.ts';
-import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { setMove } from '../replica/restarts.ts';
 import { findNode } from '../state/cluster-state.ts';
-import { abortPlan, takeFollowing } from '../state/follow-ups.ts';
 import { trigger, writeEntry, writeTrigger } from '../state/journal.ts';
 import { unmanagedBy } from '../state/overrides.ts';
 import { featureLevelRefusal } from '../sync/feature-level.ts';
@@ -65,8 +63,7 @@ export function applyResult(context: ApplyContext, result: Result): void {
   if (meaning === 'failed') writeFailure(context, ended, seq, null);
   else if (multiple === null) noteLocation(context, instance, operation, seq);
   else trigger(state, seq);
-  if (meaning !== 'expected') return abortPlan(state);
-  beginFollowUps(context, operation.operationId);
+  if (meaning !== 'expected') return;
   const reception = receptionOf(context, operation);
   if (reception && isManaged(context, reception)) {
     beginOperation(context, reception, state.transition.transitionSeq ?? state.transition.triggerSeq);
@@ -146,20 +143,6 @@ function updateStartParameters(
   } else if (mayRun(instance)) {
     const isReloaded = operation.kind === 'reload' && hasSucceeded;
     if (instance.startedWith === null || isReloaded) setStartParameters(instance, operation);
-  }
-}
-
-/** Begins the operations that waited only for this one. If the safety check refuses one, the plan is aborted. */
-function beginFollowUps(context: ApplyContext, operationId: string): void {
-  const { state } = context;
-  // Between a transitional configuration and the next agreement, this member may have missed a message that aborted the
-  // plan on its peers.
-  if (context.epoch === '') return abortPlan(state);
-  for (const operation of takeFollowing(state, operationId)) {
-    const { kind, resource: recordedAs, node } = operation;
-    const action = { kind, recordedAs, node, migrateSource: null, migrateTarget: null };
-    if (!maySafelyBegin(context, action)) return abortPlan(state);
-    beginOperation(context, operation, state.transition.transitionSeq ?? state.transition.triggerSeq);
   }
 }
 

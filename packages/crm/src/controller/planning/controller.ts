@@ -13,7 +13,7 @@ import { ShutdownAlert } from '../alerts/shutdown-alert.ts';
 import { may } from '../authority/authority.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { Effects } from '../effects.ts';
-import { awaitsAccess, isBeingUnfenced } from '../fencing/access.ts';
+import { isBeingUnfenced } from '../fencing/access.ts';
 import { isFencingDecision } from '../fencing/fencing-messages.ts';
 import { FencingReconciler, type FencingView } from '../fencing/fencing-reconciler.ts';
 import { MissedHeartbeatHandler, type MissedHeartbeatView } from '../fencing/missed-heartbeat-handler.ts';
@@ -35,10 +35,9 @@ import { clusterModel, wholeModel } from './cluster-model.ts';
 import { type DispatchInput, dispatchOf } from './dispatch.ts';
 import { drainingNodes, drainModel } from './draining.ts';
 import { hasStoppedAll, runGates } from './gates.ts';
-import { HeadStart } from './head-start.ts';
 import { TargetStops } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
-import { notifiedInstances, stepNotifications } from './notifications.ts';
+import { stepNotifications } from './notifications.ts';
 import { OperationWatch } from './operation-watch.ts';
 import { blockedResources } from './resource-waits.ts';
 import { isCatchingUpUncertain, isProbed, maySafelyBegin } from './safety.ts';
@@ -74,7 +73,6 @@ export class Controller {
   readonly #unfencing = new UnfencingReconciler();
   readonly #watch = new OperationWatch();
   readonly #shutdownAlerts = new ShutdownAlert();
-  readonly #headStart = new HeadStart();
   readonly #targetStops = new TargetStops();
   #inTransit = 0;
   #operationCount = 0;
@@ -116,7 +114,6 @@ export class Controller {
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
     this.alerts.reset(effects);
-    this.#headStart.end(effects);
     this.#take('EPOCH', effects);
   }
 
@@ -131,9 +128,8 @@ export class Controller {
     if (this.#planning !== 'due') return;
     if (!view) return this.#take('NOTHING_READY', effects);
     const before = effects.send.length;
-    const isPostponed = this.#headStart.postponesPlan(view.state, effects);
     if (view.isFrozen) this.#decideWhileFrozen(view, effects);
-    else if (!isPostponed && agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
+    else if (agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
     this.#watch.reconcile(view.state, effects);
     this.#inTransit = effects.send.slice(before).filter(isDecision).length;
     this.#take(this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY', effects);
@@ -151,17 +147,9 @@ export class Controller {
       ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
     );
     const ready = this.#targetStops.paced(state, due, effects);
-    // A probe's result may change the plan, so there are no follow-ups while the plan has probes.
-    const hasProbes = plan.graph.actions.some(({ kind }) => kind === 'probe');
-    const notified = new Set([...notifiedInstances(state, configuration).values()].flatMap((names) => [...names]));
     const dispatch = this.#dispatch(view, effects, {
       plan,
       step: stepNotifications({ state, configuration, plan, ready }),
-      isFollowed: (action) =>
-        !hasProbes &&
-        unconfirmed.length === 0 &&
-        !awaitsAccess(state, configuration, action) &&
-        !(action.recordedAs !== null && notified.has(action.recordedAs)),
       // An operation in flight may make another probe unnecessary.
       unconfirmed: unconfirmed.filter(
         ({ resource, node }) =>
@@ -172,9 +160,8 @@ export class Controller {
       attributeChanges: placementAttributeChanges(this.#knownAttributes, state.agentAttributes, model),
     });
     if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
-    if (dispatch) {
-      this.#headStart.consider(plan, dispatch, effects);
-    } else if (
+    if (
+      !dispatch &&
       isQuiet(state) &&
       !isBeingRecorded(state, configuration) &&
       !(
@@ -230,14 +217,14 @@ export class Controller {
     return plan;
   }
 
-  /** Dispatches `ready` without notifications or follow-ups. */
+  /** Dispatches `ready` without notifications. */
   #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
     const step = { ready, notifications: view.state.transition.notifications, toSend: [] };
-    this.#dispatch(view, effects, { plan, step, isFollowed: null, unconfirmed: [], attributeChanges: null });
+    this.#dispatch(view, effects, { plan, step, unconfirmed: [], attributeChanges: null });
   }
 
   takeTimer(view: ControllerView | null, id: string, effects: Effects): void {
-    const waiting = [this.#unfencing, this.alerts, this.#headStart, this.#targetStops];
+    const waiting = [this.#unfencing, this.alerts, this.#targetStops];
     if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) return this.noteChange(view, effects);
     const before = effects.send.length;
     const fencingView = view && may(view, 'fence') ? view : null;

@@ -4,13 +4,13 @@ import type { GraphAction, Schedule } from '@nyx/scheduler';
 import { type CloneConfiguration, type PrimitiveConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
 import { findInstance, type InstanceKey } from '../instances/instance.ts';
-import { operationsInFlight, startParametersOf } from '../instances/queries.ts';
-import type { Dispatch, DispatchedOperation, FollowUp } from '../messages.ts';
-import { type ConfiguredState, plannedRevision } from '../state/cluster-state.ts';
+import { startParametersOf } from '../instances/queries.ts';
+import type { Dispatch, DispatchedOperation } from '../messages.ts';
+import type { ConfiguredState } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import { SECRET_PREFIX } from './cluster-model.ts';
 import { cloneFacts } from './instance-lists.ts';
-import { announcementOf, waitingSteps } from './next-steps.ts';
+import { announcementOf } from './next-steps.ts';
 import type { InstanceNotification, NotificationStep } from './notifications.ts';
 import { MONITOR_TIMING_PARAMETER, operationModels } from './operation-settings.ts';
 
@@ -31,8 +31,6 @@ export interface DispatchInput extends ConfiguredState {
   readonly plan: Schedule;
   /** The actions that may begin, and the clone notifications to send. */
   readonly step: NotificationStep;
-  /** Whether an action may be or have a follow-up. If `null`, the existing follow-ups are kept. */
-  readonly isFollowed: ((action: GraphAction) => boolean) | null;
   /** The instances to probe again. Their recorded results are discarded. */
   readonly unconfirmed: readonly InstanceKey[];
   /** The attribute changes since the previous plan, for the event log. */
@@ -45,17 +43,10 @@ export interface DispatchInput extends ConfiguredState {
 export function dispatchOf(input: DispatchInput): Dispatch | null {
   const { state, step } = input;
   const { ready, notifications, toSend } = step;
-  const begun = ready
-    .filter((action) => OPERATION_KINDS.has(action.kind))
-    .flatMap((action) => {
-      const operation = operationOf(input, action, input.nextOperationId());
-      return operation === null ? [] : [{ action, operation }];
-    });
   const operations = [
-    ...begun.map(({ operation }) => operation),
+    ...ready.filter(({ kind }) => OPERATION_KINDS.has(kind)).flatMap((action) => operationOf(input, action) ?? []),
     ...toSend.flatMap((notification) => notificationOf(input, notification) ?? []),
   ];
-  const followUps = followUpsOf(input, begun);
   const onNode = (kind: GraphAction['kind']) =>
     ready.flatMap(({ kind: own, recordedAs: resource, node, operation, intervalMs }) =>
       own === kind && resource !== null && node !== null ? [{ resource, node, operation, intervalMs }] : [],
@@ -67,8 +58,6 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
     announce: null,
     because: null,
     operations,
-    followUps,
-    revision: plannedRevision(state),
     cancels: onNode('cancel'),
     clearFailCounts: onNode('clearFailCount').map(place),
     reprobes: [...onNode('deleteHistory').map(place), ...input.unconfirmed],
@@ -78,7 +67,7 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
   const { cancels, clearFailCounts, reprobes, shutdowns } = dispatch;
   const parts: readonly (readonly unknown[])[] = [operations, cancels, clearFailCounts, reprobes, shutdowns];
   const notificationsChanged = JSON.stringify(notifications) !== JSON.stringify(state.transition.notifications);
-  if (parts.every((part) => part.length === 0) && !notificationsChanged && followUps === null) return null;
+  if (parts.every((part) => part.length === 0) && !notificationsChanged) return null;
   const announce = announcement(input, operations);
   // If another event triggered this plan, that event is a better cause to show than the attribute changes.
   const isTriggered =
@@ -98,62 +87,9 @@ function announcement(
   return announcementOf(plan, configuration);
 }
 
-/** An operation that is in flight or begins now, with its action in the plan. */
-interface Begun {
-  readonly action: GraphAction;
-  readonly operation: Pick<DispatchedOperation, 'operationId'>;
-}
-
-/** The kinds of action that can be follow-ups, and that follow-ups can wait for. */
-const FOLLOWING_KINDS: ReadonlySet<GraphAction['kind']> = new Set(['start', 'stop', 'promote', 'demote']);
-
-/** Returns the follow-ups of the operations that are in flight or begin now, or `null` if they are unchanged. */
-function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] | null {
-  const { state, plan, isFollowed } = input;
-  if (isFollowed === null) return null;
-  const isStep = (action: GraphAction): boolean => FOLLOWING_KINDS.has(action.kind) && isFollowed(action);
-  const ids = new Map(
-    [...inFlightSteps(operationsInFlight(state), plan), ...begun]
-      .filter(({ action }) => isStep(action))
-      .map(({ action, operation }) => [action.id, operation.operationId]),
-  );
-  const starts = new Set(begun.filter(({ action }) => action.kind === 'start').map(({ action }) => placeOf(action)));
-  const followUps: FollowUp[] = [];
-  for (const { action, after } of waitingSteps(plan)) {
-    const awaited = after.flatMap((id) => ids.get(id) ?? []);
-    const isBegun = action.inFlight || action.inFlightOnly || ids.has(action.id);
-    // Later operations on an instance need its start parameters, which are recorded only once the start begins.
-    if (isBegun || awaited.length < after.length || !isStep(action) || starts.has(placeOf(action))) continue;
-    const known = state.transition.followUps.find(({ operation }) => isOf(operation, action))?.operation.operationId;
-    const operation = operationOf(input, action, known ?? input.nextOperationId());
-    if (operation === null) continue;
-    if (action.kind === 'start') starts.add(placeOf(action));
-    ids.set(action.id, operation.operationId);
-    followUps.push({ after: awaited, operation });
-  }
-  return JSON.stringify(followUps) === JSON.stringify(state.transition.followUps) ? null : followUps;
-}
-
-/**
- * A plan assumes that a start or promotion in flight succeeds. A stop or demotion that the plan did not request cannot
- * have follow-ups: the plan keeps the resource as it was, and does not know the outcome yet.
- */
-const inFlightSteps = (operations: readonly DispatchedOperation[], { graph }: Schedule): readonly Begun[] =>
-  graph.actions
-    .filter(({ kind, inFlight, inFlightOnly }) => inFlight && !(inFlightOnly && (kind === 'stop' || kind === 'demote')))
-    .flatMap((action) => {
-      const operation = operations.find((each) => isOf(each, action));
-      return operation ? [{ action, operation }] : [];
-    });
-
-const isOf = ({ kind, resource, node }: DispatchedOperation, action: GraphAction): boolean =>
-  kind === action.kind && resource === action.recordedAs && node === action.node;
-
-const placeOf = ({ recordedAs, node }: GraphAction): string => `${recordedAs} ${node}`;
-
 const PARAMETER_CHECK_LEVEL = 'OCF_CHECK_LEVEL';
 
-function operationOf(input: DispatchInput, action: GraphAction, operationId: string): DispatchedOperation | null {
+function operationOf(input: DispatchInput, action: GraphAction): DispatchedOperation | null {
   const { recordedAs: resource, node } = action;
   if (resource === null || node === null) return null;
   const placed = primitiveOf(input.configuration, resource);
@@ -165,7 +101,7 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
   const definition = start && (asStarted || KINDS_AS_STARTED.has(action.kind)) ? start : configured;
   if (!definition) return null;
   return {
-    operationId,
+    operationId: input.nextOperationId(),
     kind: action.kind as DispatchedOperation['kind'],
     resource,
     node,

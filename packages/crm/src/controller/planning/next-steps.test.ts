@@ -1,7 +1,7 @@
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readyActions, waitingSteps } from './next-steps.ts';
+import { readyActions } from './next-steps.ts';
 
 const action = (id: number, kind: GraphAction['kind']): GraphAction =>
   ({ id: String(id), kind, inFlight: false, inFlightOnly: false }) as GraphAction;
@@ -26,27 +26,6 @@ test('an action is ready exactly if no real action precedes it on any path', () 
         forward.some(([first, then]) => then === id && (parts[first] !== 'pseudo' || isPreceded(first)));
       const expected = parts.flatMap((kind, id) => (kind !== 'pseudo' && !isPreceded(id) ? [String(id)] : []));
       expect(readyActions(plan).map(({ id }) => id)).toEqual(expected);
-    }),
-  );
-});
-
-test('every other action waits for its nearest real predecessors and is listed after them', () => {
-  fc.assert(
-    fc.property(graphs, ({ parts, forward, plan }) => {
-      const workBefore = (id: number): number[] =>
-        forward.flatMap(([first, then]) =>
-          then !== id ? [] : parts[first] === 'pseudo' ? workBefore(first) : [first],
-        );
-      const steps = waitingSteps(plan);
-      const expected = parts.flatMap((kind, id) => {
-        const after = [...new Set(workBefore(id))].sort().map(String);
-        return kind !== 'pseudo' && after.length > 0 ? [{ id: String(id), after }] : [];
-      });
-      const found = steps.map((step) => ({ id: step.action.id, after: [...step.after].sort() }));
-      expect(found.toSorted((left, right) => Number(left.id) - Number(right.id))).toEqual(expected);
-      const order = steps.map((step) => step.action.id);
-      for (const { action: next, after } of steps)
-        for (const id of after) expect(order.indexOf(id)).toBeLessThan(order.indexOf(next.id));
     }),
   );
 });

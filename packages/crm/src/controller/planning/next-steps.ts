@@ -1,5 +1,5 @@
 /**
- * Determines which actions of a plan can begin now, and which actions follow them.
+ * Determines which actions of a plan can begin now.
  *
  * The plan is recomputed after each change and omits completed actions. So an action may begin exactly when only
  * pseudo-actions precede it. This file does not decide placement.
@@ -46,35 +46,6 @@ function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean
     }
   }
   return waits;
-}
-
-/** An action that has to wait, with the ids of the nearest real actions before it. */
-export interface WaitingStep {
-  readonly action: GraphAction;
-  readonly after: readonly string[];
-}
-
-/** Returns the real actions that wait for other real actions, in topological order. */
-export function waitingSteps({ graph: { actions, edges } }: Schedule): readonly WaitingStep[] {
-  const successors = Map.groupBy(edges, ({ first }) => first);
-  const open = new Map(actions.map(({ id }) => [id, 0]));
-  for (const { then } of edges) open.set(then, (open.get(then) ?? 0) + 1);
-  const workBefore = new Map(actions.map(({ id }) => [id, new Set<string>()]));
-  const steps: WaitingStep[] = [];
-  const free = actions.filter(({ id }) => open.get(id) === 0);
-  const known = new Map(actions.map((action) => [action.id, action]));
-  for (const action of free) {
-    const before = workBefore.get(action.id) ?? new Set();
-    if (!isPseudoAction(action) && before.size > 0) steps.push({ action, after: [...before] });
-    for (const { then } of successors.get(action.id) ?? []) {
-      for (const id of isPseudoAction(action) ? before : [action.id]) workBefore.get(then)?.add(id);
-      const left = (open.get(then) ?? 0) - 1;
-      open.set(then, left);
-      const next = known.get(then);
-      if (left === 0 && next) free.push(next);
-    }
-  }
-  return steps;
 }
 
 /**

@@ -51,7 +51,7 @@ interface Work extends ConfiguredState {
 }
 
 /** Returns the recorded names of the instances of each clone that gets notifications. */
-export const notifiedInstances = (
+const notifiedInstances = (
   state: ClusterState,
   configuration: ClusterConfiguration,
 ): ReadonlyMap<CloneConfiguration, ReadonlySet<string>> =>

@@ -10,7 +10,7 @@ import type { ApplyContext } from './context.ts';
 
 type Metadata = Readonly<ClusterState['agents']>;
 
-/** Returns the entries of `read` that would change the replicated state. Sending the others would only abort a plan. */
+/** Returns the entries of `read` that would change the replicated state. Sending the others would only cause a new plan. */
 export function changedMetadata({ agents }: ClusterState, read: Metadata): Metadata {
   const changed = Object.entries(read).filter(([agent, metadata]) =>
     metadata === null ? agents[agent] === undefined : JSON.stringify(metadata) !== JSON.stringify(agents[agent]),

@@ -10,8 +10,6 @@ import { applyLaunchable } from '../instances/launch-failures.ts';
 import { noteSent } from '../instances/migrations.ts';
 import { applyReport, applyResult } from '../instances/results.ts';
 import type { MessageBody, MessageOf, MessageType } from '../messages.ts';
-import { plannedRevision } from '../state/cluster-state.ts';
-import { abortPlan, goesAsPlanned } from '../state/follow-ups.ts';
 import { isAdmitted } from './admission.ts';
 import { applyDescribed } from './agent-metadata.ts';
 import { applyWitness } from './arbitration.ts';
@@ -42,13 +40,6 @@ import { isAccessCommand } from './users.ts';
 
 /** Applies `body`. The messages that synchronize the members are handled in `sync/` and change nothing here. */
 export function applyMessage(context: ApplyContext, body: MessageBody): void {
-  const { state } = context;
-  const planned = plannedRevision(state);
-  apply(context, body);
-  if (plannedRevision(state) !== planned && !goesAsPlanned(body)) abortPlan(state);
-}
-
-function apply(context: ApplyContext, body: MessageBody): void {
   if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'continue') return;
   if (body.type === 'digest' || body.type === 'resync') return;
   if (body.type === 'incidents') context.state.minorRevisions.alerts += 1;

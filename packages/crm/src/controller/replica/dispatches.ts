@@ -8,17 +8,14 @@ import { beginOperation, cancelMonitor } from '../instances/operations.ts';
 import { operationsOnOnlineNodes } from '../instances/queries.ts';
 import type { Dispatch, MessageOf } from '../messages.ts';
 import { noTransition, plannedRevision, versionOf } from '../state/cluster-state.ts';
-import { isAbortedSince, replaceFollowUps } from '../state/follow-ups.ts';
 import { writeEntry, writeTrigger } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 import { dropRemovedResources } from './obsolete-records.ts';
 import { startAgain } from './restarts.ts';
 
-/** Begins the next actions of a plan. Its follow-ups are dropped if the plan was aborted after it was made. */
+/** Begins the next actions of a plan. */
 export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
   const { state } = context;
-  const { followUps } = dispatch;
-  const isCurrent = !isAbortedSince(state, dispatch);
   const cause = announce(context, dispatch);
   for (const key of dispatch.clearFailCounts) clearFailures(instanceRecord(state, key));
   for (const key of dispatch.reprobes) sendEvent(instanceRecord(state, key), 'REPROBE');
@@ -28,7 +25,6 @@ export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
     instanceRecord(state, key).needsStopNotification = false;
   }
   for (const operation of dispatch.operations) beginOperation(context, operation, cause);
-  if (followUps !== null && isCurrent) replaceFollowUps(state, followUps);
   for (const node of dispatch.shutdowns) {
     suspectUnprobed(context, node);
     context.consequences.push({ type: 'shut-down', node });

@@ -9,7 +9,6 @@ import { expireOwnership } from '../instances/ownership.ts';
 import type { Summary } from '../messages.ts';
 import { isMember, isOnline } from '../nodes/node-machine.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import { abortPlan } from '../state/follow-ups.ts';
 import { writeEntry, writeTrigger } from '../state/journal.ts';
 import { type Agreed, isMajority, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { enterArbitration } from './arbitration.ts';
@@ -81,7 +80,6 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   // write must not reject them now. The partition's role was determined above, from the node list before them.
   if (!agreement.live) commitProposals(context);
   state.revision += 1;
-  abortPlan(state);
   state.settled = false;
   determineDc(state, writer);
   decideProposals(context);

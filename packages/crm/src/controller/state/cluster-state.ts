@@ -30,14 +30,7 @@ import {
 } from '../../schema-parts.ts';
 import { Described } from '../agent-messages.ts';
 import { Instance } from '../instances/instance.ts';
-import {
-  BootstrapRecord,
-  ComponentRecord,
-  FollowUp,
-  LineageEntry,
-  NotificationProgress,
-  Observed,
-} from '../messages.ts';
+import { BootstrapRecord, ComponentRecord, LineageEntry, NotificationProgress, Observed } from '../messages.ts';
 import { AccessRecord } from '../nodes/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../nodes/node-machine.ts';
 import { Arbitration } from '../witness/terms.ts';
@@ -266,8 +259,6 @@ const Transition = Type.Object({
   announcedTriggerSeq: NumOrNull,
   /** The event log entry of the last announced plan, while its work is in progress. */
   transitionSeq: NumOrNull,
-  /** The operations that start once operations in flight have succeeded; see `follow-ups.ts`. */
-  followUps: ReadonlyList(FollowUp),
   /** The progress of clone notifications. */
   notifications: Type.Array(NotificationProgress),
   moves: Type.Array(MoveRequest),
@@ -324,8 +315,6 @@ export const ClusterState = Type.Object({
   instances: Type.Array(Instance),
   /** Increases with each recorded result, and orders the history records. */
   callId: Num,
-  /** The `plannedRevision` at which a plan was last aborted. */
-  abortedAt: Num,
   /** The node on which each resource last ran, by the resource name in `instances`. */
   lastNode: Table(Text),
   /** Where each promotable resource was last promoted. */
@@ -352,7 +341,6 @@ export const noTransition = (): Transition => ({
   triggerSeq: null,
   announcedTriggerSeq: null,
   transitionSeq: null,
-  followUps: [],
   notifications: [],
   moves: [],
   restarts: [],
@@ -391,7 +379,6 @@ export function emptyState(): ClusterState {
     formerNodes: [],
     instances: [],
     callId: 0,
-    abortedAt: 0,
     lastNode: {},
     lastPromoted: {},
     devices: {},

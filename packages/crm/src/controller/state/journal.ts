@@ -6,7 +6,6 @@ import { calendarFields } from '@nyx/scheduler';
 import type { JournalEntry } from '../../contract/journal.ts';
 import { type ClusterEvent, kindOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
-import { abortPlan } from './follow-ups.ts';
 
 /** The author of an entry and the time by its clock, both taken from the message that is being applied. */
 export interface Writer {
@@ -63,12 +62,8 @@ export function reusableSeq(written: readonly StoredEntry[], adopted: readonly S
   return differing < 0 ? (written.at(-1)?.seq ?? 0) : (written[differing - 1]?.seq ?? 1) - 1;
 }
 
-/**
- * Aborts the current plan, records the entry `seq` as the trigger of the next one, and marks the cluster as not
- * settled.
- */
+/** Records the entry `seq` as the trigger of the next plan, and marks the cluster as not settled. */
 export function trigger(state: ClusterState, seq: number): void {
-  abortPlan(state);
   state.transition.triggerSeq = seq;
   state.settled = false;
 }

@@ -1,55 +1,12 @@
-/**
- * Tests that a plan's next action starts as soon as the previous result arrives, unless an operator has cancelled it in
- * the meantime.
- */
-import type { ClusterCommand, Effects, InputBody } from '@nyx/crm/core';
+/** Tests how a transition continues after each result, a failure, the loss of the DC or an operator's command. */
+import type { ClusterCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
-import type { ManagedChecker } from '../../src/managed/checkers/checker.ts';
-import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 import { GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
-
-/** Records which input triggered each start and stop. */
-class Reasons implements ManagedChecker {
-  readonly property = 'no property: this checker only records';
-  evaluations = 0;
-  readonly lines: string[] = [];
-
-  onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
-    for (const work of effects.agents) {
-      if (work.type !== 'execute' || work.operation.operation === 'monitor') continue;
-      const { operation, resource } = work.operation;
-      this.lines.push(
-        `${operation} ${resource} ${host.name}: ${input.type === 'message' ? input.body.type : input.type}`,
-      );
-    }
-  }
-}
-
-const observed = (cluster: Scene): Reasons => {
-  const reasons = new Reasons();
-  cluster.cluster.addChecker(reasons);
-  return reasons;
-};
 
 const [first = '', second = '', last = ''] = GROUP;
 
 describe('the next action of a plan', () => {
-  it('is triggered by the previous result when a group moves to another node', () => {
-    const cluster = Scene.started();
-    const reasons = observed(cluster);
-    cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
-    cluster.settle();
-    expect(reasons.lines).toEqual([
-      `stop ${last} node-1: dispatch`,
-      `stop ${second} node-1: result`,
-      `stop ${first} node-1: result`,
-      `start ${first} node-2: result`,
-      `start ${second} node-2: result`,
-      `start ${last} node-2: result`,
-    ]);
-  });
-
   it('is logged with its node and the plan that caused it', () => {
     const cluster = Scene.started();
     cluster.lose('node-1');
