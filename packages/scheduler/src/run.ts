@@ -15,6 +15,7 @@ import { addOrderConstraints, orderAntiColocated } from './constraints/order.ts'
 import { addTicketConstraints } from './constraints/ticket.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
 import { applyOrderings } from './ordering/apply.ts';
+import { keepOrder } from './ordering/keep-order.ts';
 import { orderProbes } from './ordering/probes.ts';
 import { propagateOrders } from './ordering/propagate.ts';
 import { buildCluster } from './state/build-cluster.ts';
@@ -46,5 +47,6 @@ export function run(model: ClusterModel, placementRules?: PlacementRules): Clust
   applyOrderings(cluster);
   orderProbes(cluster);
   propagateOrders(cluster);
+  if (model.keepsOrder) keepOrder(cluster);
   return cluster;
 }

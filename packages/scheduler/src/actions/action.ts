@@ -59,7 +59,6 @@ export function newAction(
     expectedExitCode: 0,
     inGraph: false,
     inFlight: false,
-    inFlightOnly: false,
   };
   cluster.actions.push(action);
   if (resource) addToResource(resource, action);

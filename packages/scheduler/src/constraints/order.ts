@@ -30,7 +30,8 @@ const INVERSE: Readonly<Record<OrderedOperation, OrderedOperation>> = {
   demote: 'promote',
 };
 
-const invert = (operation: OrderedOperation): OrderedOperation => INVERSE[operation];
+/** Returns the operation that undoes `operation`. */
+export const invert = (operation: OrderedOperation): OrderedOperation => INVERSE[operation];
 
 /** Adds an ordering, plus the equivalent orderings for the case that either resource is live-migrated. */
 export function order(cluster: Cluster, first: OrderEnd, then: OrderEnd, flags: number, id = 'internal'): void {
@@ -83,7 +84,8 @@ function flagsOf(kind: OrderKind, firstAction: OrderedOperation, symmetry: Symme
 const flagsDown = (kind: OrderKind): number =>
   kind === 'mandatory' ? ORDER.ordered | ORDER.thenForbidsMigration : ORDER.ordered;
 
-const isSymmetric = (constraint: OrderConstraint | OrderSetConstraint): boolean =>
+/** True if the constraint also orders the opposite operations, in reverse. */
+export const isSymmetric = (constraint: OrderConstraint | OrderSetConstraint): boolean =>
   constraint.kind !== 'serialize' && (constraint.symmetrical ?? true);
 
 export function addOrderConstraints(cluster: Cluster): void {

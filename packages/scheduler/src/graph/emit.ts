@@ -69,6 +69,9 @@ export function emitGraph(cluster: Cluster): TransitionGraph {
 const waitsForRoom = ({ flags, action }: Relation): boolean =>
   flags === ORDER.ifOnSameNodeOrTarget && action.resource === null;
 
+/** True if the opposite order would do as well. */
+const onlySerializes = ({ flags }: Relation): boolean => flags === (ORDER.ordered | ORDER.serialize);
+
 /** Returns a unique ID for each action, by index. A duplicate ID gets a numeric suffix, such as `web_start_0@n1#1`. */
 function uniqueIds(actions: readonly Action[]): readonly string[] {
   const used = new Map<string, number>();
@@ -98,7 +101,7 @@ function ordersAmong(actions: readonly Action[]): readonly Pair[] {
     for (const relation of action.before) {
       const first = places.get(relation.action);
       if (first === undefined || !isOrderingEffective(action, relation)) continue;
-      const yields = waitsForRoom(relation) || waitsForMigrated(relation);
+      const yields = waitsForRoom(relation) || waitsForMigrated(relation) || onlySerializes(relation);
       pairs.push({ first, then, yields, vital: isVital(relation.action, action) });
     }
     if (!hasInFlight) return;
@@ -194,7 +197,6 @@ function describe(cluster: Cluster, action: Action, id: string): GraphAction {
     meta: isOperation ? { ...resource.meta, ...settings?.meta } : {},
     digests: carriesDigest ? digestsFor(cluster, resource, node, action.task, action.intervalMs) : null,
     inFlight: action.inFlight,
-    inFlightOnly: action.inFlight && has(action, ACTION.optional),
     failureIgnored: kind === 'notify',
     priority: action.priority,
     reason: action.reason,

@@ -41,7 +41,8 @@ export function isOrderingEffective(then: Action, relation: Relation): boolean {
     // A resource on a guest node cannot be ordered before that guest's own container.
     if (first.node.remote?.container === then.resource) return false;
   }
-  const runnable = has(first, ACTION.runnable);
+  // An operation in flight is running, even if this plan could not begin it.
+  const runnable = first.inFlight || has(first, ACTION.runnable);
   if (!runnable && (flags & ~ENTAILS_NOTHING) === 0) return false;
   if (!runnable && flags & ORDER.minRunnable) return false;
   if (flags & ORDER.unmigratableThenBlocks && !runnable) return false;

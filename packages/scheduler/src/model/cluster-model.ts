@@ -130,6 +130,14 @@ export interface ClusterModel {
    */
   readonly startsDespiteLostNodes?: boolean;
   /**
+   * If true, groups and order constraints hold from one plan to the next, whatever is in flight, and a dependent restarts
+   * whenever it loses its prerequisite (`ordering/keep-order.ts`). By default, as in Pacemaker, a plan relies on being
+   * carried out whole.
+   */
+  readonly keepsOrder?: boolean;
+  /** Instances whose node cannot launch their agent, named as in the operation history. `keepsOrder` exempts them. */
+  readonly unlaunchable?: readonly { readonly resource: string; readonly node: string }[];
+  /**
    * Active instances that count as unmanaged while their node is online, because the unmanaged resource `dependent`
    * needs them there. Each is named as in the operation history.
    */

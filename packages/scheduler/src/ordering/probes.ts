@@ -20,7 +20,8 @@ export function orderProbes(cluster: Cluster): void {
   orderStops(cluster);
 }
 
-const probesOf = (resource: Resource): readonly Action[] =>
+/** Returns the probes that the plan has for a primitive. */
+export const probesOf = (resource: Resource): readonly Action[] =>
   resource.actions.filter((action) => action.task === 'monitor' && action.intervalMs === 0 && action.node !== null);
 
 /**

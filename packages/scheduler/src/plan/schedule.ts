@@ -147,11 +147,6 @@ export interface GraphAction {
    * does.
    */
   readonly inFlight: boolean;
-  /**
-   * True if the plan does not require the action. It is in the graph only because it is in flight and other actions
-   * must wait for it.
-   */
-  readonly inFlightOnly: boolean;
   /** If true, the transition continues after a failure of this action as if it had succeeded. */
   readonly failureIgnored: boolean;
   readonly priority: number;

@@ -294,8 +294,6 @@ export interface Action {
   inGraph: boolean;
   /** True if the operation is already executing. */
   inFlight: boolean;
-  /** True if the action is in the graph only because it is already executing. */
-  inFlightOnly: boolean;
 }
 
 /** One side of an ordering: an existing action, or an operation of a resource. */

@@ -115,6 +115,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
     constraints: constraintModels(state, configuration),
     startsDespiteLostNodes: true,
+    keepsOrder: true,
     overrides: state.committed.overrides,
     restarting: state.transition.restarts.map(({ resource }) => resource),
     tickets: ticketModels(state.agentAttributes),

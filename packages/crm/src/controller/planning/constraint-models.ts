@@ -29,6 +29,7 @@ import { isDiscoveryDisabled } from './discovery.ts';
 import { unpromotableVolumes } from './unpromotable-volumes.ts';
 
 type Constraints = ClusterModel['constraints'];
+type OrderedStep = OrderedStage['steps'][number];
 
 export const constraintModels = (state: ClusterState, configuration: ClusterConfiguration): Constraints => ({
   locations: locations(state, configuration),
@@ -174,10 +175,23 @@ function colocation(constraint: ConstraintConfiguration): readonly ColocationCon
   ];
 }
 
-/** Orders each step after each step of the previous stage. */
+/** Orders each step after each step of the previous stage or, with `serialize`, after every step before it. */
 function orders(constraint: ConstraintConfiguration): Constraints['orders'] {
   if (constraint.kind !== 'order') return [];
   const { id, stages, strictness: kind, symmetrical } = constraint;
+  const between = (first: OrderedStep, then: OrderedStep): OrderConstraint => ({
+    id,
+    first: first.resource,
+    firstAction: first.action,
+    then: then.resource,
+    thenAction: then.action,
+    kind,
+    symmetrical,
+  });
+  if (kind === 'serialize') {
+    const steps = stages.flatMap((stage) => stage.steps);
+    return steps.flatMap((first, index) => steps.slice(index + 1).map((then) => between(first, then)));
+  }
   return stages.slice(1).flatMap((stage, index): Constraints['orders'] => {
     const before = stages[index] ?? stage;
     if (before.isOneEnough && before.steps.length > 1) {
@@ -185,18 +199,7 @@ function orders(constraint: ConstraintConfiguration): Constraints['orders'] {
       return [{ id, kind, symmetrical, sets }];
     }
     return before.steps.flatMap((first) =>
-      stage.steps.map(
-        (then): OrderConstraint => ({
-          id,
-          first: first.resource,
-          firstAction: first.action,
-          then: then.resource,
-          thenAction: then.action,
-          kind,
-          symmetrical,
-          ...(before.isOneEnough ? { requireAll: false } : {}),
-        }),
-      ),
+      stage.steps.map((then) => ({ ...between(first, then), ...(before.isOneEnough ? { requireAll: false } : {}) })),
     );
   });
 }

@@ -9,11 +9,11 @@ import type { Partition } from '../authority/authority.ts';
 import { awaitsAccess } from '../fencing/access.ts';
 import type { InstanceKey } from '../instances/instance.ts';
 import { makesRun, mayRunAt, mayRunOn, stateOf } from '../instances/queries.ts';
-import type { ConfiguredState } from '../state/cluster-state.ts';
+import { type ConfiguredState, onlineNames } from '../state/cluster-state.ts';
 import { drainingNodes } from './draining.ts';
 import { assumingUnchanged } from './instance-model.ts';
 import { sourcesFirst } from './migration-stops.ts';
-import { readyActions } from './next-steps.ts';
+import { readyActions, type Shortcut } from './next-steps.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
 import { awaitsReprobe } from './reprobe-waits.ts';
 import {
@@ -88,6 +88,25 @@ export interface GateResult {
   readonly unconfirmed: readonly InstanceKey[];
 }
 
+/** Returns the waits of the plan that do not apply, because safety or availability outranks the order. */
+function shortcutsOf({ state, configuration, model }: GateInput): readonly Shortcut[] {
+  const restartInPlace: Shortcut = {
+    isFor: (action) => restartsInPlace(state, configuration, action),
+    skips: ({ kind, operation }) => kind === 'fence' && operation !== 'on',
+  };
+  // Another partition may take over at any time, so a node without quorum never delays its stops for another node.
+  const stopsWithoutQuorum = (mustStopWithoutQuorum(model) ? onlineNames(state) : []).map(
+    (name): Shortcut => ({
+      isFor: ({ kind, node }) => (kind === 'stop' || kind === 'demote') && node === name,
+      skips: ({ node }) => node !== name,
+    }),
+  );
+  return [restartInPlace, ...stopsWithoutQuorum];
+}
+
+const mustStopWithoutQuorum = ({ quorate, options: { noQuorumPolicy } }: ClusterModel): boolean =>
+  !quorate && (noQuorumPolicy === 'stop' || noQuorumPolicy === 'demote');
+
 /** Runs the ready actions of a plan through all gates. */
 export function runGates(input: GateInput): GateResult {
   const { state, configuration, plan } = input;
@@ -96,7 +115,7 @@ export function runGates(input: GateInput): GateResult {
     ...expiredStops(state, configuration, plan),
   ];
   const held: GateResult['held'][number][] = [];
-  let passed = readyActions(plan, (action) => restartsInPlace(state, configuration, action));
+  let passed = readyActions(plan, shortcutsOf(input));
   for (const gate of Object.keys(GATES) as GateName[]) {
     const before = passed;
     passed = GATES[gate](before, input, unconfirmed);

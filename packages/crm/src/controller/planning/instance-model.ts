@@ -12,7 +12,7 @@ import {
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { Instance, InstanceKey, OperationInFlight } from '../instances/instance.ts';
 import { PENDING_EXIT_CODE, readDigests } from '../instances/operations.ts';
-import { isSuspected, makesRun } from '../instances/queries.ts';
+import { isSuspected, launchFailures, makesRun } from '../instances/queries.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 
 /** Parses the agent of a resource. Its name was validated when the configuration was read. */
@@ -25,11 +25,12 @@ export function resourceAgent(name: string): ResourceAgent {
 export function instanceModels(
   state: ClusterState,
   configuration: ClusterConfiguration,
-): Pick<ClusterModel, 'history' | 'suspected' | 'failCounts'> {
+): Pick<ClusterModel, 'history' | 'suspected' | 'unlaunchable' | 'failCounts'> {
   const online = new Set(onlineNames(state));
   return {
     history: state.instances.flatMap((instance) => historyModel(configuration, instance, online) ?? []),
     suspected: state.instances.filter(isSuspected).map(({ resource, node }) => ({ resource, node })),
+    unlaunchable: launchFailures(state).map(({ resource, node }) => ({ resource, node })),
     failCounts: state.instances.flatMap(failCountModels),
   };
 }

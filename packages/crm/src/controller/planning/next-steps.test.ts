@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readyActions } from './next-steps.ts';
 
 const action = (id: number, kind: GraphAction['kind']): GraphAction =>
-  ({ id: String(id), kind, inFlight: false, inFlightOnly: false }) as GraphAction;
+  ({ id: String(id), kind, inFlight: false }) as GraphAction;
 
 /** Generates acyclic graphs of real actions and pseudo-actions. Edges lead from lower to higher IDs. */
 const graphs = fc

@@ -9,39 +9,35 @@ import type { GraphAction, Schedule, SummaryEntry } from '@nyx/scheduler';
 import { type ClusterConfiguration, nameInState } from '../../configuration/index.ts';
 import type { PlanAnnouncement } from '../../reporting/plan-events.ts';
 
-/**
- * Returns the real actions that can begin now, in the plan's order. `needsNoFencing` selects the actions that may begin
- * even though the plan orders them after fencing.
- */
-export function readyActions(
-  plan: Schedule,
-  needsNoFencing: (action: GraphAction) => boolean = () => false,
-): readonly GraphAction[] {
-  const waits = waitingActions(plan, (action) => !isPseudoAction(action));
-  const isFencing = ({ kind, operation }: GraphAction): boolean => kind === 'fence' && operation !== 'on';
-  const waitsForWork = waitingActions(plan, (action) => !isPseudoAction(action) && !isFencing(action));
+/** The actions that `isFor` selects need not wait for those that `skips` selects, although the plan orders them first. */
+export interface Shortcut {
+  readonly isFor: (action: GraphAction) => boolean;
+  readonly skips: (action: GraphAction) => boolean;
+}
+
+/** Returns the real actions that can begin now, in the plan's order. */
+export function readyActions(plan: Schedule, shortcuts: readonly Shortcut[] = []): readonly GraphAction[] {
+  const waits = waitingActions(plan, () => false);
+  const shorter = shortcuts.map(({ isFor, skips }) => ({ isFor, waits: waitingActions(plan, skips) }));
   return plan.graph.actions.filter(
     (action) =>
       !isPseudoAction(action) &&
       !action.inFlight &&
-      !action.inFlightOnly &&
-      (!waits.has(action.id) || (!waitsForWork.has(action.id) && needsNoFencing(action))),
+      (!waits.has(action.id) || shorter.some((each) => !each.waits.has(action.id) && each.isFor(action))),
   );
 }
 
 /** Notifications count as pseudo-actions here. A plan does not know which were sent, so `notifications.ts` tracks them. */
 const isPseudoAction = ({ kind }: GraphAction): boolean => kind === 'pseudo' || kind === 'notify';
 
-/** Returns the ids of the actions that are ordered after unfinished work. */
-function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean): ReadonlySet<string> {
-  const pseudo = new Set(plan.graph.actions.filter(isPseudoAction).map(({ id }) => id));
-  const successors = Map.groupBy(plan.graph.edges, ({ first }) => first);
+/** Returns the ids of the actions that are ordered, on any path, after a real action that is not skipped. */
+function waitingActions({ graph }: Schedule, skips: Shortcut['skips']): ReadonlySet<string> {
+  const successors = Map.groupBy(graph.edges, ({ first }) => first);
   const waits = new Set<string>();
-  const open = plan.graph.actions.filter(isWork).map(({ id }) => id);
+  const open = graph.actions.filter((action) => !isPseudoAction(action) && !skips(action)).map(({ id }) => id);
   for (const id of open) {
     for (const { then } of successors.get(id) ?? []) {
-      // Propagate only through pseudo-actions. Real actions were in `open` from the beginning.
-      if (!waits.has(then) && pseudo.has(then)) open.push(then);
+      if (!waits.has(then)) open.push(then);
       waits.add(then);
     }
   }

@@ -1,0 +1,136 @@
+/**
+ * Translates groups, ordered clones and order constraints into relations between primitives, with the meaning that
+ * `docs/reference/configuration.md` gives them. `ordering/keep-order.ts` enforces the relations.
+ */
+
+import type { OrderConstraint, OrderedOperation, OrderSetConstraint } from '../model/constraint.ts';
+import { type Cluster, primitivesOf, type Resource, topOf, wholeTree } from '../state/cluster.ts';
+import { namedResource } from './named-resource.ts';
+import { invert, isSymmetric } from './order.ts';
+
+/** The operation that gives a resource the role which it needs or provides. */
+export type RisingOperation = 'start' | 'promote';
+
+/** The dependents may have their role only while one alternative of the prerequisite has its role. */
+export interface Dependency {
+  /** Each alternative is a primitive or the members of a group. A clone has one alternative for each instance. */
+  readonly alternatives: readonly (readonly Resource[])[];
+  readonly first: RisingOperation;
+  readonly dependents: readonly Resource[];
+  readonly then: RisingOperation;
+  /** True if only an alternative on the dependent's own node counts. */
+  readonly isLocal: boolean;
+  /** False if a dependent needs the prerequisite only to begin its role, and not to keep it. */
+  readonly isSymmetric: boolean;
+}
+
+/** One operation of some primitives. */
+export interface Step {
+  readonly primitives: readonly Resource[];
+  readonly operation: OrderedOperation;
+}
+
+/** Two steps that never run at the same time. `isSerialized` is true if no other ordering decides which comes first. */
+export interface Exclusion {
+  readonly steps: readonly [Step, Step];
+  readonly isSerialized: boolean;
+}
+
+/** One ordering of a constraint. Any one of `firsts` is enough. */
+interface Link {
+  readonly constraint: OrderConstraint | OrderSetConstraint;
+  readonly firsts: readonly Resource[];
+  readonly firstAction: OrderedOperation;
+  readonly dependent: Resource;
+  readonly thenAction: OrderedOperation;
+}
+
+function linksOf(cluster: Cluster, constraint: Link['constraint']): readonly Link[] {
+  const named = (ids: readonly string[]): readonly Resource[] => ids.flatMap((id) => namedResource(cluster, id) ?? []);
+  if (!('sets' in constraint)) {
+    const { firstAction, thenAction } = constraint;
+    const firsts = named([constraint.first]);
+    return named([constraint.then]).map((dependent) => ({ constraint, firsts, firstAction, dependent, thenAction }));
+  }
+  return constraint.sets.flatMap((set, index) => {
+    const before = constraint.sets[index - 1];
+    if (!before) return [];
+    const actions = { firstAction: before.action ?? 'start', thenAction: set.action ?? 'start' };
+    const all = named(before.resources);
+    return (before.requireAll ? all.map((each) => [each]) : [all]).flatMap((firsts) =>
+      named(set.resources).map((dependent) => ({ constraint, firsts, dependent, ...actions })),
+    );
+  });
+}
+
+const allLinks = (cluster: Cluster): readonly Link[] =>
+  cluster.model.constraints.orders.flatMap((constraint) => linksOf(cluster, constraint));
+
+const isRising = (operation: OrderedOperation): operation is RisingOperation =>
+  operation === 'start' || operation === 'promote';
+
+/** Returns the dependencies of groups and mandatory orders. Those on unmanaged resources are left out. */
+export const dependenciesOf = (cluster: Cluster): readonly Dependency[] => [
+  ...cluster.resources.flatMap(wholeTree).flatMap(withinGroup),
+  ...allLinks(cluster).flatMap(ofLink),
+];
+
+function withinGroup(group: Resource): readonly Dependency[] {
+  if (group.kind !== 'group') return [];
+  const members = group.children.filter(({ managed }) => managed);
+  const operations: readonly RisingOperation[] = topOf(group).clone?.promotable ? ['start', 'promote'] : ['start'];
+  return members.slice(1).flatMap((member, index) =>
+    operations.map((operation) => ({
+      alternatives: [members.slice(index, index + 1)],
+      first: operation,
+      dependents: [member],
+      then: operation,
+      isLocal: false,
+      isSymmetric: true,
+    })),
+  );
+}
+
+function ofLink({ constraint, firsts, firstAction: first, dependent, thenAction: then }: Link): readonly Dependency[] {
+  if (constraint.kind !== 'mandatory' || !isRising(first) || !isRising(then)) return [];
+  const alternatives = firsts.flatMap((each) => (each.clone ? each.children : [each])).map(membersThatCount);
+  if (!alternatives.flat().some(({ managed }) => managed)) return [];
+  const needsOne = 'sets' in constraint || constraint.requireAll === false;
+  const isPaired = firsts.every(({ clone }) => clone?.min === 0) && dependent.clone?.interleave === true;
+  // Only some nodes have a promoted instance, so a promotion is never paired by node.
+  const isLocal = isPaired && !needsOne && first === 'start';
+  const dependents = primitivesOf(dependent).filter(({ managed }) => managed);
+  return [{ alternatives, first, dependents, then, isLocal, isSymmetric: isSymmetric(constraint) }];
+}
+
+/** The cluster starts a group without its unmanaged members, so they count only if there are no others. */
+function membersThatCount(resource: Resource): readonly Resource[] {
+  const members = primitivesOf(resource);
+  return members.some(({ managed }) => managed) ? members.filter(({ managed }) => managed) : members;
+}
+
+/** Returns the exclusions of ordered clones, of `serialize`, and of mandatory orders that name a stop or demotion. */
+export const exclusionsOf = (cluster: Cluster): readonly Exclusion[] => [
+  ...cluster.resources.filter(({ clone }) => clone?.ordered).flatMap(withinClone),
+  ...allLinks(cluster).flatMap(exclusionsOfLink),
+];
+
+const withinClone = (clone: Resource): readonly Exclusion[] =>
+  (['start', 'stop', 'promote', 'demote'] as const).map((operation) => {
+    const step = { primitives: primitivesOf(clone), operation };
+    return { steps: [step, step], isSerialized: false };
+  });
+
+function exclusionsOfLink({ constraint, firsts, firstAction, dependent, thenAction }: Link): readonly Exclusion[] {
+  const isSerialized = constraint.kind === 'serialize';
+  if (constraint.kind === 'optional' || (!isSerialized && isRising(firstAction) && isRising(thenAction))) return [];
+  const between = (first: OrderedOperation, then: OrderedOperation): Exclusion => ({
+    steps: [
+      { primitives: firsts.flatMap(primitivesOf), operation: first },
+      { primitives: primitivesOf(dependent), operation: then },
+    ],
+    isSerialized,
+  });
+  const inverse = isSymmetric(constraint) ? [between(invert(firstAction), invert(thenAction))] : [];
+  return [between(firstAction, thenAction), ...inverse];
+}

@@ -1,0 +1,184 @@
+/**
+ * Makes order constraints hold over a sequence of plans, each of which is computed while operations are in flight and
+ * knows nothing of the plans before it. See `docs/decisions/0043-order-without-memory.md`.
+ *
+ * A prerequisite changes only while its dependents are down. A *change* is a planned action or an operation in flight.
+ * An instance is *steady* if it has the required role and no change. Then:
+ *
+ * 1. A dependent goes down unless an instance of its prerequisite is steady.
+ * 2. It goes down before the prerequisite changes, even if the change is a start. So every later plan sees the same
+ *    reason for the restart, until the dependent has stopped.
+ * 3. It comes up after the prerequisite has changed.
+ */
+
+import { actionsOn, clearFlag, has, orderActions } from '../actions/action.ts';
+import { ACTION, ORDER } from '../actions/flags.ts';
+import { awaitedProbe } from '../actions/in-flight.ts';
+import {
+  type Dependency,
+  dependenciesOf,
+  type Exclusion,
+  exclusionsOf,
+  type RisingOperation,
+  type Step,
+} from '../constraints/dependencies.ts';
+import { invert } from '../constraints/order.ts';
+import type { ClusterModel } from '../model/cluster-model.ts';
+import { type Action, type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
+import { probesOf } from './probes.ts';
+import { propagateOrders } from './propagate.ts';
+
+/** Adds the restarts and orderings that the rules above require. Runs after all other orderings have been propagated. */
+export function keepOrder(cluster: Cluster): void {
+  const dependencies = dependenciesOf(cluster);
+  // Actions only become required or unrunnable, never the reverse, so this ends.
+  while (dependencies.filter(takeDependentsDown).length > 0) propagateOrders(cluster);
+  for (const dependency of dependencies) orderChanges(cluster, dependency);
+  for (const exclusion of exclusionsOf(cluster)) orderExclusion(cluster, exclusion);
+}
+
+/** Fencing implies the stops on an unclean node. A live migration changes nothing for other resources. */
+const isChange = (action: Action): boolean =>
+  action.inFlight ||
+  (has(action, ACTION.runnable) &&
+    !has(action, ACTION.optional | ACTION.migratable) &&
+    (!has(action, ACTION.pseudo) || action.node?.unclean === true));
+
+const changesOf = ({ primitives, operation }: Step): readonly Action[] =>
+  primitives.flatMap((primitive) => actionsOn(primitive, operation, null).filter(isChange));
+
+const nodesInRole = ({ role, runningOn }: Resource, operation: RisingOperation): readonly Node[] =>
+  operation === 'start' || role === ROLE.promoted ? runningOn : [];
+
+/** What the plan does with a prerequisite. */
+interface Prospect {
+  readonly changes: readonly Action[];
+  readonly probes: readonly Action[];
+  readonly steady: readonly { readonly node: Node; readonly members: readonly Resource[] }[];
+  /** The nodes on which an alternative has the role at the end of the plan. */
+  readonly future: readonly { readonly node: Node }[];
+}
+
+function prospectOf({ alternatives, first }: Dependency): Prospect {
+  const changesIn = (primitives: readonly Resource[]): readonly Action[] =>
+    [invert(first), first].flatMap((operation) => changesOf({ primitives, operation }));
+  const isSteady = (member: Resource, node: Node): boolean =>
+    nodesInRole(member, first).includes(node) && !changesIn([member]).some((change) => change.node === node);
+  const willHaveRole = (member: Resource, node: Node): boolean =>
+    member.assignedTo === node &&
+    member.nextRole >= (first === 'promote' ? ROLE.promoted : ROLE.started) &&
+    actionsOn(member, first, node).every((action) => has(action, ACTION.runnable));
+  return {
+    changes: alternatives.flatMap(changesIn),
+    probes: alternatives.flat().flatMap(probesOf),
+    steady: alternatives.flatMap((members) =>
+      (members[0]?.runningOn ?? [])
+        .filter((node) => members.every((member) => isSteady(member, node)))
+        .map((node) => ({ node, members })),
+    ),
+    future: alternatives.flatMap((members) => {
+      const node = members[0]?.assignedTo;
+      return node && members.every((member) => willHaveRole(member, node)) ? [{ node }] : [];
+    }),
+  };
+}
+
+/** Returns the part of a prospect that counts for a dependent on `node`. */
+function seenFrom({ isLocal }: Dependency, prospect: Prospect, node: Node | null): Prospect {
+  if (!isLocal) return prospect;
+  const here = <Each extends { readonly node: Node | null }>(all: readonly Each[]): readonly Each[] =>
+    all.filter((each) => each.node === node);
+  const { changes, probes, steady, future } = prospect;
+  return { changes: here(changes), probes: here(probes), steady: here(steady), future: here(future) };
+}
+
+/** Applies rule 1, and blocks the dependents of a prerequisite that will not be up. Returns true if it changed the plan. */
+function takeDependentsDown(dependency: Dependency): boolean {
+  const { dependents, then, isSymmetric } = dependency;
+  const prospect = prospectOf(dependency);
+  let isChanged = false;
+  const clear = (action: Action, flag: number): void => {
+    isChanged ||= has(action, flag);
+    clearFlag(action, flag);
+  };
+  // A probe may still find the prerequisite running.
+  const isInterrupted = ({ steady, probes }: Prospect): boolean => steady.length === 0 && probes.length === 0;
+  for (const dependent of dependents) {
+    const rising = actionsOn(dependent, then, null);
+    for (const up of rising.filter((action) => isSymmetric || !has(action, ACTION.optional))) {
+      const seen = seenFrom(dependency, prospect, up.node);
+      if (isInterrupted(seen) && seen.future.length === 0) clear(up, ACTION.runnable);
+    }
+    for (const node of isSymmetric ? nodesInRole(dependent, then) : []) {
+      const [down] = actionsOn(dependent, invert(then), node);
+      if (!down || !has(down, ACTION.optional)) continue;
+      // Propagation repeats a promotion without a demotion, and the next plan would not know that it is still due.
+      const isRepeated = rising.some((up) => up.node === node && isChange(up) && !up.inFlight);
+      if (!isRepeated && !isInterrupted(seenFrom(dependency, prospect, node))) continue;
+      clear(down, ACTION.optional);
+      for (const up of rising) {
+        orderActions(down, up, ORDER.ordered | ORDER.firstImpliesThen);
+        up.reason ??= `required ${dependency.alternatives[0]?.[0]?.baseId} ${dependency.first}`;
+      }
+    }
+  }
+  return isChanged;
+}
+
+/** Applies rules 2 and 3. */
+function orderChanges(cluster: Cluster, dependency: Dependency): void {
+  const { dependents, then, isSymmetric } = dependency;
+  const prospect = prospectOf(dependency);
+  for (const up of changesOf({ primitives: dependents, operation: then })) {
+    orderAll(cluster, awaitedBeforeRising(cluster, seenFrom(dependency, prospect, up.node), up.node), [up]);
+  }
+  if (!isSymmetric || prospect.changes.length === 0) return;
+  for (const dependent of dependents) {
+    for (const down of changesOf({ primitives: [dependent], operation: invert(then) })) {
+      orderAll(cluster, [down], seenFrom(dependency, prospect, down.node).changes);
+    }
+    // A dependent that may be running is taken down, or left alone, once the probes have shown what is running.
+    const suspects = probesOf(dependent).filter((probe) => isListed(cluster.model.suspected, probe));
+    for (const node of [...nodesInRole(dependent, then), ...suspects.map((probe) => probe.node)]) {
+      const { steady, changes, probes } = seenFrom(dependency, prospect, node);
+      if (steady.length > 0 || changes.length === 0) continue;
+      if (node?.pending) orderAll(cluster, [awaitedProbe(cluster, dependent, node)], changes);
+      else if (!actionsOn(dependent, invert(then), node).some(isChange))
+        orderAll(cluster, [...probes, ...suspects.filter((probe) => probe.node === node)], changes);
+    }
+  }
+}
+
+/** Returns the actions of a prerequisite that a start or promotion on `node` waits for. */
+function awaitedBeforeRising(cluster: Cluster, prospect: Prospect, node: Node | null): readonly Action[] {
+  const { steady, changes, probes } = prospect;
+  if (steady.some((each) => !each.node.pending)) return changes.filter((change) => change.node === node);
+  // The manager that is absent may have been stopping the prerequisite.
+  const unconfirmed = steady.flatMap((each) => each.members.map((member) => awaitedProbe(cluster, member, each.node)));
+  return [...changes, ...probes, ...unconfirmed];
+}
+
+function orderExclusion(cluster: Cluster, { steps: [one, other], isSerialized }: Exclusion): void {
+  const [firsts, thens] = [changesOf(one), changesOf(other)];
+  const inFlight = (actions: readonly Action[]): readonly Action[] => actions.filter((action) => action.inFlight);
+  orderAll(cluster, inFlight(firsts), thens);
+  orderAll(cluster, inFlight(thens), firsts);
+  if (isSerialized) orderAll(cluster, firsts, thens, ORDER.ordered | ORDER.serialize);
+}
+
+/** Orders operations that an agent runs. An action whose agent cannot be launched would be awaited forever. */
+function orderAll(
+  { model }: Cluster,
+  firsts: readonly Action[],
+  thens: readonly Action[],
+  flags: number = ORDER.ordered,
+): void {
+  for (const first of firsts) {
+    if (!first.inFlight && (has(first, ACTION.pseudo) || isListed(model.unlaunchable, first))) continue;
+    for (const then of thens) if (!has(then, ACTION.pseudo)) orderActions(first, then, flags);
+  }
+}
+
+const isListed = (instances: ClusterModel['suspected'], { resource, node }: Action): boolean =>
+  instances?.some((each) => each.node === node?.name && [resource?.id, resource?.baseId].includes(each.resource)) ??
+  false;
