@@ -210,6 +210,10 @@ const InstanceLists = Type.Object({
 export type InstanceLists = Static<typeof InstanceLists>;
 
 const NotifiedOperation = OneOf('start', 'stop', 'promote', 'demote');
+export type NotifiedOperation = Static<typeof NotifiedOperation>;
+
+/** An operation on a clone instance, with the lists that its notifications carry. */
+export const NotifiedEvent = Type.Object({ operation: NotifiedOperation, lists: InstanceLists });
 
 /** The progress of a clone's notifications; see `planning/notifications.ts`. */
 export const NotificationProgress = Type.Object({

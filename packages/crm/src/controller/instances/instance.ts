@@ -17,7 +17,7 @@ import {
   TextOrNull,
   Texts,
 } from '../../schema-parts.ts';
-import { CloneFacts, type DispatchedOperation, Operation } from '../messages.ts';
+import { CloneFacts, type DispatchedOperation, NotifiedEvent, Operation } from '../messages.ts';
 import { INSTANCE_STATES, type InstanceEvent, isBusy, nextState } from './instance-machine.ts';
 
 /** Identifies an instance. For a globally unique clone, `resource` includes the instance number (`web:1`). */
@@ -127,6 +127,10 @@ export const Instance = Type.Object({
   ownership: Type.Object({ start: Ownership, promote: Ownership }),
   /** The instance ended when its node was fenced, and the other instances of its clone have not been notified yet. */
   needsStopNotification: Flag,
+  /** The operation that the other instances are notified of if it succeeds. See `post-notifications.ts`. */
+  unannounced: Nullable(NotifiedEvent),
+  /** The post-notifications that the running instance has yet to get, oldest first. */
+  dueNotifications: ReadonlyList(NotifiedEvent),
   /** How the node detects a crash between monitors, and whether the OCF script or the built-in agent runs the resource. */
   detection: TextOrNull,
   implementation: TextOrNull,
@@ -164,6 +168,8 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
     beforeOperation: null,
     ownership: { start: 'none', promote: 'none' },
     needsStopNotification: false,
+    unannounced: null,
+    dueNotifications: [],
     detection: null,
     implementation: null,
   };
@@ -208,7 +214,11 @@ export function sendEvent(instance: Instance, event: InstanceEvent): void {
   if (event === 'NODE_JOINED' && instance.startedWith?.isAssumed) instance.startedWith = null;
   // A busy instance gets its next state from the result, but a cleanup still has to discard the failures before it.
   if (state === 'unknown' || state === 'fabricFenced' || (event === 'REPROBE' && isBusy(state))) resetHistory(instance);
-  if (event === 'NODE_FENCED' || event === 'NODE_FABRIC_FENCED') endOnFailPolicies(instance);
+  if (instance.startedWith === null) instance.dueNotifications = [];
+  if (event === 'NODE_FENCED' || event === 'NODE_FABRIC_FENCED') {
+    endOnFailPolicies(instance);
+    instance.unannounced = null;
+  }
 }
 
 /** Returns the instance to its state before `operation`, which never reached its agent. */
@@ -216,6 +226,7 @@ export function revertOperation(instance: Instance, { kind }: OperationInFlight)
   const before = instance.beforeOperation;
   if (before === null || kind === 'monitor' || kind === 'probe') return;
   instance.beforeOperation = null;
+  instance.unannounced = null;
   instance.state = before.state;
   instance.isConfirmedUnpromoted = before.isConfirmedUnpromoted;
   if (kind === 'start') instance.startedWith = before.startedWith;

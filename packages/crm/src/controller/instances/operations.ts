@@ -28,6 +28,7 @@ import {
 } from './instance.ts';
 import type { InstanceEvent } from './instance-machine.ts';
 import { updateOwnership } from './ownership.ts';
+import { expectOutcome, noteOutcome } from './post-notifications.ts';
 import { makesRun } from './queries.ts';
 
 /** The event that each kind of operation sends when it begins. */
@@ -75,6 +76,7 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   instance.pending = event === null ? [...instance.pending, inFlight] : [inFlight];
   if (event !== null) sendEvent(instance, event);
   if (event === 'START') setStartParameters(instance, dispatched);
+  expectOutcome(instance, dispatched);
   if (kind === 'migrateTo') expectMigration(context, dispatched);
   context.consequences.push({ type: 'execute', node: node.name, operation: inFlight });
 }
@@ -181,6 +183,7 @@ type RecordingContext = Pick<ApplyContext, 'state' | 'configuration' | 'writer'>
 export function recordEnd(context: RecordingContext, instance: Instance, ended: Ended, blame: Blame): void {
   const event = eventOf(ended);
   if (event !== null) sendEvent(instance, event);
+  noteOutcome(context.state, context.configuration, instance);
   // The scheduler probes an instance only while it has no history.
   if (instance.state === 'unknown') return;
   // A successful start shows that no earlier failure keeps the resource off this node.

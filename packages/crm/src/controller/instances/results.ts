@@ -32,6 +32,7 @@ import {
   operationParameters,
   recordEnd,
 } from './operations.ts';
+import { noteNotified } from './post-notifications.ts';
 import { mayRun, operationsInFlight } from './queries.ts';
 
 /** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
@@ -47,6 +48,7 @@ export function applyResult(context: ApplyContext, result: Result): void {
   // The result of a notification is only logged.
   const ended = endedOperation(context, operation, { ...result, status: status === 'not-launched' ? 'error' : status });
   if (operation.kind === 'notify') {
+    noteNotified(instance, operation);
     writeEnd(context, operation, ended, result, null);
     return;
   }

@@ -129,15 +129,16 @@ function operationOf(input: DispatchInput, action: GraphAction): DispatchedOpera
   };
 }
 
-/** Returns the clone details that are passed to the agent, if any. `event` is the subject of a notification. */
+/** Returns the clone details that are passed to the agent, if any. `notification` is set if the operation is one. */
 function cloneContext(
   { state, configuration, plan, step }: DispatchInput,
   clone: CloneConfiguration | null,
   place: InstanceKey,
-  event: NonNullable<DispatchedOperation['notify']>['event'],
+  notification: InstanceNotification | null,
 ): Pick<DispatchedOperation, 'clone' | 'notify'> {
   if (clone === null) return { clone: null, notify: null };
-  const lists = step.notifications.find((notice) => notice.clone === clone.id)?.lists;
+  const lists = (notification ?? step.notifications.find((notice) => notice.clone === clone.id))?.lists;
+  const event = notification && { type: notification.type, operation: notification.operation };
   return {
     clone: cloneFacts(configuration, clone, isNotified(state, clone), place, plan),
     notify: lists ? { lists, event } : null,
@@ -146,7 +147,7 @@ function cloneContext(
 
 /** A notification uses the agent and parameters that the instance was started with. */
 function notificationOf(input: DispatchInput, notification: InstanceNotification): DispatchedOperation | null {
-  const { clone, resource, node, type, operation } = notification;
+  const { clone, resource, node } = notification;
   const { state, configuration } = input;
   const start = startParametersOf(findInstance(state, resource, node));
   const placed = primitiveOf(configuration, resource);
@@ -170,7 +171,7 @@ function notificationOf(input: DispatchInput, notification: InstanceNotification
     digest: null,
     asStarted: false,
     migration: null,
-    ...cloneContext(input, clone, { resource, node }, { type, operation }),
+    ...cloneContext(input, clone, { resource, node }, notification),
   };
 }
 

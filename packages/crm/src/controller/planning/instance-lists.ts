@@ -5,17 +5,10 @@
  * when the work on the clone began, so that an agent can see, for example, which instance a promotion replaces.
  */
 
-import type { GraphAction, ResourceAssignment, Schedule } from '@nyx/scheduler';
+import type { ResourceAssignment, Schedule } from '@nyx/scheduler';
 import { type CloneConfiguration, type ClusterConfiguration, instanceCount } from '../../configuration/index.ts';
 import type { InstanceKey } from '../instances/instance.ts';
-import type { CloneFacts, InstanceLists } from '../messages.ts';
-
-/** The operations that cause clone notifications, in the order in which they run. */
-export const NOTIFIED_OPERATIONS = ['demote', 'stop', 'start', 'promote'] as const;
-export type NotifiedOperation = (typeof NOTIFIED_OPERATIONS)[number];
-
-export const isNotifiedOperation = (kind: GraphAction['kind']): kind is NotifiedOperation =>
-  (NOTIFIED_OPERATIONS as readonly string[]).includes(kind);
+import type { CloneFacts, InstanceLists, NotifiedOperation } from '../messages.ts';
 
 /** Returns the clone details for the instance on the node. `resource` is its name in the plan or in the state. */
 export function cloneFacts(

@@ -2,7 +2,8 @@
  * Schedules clone notifications.
  *
  * A round covers one kind of operation: all active instances get a pre-notification, the operations run, and all active
- * instances get a post-notification. Fencing a node counts as a stop of its instances, with only a post-notification.
+ * instances get a post-notification if one has succeeded. An instance that cannot receive it then gets it in a later
+ * round. Fencing a node counts as a stop of its instances, with only a post-notification.
  *
  * Plans are recomputed after each step and do not know which notifications were sent, so rounds are part of the
  * replicated state. A clone has one round at a time, and its other work waits. Later actions in the plan wait too,
@@ -16,18 +17,16 @@ import {
   namesInState,
   placedPrimitives,
 } from '../../configuration/index.ts';
-import type { Instance, InstanceKey } from '../instances/instance.ts';
-import { instanceHistory, mayRun, operationsInFlight } from '../instances/queries.ts';
-import type { NotificationProgress } from '../messages.ts';
+import { findInstance, type Instance, type InstanceKey } from '../instances/instance.ts';
+import { isNotifiedOperation } from '../instances/post-notifications.ts';
+import { mayRun, operationsInFlight } from '../instances/queries.ts';
+import type { InstanceLists, NotificationProgress, NotifiedOperation } from '../messages.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
-import {
-  continueLists,
-  isNotifiedOperation,
-  listsOf,
-  NOTIFIED_OPERATIONS,
-  type NotifiedOperation,
-} from './instance-lists.ts';
+import { continueLists, listsOf } from './instance-lists.ts';
+
+/** The order in which the operations of a clone run. */
+const ROUNDS: readonly NotifiedOperation[] = ['demote', 'stop', 'start', 'promote'];
 
 /** A notification to send to one instance. */
 export interface InstanceNotification {
@@ -36,6 +35,7 @@ export interface InstanceNotification {
   readonly node: string;
   readonly type: 'pre' | 'post';
   readonly operation: NotifiedOperation;
+  readonly lists: InstanceLists;
 }
 
 export interface NotificationStep {
@@ -119,7 +119,8 @@ const notifyAll = (
   { clone, recipients }: CloneWork,
   type: InstanceNotification['type'],
   operation: NotifiedOperation,
-): readonly InstanceNotification[] => recipients.map((place) => ({ clone, ...place, type, operation }));
+  lists: InstanceLists,
+): readonly InstanceNotification[] => recipients.map((place) => ({ clone, ...place, type, operation, lists }));
 
 const carryOut = (
   notice: Omit<NotificationProgress, 'round'>,
@@ -133,7 +134,7 @@ const carryOut = (
 
 /** Advances a round. Returns `null` if the plan no longer contains the announced operations. */
 function advanceRound(part: CloneWork, known: NotificationProgress, round: Round): CloneStep | null {
-  const { state, names, wanted, recipients } = part;
+  const { state, names, wanted } = part;
   const { operation, phase, instances } = round;
   const isBusy = operationsInFlight(state).some(
     ({ kind, resource, node }) =>
@@ -145,14 +146,8 @@ function advanceRound(part: CloneWork, known: NotificationProgress, round: Round
     const actions = wanted.filter((action) => action.kind === operation && isAnnounced(action));
     return actions.length > 0 ? carryOut(known, operation, actions) : null;
   }
-  if (
-    phase === 'meanwhile' &&
-    recipients.length > 0 &&
-    instances.some((place) => hasSucceeded(state, operation, place))
-  ) {
-    const after: NotificationProgress = { ...known, round: { ...round, phase: 'after' } };
-    return { notice: after, toSend: notifyAll(part, 'post', operation), begun: [] };
-  }
+  const due = dueNotifications(part);
+  if (due.length > 0) return { notice: { ...known, round: { ...round, phase: 'after' } }, toSend: due, begun: [] };
   // This plan still treats the round's operations as in flight, so the next plan decides what follows.
   return { notice: { ...known, round: null }, toSend: [], begun: [] };
 }
@@ -161,8 +156,14 @@ function beginNext(part: CloneWork, known: NotificationProgress | null): CloneSt
   const { state, configuration, plan, clone, names, wanted, recipients } = part;
   const { triggerSeq } = state.transition;
   const before = known?.triggerSeq === triggerSeq ? known : null;
+  const late = dueNotifications(part);
+  if (late[0]) {
+    const round: Round = { operation: late[0].operation, phase: 'after', instances: [] };
+    const lists = before?.lists ?? listsOf(configuration, clone, plan);
+    return { notice: { clone: clone.id, triggerSeq, lists, round }, toSend: late, begun: [] };
+  }
   const fenced = recipients.length === 0 ? [] : instancesWhere(state, names, (each) => each.needsStopNotification);
-  const operation = NOTIFIED_OPERATIONS.find((kind) => wanted.some((action) => action.kind === kind));
+  const operation = ROUNDS.find((kind) => wanted.some((action) => action.kind === kind));
   if (operation === undefined && fenced.length === 0)
     return { notice: before && { ...before, round: null }, toSend: [], begun: [] };
   const now = listsOf(configuration, clone, plan);
@@ -170,13 +171,13 @@ function beginNext(part: CloneWork, known: NotificationProgress | null): CloneSt
   if (fenced.length > 0 || operation === undefined) {
     const notice = { clone: clone.id, triggerSeq, lists: { ...lists, stop: [...lists.stop, ...fenced] } };
     const round: Round = { operation: 'stop', phase: 'after', instances: fenced };
-    return { notice: { ...notice, round }, toSend: notifyAll(part, 'post', 'stop'), begun: [] };
+    return { notice: { ...notice, round }, toSend: notifyAll(part, 'post', 'stop', notice.lists), begun: [] };
   }
   const notice = { clone: clone.id, triggerSeq, lists };
   const actions = wanted.filter(({ kind }) => kind === operation);
   if (recipients.length === 0) return carryOut(notice, operation, actions);
   const round: Round = { operation, phase: 'before', instances: placesOfActions(actions) };
-  return { notice: { ...notice, round }, toSend: notifyAll(part, 'pre', operation), begun: [] };
+  return { notice: { ...notice, round }, toSend: notifyAll(part, 'pre', operation, lists), begun: [] };
 }
 
 const placesOfActions = (actions: readonly GraphAction[]): InstanceKey[] =>
@@ -184,12 +185,14 @@ const placesOfActions = (actions: readonly GraphAction[]): InstanceKey[] =>
     recordedAs === null || node === null ? [] : [{ resource: recordedAs, node }],
   );
 
-/** Whether the operation has succeeded on the instance. */
-const hasSucceeded = (state: ClusterState, operation: NotifiedOperation, { resource, node }: InstanceKey): boolean =>
-  instanceHistory(state, resource, node).some(
-    (record) =>
-      record.operation === operation && record.status === 'done' && record.exitCode === record.expectedExitCode,
-  );
+/** Returns the oldest due post-notification of each instance that can receive one now. */
+const dueNotifications = ({ state, clone, recipients }: CloneWork): readonly InstanceNotification[] =>
+  recipients.flatMap((place) => {
+    const instance = findInstance(state, place.resource, place.node);
+    const due = instance?.dueNotifications[0];
+    const isIdle = instance?.pending.every(({ kind }) => kind === 'monitor');
+    return due && isIdle ? [{ clone, ...place, type: 'post', ...due }] : [];
+  });
 
 /** The instances that can receive notifications. */
 const activeInstances = (state: ClusterState, names: ReadonlySet<string>): readonly InstanceKey[] =>

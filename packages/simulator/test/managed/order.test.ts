@@ -1,0 +1,115 @@
+/** Tests that order constraints, restarts and notifications hold while plans change during slow operations. */
+import { describe, expect, it } from 'vitest';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const DUMMY = '{ agent: ocf:heartbeat:Dummy }';
+const SLOW_MS = 3000;
+const DB = `db: ${DUMMY}`;
+const APP = `app: { group: { worker: ${DUMMY}, front: ${DUMMY} } }`;
+const promotable = (settings = ''): string =>
+  `db: { promotable: { ${settings} }, primitive: { agent: ocf:heartbeat:Stateful } }`;
+const PROMOTED_ON_2 = [
+  'locate: promoted db, prefer: node-2, score: 500',
+  'locate: promoted db, prefer: node-3, score: 200',
+];
+
+/** Returns a settled cluster of three nodes in which the operations in `slow`, such as `stop db`, take seconds. */
+function started(resources: readonly string[], constraints: readonly string[], slow: readonly string[]) {
+  const lines = resources.map((resource) => `  ${resource}\n`).join('');
+  const notifications: string[] = [];
+  const cluster = Scene.started({
+    nodeCount: 3,
+    document: document(`${lines}constraints: [${constraints.map((each) => `{ ${each} }`).join(', ')}]\n`, 3),
+    agent: ({ operation, resource, notify }, node) => {
+      if (notify?.event) notifications.push(`${notify.event.type}-${notify.event.operation} ${node}`);
+      return slow.includes(`${operation} ${resource}`) ? { durationMs: SLOW_MS } : null;
+    },
+  });
+  const from = cluster.log.length;
+  notifications.length = 0;
+  const changes = (): string[] =>
+    cluster.log.slice(from).filter((line) => /^(?!notify).* (db|worker|front) /.test(line));
+  const untilBegun = (line: string): void => cluster.runUntil(() => changes().includes(line), 30_000, line);
+  return { cluster, changes, untilBegun, notifications };
+}
+
+const STOP_APP = ['stop front node-1', 'stop worker node-1'];
+const START_APP = ['start worker node-1', 'start front node-1'];
+const APART = ['locate: app, prefer: node-1', 'locate: db, prefer: node-2', 'locate: db, prefer: node-3, score: 10'];
+
+describe('a dependent', () => {
+  it('waits for the stop of its prerequisite that an operator has called off', () => {
+    const { cluster, changes, untilBegun } = started([DB, APP], [...APART, 'order: [db, app]'], ['stop db']);
+    cluster.ask('node-1', { type: 'stop', resource: 'db' });
+    untilBegun('stop db node-2');
+    cluster.ask('node-1', { type: 'start', resource: 'db' });
+    cluster.settle();
+    expect(changes()).toEqual([...STOP_APP, 'stop db node-2', 'start db node-2', ...START_APP]);
+  });
+
+  it.each(['no manager', 'node-1', 'node-3'])(
+    'restarts after its prerequisite is lost, if %s restarts',
+    (restarted) => {
+      const { cluster, changes, untilBegun } = started([DB, APP], [...APART, 'order: [db, app]'], ['stop front']);
+      cluster.kill('node-2');
+      untilBegun('stop front node-1');
+      cluster.runUntil(() => cluster.fenced.length > 0);
+      if (restarted !== 'no manager') cluster.restartManager(restarted, 2 * SLOW_MS);
+      untilBegun('start front node-1');
+      expect(changes()).toEqual([...STOP_APP, 'start db node-3', ...START_APP]);
+    },
+  );
+
+  it('restarts when a promotion moves between two other nodes', () => {
+    const constraints = ['locate: app, prefer: node-1', ...PROMOTED_ON_2, 'order: [promote db, app]'];
+    const { cluster, changes } = started([promotable(), APP], constraints, []);
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });
+    cluster.settle();
+    expect(changes()).toEqual([...STOP_APP, 'demote db node-2', 'stop db node-2', 'promote db node-3', ...START_APP]);
+  });
+
+  it('keeps running while one alternative of `any` stays up, and restarts when both are interrupted', () => {
+    const constraints = [...APART, 'locate: cache, prefer: node-2', 'order: [{ any: [db, cache] }, app]'];
+    const { cluster, changes } = started([DB, APP, `cache: ${DUMMY}`], constraints, []);
+    cluster.ask('node-1', { type: 'restart', resource: 'db' });
+    cluster.settle();
+    expect(changes()).toEqual(['stop db node-2', 'start db node-2']);
+    cluster.lose('node-2');
+    expect(changes().slice(2)).toEqual([...STOP_APP, 'start db node-3', ...START_APP]);
+  });
+
+  it('does not delay the recovery of another dependent of the same prerequisite', () => {
+    const resources = [DB, `worker: ${DUMMY}`, `front: ${DUMMY}`];
+    const constraints = ['locate: [worker, front], prefer: node-1', 'order: [db, [worker, front]]'];
+    const { cluster, untilBegun } = started(resources, constraints, ['start worker']);
+    cluster.ask('node-1', { type: 'restart', resource: 'worker' });
+    untilBegun('start worker node-1');
+    cluster.ask('node-1', { type: 'restart', resource: 'front' });
+    untilBegun('start front node-1');
+    expect(cluster.placeOf('worker')).toBeNull();
+  });
+});
+
+describe('a post-notification', () => {
+  it.each(['node-1', 'node-3'])('reaches every instance although the manager of %s exits meanwhile', (restarted) => {
+    const { cluster, untilBegun, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, ['promote db']);
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });
+    untilBegun('promote db node-3');
+    cluster.restartManager(restarted, 2 * SLOW_MS);
+    cluster.runFor(3 * SLOW_MS);
+    cluster.settle();
+    const posts = notifications.filter((line) => line.startsWith('post-promote'));
+    expect(posts.toSorted()).toEqual(['post-promote node-1', 'post-promote node-3']);
+  });
+
+  it('is not sent for an operation that was announced and then canceled', () => {
+    const { cluster, changes, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, ['notify db']);
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });
+    cluster.runUntil(() => notifications.length > 0);
+    cluster.ask('node-1', { type: 'unstandby', nodes: ['node-2'] });
+    cluster.settle();
+    expect(changes()).toEqual([]);
+    expect(notifications.filter((line) => !line.startsWith('pre-demote'))).toEqual([]);
+  });
+});
