@@ -7,6 +7,7 @@ import { sharedNames } from './rules/shared-names.ts';
 
 const CORE = 'packages/membership/src/core/ring/gather.ts';
 const CONTROLLER = 'packages/crm/src/controller/a.ts';
+const HISTORY = 'packages/simulator/src/history/a.ts';
 const REPLICA = 'packages/crm/src/controller/replica/a.ts';
 const SHELL = 'packages/membership/src/io/ring.ts';
 const TEST = 'packages/membership/src/core/ring/gather.test.ts';
@@ -52,6 +53,8 @@ const CAUGHT: readonly Case[] = [
   ],
   ['import-table', 'a status view in the state machine', REPLICA, "import { x } from '../../status/a.ts';"],
   ['import-table', 'the state in the catalog', 'packages/crm/src/reporting/a.ts', "import '../controller/a.ts';"],
+  ['import-table', 'the scheduler in the history checker', HISTORY, "import '@nyx/scheduler';"],
+  ['import-table', 'the simulator in the history checker', HISTORY, "import '../managed/a.ts';"],
   ['import-table', 'a dynamic import', 'packages/crm/src/a.ts', "\nconst x = import('@nyx/agents');", 2],
   ['import-table', 'an import() type', 'packages/crm/src/a.ts', "type X = import('@nyx/agents').X;"],
   ['core-rule', 'a Node.js module', CORE, "import { readFileSync } from 'node:fs';"],

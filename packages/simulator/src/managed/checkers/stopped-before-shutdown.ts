@@ -13,10 +13,13 @@ export class ResourcesStopBeforeShutdown implements ManagedChecker {
     this.evaluations++;
     const managed = managedResources(manager.core, name);
     const dependentsOf = stoppingBefore(manager.core.configuration);
-    // A failed operation, such as a probe that timed out, does not prove that the resource has stopped.
-    const failed = manager.core.state?.instances.filter(({ node, state }) => node === name && state === 'failed') ?? [];
+    // A failed operation, such as a probe that timed out, does not prove that the resource has stopped. And the cluster
+    // cannot know that a resource in maintenance mode has crashed, because it is not monitored.
+    const believed = manager.core.state.instances.filter(
+      ({ node, state }) => node === name && ['failed', 'started', 'promoted'].includes(state),
+    );
     const mayRun = (id: string): boolean =>
-      [...agents.active, ...failed.map(({ resource }) => resource)].some((name) => name.split(':')[0] === id);
+      [...agents.active, ...believed.map(({ resource }) => resource)].some((name) => name.split(':')[0] === id);
     // A resource cannot be stopped under an unmanaged one, which the node leaves running.
     const isNeeded = (resource: string): boolean =>
       dependentsOf(resource).some((dependent) => !managed.includes(dependent) && mayRun(dependent));
