@@ -8,10 +8,10 @@ const SLOW_MS = 3000;
 const DB = `db: ${DUMMY}`;
 const APP = `app: { group: { worker: ${DUMMY}, front: ${DUMMY} } }`;
 const promotable = (settings = ''): string =>
-  `db: { promotable: { ${settings} }, primitive: { agent: ocf:heartbeat:Stateful } }`;
+  `data: { promotable: { ${settings} }, primitive: { agent: ocf:heartbeat:Stateful } }`;
 const PROMOTED_ON_2 = [
-  'locate: promoted db, prefer: node-2, score: 500',
-  'locate: promoted db, prefer: node-3, score: 200',
+  'locate: promoted data, prefer: node-2, score: 500',
+  'locate: promoted data, prefer: node-3, score: 200',
 ];
 
 /** Returns a settled cluster of three nodes in which the operations in `slow`, such as `stop db`, take seconds. */
@@ -29,14 +29,14 @@ function started(resources: readonly string[], constraints: readonly string[], s
   const from = cluster.log.length;
   notifications.length = 0;
   const changes = (): string[] =>
-    cluster.log.slice(from).filter((line) => /^(?!notify).* (db|worker|front) /.test(line));
+    cluster.log.slice(from).filter((line) => /^(?!notify).* (db|data|worker|front) /.test(line));
   const untilBegun = (line: string): void => cluster.runUntil(() => changes().includes(line), 30_000, line);
   return { cluster, changes, untilBegun, notifications };
 }
 
 const STOP_APP = ['stop front node-1', 'stop worker node-1'];
 const START_APP = ['start worker node-1', 'start front node-1'];
-const APART = ['locate: app, prefer: node-1', 'locate: db, prefer: node-2', 'locate: db, prefer: node-3, score: 10'];
+const APART = ['locate: app, prefer: node-1', 'locate: db, prefer: node-2', 'locate: db, avoid: node-1'];
 
 describe('a dependent', () => {
   it('waits for the stop of its prerequisite that an operator has called off', () => {
@@ -62,16 +62,22 @@ describe('a dependent', () => {
   );
 
   it('restarts when a promotion moves between two other nodes', () => {
-    const constraints = ['locate: app, prefer: node-1', ...PROMOTED_ON_2, 'order: [promote db, app]'];
+    const constraints = ['locate: app, prefer: node-1', ...PROMOTED_ON_2, 'order: [promote data, app]'];
     const { cluster, changes } = started([promotable(), APP], constraints, []);
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });
     cluster.settle();
-    expect(changes()).toEqual([...STOP_APP, 'demote db node-2', 'stop db node-2', 'promote db node-3', ...START_APP]);
+    expect(changes()).toEqual([
+      ...STOP_APP,
+      'demote data node-2',
+      'stop data node-2',
+      'promote data node-3',
+      ...START_APP,
+    ]);
   });
 
   it('keeps running while one alternative of `any` stays up, and restarts when both are interrupted', () => {
-    const constraints = [...APART, 'locate: cache, prefer: node-2', 'order: [{ any: [db, cache] }, app]'];
-    const { cluster, changes } = started([DB, APP, `cache: ${DUMMY}`], constraints, []);
+    const constraints = [...APART, 'locate: queue, prefer: node-2', 'order: [{ any: [db, queue] }, app]'];
+    const { cluster, changes } = started([DB, APP, `queue: ${DUMMY}`], constraints, []);
     cluster.ask('node-1', { type: 'restart', resource: 'db' });
     cluster.settle();
     expect(changes()).toEqual(['stop db node-2', 'start db node-2']);
@@ -93,9 +99,11 @@ describe('a dependent', () => {
 
 describe('a post-notification', () => {
   it.each(['node-1', 'node-3'])('reaches every instance although the manager of %s exits meanwhile', (restarted) => {
-    const { cluster, untilBegun, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, ['promote db']);
+    const { cluster, untilBegun, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, [
+      'promote data',
+    ]);
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });
-    untilBegun('promote db node-3');
+    untilBegun('promote data node-3');
     cluster.restartManager(restarted, 2 * SLOW_MS);
     cluster.runFor(3 * SLOW_MS);
     cluster.settle();
@@ -104,7 +112,7 @@ describe('a post-notification', () => {
   });
 
   it('is not sent for an operation that was announced and then canceled', () => {
-    const { cluster, changes, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, ['notify db']);
+    const { cluster, changes, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, ['notify data']);
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });
     cluster.runUntil(() => notifications.length > 0);
     cluster.ask('node-1', { type: 'unstandby', nodes: ['node-2'] });
