@@ -37,7 +37,9 @@ export function planBoth(cib: string, nowMs: number): BothPlans {
     return { converted, document, outcome: errors.map(({ message }) => message).join('; ') };
   }
   const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
-  return { converted, document, outcome: { before: schedule(before), after: schedule(after) } };
+  // The comparison is about the translation, so both plans use Pacemaker's rules for ordering.
+  const outcome = { before: schedule(before), after: schedule({ ...after, keepsOrder: false }) };
+  return { converted, document, outcome };
 }
 
 /** Returns a plan's actions in an order that does not depend on constraint IDs. */
