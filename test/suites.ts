@@ -18,6 +18,8 @@ const SLOW: readonly string[] = [
   // Tests that are slow because they first build an installation or a library.
   'packages/crm/test/query-worker/installed-worker.test.ts',
   'packages/membership/test/packed-client.test.ts',
+  // Every routine procedure runs in dozens of simulated clusters.
+  'packages/simulator/test/managed/no-disturbance.test.ts',
   // The model checker needs a C compiler.
   'test/model/*.test.ts',
   // Slow tests that fuzz the membership protocol or run the simulator's command line.
