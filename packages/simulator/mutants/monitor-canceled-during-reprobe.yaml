@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/replica-of-unprobed-primary
 edits:
   - file: packages/crm/src/controller/planning/reprobe-waits.ts
     find: |
-      !(kind === 'cancel' && probed.length > 0)
+      'migrateTo', 'cancel'
     replace: |
-      true
+      'migrateTo'

@@ -12,7 +12,7 @@ const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>>
   'first-probes': t`the first probes of all resources have not finished`,
   exclusivity: t`the resource may still be running or promoted on another node`,
   unfencing: t`the node has not been unfenced`,
-  reprobe: t`the resources that were running on the node are being probed again`,
+  reprobe: t`resources that were running have not been probed again yet`,
   shutdown: t`the node may still be running resources`,
   'removal-order': t`a resource that was removed from the configuration has to stop first`,
   'migration-source': t`the resource has to stop on the source of its live migration first`,

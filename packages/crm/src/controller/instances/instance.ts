@@ -108,6 +108,8 @@ export const Instance = Type.Object({
   state: OneOf(...INSTANCE_STATES),
   /** Set from `started` or `stopped` on, until anything happens that could promote the instance. */
   isConfirmedUnpromoted: Flag,
+  /** Whether the instance was promoted when its role was last known. A guess for use while it is probed again. */
+  wasPromoted: Flag,
   /** `null` once the instance is confirmed stopped, and if it has never run on the node. */
   startedWith: Nullable(StartParameters),
   /** At most one operation that is not recurring, and the recurring monitors that await their first result. */
@@ -160,6 +162,7 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
     node,
     state: 'unknown',
     isConfirmedUnpromoted: false,
+    wasPromoted: false,
     startedWith: null,
     pending: [],
     history: [],
@@ -208,6 +211,7 @@ export function sendEvent(instance: Instance, event: InstanceEvent): void {
   if (state !== 'starting' && state !== 'stopping') {
     instance.isConfirmedUnpromoted = state === 'started' || state === 'stopped';
   }
+  instance.wasPromoted = state === 'promoted' || (instance.wasPromoted && !instance.isConfirmedUnpromoted);
   if (ENDS_PENDING.includes(event)) instance.pending = [];
   if (state === 'stopped' || event === 'NODE_FENCED') instance.startedWith = null;
   // On an online node, the state `unknown` blocks a start elsewhere by itself.

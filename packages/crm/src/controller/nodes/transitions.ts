@@ -3,7 +3,7 @@
 import { assertNever } from '@nyx/foundation';
 import { phrase } from '../../reporting/phrases.ts';
 import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-events.ts';
-import { fenceRaceWeights } from '../instances/queries.ts';
+import { fenceRaceWeights, mayRunOn } from '../instances/queries.ts';
 import { isNodeFabricFenced, sendAccessEvent } from '../replica/unfencing.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import { type ClusterState, isIncarnationFenced, type NodeRecord } from '../state/cluster-state.ts';
@@ -77,9 +77,13 @@ function enterLost(state: ClusterState, node: NodeRecord): void {
   if (isIncarnationFenced(node, node.incarnation)) sendNodeEvent(state, node, 'FENCED');
 }
 
+/** Whether the node was fenced, or has shut down without leaving an unmanaged resource running. */
+export const hasEndedResources = (state: ClusterState, { name, condition }: NodeRecord): boolean =>
+  condition === 'fenced' || (condition === 'left' && mayRunOn(state, name).length === 0);
+
 function enterGone(state: ClusterState, node: NodeRecord): void {
   update(node, { isOnRecord: false, hasMissedDeadline: false, uncertain: false });
-  state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
+  if (hasEndedResources(state, node)) state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
   endFencing(state, node.name);
 }
 

@@ -5,12 +5,11 @@ import {
   type ClusterModel,
   type FailCount,
   type OperationRecord,
-  parseScore,
   type ResourceAgent,
   type ResourceHistory,
 } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
-import type { Instance, InstanceKey, OperationInFlight } from '../instances/instance.ts';
+import { findInstance, type Instance, type InstanceKey, type OperationInFlight } from '../instances/instance.ts';
 import { PENDING_EXIT_CODE, readDigests } from '../instances/operations.ts';
 import { isSuspected, launchFailures, makesRun } from '../instances/queries.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
@@ -93,28 +92,12 @@ export function assumingUnchanged(
     instances.some((key) => key.resource === resource && key.node === node);
   const assumed = instances.map(({ resource, node }): ResourceHistory => {
     const entry = model.history.find((each) => each.resource === resource && each.node === node);
-    const assumedRole = state.lastPromoted[resource] === node ? 'Promoted' : 'Started';
+    const assumedRole = findInstance(state, resource, node)?.wasPromoted ? 'Promoted' : 'Started';
     return { ...entry, resource, node, operations: [], assumedRole };
   });
   return {
     ...model,
-    nodes: withPromotionScores(model.nodes, assumed),
     history: [...model.history.filter((entry) => !isAssumed(entry)), ...assumed],
     inFlight: model.inFlight.filter((action) => action.kind !== 'probe' || !isAssumed(action)),
   };
-}
-
-/**
- * A restart of `nyxd` clears the node's promotion scores, and the agent sets them again during the probe. Until then, an
- * instance that was promoted is assumed to score as high as any other.
- */
-function withPromotionScores(nodes: ClusterModel['nodes'], assumed: readonly ResourceHistory[]): ClusterModel['nodes'] {
-  const highest = (name: string): number =>
-    Math.max(1, ...nodes.map(({ transientAttributes }) => parseScore(transientAttributes[name] ?? '0') ?? 0));
-  return nodes.map((node) => {
-    const scores = assumed
-      .filter((entry) => entry.node === node.name && entry.assumedRole === 'Promoted')
-      .map(({ resource }) => [`master-${resource}`, String(highest(`master-${resource}`))]);
-    return { ...node, transientAttributes: { ...Object.fromEntries(scores), ...node.transientAttributes } };
-  });
 }

@@ -1,14 +1,19 @@
 /**
- * Decides which stops, demotions and cancellations of monitors wait for probes.
+ * Decides which actions wait until running instances have been probed again.
  *
- * While a running instance is being probed again, after a manager restart or a cleanup, the plan does not know where it
- * runs, so the resources that depend on it seem to have no valid node. A stop waits if the plan would not contain it
- * once the probes find everything unchanged. A stop for any other reason does not wait for a slow probe.
+ * While a node's manager or `nyxd` restarts, and after a cleanup, the plan does not know whether the instances still run.
+ * It would recover them, restart their dependents on every node, and give their places to other resources. So an action
+ * waits if the plan would not contain it once the nodes have returned and the probes have found everything unchanged.
+ * An action for any other reason does not wait.
  */
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
-import { mayRunAt } from '../instances/queries.ts';
+import { mayRunAt, mayRunOn } from '../instances/queries.ts';
+import { hasDeadline } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { assumingUnchanged } from './instance-model.ts';
+
+/** A cancellation of a monitor prepares a change of role. */
+const ENDING_KINDS: readonly GraphAction['kind'][] = ['stop', 'demote', 'migrateTo', 'cancel'];
 
 /** Returns a test of whether an action of `plan`, which was made from `model`, waits for a probe. */
 export function awaitsReprobe(
@@ -22,15 +27,24 @@ export function awaitsReprobe(
       ? [{ resource, node }]
       : [],
   );
+  // The wait is bounded, because each of these nodes is fenced if it does not return in time.
+  const returning = state.nodes
+    .filter((node) => hasDeadline(node) || (node.condition === 'lost' && node.backByMs > model.nowMs))
+    .map(({ name }) => name)
+    .filter((name) => mayRunOn(state, name).length > 0);
+  if (probed.length + returning.length === 0) return () => false;
+  const nodes = model.nodes.map((node) =>
+    returning.includes(node.name) ? { ...node, presence: 'member' as const } : node,
+  );
   // The second plan is made only if it is needed.
   let unchanged: Schedule | null = null;
   return ({ kind, recordedAs, node }) => {
-    const isStopOnProbedNode = (kind === 'stop' || kind === 'demote') && probed.some((key) => key.node === node);
-    // A cancellation prepares a change of role, which an unknown instance on any node can cause.
-    if (!isStopOnProbedNode && !(kind === 'cancel' && probed.length > 0)) return false;
-    unchanged ??= schedule(assumingUnchanged(model, state, probed));
+    // A resource that has to start anyway does not wait for a better node to return.
+    const isOnAnyNode = kind === 'start' || kind === 'promote';
+    if (!isOnAnyNode && !ENDING_KINDS.includes(kind)) return false;
+    unchanged ??= schedule(assumingUnchanged({ ...model, nodes }, state, probed));
     return !unchanged.graph.actions.some(
-      (other) => other.kind === kind && other.recordedAs === recordedAs && other.node === node,
+      (other) => other.kind === kind && other.recordedAs === recordedAs && (isOnAnyNode || other.node === node),
     );
   };
 }

@@ -8,7 +8,7 @@
 import { clearFailures, instancesOn } from '../instances/instance.ts';
 import { noteStateFromDisk } from '../instances/node-events.ts';
 import { mayRun } from '../instances/queries.ts';
-import { sendNodeEvent } from '../nodes/transitions.ts';
+import { hasEndedResources, sendNodeEvent } from '../nodes/transitions.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import { type ClusterState, findNode, isIncarnationFenced, noTransition } from '../state/cluster-state.ts';
 import { endFencing } from '../state/fencing-operation.ts';
@@ -19,13 +19,15 @@ import { determineDc, nodeRecord, type Presence } from './presence.ts';
 import { isNodeFabricFenced, sendAccessEvent } from './unfencing.ts';
 
 /** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
-export function applyArrival(state: ClusterState, arrival: Presence): void {
+export function applyArrival(state: ClusterState, arrival: Presence, boot: string | undefined): void {
   const node = nodeRecord(state, arrival.name, arrival.id);
-  // Failures belong to the incarnation in which they occurred, so a restart or reboot clears them.
   if (node.incarnation !== arrival.incarnation) {
-    for (const instance of instancesOn(state, node.name)) clearFailures(instance);
+    // Resources outlive a restart of `nyxd`. Their placement depends on failures and attributes, so these do too.
+    if (node.boot !== boot || hasEndedResources(state, node)) {
+      for (const instance of instancesOn(state, node.name)) clearFailures(instance);
+      state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
+    }
     node.backByMs = 0;
-    state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
     // Fencing requests were aimed at the previous incarnation.
     node.fenceRequests = [];
     // The node's replicated volumes are starting again, so their first reported state must not be logged as a change.

@@ -12,7 +12,7 @@ import { AttributeChange, type MessageOf } from '../messages.ts';
  * The owner and lifetime of an attribute.
  *
  * - `permanent`: a node attribute that survives restarts.
- * - `transient`: a node attribute that lasts until the node leaves, is fenced or restarts.
+ * - `transient`: a node attribute that lasts until the node reboots, is fenced, or leaves with all resources stopped.
  * - `private`: like `transient`, but invisible to plans.
  * - `capacity`: the capacity that a node offers to resources.
  * - `utilization`: the capacity that a resource uses.
@@ -66,7 +66,6 @@ export const withoutDelay = (table: AttributeTable, name: string): AttributeTabl
     return entry.value === null ? [] : [{ ...entry, planned: entry.value }];
   });
 
-/** Whether the attribute ends with its node's incarnation. */
 const endsWithNode = ({ scope }: AgentAttribute): boolean => scope === 'transient' || scope === 'private';
 
 export const withoutTransientOf = (table: AttributeTable, node: string): AttributeTable =>
