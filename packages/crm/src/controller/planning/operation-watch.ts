@@ -7,6 +7,7 @@
 
 import { phraseText } from '../../reporting/phrases.ts';
 import type { Effects } from '../effects.ts';
+import type { OperationInFlight } from '../instances/instance.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
@@ -16,6 +17,13 @@ const GRACE_MS = 60_000;
 
 const timerId = (operationId: string): string => `${TIMER_PREFIX}${operationId}`;
 
+/** A probe or monitor of a systemd unit waits beyond its timeout while the host restarts the unit. */
+function hostRestartMs({ agents }: ClusterState, { operation, agent }: OperationInFlight): number {
+  if (operation !== 'monitor' || agent.startsWith('ocf:')) return 0;
+  const steps = agents[agent]?.operations.filter(({ name }) => name === 'stop' || name === 'start') ?? [];
+  return steps.reduce((sum, { timeoutMs }) => sum + (timeoutMs ?? 0), 0);
+}
+
 export class OperationWatch {
   /** The timeout of each operation in flight, by operation id. */
   readonly #watched = new Map<string, number>();
@@ -23,9 +31,9 @@ export class OperationWatch {
   /** Arms a timer for each new operation in flight, and cancels the timers of operations that have ended. */
   reconcile(state: ClusterState, effects: Effects): void {
     const inFlight = new Map(
-      operationsInFlight(state).map(({ operationId, timeoutMs, options }) => [
-        operationId,
-        timeoutMs + (options?.startDelayMs ?? 0),
+      operationsInFlight(state).map((each) => [
+        each.operationId,
+        each.timeoutMs + (each.options?.startDelayMs ?? 0) + hostRestartMs(state, each),
       ]),
     );
     for (const id of this.#watched.keys()) if (!inFlight.has(id)) this.#drop(id, effects);
