@@ -99,6 +99,14 @@ describe('a minimal configuration', () => {
     expect(configurationOf(bytes)).toEqual(configurationOf(document()));
   });
 
+  test.each([
+    ['resource', document('resources: { constructor: { agent: "ocf:heartbeat:Dummy" } }')],
+    ['group member', document('resources: { web: { group: { valueOf: { agent: "ocf:heartbeat:Dummy" } } } }')],
+    ['node', document().replace('two:', 'constructor:')],
+  ])('may not name a %s after a property that every object has', (_, text) => {
+    expect(() => configurationOf(text)).toThrow('NYX_CONFIG_NAME');
+  });
+
   test('may have empty sections', () => {
     expect(configurationOf(document('resources:\nconstraints:\nalerts:\ndefaults:\n')).resources).toEqual([]);
   });

@@ -93,18 +93,20 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
 export const formLevel = (text: string, { form }: SchemaRule): number =>
   form === 'agent' && /^(systemd|service):.*:/.test(text) ? 5 : 1;
 
+/** Names are keys of JavaScript objects, each of which already has `constructor`, `__proto__` and a few more. */
+const isUsableKey = (text: string): boolean => !(text in Object.prototype);
+
 /**
  * True if `text` can be a node name. It must contain a letter, because JavaScript would reorder an all-digit object key
  * and so change the node order.
  */
-const isUsableNodeName = (text: string): boolean => isNodeName(text) && /[A-Za-z]/.test(text);
+const isUsableNodeName = (text: string): boolean => isNodeName(text) && /[A-Za-z]/.test(text) && isUsableKey(text);
 
-/** `__proto__` is rejected because it would get lost as a key of a JavaScript object. */
 const isUsableIdentifier = (text: string): boolean =>
-  isIdentifier(text) && text.length <= IDENTIFIER_LENGTH_MAX && text !== '__proto__';
+  isIdentifier(text) && text.length <= IDENTIFIER_LENGTH_MAX && isUsableKey(text);
 
 const isUsableAttribute = (text: string): boolean =>
-  /^[A-Za-z0-9_#][A-Za-z0-9_.:#-]*$/.test(text) && text.length <= IDENTIFIER_LENGTH_MAX && text !== '__proto__';
+  /^[A-Za-z0-9_#][A-Za-z0-9_.:#-]*$/.test(text) && text.length <= IDENTIFIER_LENGTH_MAX && isUsableKey(text);
 
 /** Parses a single word as a node name, and anything longer as a condition. Returns `null` if it is invalid. */
 export function nodesNamed(text: string): { readonly node: string } | { readonly condition: Condition } | null {

@@ -23,8 +23,8 @@ import {
   type WrittenMeta,
 } from '../../src/configuration/index.ts';
 
-const identifier = fc.stringMatching(/^[A-Za-z_][A-Za-z0-9_.-]{0,12}$/).filter((text) => text !== '__proto__');
-const hostName = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/).filter((text) => /[a-z]/.test(text));
+const identifier = fc.stringMatching(/^[A-Za-z_][A-Za-z0-9_.-]{0,12}$/).filter((text) => !(text in {}));
+const hostName = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/).filter((text) => /[a-z]/.test(text) && !(text in {}));
 
 /** Any parameter value without control characters, which a configuration file may not contain. */
 const verbatim = fc
@@ -135,7 +135,7 @@ const when = fc.uniqueArray(
   fc.record({ condition: fc.constantFrom(...TIMES), settings: fc.record(timed, { requiredKeys: [] }) }),
   { selector: ({ condition }) => conditionText(condition), minLength: 1 },
 );
-const attributeName = fc.stringMatching(/^[a-zA-Z0-9_#][a-zA-Z0-9_.:#-]{0,6}$/).filter((text) => text !== '__proto__');
+const attributeName = fc.stringMatching(/^[a-zA-Z0-9_#][a-zA-Z0-9_.:#-]{0,6}$/).filter((text) => !(text in {}));
 const quantities = fc.dictionary(attributeName, fc.nat(), { maxKeys: 2, noNullPrototype: true });
 const promotableMeta: fc.Arbitrary<WrittenMeta> = fc.record(
   { ...meta, targetRole: fc.constantFrom('Started' as const, 'Unpromoted' as const, 'Stopped' as const), when },
