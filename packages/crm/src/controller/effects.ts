@@ -246,6 +246,8 @@ export interface Effects {
   alerts: readonly AlertEffect[] | null;
   /** New entries of the event log, in order. */
   readonly journal: JournalEntry[];
+  /** Bugs in Nyx that the step has survived. The shell logs them, and the simulator fails. */
+  readonly bugs: string[];
   /** The cluster status may have changed. */
   statusChanged: boolean;
   /** Requests a `plan` input after the currently queued events have been handled. */
@@ -270,6 +272,7 @@ export const noEffects = (): Effects => ({
   attributesWritten: [],
   alerts: null,
   journal: [],
+  bugs: [],
   statusChanged: false,
   planWanted: false,
   leave: false,

@@ -1,8 +1,11 @@
 /**
  * Drives an xstate machine through its pure functions. Delays are returned as timers to arm, and custom actions as
  * requests to carry out. No actor runs, so xstate uses neither a clock nor randomness.
+ *
+ * An event without a transition changes nothing. Unless an active state lists it as harmless, it is also reported as a bug.
  */
 import {
+  type AnyMachineSnapshot,
   type AnyStateMachine,
   type EventFromLogic,
   type InputFrom,
@@ -22,6 +25,30 @@ export interface MachineStep<Machine extends AnyStateMachine> {
   readonly snapshot: SnapshotFrom<Machine>;
   readonly timers: readonly TimerEffect[];
   readonly requests: readonly string[];
+}
+
+/** The `meta` of a state: the events that it and its substates may ignore, each with the reason. */
+export type Harmless<Event extends string> = { readonly [Type in Event]?: string };
+
+/** Set only during `reportingUnexpectedEvents`, so that the functions that apply events need no parameter for it. */
+let reports: string[] | null = null;
+
+/** Runs the synchronous `work`, and adds a sentence to `list` for each unexpected event that a machine gets meanwhile. */
+export function reportingUnexpectedEvents(list: string[], work: () => void): void {
+  const outer = reports;
+  reports = list;
+  try {
+    work();
+  } finally {
+    reports = outer;
+  }
+}
+
+const isExpected = (snapshot: AnyMachineSnapshot, event: { readonly type: string }): boolean =>
+  snapshot.can(event) || Object.values(snapshot.getMeta()).some((harmless) => event.type in harmless);
+
+function reportUnexpected({ id }: AnyStateMachine, state: StateValue, event: string): void {
+  reports?.push(`the ${id} machine did not expect ${event} in the state ${JSON.stringify(state)}`);
 }
 
 interface ExecutableAction {
@@ -63,6 +90,7 @@ export function advance<Machine extends AnyStateMachine>(
   snapshot: SnapshotFrom<Machine>,
   event: EventFromLogic<Machine>,
 ): MachineStep<Machine> {
+  if (!isExpected(snapshot, event)) reportUnexpected(machine, (snapshot as AnyMachineSnapshot).value, event.type);
   const [next, actions] = transition(machine, snapshot, event);
   return read<Machine>(next, actions);
 }
@@ -75,20 +103,22 @@ export function advance<Machine extends AnyStateMachine>(
 export function transitionTable<State extends string, Event extends string>(
   machine: AnyStateMachine,
 ): (state: State, event: Event) => State {
-  const table = new Map<string, State>();
+  const table = new Map<string, { readonly next: State; readonly isExpected: boolean }>();
   const innermost = (value: StateValue | undefined): string =>
     typeof value === 'object' ? innermost(Object.values(value)[0]) : String(value);
-  return (state, event) => {
-    const key = `${state} ${event}`;
-    const known = table.get(key);
-    if (known !== undefined) return known;
+  const compute = (state: State, type: Event) => {
     const parents = machine.getStateNodeById(state).path.slice(0, -1);
     const value = parents.reduceRight<StateValue>((inner, parent) => ({ [parent]: inner }), state);
-    const [snapshot] = transition(machine, machine.resolveState({ value, context: {} }), { type: event });
-    const next = innermost(
-      machine.root.type === 'parallel' ? snapshot.value[String(parents[0])] : snapshot.value,
-    ) as State;
-    table.set(key, next);
-    return next;
+    const before = machine.resolveState({ value, context: {} });
+    const [after] = transition(machine, before, { type });
+    const next = innermost(machine.root.type === 'parallel' ? after.value[String(parents[0])] : after.value) as State;
+    return { next, isExpected: isExpected(before, { type }) };
+  };
+  return (state, event) => {
+    const key = `${state} ${event}`;
+    const entry = table.get(key) ?? compute(state, event);
+    table.set(key, entry);
+    if (!entry.isExpected) reportUnexpected(machine, state, event);
+    return entry.next;
   };
 }

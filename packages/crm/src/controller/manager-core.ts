@@ -26,6 +26,7 @@ import { mayRunSomething } from './instances/queries.ts';
 import { LocalRole } from './local-role/local-role.ts';
 import { localStatus, type StatusSources, statusInputOf } from './local-status.ts';
 import { LocalWorkHandler } from './local-work-handler.ts';
+import { reportingUnexpectedEvents } from './machine.ts';
 import { MemberReports } from './member-reports.ts';
 import type { Envelope } from './messages.ts';
 import { clusterModel } from './planning/cluster-model.ts';
@@ -94,10 +95,12 @@ export class ManagerCore {
     this.#nowMs = input.nowMs;
     this.#epochMs = input.epochMs;
     this.#effects = noEffects();
-    this.#replica.integrity.guard(`handling the input "${input.type}"`, () => this.#step(input));
-    // The watchdog rules apply even if the step has failed.
-    this.#replica.integrity.guard('using the witness', () => {
-      if (this.#witness.take(input, this.#effects)) this.#noteChange();
+    reportingUnexpectedEvents(this.#effects.bugs, () => {
+      this.#replica.integrity.guard(`handling the input "${input.type}"`, () => this.#step(input));
+      // The watchdog rules apply even if the step has failed.
+      this.#replica.integrity.guard('using the witness', () => {
+        if (this.#witness.take(input, this.#effects)) this.#noteChange();
+      });
     });
     this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
     return this.#effects;

@@ -252,6 +252,7 @@ class Manager implements RunningManager {
     this.#programs.take(effects.attributesWritten);
     if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
+    for (const bug of effects.bugs) this.#options.log.log('error', 'found a bug in Nyx; please report it', { bug });
     this.#localSync.apply(this.#core.configuration, () => this.#revisions());
     if (effects.planWanted) void this.#queuePlan();
     if (effects.statusChanged) this.#queueStatus();

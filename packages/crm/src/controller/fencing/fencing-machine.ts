@@ -7,6 +7,7 @@
  * machine adds the timing. When a step is due, it makes a request, and `fencing-reconciler.ts` sends the message.
  */
 import { assign, setup } from 'xstate';
+import type { Harmless } from '../machine.ts';
 import type { FencingPhase } from '../nodes/fencing-region.ts';
 import type { Turns } from './turns.ts';
 
@@ -144,9 +145,17 @@ export const fencingMachine = machineSetup.createMachine({
         SENT: '.awaitingDelivery',
         PLANNED: { actions: 'notePlan' },
       },
+      meta: {
+        POWER_KNOWN: 'No wait depends on the reply. The reconciler has already acted on an "off".',
+      } satisfies Harmless<FencingEvent['type']>,
       states: {
         idle: { description: 'The target has no fencing operation.' },
-        awaitingDelivery: { description: 'The DC has sent a step and waits for its delivery.' },
+        awaitingDelivery: {
+          description: 'The DC has sent a step and waits for its delivery.',
+          meta: { HEARD: 'The node that runs the agent cancels an attempt if the target responds.' } satisfies Harmless<
+            FencingEvent['type']
+          >,
+        },
         delayed: {
           description: "Waits for the grace period, this node's turn or the backoff, and queries the power status.",
           always: { guard: 'isDue', target: 'due' },
@@ -180,7 +189,11 @@ export const fencingMachine = machineSetup.createMachine({
           description: 'A fence agent is running. Its result changes the record.',
           on: { HEARD: { actions: 'remember' } },
         },
-        withoutDevice: { description: 'No usable device can fence the target.', after: { noDevice: 'due' } },
+        withoutDevice: {
+          description: 'No usable device can fence the target.',
+          after: { noDevice: 'due' },
+          meta: { HEARD: 'No attempt is due that the response could delay.' } satisfies Harmless<FencingEvent['type']>,
+        },
         awaitingTakeover: {
           description: 'Nyx has powered the target off, and powers it on after the takeover.',
           after: { takeover: 'powerOnDue' },

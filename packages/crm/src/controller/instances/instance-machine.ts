@@ -4,7 +4,7 @@
  * which failures can be ignored or expire.
  */
 import { createMachine } from 'xstate';
-import { transitionTable } from '../machine.ts';
+import { type Harmless, transitionTable } from '../machine.ts';
 
 export const INSTANCE_STATES = [
   'unknown',
@@ -53,6 +53,8 @@ export type InstanceEvent =
 
 const busy = (description: string, success: InstanceState) => ({ description, on: { SUCCEEDED: `#${success}` } });
 
+const LATE_MONITOR = 'A monitor has reported just before the operation ended it. The result of the operation is newer.';
+
 export const instanceMachine = createMachine({
   id: 'instance',
   types: {} as { events: { type: InstanceEvent } },
@@ -75,6 +77,9 @@ export const instanceMachine = createMachine({
         MIGRATION_SENT: '#receiving',
         REPROBE: '#unknown',
       },
+      meta: {
+        RESULTS_MISSED: 'The instance does not count as stopped, and is probed when its node rejoins.',
+      } satisfies Harmless<InstanceEvent>,
       states: {
         unknown: {
           id: 'unknown',
@@ -96,6 +101,13 @@ export const instanceMachine = createMachine({
     busy: {
       initial: 'starting',
       on: { FAILED: '#failed', RESULTS_MISSED: '#unknown' },
+      meta: {
+        REPROBE: 'The result of the operation shows the state.',
+        FOUND_STARTED: LATE_MONITOR,
+        FOUND_PROMOTED: LATE_MONITOR,
+        FOUND_NOT_RUNNING: LATE_MONITOR,
+        FOUND_FAILED: LATE_MONITOR,
+      } satisfies Harmless<InstanceEvent>,
       states: {
         starting: { id: 'starting', ...busy('A start or a migrate_from is in flight.', 'started') },
         stopping: { id: 'stopping', ...busy('A stop is in flight.', 'stopped') },
@@ -108,6 +120,10 @@ export const instanceMachine = createMachine({
       id: 'fabricFenced',
       description:
         'May be running, but its node has lost access to shared data, or has lost at the witness. Counts as stopped until the node rejoins.',
+      meta: {
+        REPROBE: 'The instance is probed when its node rejoins.',
+        RESULTS_MISSED: 'No operation can have given the node its access back.',
+      } satisfies Harmless<InstanceEvent>,
     },
   },
 });
@@ -117,5 +133,5 @@ const BUSY_STATES: ReadonlySet<string> = new Set(Object.keys(instanceMachine.sta
 /** Whether an operation that changes the instance is in flight in this state. */
 export const isBusy = (state: InstanceState): boolean => BUSY_STATES.has(state);
 
-/** Returns the state after an event. An event that has no meaning in the state leaves it unchanged. */
+/** Returns the state after an event. An event without a transition leaves it unchanged. */
 export const nextState = transitionTable<InstanceState, InstanceEvent>(instanceMachine);

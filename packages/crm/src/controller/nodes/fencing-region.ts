@@ -1,4 +1,5 @@
 /** The region of the node machine that tracks the fencing operation against the node. */
+import type { Harmless } from '../machine.ts';
 
 /** The phases in which the target still has to be fenced. */
 export const PENDING_PHASES = ['delayed', 'running', 'retrying', 'no-device'] as const;
@@ -38,7 +39,14 @@ export const fencingRegion = {
         'no-device': { id: 'no-device', description: 'No usable device can fence the node.' },
       },
     },
-    running: { id: 'running', description: 'Another node runs the fence agent.', on: UNTIL_RESULT },
+    running: {
+      id: 'running',
+      description: 'Another node runs the fence agent.',
+      on: UNTIL_RESULT,
+      meta: {
+        FENCING_CANCELED: 'The agent may have sent its order, so only its result ends the attempt.',
+      } satisfies Harmless<FencingPhaseEvent>,
+    },
     'powered-off': {
       id: 'powered-off',
       description: 'Nyx has powered the host off, and powers it on again after the takeover.',

@@ -5,7 +5,7 @@
  */
 
 import { createMachine } from 'xstate';
-import { transitionTable } from '../machine.ts';
+import { type Harmless, transitionTable } from '../machine.ts';
 import { type AccessEvent, type AccessPhase, accessRegion } from './access-region.ts';
 import { type FencingPhase, type FencingPhaseEvent, fencingRegion } from './fencing-region.ts';
 
@@ -42,9 +42,19 @@ export type ConditionEvent =
 
 const UNTIL_DEADLINE = { DEADLINE_MISSED: '#lost' } as const;
 
+const NOT_ACTIVE = 'A node that is gone or was never seen starts nothing until it joins.';
+
 const membershipRegion = {
   initial: 'never-seen',
   on: { ARRIVED: '#joining', FENCED: '#fenced' },
+  meta: {
+    MANAGER_EXITED: NOT_ACTIVE,
+    NOT_SEEN_YET: NOT_ACTIVE,
+    UNREACHABLE: NOT_ACTIVE,
+    SHUT_DOWN: NOT_ACTIVE,
+    REPORTED_FENCED: NOT_ACTIVE,
+    RECORD_OUTDATED: 'The record does not say that the node has left or was fenced.',
+  } satisfies Harmless<ConditionEvent>,
   states: {
     'never-seen': { id: 'never-seen', description: 'Has never been a member, so Nyx has started nothing there.' },
     active: {
@@ -63,7 +73,11 @@ const membershipRegion = {
           on: { CAUGHT_UP: '#online', ...UNTIL_DEADLINE },
         },
         online: { id: 'online', description: 'A member that runs resources.', on: { LEAVE_REQUESTED: '#leaving' } },
-        leaving: { id: 'leaving', description: 'Online, and shuts down once its resources have moved away.' },
+        leaving: {
+          id: 'leaving',
+          description: 'Online, and shuts down once its resources have moved away.',
+          meta: { LEAVE_REQUESTED: 'The request was repeated.' } satisfies Harmless<ConditionEvent>,
+        },
         'manager-gone': {
           id: 'manager-gone',
           description: 'Its ring responds but its manager is down. Its resources keep running and are not taken over.',
@@ -98,7 +112,7 @@ export const nodeMachine = createMachine({
   states: { membership: membershipRegion, fencing: fencingRegion, access: accessRegion },
 });
 
-/** Returns the condition after an event. An event that has no meaning in the condition leaves it unchanged. */
+/** Returns the condition after an event. An event without a transition leaves it unchanged. */
 export const nextCondition = transitionTable<NodeCondition, ConditionEvent>(nodeMachine);
 export const nextFencingPhase = transitionTable<FencingPhase, FencingPhaseEvent>(nodeMachine);
 export const nextAccessPhase = transitionTable<AccessPhase, AccessEvent>(nodeMachine);
@@ -118,4 +132,4 @@ export const isMember = (node: MaybeNode): boolean => node?.condition === 'joini
 
 /** Whether the cluster is waiting for the node to catch up, and declares it lost after a deadline. */
 export const hasDeadline = ({ condition }: WithCondition): boolean =>
-  nextCondition(condition, 'DEADLINE_MISSED') !== condition;
+  nodeMachine.getStateNodeById(condition).ownEvents.includes('DEADLINE_MISSED');

@@ -5,7 +5,7 @@
  * It does not wait for operations in flight.
  */
 import { createMachine } from 'xstate';
-import { transitionTable } from '../machine.ts';
+import { type Harmless, transitionTable } from '../machine.ts';
 
 export type PlanningState = 'idle' | 'due' | 'inTransit';
 export type PlanningEvent = 'CHANGED' | 'DISPATCHED' | 'DELIVERED' | 'NOTHING_READY' | 'EPOCH';
@@ -14,13 +14,20 @@ const transitionMachine = createMachine({
   id: 'transition',
   types: {} as { events: { type: PlanningEvent } },
   initial: 'idle',
+  meta: {
+    CHANGED: 'A plan is due already, or follows the delivery.',
+    EPOCH: 'Nothing is due or in transit.',
+  } satisfies Harmless<PlanningEvent>,
   states: {
     idle: { id: 'idle', on: { CHANGED: 'due' } },
     due: { id: 'due', on: { DISPATCHED: 'inTransit', NOTHING_READY: 'idle', EPOCH: 'idle' } },
-    // Changes in the meantime are covered by the plan that follows the delivery.
-    inTransit: { id: 'inTransit', on: { DELIVERED: 'due', EPOCH: 'idle' } },
+    inTransit: {
+      id: 'inTransit',
+      on: { DELIVERED: 'due', EPOCH: 'idle' },
+      meta: { DISPATCHED: 'The last of the deliveries ends the wait.' } satisfies Harmless<PlanningEvent>,
+    },
   },
 });
 
-/** Returns the state after an event. An event that has no meaning in the state leaves it unchanged. */
+/** Returns the state after an event. An event without a transition leaves it unchanged. */
 export const nextPlanningState = transitionTable<PlanningState, PlanningEvent>(transitionMachine);

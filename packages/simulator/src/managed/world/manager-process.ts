@@ -173,6 +173,8 @@ export class ManagerProcess {
     const { fault } = this.core;
     if (fault !== null && !this.toleratesFaults)
       throw new Violation('no manager finds its state inconsistent or throws', `${fault.reason}\n${fault.stack}`);
+    if (effects.bugs.length > 0)
+      throw new Violation('state machines get only events that they expect', effects.bugs.join('; '));
     this.#carryOut(effects);
   }
 
