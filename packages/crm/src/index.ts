@@ -1,7 +1,7 @@
 /** The resource manager: cluster configuration, controller, fencing, alerts. */
 export { PROGRAM_NAMES } from './agent-programs/answer-program.ts';
-export type { Effects, Input } from './controller/effects.ts';
-export { ManagerCore, type ManagerCoreOptions } from './controller/manager-core.ts';
+export type { Effects, Input, ManagerCoreOptions } from './controller/effects.ts';
+export { ManagerCore } from './controller/manager-core.ts';
 export { deliverAlert } from './io/alerts.ts';
 export { type ManagerEnd, type ManagerOptions, type RunningManager, startManager } from './io/manager.ts';
 export { listenForPrograms } from './io/program-socket.ts';

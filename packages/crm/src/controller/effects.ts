@@ -1,4 +1,4 @@
-/** The inputs of the manager's core, and the effects that each step returns for the shell to carry out. */
+/** The options and inputs of the manager's core, and the effects that each step returns for the shell to carry out. */
 
 import type { AlertPayload, OperationStatus } from '@nyx/agents/contract';
 import type {
@@ -20,8 +20,22 @@ import type { Refusal } from '../reporting/refusals.ts';
 import type { OperationInFlight } from './instances/instance.ts';
 import type { TimerEffect } from './machine.ts';
 import type { AttributeChange, MessageBody, MessageOf } from './messages.ts';
-import type { ConsequenceOf } from './replica/context.ts';
+import type { ConsequenceOf, Environment } from './replica/context.ts';
+import type { Membership } from './replica/replica.ts';
+import type { ClusterState } from './state/cluster-state.ts';
 import type { WitnessAnswer, WitnessWork } from './witness/work.ts';
+
+export interface ManagerCoreOptions {
+  readonly self: Membership;
+  readonly cluster: string;
+  /** Unique to this run of the manager. Part of the ids of the operations that it dispatches. */
+  readonly startId: string;
+  readonly environment: Environment;
+  /** The state that was read from disk, or `null` if there is none. */
+  readonly recovered: ClusterState | null;
+  /** The directory in which diverged configuration histories are saved for the operator. */
+  readonly divergedDirectory: string;
+}
 
 /** One event for the core. `nowMs` is monotonic time; `epochMs` is wall-clock time. */
 export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;
@@ -45,6 +59,8 @@ export type InputBody =
   | { readonly type: 'message'; readonly sender: GroupMember; readonly sentEpochMs: number; readonly body: MessageBody }
   /** A member sent a message that this release cannot decode. */
   | { readonly type: 'unreadable-message'; readonly node: number; readonly reason: string }
+  /** A message of the step that has just ended is invalid or too large, and was not sent. */
+  | { readonly type: 'unsent'; readonly body: MessageBody; readonly reason: string }
   /** The write with this token is on disk. */
   | { readonly type: 'persisted'; readonly token: string }
   | { readonly type: 'persist-failed'; readonly token: string | null; readonly reason: string }

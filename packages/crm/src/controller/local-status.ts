@@ -12,6 +12,7 @@ import type { Environment } from './replica/context.ts';
 import type { Membership, Replica } from './replica/replica.ts';
 import type { RingWatch } from './ring-watch.ts';
 import { requiredFeatureLevel } from './sync/feature-level.ts';
+import type { UnsentMessages } from './unsent-messages.ts';
 import type { WitnessHandler } from './witness/witness-handler.ts';
 
 export interface StatusSources {
@@ -28,6 +29,7 @@ export interface StatusSources {
   readonly reports: MemberReports;
   readonly freeze: Freeze;
   readonly witness: WitnessHandler;
+  readonly unsent: UnsentMessages;
 }
 
 export function localStatus(sources: StatusSources): StatusView {
@@ -53,7 +55,7 @@ function nyxVersionsOf({ self, environment, replica }: StatusSources): StatusInp
 }
 
 function inputWithoutPlan(sources: StatusSources): StatusInput {
-  const { self, cluster, epochMs, replica, localRole, ring, disk, reports, freeze, witness } = sources;
+  const { self, cluster, epochMs, replica, localRole, ring, disk, reports, freeze, witness, unsent } = sources;
   const { state, configuration, inSync, partitionRole, round, memberNames } = replica;
   const agreement = round?.agreement ?? null;
   return {
@@ -80,6 +82,10 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     witness: witness.view,
     detectionSkewMs: ring.detectionSkewMs,
     ownNetworkFailure: reports.conditions.networkFailure,
-    localWarnings: [...freeze.warnings(), ...localWarnings(self.name, disk.diskError, agreement, ring)],
+    localWarnings: [
+      ...freeze.warnings(),
+      ...unsent.warnings,
+      ...localWarnings(self.name, disk.diskError, agreement, ring),
+    ],
   };
 }

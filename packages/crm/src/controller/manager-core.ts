@@ -19,7 +19,7 @@ import { isMembershipDurableFor } from './authority/durability.ts';
 import { Bootstrapper } from './bootstrapper.ts';
 import { DiskHandler } from './disk-handler.ts';
 import { type DryRunBasis, dryRunBasisOf } from './dry-run.ts';
-import { type Effects, type Input, type InputOf, noEffects } from './effects.ts';
+import { type Effects, type Input, type InputOf, type ManagerCoreOptions, noEffects } from './effects.ts';
 import type { MissedHeartbeatView } from './fencing/missed-heartbeat-handler.ts';
 import { Freeze } from './freeze.ts';
 import { mayRunSomething } from './instances/queries.ts';
@@ -32,33 +32,23 @@ import type { Envelope } from './messages.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { Controller, type ControllerView } from './planning/controller.ts';
 import { warmUpPlanner } from './planning/warm-up.ts';
-import type { ApplyContext, Consequence, ConsequenceOf, Environment } from './replica/context.ts';
-import { type Membership, Replica } from './replica/replica.ts';
+import type { ApplyContext, Consequence, ConsequenceOf } from './replica/context.ts';
+import { Replica } from './replica/replica.ts';
 import { recoveryRefusal } from './replica/requests.ts';
 import { RingWatch } from './ring-watch.ts';
 import { requestSecretCheck } from './secret-check.ts';
 import { type ClusterState, isNodeOnline, plannedRevision } from './state/cluster-state.ts';
 import { entriesAfter } from './state/journal.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './submissions.ts';
+import { UnsentMessages } from './unsent-messages.ts';
 import { WitnessHandler } from './witness/witness-handler.ts';
-
-export interface ManagerCoreOptions {
-  readonly self: Membership;
-  readonly cluster: string;
-  /** Unique to this run of the manager. Part of the ids of the operations that it dispatches. */
-  readonly startId: string;
-  readonly environment: Environment;
-  /** The state that was read from disk, or `null` if there is none. */
-  readonly recovered: ClusterState | null;
-  /** The directory in which diverged configuration histories are saved for the operator. */
-  readonly divergedDirectory: string;
-}
 
 export class ManagerCore {
   readonly #options: ManagerCoreOptions;
   readonly #replica: Replica;
   readonly #controller = new Controller();
   readonly #submissions = new Submissions();
+  readonly #unsent = new UnsentMessages(this.#controller, this.#submissions);
   readonly #alerting = new Alerting();
   readonly #localWork: LocalWorkHandler;
   readonly #disk: DiskHandler;
@@ -158,6 +148,8 @@ export class ManagerCore {
         return this.#reports.noteSwept(this.#effects);
       case 'unreadable-message':
         return this.#ring.noteUnreadable(this.#replica.nameOf(input.node), input.reason, this.#effects);
+      case 'unsent':
+        return this.#unsent.take(input, this.#effects);
       case 'witness-answer':
         return;
       case 'silence':
@@ -216,18 +208,21 @@ export class ManagerCore {
       silentMs: this.#ring.silence(),
     });
     this.#freeze.noteEpoch();
+    this.#unsent.noteEpoch();
     this.#ring.unreadablePeers.clear();
     this.#controller.noteEpoch(this.#effects);
   }
 
   #takeMessage(envelope: Envelope): void {
+    const { sender, body } = envelope;
+    if (body.type === 'unsent') return this.#unsent.takeReport(this.#replica.nameOf(sender.node), body, this.#effects);
     this.#freeze.takeMessage(envelope, this.#effects);
     if (this.#localWork.holder.take(envelope, this.#options.self.id)) return;
     this.#replica.takeMessage(envelope);
     // This message can change the failover readiness in the status, although it causes no new plan.
-    this.#effects.statusChanged ||= envelope.body.type === 'incidents';
+    this.#effects.statusChanged ||= body.type === 'incidents';
     this.#followReplica();
-    if (envelope.sender.node === this.#options.self.id) this.#controller.noteDelivery(envelope.body, this.#effects);
+    if (sender.node === this.#options.self.id) this.#controller.noteDelivery(body, this.#effects);
   }
 
   /** Carries out the consequences of the applied messages, in order. */
@@ -297,6 +292,7 @@ export class ManagerCore {
     this.#disk.takeTimer(id, this.#replica, this.#effects);
     this.#localWork.takeTimer(id, this.#replica, this.#effects);
     this.#submissions.takeTimer(id, this.#effects);
+    this.#unsent.takeTimer(id, this.#effects);
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
   }
@@ -436,7 +432,7 @@ export class ManagerCore {
     return {
       ...{ ...this.#options, epochMs: this.#epochMs, model: () => this.schedulerModel() },
       ...{ replica: this.#replica, localRole: this.#localRole, ring: this.#ring, disk: this.#disk },
-      ...{ reports: this.#reports, freeze: this.#freeze, witness: this.#witness },
+      ...{ reports: this.#reports, freeze: this.#freeze, witness: this.#witness, unsent: this.#unsent },
     };
   }
 

@@ -15,7 +15,7 @@ import { Described, Launchable, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate } from './alerts/alert-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Fencing } from './fencing/fencing-messages.ts';
-import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
+import { DigestMessage, FaultMessage, ResyncMessage, UnsentMessage } from './sync/integrity-messages.ts';
 import { WitnessMessage } from './witness/terms.ts';
 
 /**
@@ -436,6 +436,7 @@ export const MESSAGE_SCHEMAS = {
   digest: DigestMessage,
   fault: FaultMessage,
   resync: ResyncMessage,
+  unsent: UnsentMessage,
   overdue: Overdue,
   command: Command,
   bootstrap: BootstrapMessage,

@@ -228,6 +228,11 @@ export class Submissions {
     this.#open.add(commandId);
   }
 
+  /** Answers a command that was not sent. */
+  refuse(commandId: string, refusal: Refusal, effects: Effects): void {
+    if (this.#open.delete(commandId)) effects.replies.push({ commandId, refusal });
+  }
+
   /** Handles the consequences of commands in the agreed order, including commands submitted to other members. */
   take(consequence: Consequence, view: SubmissionView, effects: Effects): void {
     switch (consequence.type) {

@@ -3,6 +3,7 @@
  * malformed message is returned as an error value and never throws.
  */
 import { bytes, double, message, string, uint32 } from '@nyx/foundation/protobuf';
+import { MESSAGE_BYTES_MAX } from '@nyx/membership/client';
 import { Compile, type Validator } from 'typebox/compile';
 import { MESSAGE_SCHEMAS, type MessageBody, type MessageType } from '../controller/messages.ts';
 
@@ -46,6 +47,14 @@ export function compileNextSchema(): boolean {
 }
 
 const isKind = (kind: string): kind is MessageType => Object.hasOwn(MESSAGE_SCHEMAS, kind);
+
+/** Returns why the ring or the members would reject an encoded message, or `null` if it can be sent. */
+export function sendingError(kind: MessageType, payload: Uint8Array): string | null {
+  if (payload.length > MESSAGE_BYTES_MAX)
+    return `a ${kind} message has ${payload.length} bytes, but the limit is ${MESSAGE_BYTES_MAX}`;
+  const decoded = decodeMessage(payload);
+  return decoded.ok ? null : decoded.reason;
+}
 
 /** Decodes and validates a message. Never throws. */
 export function decodeMessage(payload: Uint8Array): Decoded {

@@ -234,7 +234,7 @@ class Manager implements RunningManager {
 
   #carryOut(effects: Effects): void {
     for (const write of effects.writes) this.#disk.write(write);
-    for (const body of effects.send) this.#session.send(body);
+    const unsent = effects.send.flatMap((body) => this.#session.send(body) ?? []);
     for (const timer of effects.timers) {
       if (timer.type === 'arm') this.#timers.arm(timer.id, timer.delayMs);
       else this.#timers.cancel(timer.id);
@@ -258,6 +258,7 @@ class Manager implements RunningManager {
     if (effects.statusChanged) this.#queueStatus();
     if (effects.leave) void this.#leave();
     if (effects.restart !== null) this.#finish({ kind: 'restart', reason: effects.restart });
+    for (const input of unsent) this.#feed(input);
   }
 
   #publish(entry: JournalEntry): void {

@@ -11,7 +11,7 @@ import { detectionSkewMs } from '../configuration/index.ts';
 import type { InputBody } from '../controller/effects.ts';
 import type { MessageBody } from '../controller/messages.ts';
 import { isRingViewCurrent } from '../status/local-services.ts';
-import { decodeMessage, encodeManagerMessage } from './codec.ts';
+import { decodeMessage, encodeManagerMessage, sendingError } from './codec.ts';
 
 export const MANAGER_GROUP = 'nyx.manager';
 /**
@@ -151,11 +151,16 @@ export class RingSession {
     this.#feed({ type: 'unreadable-message', node: sender.node, reason: decoded.reason });
   }
 
-  /** Multicasts a message, in call order. If the ring connection has failed, the message is logged and dropped. */
-  send(body: MessageBody): void {
+  /**
+   * Multicasts a message, in call order. If it is invalid or too large, returns the input that tells the core. If the
+   * ring connection has failed, the message is logged and dropped.
+   */
+  send(body: MessageBody): InputBody | null {
     const group = this.#group;
-    if (!group) return;
+    if (!group) return null;
     const payload = encodeManagerMessage(body, this.#epochMs());
+    const reason = sendingError(body.type, payload);
+    if (reason !== null) return { type: 'unsent', body, reason };
     this.#sending = this.#sending
       .then(() => group.multicast(payload))
       .catch((error: unknown) => {
@@ -164,6 +169,7 @@ export class RingSession {
           reason: String(error),
         });
       });
+    return null;
   }
 
   /** Resolves once the ring has accepted or rejected all messages passed to `send` so far. */

@@ -328,4 +328,10 @@ export const CLUSTER_ERRORS = {
     meaning: 'This node dropped a message from another node, because the local version of Nyx does not understand it.',
     remedy: 'Install the same version of Nyx on every node.',
   },
+  NYX_CLUSTER_MESSAGE_UNSENT: {
+    meaning:
+      'A node could not send a message to the other nodes, because the message is too large or invalid. The operation or request in that message does not run.',
+    remedy:
+      'Undo the latest configuration change if the problem began with it. Then run nyxctl report, and attach the file to a bug report.',
+  },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

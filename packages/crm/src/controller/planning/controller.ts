@@ -106,6 +106,21 @@ export class Controller {
     if (this.#inTransit === 0) this.#take('DELIVERED', effects);
   }
 
+  /** Sends `parts` in place of one dispatch that could not be sent. */
+  sendInParts(parts: readonly Dispatch[], effects: Effects): void {
+    this.#inTransit += parts.length - 1;
+    effects.send.push(...parts);
+  }
+
+  /** Stops waiting for a message that could not be sent. The next plan makes its decision again. */
+  noteUnsent(body: MessageBody, effects: Effects): void {
+    if (body.type === 'fencing') this.fencing.reset(effects);
+    if (body.type === 'dispatch')
+      this.#shutdownsSent = this.#shutdownsSent.filter((node) => !body.shutdowns.includes(node));
+    if (body.type === 'incidents') this.#take('CHANGED', effects);
+    this.noteDelivery(body, effects);
+  }
+
   /** Handles a group change, which invalidates undelivered decisions and may change the DC. */
   noteEpoch(effects: Effects): void {
     this.#inTransit = 0;

@@ -36,6 +36,7 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
   digest: inThisEpoch,
   fault: inThisEpoch,
   resync: always,
+  unsent: always,
   // Only the target itself can prove that it is running.
   'power-checked': (context, check) =>
     inThisEpoch(context, check) && (check.powerStatus !== 'runs' || context.sender === check.target),

@@ -41,7 +41,7 @@ import { isAccessCommand } from './users.ts';
 /** Applies `body`. The messages that synchronize the members are handled in `sync/` and change nothing here. */
 export function applyMessage(context: ApplyContext, body: MessageBody): void {
   if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'continue') return;
-  if (body.type === 'digest' || body.type === 'resync') return;
+  if (body.type === 'digest' || body.type === 'resync' || body.type === 'unsent') return;
   if (body.type === 'incidents') context.state.minorRevisions.alerts += 1;
   if (!isAdmitted(context, body)) {
     // The message still counts as a revision, so that the DC plans again instead of waiting for its effect.
@@ -57,7 +57,7 @@ export function applyMessage(context: ApplyContext, body: MessageBody): void {
 
 type Applied = Exclude<
   MessageType,
-  'summary' | 'snapshot' | 'continue' | 'digest' | 'resync' | 'attributes' | 'settled'
+  'summary' | 'snapshot' | 'continue' | 'digest' | 'resync' | 'unsent' | 'attributes' | 'settled'
 >;
 
 const HANDLERS: { readonly [Type in Applied]: (context: ApplyContext, body: MessageOf<Type>) => void } = {

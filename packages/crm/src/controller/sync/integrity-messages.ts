@@ -18,5 +18,8 @@ export const FaultMessage = Type.Object({
   stack: Type.String(),
 });
 
+/** The sender had to drop a message of its own. See `../unsent-messages.ts`. */
+export const UnsentMessage = Type.Object({ type: Type.Literal('unsent'), reason: Type.String() });
+
 /** An operator asks all members with a fault to restart their managers. */
 export const ResyncMessage = Type.Object({ type: Type.Literal('resync') });

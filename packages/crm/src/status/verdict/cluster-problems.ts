@@ -8,6 +8,7 @@ import { nextStepOf, type ProblemDraft } from './problem.ts';
 const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
   NYX_CLUSTER_STATE_INCONSISTENT: { kind: 'manager', severity: 'critical', state: 'no-redundancy' },
   NYX_CLUSTER_MESSAGE_INVALID: { kind: 'manager', severity: 'critical' },
+  NYX_CLUSTER_MESSAGE_UNSENT: { kind: 'manager', severity: 'critical' },
   NYX_CLUSTER_WAITING_FOR_PEERS: { kind: 'quorum', severity: 'critical' },
   NYX_CLUSTER_MULTIPLY_ACTIVE: { kind: 'resource', severity: 'critical' },
   NYX_CLUSTER_STOP_BLOCKED: { kind: 'resource', severity: 'critical' },

@@ -10,6 +10,8 @@ import {
   type InputBody,
   MANAGER_GROUP,
   type ManagerCore,
+  type MessageBody,
+  sendingError,
   type WitnessAnswer,
   type WitnessWork,
 } from '@nyx/crm/core';
@@ -57,6 +59,8 @@ export class ManagerProcess {
   conflictingPeers: readonly ConflictingPeer[] = [];
   /** True if a test has corrupted a state on purpose. Otherwise a manager with a fault is a violation. */
   toleratesFaults = false;
+  /** Changes the messages that this manager sends. Unless a test sets it, a message that cannot be sent is a violation. */
+  damage: ((body: MessageBody) => MessageBody) | null = null;
   readonly #ports: ManagerPorts;
   readonly #alertSender: SimulatedAlertSender;
   readonly #inbox: InputBody[] = [];
@@ -173,7 +177,7 @@ export class ManagerProcess {
     const { fault } = this.core;
     if (fault !== null && !this.toleratesFaults)
       throw new Violation('no manager finds its state inconsistent or throws', `${fault.reason}\n${fault.stack}`);
-    if (effects.bugs.length > 0)
+    if (effects.bugs.length > 0 && input.type !== 'unsent')
       throw new Violation('state machines get only events that they expect', effects.bugs.join('; '));
     this.#carryOut(effects);
   }
@@ -206,13 +210,9 @@ export class ManagerProcess {
 
   /** Executes the effects in the order that the state machine's contract requires. */
   #carryOut(effects: Effects): void {
-    const { disk, ring, now, runAgent, onReplies } = this.#ports;
+    const { disk, ring, runAgent, onReplies } = this.#ports;
     for (const write of effects.writes) disk.write(write);
-    for (const body of effects.send) {
-      const payload = encodeManagerMessage(body, now().epochMs);
-      const message = { group: MANAGER_GROUP, payload, guarantee: 'agreed' } as const;
-      ring.send({ type: 'client-multicast', client: this.client, messages: [message] });
-    }
+    const unsent = effects.send.flatMap((body) => this.#send(body));
     for (const timer of effects.timers) {
       if (timer.type === 'arm') this.#arm(timer.id, timer.delayMs);
       else this.#timers.delete(timer.id);
@@ -231,6 +231,19 @@ export class ManagerProcess {
     if (effects.endWaitForAll) ring.send({ type: 'end-wait-for-all', reason: 'the manager may run without its peers' });
     if (effects.leave) this.#ports.leave();
     if (effects.restart !== null) this.#ports.restart(effects.restart);
+    for (const input of unsent) this.take(input);
+  }
+
+  /** Multicasts a message, or returns the input that reports why it cannot be sent. */
+  #send(body: MessageBody): readonly InputBody[] {
+    const { ring, now } = this.#ports;
+    const payload = encodeManagerMessage(this.damage?.(body) ?? body, now().epochMs);
+    // Without `damage`, the receivers check the message, which fails the run.
+    const reason = this.damage && sendingError(body.type, payload);
+    if (reason !== null) return [{ type: 'unsent', body, reason }];
+    const message = { group: MANAGER_GROUP, payload, guarantee: 'agreed' } as const;
+    ring.send({ type: 'client-multicast', client: this.client, messages: [message] });
+    return [];
   }
 
   #reportFenced(id: number, dead: number): void {
