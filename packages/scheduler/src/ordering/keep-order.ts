@@ -174,7 +174,7 @@ function orderAll(
   flags: number = ORDER.ordered,
 ): void {
   for (const first of firsts) {
-    if (!first.inFlight && (has(first, ACTION.pseudo) || isListed(model.unlaunchable, first))) continue;
+    if (has(first, ACTION.pseudo) || (!first.inFlight && isListed(model.unlaunchable, first))) continue;
     for (const then of thens) if (!has(then, ACTION.pseudo)) orderActions(first, then, flags);
   }
 }
