@@ -24,7 +24,9 @@ import {
 } from '../../src/configuration/index.ts';
 
 const identifier = fc.stringMatching(/^[A-Za-z_][A-Za-z0-9_.-]{0,12}$/).filter((text) => !(text in {}));
-const hostName = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/).filter((text) => /[a-z]/.test(text) && !(text in {}));
+const hostName = fc
+  .stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/)
+  .filter((text) => /[a-z]/.test(text) && !(text in {}));
 
 /** Any parameter value without control characters, which a configuration file may not contain. */
 const verbatim = fc

@@ -1,13 +1,7 @@
 /** Translates the instance records into the scheduler's model. See `docs/internals/scheduler/model.md`. */
 
 import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
-import {
-  type ClusterModel,
-  type FailCount,
-  type OperationRecord,
-  type ResourceAgent,
-  type ResourceHistory,
-} from '@nyx/scheduler';
+import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { findInstance, type Instance, type InstanceKey, type OperationInFlight } from '../instances/instance.ts';
 import { PENDING_EXIT_CODE, readDigests } from '../instances/operations.ts';
