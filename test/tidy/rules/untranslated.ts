@@ -19,7 +19,7 @@ const VERBATIM = /^(nyxctl|systemctl|journalctl|drbdadm|update-rc\.d) |^(\S+, )+
 
 /** Calls whose text is for developers, the log or a shell. */
 const ENGLISH_CALL = /^(assert\w*|invariant|Error|guard|raise|change|adoptState|log|createMachine|acceptAt)$/;
-const ENGLISH_NAME = /^(command|description|logLine|schema|untriedBecause)$/;
+const ENGLISH_NAME = /^(command|description|HARMLESS_\w+|logLine|meta|schema|untriedBecause)$/;
 
 const nameOf = (node: unknown): string => (isNode(node) ? String(node.name ?? nameOf(node.property)) : '');
 

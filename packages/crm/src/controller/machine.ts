@@ -48,7 +48,8 @@ const isExpected = (snapshot: AnyMachineSnapshot, event: { readonly type: string
   snapshot.can(event) || Object.values(snapshot.getMeta()).some((harmless) => event.type in harmless);
 
 function reportUnexpected({ id }: AnyStateMachine, state: StateValue, event: string): void {
-  reports?.push(`the ${id} machine did not expect ${event} in the state ${JSON.stringify(state)}`);
+  const logLine = `the ${id} machine did not expect ${event} in the state ${JSON.stringify(state)}`;
+  reports?.push(logLine);
 }
 
 interface ExecutableAction {

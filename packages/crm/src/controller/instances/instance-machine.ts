@@ -53,7 +53,8 @@ export type InstanceEvent =
 
 const busy = (description: string, success: InstanceState) => ({ description, on: { SUCCEEDED: `#${success}` } });
 
-const LATE_MONITOR = 'A monitor has reported just before the operation ended it. The result of the operation is newer.';
+const HARMLESS_LATE_REPORT =
+  'A monitor has reported just before the operation ended it. The result of the operation is newer.';
 
 export const instanceMachine = createMachine({
   id: 'instance',
@@ -103,10 +104,10 @@ export const instanceMachine = createMachine({
       on: { FAILED: '#failed', RESULTS_MISSED: '#unknown' },
       meta: {
         REPROBE: 'The result of the operation shows the state.',
-        FOUND_STARTED: LATE_MONITOR,
-        FOUND_PROMOTED: LATE_MONITOR,
-        FOUND_NOT_RUNNING: LATE_MONITOR,
-        FOUND_FAILED: LATE_MONITOR,
+        FOUND_STARTED: HARMLESS_LATE_REPORT,
+        FOUND_PROMOTED: HARMLESS_LATE_REPORT,
+        FOUND_NOT_RUNNING: HARMLESS_LATE_REPORT,
+        FOUND_FAILED: HARMLESS_LATE_REPORT,
       } satisfies Harmless<InstanceEvent>,
       states: {
         starting: { id: 'starting', ...busy('A start or a migrate_from is in flight.', 'started') },

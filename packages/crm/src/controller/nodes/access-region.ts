@@ -55,16 +55,17 @@ const UNTIL_DOUBT = { FENCE_AGENT_LOST: '#unverified', LOADED_FROM_DISK: '#unkno
 const AFTER_RESULT = { ...UNTIL_UNFENCING, ...UNTIL_DOUBT, FENCE_AGENT_ENDED: '#unverified' } as const;
 const IN_DOUBT = { ...UNTIL_UNFENCING, HAD_NO_ACCESS: '#not-unfenced' } as const;
 
-const NOT_RELIED_ON = 'The node does not count as having access, so it is unfenced before it starts a resource.';
+const HARMLESS_WITHOUT_ACCESS =
+  'The node does not count as having access, so it is unfenced before it starts a resource.';
 
 export const accessRegion = {
   initial: 'not-unfenced',
   on: { FABRIC_FENCED: '#fabric-fenced', POWER_FENCED: '#not-unfenced' },
   meta: {
     UNFENCING_ABANDONED: 'Every node that joins or is fenced gets this event, even if it was not being unfenced.',
-    FENCE_AGENT_ENDED: NOT_RELIED_ON,
-    FENCE_AGENT_LOST: NOT_RELIED_ON,
-    LOADED_FROM_DISK: NOT_RELIED_ON,
+    FENCE_AGENT_ENDED: HARMLESS_WITHOUT_ACCESS,
+    FENCE_AGENT_LOST: HARMLESS_WITHOUT_ACCESS,
+    LOADED_FROM_DISK: HARMLESS_WITHOUT_ACCESS,
     HAD_NO_ACCESS: 'The access is not in doubt.',
   } satisfies Harmless<AccessEvent>,
   states: {

@@ -42,17 +42,17 @@ export type ConditionEvent =
 
 const UNTIL_DEADLINE = { DEADLINE_MISSED: '#lost' } as const;
 
-const NOT_ACTIVE = 'A node that is gone or was never seen starts nothing until it joins.';
+const HARMLESS_WHILE_INACTIVE = 'A node that is gone or was never seen starts nothing until it joins.';
 
 const membershipRegion = {
   initial: 'never-seen',
   on: { ARRIVED: '#joining', FENCED: '#fenced' },
   meta: {
-    MANAGER_EXITED: NOT_ACTIVE,
-    NOT_SEEN_YET: NOT_ACTIVE,
-    UNREACHABLE: NOT_ACTIVE,
-    SHUT_DOWN: NOT_ACTIVE,
-    REPORTED_FENCED: NOT_ACTIVE,
+    MANAGER_EXITED: HARMLESS_WHILE_INACTIVE,
+    NOT_SEEN_YET: HARMLESS_WHILE_INACTIVE,
+    UNREACHABLE: HARMLESS_WHILE_INACTIVE,
+    SHUT_DOWN: HARMLESS_WHILE_INACTIVE,
+    REPORTED_FENCED: HARMLESS_WHILE_INACTIVE,
     RECORD_OUTDATED: 'The record does not say that the node has left or was fenced.',
   } satisfies Harmless<ConditionEvent>,
   states: {
