@@ -92,18 +92,6 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.until('! nyxctl status --json | grep -q NYX_API_LISTENER_DOWN');
   });
 
-  it('upgrades an incompatible build only in maintenance mode, while resources keep running', async () => {
-    const [daemon, web] = [await property('MainPID', 'nyxd.service'), await property('MainPID', 'web.service')];
-    const { stderr } = await host.run(`rm /usr/lib/nyx/message-format-3; NYX_UPGRADE_ALONE=1 ${INSTALL}`);
-    expect(stderr).toContain('the cluster is not in maintenance mode');
-    expect(await property('MainPID', 'nyxd.service')).toBe(daemon);
-    await host.must(`nyxctl maintenance on && ${INSTALL}`);
-    expect(await property('MainPID', 'nyxd.service')).not.toBe(daemon);
-    await host.until('nyxctl maintenance off');
-    await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
-    expect(await property('MainPID', 'web.service')).toBe(web);
-  });
-
   it('stops its resources even if nyxd is stopped right after a restart', async () => {
     await host.must('systemctl restart nyxd.service && systemctl stop nyxd.service');
     expect(await property('Result', 'nyxd.service')).toBe('success');

@@ -83,33 +83,33 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     const { lab } = session;
     const said = (...words: readonly string[]) => outputOf(session, 'nyx-primary', 'nyxctl', 'token', ...words);
     const fingerprint = (await said('fingerprint')).split(/\s/, 1)[0] ?? '';
-    for (const scope of ['read', 'admin']) {
-      const token = await said('create', scope, '--scope', scope);
-      await outputOf(session, 'client', 'sh', '-c', `umask 077; echo ${token} > /tmp/${scope}.token`);
+    for (const role of ['viewer', 'administrator']) {
+      const token = await said('create', role, '--role', role);
+      await outputOf(session, 'client', 'sh', '-c', `umask 077; echo ${token} > /tmp/${role}.token`);
     }
-    const from = async (scope: string, print: string, ...words: readonly string[]): Promise<number | null> => {
+    const from = async (role: string, print: string, ...words: readonly string[]): Promise<number | null> => {
       const access = [
         '--url',
         'https://nyx-primary:2224',
         '--token-file',
-        `/tmp/${scope}.token`,
+        `/tmp/${role}.token`,
         '--fingerprint',
         print,
       ];
       return (await lab.exec('client', ['nyxctl', ...words, ...access])).status;
     };
-    expect(await from('read', fingerprint, 'status')).toBe(0);
-    expect(await from('read', fingerprint, 'unstandby', '--all')).toBe(4);
-    expect(await from('admin', fingerprint, 'unstandby', '--all')).toBe(0);
+    expect(await from('viewer', fingerprint, 'status')).toBe(0);
+    expect(await from('viewer', fingerprint, 'unstandby', '--all')).toBe(4);
+    expect(await from('administrator', fingerprint, 'unstandby', '--all')).toBe(0);
     expect(
       await from(
-        'admin',
+        'administrator',
         fingerprint.replace(/^../, (first) => (first === '00' ? '11' : '00')),
         'status',
       ),
     ).toBe(3);
-    await said('revoke', 'admin');
-    expect(await from('admin', fingerprint, 'status')).toBe(4);
+    await said('revoke', 'administrator');
+    expect(await from('administrator', fingerprint, 'status')).toBe(4);
   });
 
   it('serves the API from a process without privileges', async () => {

@@ -19,6 +19,8 @@ const journalOf = (rows: readonly EventRow[]): readonly JournalEntry[] =>
     at: new Date(CUT_MS + atMs).toISOString(),
     by: 'beta',
     kind,
+    code: kind,
+    parameters: {},
     message: '',
     node: resource === null ? 'alpha' : 'beta',
     resource,

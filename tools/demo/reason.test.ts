@@ -12,6 +12,8 @@ const entry = (
   at: '2026-01-01T00:00:00.000Z',
   by: 'nyx-secondary',
   kind,
+  code: kind,
+  parameters: {},
   message: kind,
   node: 'nyx-secondary',
   resource: null,

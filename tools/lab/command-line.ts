@@ -98,8 +98,7 @@ export function parseCommandLine(words: readonly string[]): ParsedCommandLine {
     if (!words.includes('exec')) return { invocation: { command: 'help' }, json: false };
   }
   const leading = words.findIndex((word) => !word.startsWith('-'));
-  // Also accept the old name of the `repair-fencing` command, which existing scripts still use.
-  const command = words[leading]?.replace('mend-fencing', 'repair-fencing');
+  const command = words[leading];
   if (command === undefined) throw usage('no command given');
   const rest = [...words.slice(0, leading), ...words.slice(leading + 1)];
   if (command === 'exec') return parseExec(rest);

@@ -13,6 +13,8 @@ const entry = (
   at: at(atMs),
   by: 'nyx-secondary',
   kind,
+  code: kind,
+  parameters: {},
   message: kind,
   node: 'nyx-primary',
   resource: null,

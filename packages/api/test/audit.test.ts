@@ -80,7 +80,7 @@ it('names the user, the credential, the address and the object, in the log too',
   await signIn('alice', 'a wrong guess');
   await signIn(PASSWORD);
   const alice = await signIn('alice');
-  const { token = '' } = await call('POST /api/v1/tokens', alice, { name: 'vera', scope: 'admin' });
+  const { token = '' } = await call('POST /api/v1/tokens', alice, { name: 'vera', role: 'administrator' });
   await call('POST /api/v1/nodes/nyx-primary/standby', token);
   await call('POST /api/v1/audit', alice, { action: 'backup', result: 'ok' });
   await local.audit.record({ action: 'backup', result: 'ok' });
@@ -155,10 +155,10 @@ it('refuses a request whose session ends while its record is being written', asy
   expect((await call('POST /api/v1/session/codes', alice, {})).code).toBe('NYX_API_UNAUTHENTICATED');
 });
 
-it('records the deprecated scope, and that a password was set', async () => {
+it('records the role, and that a password was set', async () => {
   const { call, signIn, records } = await auditBed();
-  await call('PUT /api/v1/users/vera', await signIn('alice'), { scope: 'admin', password: PASSWORD });
-  expect((await records()).at(-1)?.object).toMatchObject({ name: 'vera', scope: 'admin', changed: 'password' });
+  await call('PUT /api/v1/users/vera', await signIn('alice'), { role: 'administrator', password: PASSWORD });
+  expect((await records()).at(-1)?.object).toMatchObject({ name: 'vera', role: 'administrator', changed: 'password' });
 });
 
 it('issues sessions in a form that reports recognize as a secret', async () => {

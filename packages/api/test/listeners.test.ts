@@ -1,9 +1,8 @@
 /** Tests access to the API: root through the socket, and clients with a token and a pinned certificate through TLS. */
 import { once } from 'node:events';
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
-import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -251,22 +250,6 @@ describe('the certificate', () => {
     });
     expect(bed.service.commands).toEqual([]);
     expect(await remote(admin.token, fingerprint.replaceAll(':', '').toLowerCase()).status()).toBeDefined();
-  });
-});
-
-describe('a damaged tokens file', () => {
-  it.each([
-    ['is not JSON', 'garbage'],
-    ['has a newer format version', '{"formatVersion":2,"tokens":[]}'],
-    ['has invalid entries', '{"formatVersion":1,"tokens":[{"name":"a"}]}'],
-  ])('that %s is reported and not overwritten', async (_name, text) => {
-    await (await bed.start({ tls: null })).close();
-    const path = join(bed.directory, 'lib', 'tokens.json');
-    writeFileSync(path, text);
-    await bed.start();
-    expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
-    await local().createToken('bob', 'viewer');
-    expect(readFileSync(path, 'utf8')).toBe(text);
   });
 });
 

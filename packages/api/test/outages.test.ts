@@ -1,9 +1,34 @@
 /** Tests that an outage can still be read a week later, even if the event log has overflowed since. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { JournalEntry } from '@nyx/crm/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
 import { apiBed } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
+
+function recovery(endMs: number, downtimeMs: number | null, causeSeq: number | null = null) {
+  const outcome = { downtimeMs, isEstimated: false };
+  const period = { ...outcome, service: 'shop', causeSeq, startMs: endMs - (downtimeMs ?? 0), endMs };
+  return { ...outcome, services: ['shop'], nodes: [], periods: [period] };
+}
+
+it.each([
+  ['is not JSON', 'garbage'],
+  ['has another format version', '{"formatVersion":2,"outages":[]}'],
+  ['has invalid entries', '{"formatVersion":1,"outages":[{"seq":1}]}'],
+])('does not overwrite a file that %s', async (_, text) => {
+  const bed = apiBed();
+  onTestFinished(() => bed.remove());
+  await (await bed.start({ tls: null })).close();
+  const path = join(bed.directory, 'lib', 'outages.json');
+  writeFileSync(path, text);
+  const api = await bed.start({ tls: null });
+  bed.service.append('service-back', 'shop is back', { resource: 'shop', parameters: recovery(0, 1000) });
+  await api.close();
+  expect(readFileSync(path, 'utf8')).toBe(text);
+});
 
 it('keeps an outage and its causes after the event log has dropped them and the manager has restarted', async () => {
   const bed = apiBed();
@@ -12,7 +37,7 @@ it('keeps an outage and its causes after the event log has dropped them and the 
   bed.service.append('node-lost', 'alpha is unreachable', { node: 'alpha' });
   bed.service.append('link-down', 'something else');
   bed.service.append('fencing-succeeded', 'alpha is off', { cause: 1 });
-  bed.service.append('service-back', 'shop is back', { cause: 1, resource: 'shop' });
+  bed.service.append('service-back', 'shop is back', { cause: 1, resource: 'shop', parameters: recovery(0, 1000, 1) });
   await api.close();
   bed.service.oldest = 5;
   await bed.start({ tls: null });
@@ -27,6 +52,8 @@ const back = (seq: number, day: number, awayMs: number | null): JournalEntry => 
   at: new Date(Date.UTC(2026, 0, day, 0, seq)).toISOString(),
   by: 'beta',
   kind: 'service-back',
+  code: 'service-back',
+  parameters: recovery(Date.UTC(2026, 0, day, 0, seq), awayMs),
   message: 'shop is back',
   node: null,
   resource: 'shop',
@@ -54,5 +81,5 @@ it('keeps an outage of all nodes with the restart of the cluster, in preference 
     ...Array.from({ length: 100 }, (_each, index) => back(index + 4, 2, 200)),
   ];
   const kept = keptOf(journal);
-  expect(kept.slice(0, 3)).toEqual(journal.slice(0, 3));
+  expect(kept.slice(0, 3).map(({ seq }) => seq)).toEqual([1, 2, 3]);
 });

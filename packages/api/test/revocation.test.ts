@@ -1,15 +1,9 @@
-/** Tests who owns a credential, and which events end it. The cluster's real rules decide each command. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { NyxError } from '@nyx/foundation';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
-import { digestOfSecret } from '../src/io/list-file.ts';
 import { apiBed } from './fixtures.ts';
 
 const PASSWORD = 'correct horse';
 const HOST = { name: 'gamma', addresses: ['10.77.1.3/24'] };
-const ENDED = { code: 'NYX_API_UNAUTHENTICATED' };
 const FORBIDDEN = { code: 'NYX_API_FORBIDDEN' };
 const DAY_MS = 86_400_000;
 
@@ -113,35 +107,5 @@ it('creates the default owner without a usable password', async () => {
   expect(await root.createToken('x', 'viewer')).toMatchObject({ user: 'hacluster', expires: null });
   await expect(root.signIn({ name: 'hacluster', password: '' })).rejects.toMatchObject({
     code: 'NYX_API_SIGN_IN_FAILED',
-  });
-});
-
-describe('a token of an older release', () => {
-  it('works before and after its import, and never returns once it is revoked', async () => {
-    const bed = apiBed();
-    const path = join(bed.directory, 'lib', 'tokens.json');
-    const tokens = ['early', 'late', 'kept'].map((name) => ({
-      name,
-      scope: 'read',
-      created: new Date(0),
-      sha256: digestOfSecret(name),
-    }));
-    mkdirSync(join(bed.directory, 'lib'));
-    writeFileSync(path, JSON.stringify({ formatVersion: 1, tokens }));
-    bed.service.refusal = new NyxError('NYX_CLUSTER_OLDER_MEMBER', 'beta is older');
-    const first = await started(bed);
-    expect(await first.as('early').session()).toMatchObject({ role: 'viewer' });
-    await first.root.revokeToken('early');
-    const beforeImport = readFileSync(path);
-    bed.service.refusal = null;
-    await first.root.revokeToken('late');
-    await first.api.close();
-
-    writeFileSync(path, beforeImport);
-    const { as, root } = await started(bed);
-    for (const name of ['early', 'late']) await expect(as(name).session()).rejects.toMatchObject(ENDED);
-    await expect.poll(() => readFileSync(path, 'utf8'), { timeout: 30_000 }).not.toContain('sha256');
-    expect(await as('kept').session()).toMatchObject({ name: 'legacy-tokens', role: 'viewer' });
-    expect(await root.tokens()).toMatchObject([{ name: 'kept' }]);
   });
 });

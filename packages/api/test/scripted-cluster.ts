@@ -109,6 +109,8 @@ export class ScriptedCluster implements ClusterService, Doctor {
       at: AT,
       by: this.#status.seenBy,
       kind,
+      code: kind,
+      parameters: {},
       message,
       node: null,
       resource: null,

@@ -8,8 +8,6 @@ interface OptionDescription {
   /** Placeholder for the value in the help, such as `FILE`. An option without a value is a flag. */
   readonly value?: string;
   readonly help: string;
-  /** The option is accepted for older scripts, but is left out of the help and the completions. */
-  readonly isHidden?: boolean;
 }
 
 export type OptionDescriptions = Readonly<Record<string, OptionDescription>>;

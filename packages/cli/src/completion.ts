@@ -47,8 +47,7 @@ async function argumentsOf(command: Command, place: Place, written: string): Pro
   if (expectedValue !== undefined) return wordsFor(expectedValue, place);
   const [, option] = /^(--.+)=/.exec(written) ?? [];
   if (option) return (await wordsFor(valueAfter(option) ?? '', place)).map((word) => `${option}=${word}`);
-  if (written.startsWith('-'))
-    return Object.entries(options).flatMap(([name, { isHidden }]) => (isHidden ? [] : `--${name}`));
+  if (written.startsWith('-')) return Object.keys(options).map((name) => `--${name}`);
   const given = place.given.filter((word, index) => !word.startsWith('-') && !valueAfter(place.given[index - 1]));
   const usages = command.argumentsUsage.split(' ');
   const usage = usages[given.length] ?? usages.findLast((each) => each.includes('...')) ?? '';

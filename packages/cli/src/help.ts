@@ -17,9 +17,7 @@ const optionWidth = (...lists: readonly OptionDescriptions[]): number =>
   ) + 4;
 
 function optionLines(options: OptionDescriptions, width: number, columns: number): string[] {
-  const rows = Object.entries(options)
-    .filter(([, { isHidden }]) => !isHidden)
-    .map(([name, { value, help }]) => [optionWords(name, value), help] as const);
+  const rows = Object.entries(options).map(([name, { value, help }]) => [optionWords(name, value), help] as const);
   return rows.flatMap(([words, help]) => hangingText(`  ${words}`.padEnd(width), help, columns));
 }
 

@@ -582,7 +582,7 @@ describe('remote access', () => {
   it('works with the token and fingerprint that token create prints', async () => {
     const path = join(bed.directory, 'remote.sock');
     const api = await bed.startApi({ socketPath: path, tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) });
-    const created = await bed.run('--socket', path, 'token', 'create', 'alice', '--scope', 'admin');
+    const created = await bed.run('--socket', path, 'token', 'create', 'alice', '--role', 'administrator');
     expect(created.code).toBe(0);
     const fingerprint = /--fingerprint (\S+)/.exec(created.stderr)?.[1] ?? '';
     const tokenFile = join(bed.directory, 'token');

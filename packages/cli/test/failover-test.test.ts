@@ -53,8 +53,8 @@ describe('failover test', () => {
     expect(code).toBe(0);
     const [asked, reported, ...others] = bed.service.commands;
     expect([asked, others]).toEqual([{ type: 'test-failover', node: 'nyx-primary' }, []]);
-    expect(reported).toMatchObject({ type: 'report-failover-test', node: 'nyx-primary', isBack: true });
-    expect(reported?.type === 'report-failover-test' && (reported.awayMs ?? 0) > 0).toBe(true);
+    expect(reported).toMatchObject({ type: 'report-failover-test', node: 'nyx-primary', rejoined: true });
+    expect(reported?.type === 'report-failover-test' && (reported.downtimeMs ?? 0) > 0).toBe(true);
   });
 
   it('does not record a test as passed if no other node took over', async () => {

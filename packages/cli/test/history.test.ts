@@ -7,27 +7,30 @@ const at = (time: string) => ({ at: `2026-01-01T${time}.000Z` });
 const numbersIn = (lines: readonly string[]) =>
   lines.filter(Boolean).map((line) => JSON.parse(line).seq ?? JSON.parse(line).id);
 
+function recovery(service: string, time: string, causeSeq: number, downtimeMs: number, isEstimated: boolean) {
+  const endMs = Date.parse(at(time).at);
+  const periods = [{ service, causeSeq, startMs: endMs - downtimeMs, endMs, downtimeMs, isEstimated }];
+  const parameters = { services: [service], nodes: ['beta'], downtimeMs, isEstimated, periods };
+  return { ...at(time), resource: service, cause: causeSeq, parameters };
+}
+
 beforeAll(async () => {
   const { service } = bed;
   const node = 'alpha';
-  service.append('node-lost', 'alpha stopped responding', { ...at('03:00:01'), node, data: { silentMs: 1000 } });
+  const lost = { node, code: 'node-unresponsive', parameters: { node }, data: { silentMs: 1000 } };
+  service.append('node-lost', 'alpha stopped responding', { ...at('03:00:01'), ...lost });
+  const fencing = { node, parameters: { target: node, device: 'bmc', reason: 'timeout' } };
   for (const time of ['03:00:10', '03:00:20'])
-    service.append('fencing-failed', 'fencing of alpha failed', { ...at(time), node });
-  service.append('fencing-succeeded', 'alpha was fenced', { ...at('03:00:30'), node });
-  service.append('service-back', 'shop is running again', {
-    ...at('03:00:31'),
-    resource: 'shop',
-    cause: 1,
-    data: { awayMs: 31_000 },
-  });
+    service.append('fencing-failed', 'fencing of alpha failed', { ...at(time), ...fencing });
+  service.append('fencing-succeeded', 'alpha was fenced', { ...at('03:00:30'), ...fencing });
+  service.append('service-back', 'shop is running again', recovery('shop', '03:00:31', 1, 31_000, false));
   const mail = { resource: 'mail', node: 'beta' };
-  service.append('failure', 'mail failed on beta', { ...at('05:00:00'), ...mail });
-  service.append('service-back', 'mail is running again', {
-    ...at('05:00:02'),
-    ...mail,
-    cause: 6,
-    data: { awayMs: 2000, estimated: true },
-  });
+  const failure = {
+    code: 'resource-failed',
+    parameters: { ...mail, operation: 'monitor', status: 'done', exitCode: 7, exitReason: '', isManaged: true },
+  };
+  service.append('failure', 'mail failed on beta', { ...at('05:00:00'), ...mail, ...failure });
+  service.append('service-back', 'mail is running again', { ...mail, ...recovery('mail', '05:00:02', 6, 2000, true) });
   await bed.startApi();
 });
 afterAll(() => bed.remove());

@@ -45,7 +45,7 @@ describe('an invalid command line exits with 2 and suggests a correction', () =>
     [['status', '--json=yes'], '--json does not take a value.'],
     [['events', '--since', 'yesterday'], 'Invalid value for --since: yesterday.'],
     [['fence', 'nyx-secondary'], 'To confirm: nyxctl fence nyx-secondary --confirm=nyx-secondary'],
-    [['token', 'create', 'x', '--scope', 'root'], 'Use viewer, operator or administrator.'],
+    [['token', 'create', 'x', '--role', 'root'], 'Use viewer, operator or administrator.'],
     [['status', '--url', 'https://a:2224'], '--url requires --token-file and --fingerprint.'],
     [['status', '--url', 'http://a:2224'], 'Use the form https://NODE:2224'],
     [['status', '--fingerprint', 'ab'], '--token-file and --fingerprint require --url.'],

@@ -22,7 +22,7 @@ describe('passwd', () => {
   });
 
   it("reads one line from stdin and keeps an existing user's role", async () => {
-    expect(await bed.pipe('correct horse\n', 'passwd', 'alice', '--scope', 'read')).toMatchObject({ code: 0 });
+    expect(await bed.pipe('correct horse\n', 'passwd', 'alice', '--role', 'viewer')).toMatchObject({ code: 0 });
     expect(await bed.pipe('battery staple\nmore\n', 'passwd', 'alice')).toMatchObject({ code: 0 });
     expect(await signIn('alice', 'battery staple')).toMatchObject({ role: 'viewer' });
     expect(await bed.pipe('', 'passwd', 'alice')).toMatchObject({ code: 2 });
@@ -34,7 +34,7 @@ describe('passwd', () => {
 
 describe('user', () => {
   it('lists users, ends their sessions and deletes them', async () => {
-    await bed.pipe('correct horse', 'passwd', 'bob', '--scope', 'read');
+    await bed.pipe('correct horse', 'passwd', 'bob', '--role', 'viewer');
     expect((await bed.ask('user', 'list')).stdout).toMatch(/^bob +viewer /m);
     expect((await bed.ask('completion', '--', 'user', 'remove', 'bo')).stdout).toBe('bob\n');
     const secret = () => bed.service.users.known().find(({ name }) => name === 'bob')?.sessionSecret;
@@ -43,7 +43,7 @@ describe('user', () => {
     expect(secret()).not.toBe(before);
     await bed.ask('user', 'role', 'bob', 'administrator');
     expect(await signIn('bob', 'correct horse')).toMatchObject({ role: 'administrator' });
-    await bed.ask('token', 'create', 'deploy', '--user', 'bob', '--scope', 'operate', '--expires', '90d');
+    await bed.ask('token', 'create', 'deploy', '--user', 'bob', '--role', 'operator', '--expires', '90d');
     expect((await bed.ask('token', 'list')).stdout).toMatch(/^deploy +bob +operator .* UTC$/m);
     expect((await bed.ask('user', 'remove', 'bob')).stdout).toMatch(/Revoked tokens: deploy\n.*key rotate/s);
     expect((await bed.ask('user', 'list')).stdout).not.toContain('bob');

@@ -37,6 +37,8 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
   return {
     hostName: self,
     version: '1.0.0',
+    drbdHandlers: [],
+    drbdMisnamed: [],
     addresses: [...networks.map((network) => `${network}.${id}`), `192.168.2.${id}`],
     names: [{ node: peer, addresses: [`192.168.2.${peerId}`] }],
     links: networks.map((network, link) => ({

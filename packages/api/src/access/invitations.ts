@@ -3,13 +3,7 @@
  * host to use an invitation may use it again, so that an interrupted join can be resumed.
  */
 import { createHmac } from 'node:crypto';
-import {
-  type ClusterService,
-  type JoiningNode,
-  type NodeFiles,
-  roleOf,
-  type StoredInvitation,
-} from '@nyx/crm/contract';
+import type { ClusterService, JoiningNode, NodeFiles, StoredInvitation } from '@nyx/crm/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { INVITATION_SECRET_BYTES } from '../invitation.ts';
 import { digestOfSecret } from '../io/list-file.ts';
@@ -65,7 +59,7 @@ export class Invitations {
   ): Promise<{ readonly id: string; readonly secret: string; readonly expires: string }> {
     const { service, random, wallClock } = this.#options;
     const secret = Buffer.from(random.bytes(INVITATION_SECRET_BYTES)).toString('base64url');
-    const owner = service.users.known().find((user) => user.name === creator.user && roleOf(user) === 'administrator');
+    const owner = service.users.known().find((user) => user.name === creator.user && user.role === 'administrator');
     const nowMs = wallClock.epochMs();
     const invitation = {
       id: Buffer.from(random.bytes(ID_BYTES)).toString('hex'),

@@ -1,7 +1,6 @@
 /** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
-import { type ClusterService, hasRole, roleOf, type StoredToken, type UserRole } from '@nyx/crm/contract';
+import { type ClusterService, hasRole, type StoredToken, type UserRole } from '@nyx/crm/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
-import type { LegacyTokens } from '../io/legacy-tokens.ts';
 import { digestOfSecret } from '../io/list-file.ts';
 import type { Sessions } from '../io/sessions.ts';
 import type { CreatedToken, TokenSummary } from '../schemas.ts';
@@ -14,8 +13,6 @@ const USER_DEFAULT = 'hacluster';
 interface TokenOptions {
   readonly service: Pick<ClusterService, 'users' | 'submit'>;
   readonly sessions: Sessions;
-  /** Absent if the node's file cannot be read. */
-  readonly legacy?: LegacyTokens | undefined;
   readonly random: Random;
   readonly wallClock: WallClock;
 }
@@ -58,16 +55,13 @@ export class Tokens implements Authenticator {
 
   /** Returns the matching tokens, each limited to the current role of its owner. */
   #effective(matches: (token: StoredToken) => boolean): StoredToken[] {
-    const { service, legacy } = this.#options;
+    const { service } = this.#options;
     const limited = (token: StoredToken): StoredToken[] => {
       const owner = service.users.known().find(({ name }) => name === token.user);
       if (!owner) return [];
-      return [hasRole(roleOf(owner), token.role) ? token : { ...token, role: roleOf(owner) }];
+      return [hasRole(owner.role, token.role) ? token : { ...token, role: owner.role }];
     };
-    return [
-      ...service.users.grants().tokens.filter(matches).flatMap(limited),
-      ...(legacy?.pending() ?? []).filter(matches),
-    ];
+    return service.users.grants().tokens.filter(matches).flatMap(limited);
   }
 
   authenticate(secret: string): Principal | null {
@@ -81,7 +75,6 @@ export class Tokens implements Authenticator {
 
   onChange(listener: () => void): void {
     this.#options.service.users.onChange(listener);
-    this.#options.legacy?.onChange(async () => listener());
   }
 
   /** Lists the tokens, including expired ones. */
@@ -118,8 +111,7 @@ export class Tokens implements Authenticator {
 
   /** Revokes the token and all grants that were created with it. Resolves to false if there is no such token. */
   async revoke(caller: Principal, name: string): Promise<boolean> {
-    const { service, legacy } = this.#options;
-    if (await legacy?.revoke(name)) return true;
+    const { service } = this.#options;
     return !(await service.submit({ type: 'revoke-token', name }, requesterOf(caller))).isUnchanged;
   }
 }

@@ -63,7 +63,6 @@ import type {
 import { askAllNodes } from './ask-all-nodes.ts';
 import { type AuditCalls, auditCalls } from './audit-calls.ts';
 import { messagesOfStream } from './event-stream.ts';
-import { withChanged, withCurrentNames } from './older-status.ts';
 import { registryCalls } from './registry-calls.ts';
 import { createTransport, type Endpoint, type RequestOptions, type Transport } from './transport.ts';
 
@@ -261,8 +260,7 @@ function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' |
     ring: () => transport.request('GET', '/api/v1/ring', {}) as ReturnType<ApiClient['ring']>,
     rotateKey: () => demand('POST', '/api/v1/ring/rotate-key'),
     reload: () => demand('POST', '/api/v1/ring/reload'),
-    expectVotes: (votes) =>
-      demand('PUT', '/api/v1/ring/expected-votes', { votes }).then(withChanged<ExpectedVotesReport>),
+    expectVotes: (votes) => demand('PUT', '/api/v1/ring/expected-votes', { votes }),
   };
 }
 
@@ -279,17 +277,17 @@ function accessCalls(transport: Transport): AccessCalls {
     invite: () => post('/api/v1/invitations'),
     invitations: () => transport.request('GET', '/api/v1/invitations', {}) as ReturnType<ApiClient['invitations']>,
     withdrawInvitation: (id) =>
-      transport
-        .request('DELETE', `/api/v1/invitations/${segment(id)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS })
-        .then(withChanged),
+      transport.request('DELETE', `/api/v1/invitations/${segment(id)}`, {
+        timeoutMs: ACCEPTANCE_TIMEOUT_MS,
+      }) as ReturnType<ApiClient['withdrawInvitation']>,
     previewJoin: (newcomer) => post('/api/v1/join/preview', newcomer),
     join: (newcomer) => post('/api/v1/join', newcomer),
     tokens: () => transport.request('GET', '/api/v1/tokens', {}) as ReturnType<ApiClient['tokens']>,
-    createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }).then(withChanged<CreatedToken>),
+    createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }),
     revokeToken: (name) =>
-      transport
-        .request('DELETE', `/api/v1/tokens/${segment(name)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS })
-        .then(withChanged),
+      transport.request('DELETE', `/api/v1/tokens/${segment(name)}`, {
+        timeoutMs: ACCEPTANCE_TIMEOUT_MS,
+      }) as ReturnType<ApiClient['revokeToken']>,
   };
 }
 
@@ -367,13 +365,11 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
   const ask = <Answer>(path: string, options: RequestOptions = {}): Promise<Answer> =>
     transport.request('GET', path, options) as Promise<Answer>;
   const change = (path: string, body: unknown, wait: Wait | null, method = 'POST'): Promise<CommandAnswer> =>
-    transport
-      .request(method, path, {
-        body,
-        query: { ...waitQuery(wait), ...(reason === '' ? {} : { reason }) },
-        timeoutMs: wait === null ? ACCEPTANCE_TIMEOUT_MS : wait.timeoutMs + ANSWER_GRACE_MS,
-      })
-      .then(withChanged<CommandAnswer>);
+    transport.request(method, path, {
+      body,
+      query: { ...waitQuery(wait), ...(reason === '' ? {} : { reason }) },
+      timeoutMs: wait === null ? ACCEPTANCE_TIMEOUT_MS : wait.timeoutMs + ANSWER_GRACE_MS,
+    }) as Promise<CommandAnswer>;
   const question = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
     transport.request(method, path, { body, timeoutMs: QUESTION_TIMEOUT_MS }) as Promise<Answer>;
   const follow = (path: string, query: Record<string, string>, signal: AbortSignal | undefined) =>
@@ -383,10 +379,9 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     ...nodeDataCalls(transport),
     ...accessCalls(transport),
     ...userCalls(transport, change),
-    status: () => ask<StatusView>('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }).then(withCurrentNames),
+    status: () => ask('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }),
     async *followStatus(signal) {
-      for await (const message of follow('/api/v1/status', {}, signal))
-        yield withCurrentNames(JSON.parse(message.data));
+      for await (const message of follow('/api/v1/status', {}, signal)) yield JSON.parse(message.data) as StatusView;
     },
     nodes: () => ask('/api/v1/nodes'),
     resources: () => ask('/api/v1/resources'),
@@ -423,9 +418,6 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
       change(resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`, { node }, wait),
     ...localNodeCalls(transport, change),
     certificate: () => ask('/api/v1/certificate'),
-    setSiteCertificate: (site) =>
-      question(site === null ? 'DELETE' : 'PUT', '/api/v1/certificate', site ?? undefined).then(
-        withChanged<CertificateView>,
-      ),
+    setSiteCertificate: (site) => question(site === null ? 'DELETE' : 'PUT', '/api/v1/certificate', site ?? undefined),
   };
 }

@@ -2,7 +2,6 @@
 
 import type { Registry, RegistryEntry } from '@nyx/crm/contract';
 import { messagesOfStream } from './event-stream.ts';
-import { withChanged } from './older-status.ts';
 import type { Transport } from './transport.ts';
 
 const PATH = '/api/v1/registry';
@@ -14,9 +13,9 @@ export function registryCalls(transport: Transport): Registry {
   return {
     get: (key) => call('GET', pathOf(key)),
     set: (key, type, value) =>
-      call('PUT', pathOf(key), { type, value: typeof value === 'bigint' ? String(value) : value }).then(
-        withChanged<RegistryEntry>,
-      ),
+      call('PUT', pathOf(key), { type, value: typeof value === 'bigint' ? String(value) : value }) as ReturnType<
+        Registry['set']
+      >,
     increment: (key, by = 1) => call('POST', `${pathOf(key)}/increment`, { by }),
     delete: async (key) => void (await call('DELETE', pathOf(key))),
     list: (prefix = '') => transport.request('GET', PATH, { query: { prefix } }) as Promise<RegistryEntry[]>,

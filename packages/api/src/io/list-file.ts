@@ -21,8 +21,6 @@ export interface ListFile<Entry> {
    * been written to disk.
    */
   change(next: (now: readonly Entry[]) => readonly Entry[]): Promise<void>;
-  /** Calls `listener` after each change. The change resolves only after all listeners have finished. */
-  onChange(listener: () => Promise<void>): void;
 }
 
 /** The format of a list file: the JSON key of the list, the schema of an entry, and the maximum number of entries. */
@@ -71,7 +69,6 @@ export async function openListFile<Schema extends TSchema>(
   form: ListFileForm<Schema>,
 ): Promise<ListFile<Static<Schema>>> {
   let entries = (await readEntries(path, form)) as readonly Static<Schema>[];
-  const listeners: (() => Promise<void>)[] = [];
   let lastChange: Promise<unknown> = Promise.resolve();
   return {
     entries: () => entries,
@@ -81,13 +78,9 @@ export async function openListFile<Schema extends TSchema>(
         const text = JSON.stringify({ formatVersion: FORMAT_VERSION, [form.key]: wanted }, null, 2);
         await writeStoredFile(path, `${text}\n`);
         entries = wanted;
-        await Promise.all(listeners.map((listener) => listener()));
       });
       lastChange = changed.catch(() => {});
       return changed;
-    },
-    onChange(listener) {
-      listeners.push(listener);
     },
   };
 }

@@ -3,7 +3,7 @@
  *
  * Sessions are not stored. A session token is self-contained; see `session-token.ts`.
  */
-import { type ClusterService, roleOf, scopeOf, type UserCredentials, type UserRole } from '@nyx/crm/contract';
+import type { ClusterService, UserCredentials, UserRole } from '@nyx/crm/contract';
 import { type MonotonicClock, NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { PasswordLimit } from '../access/failure-limits.ts';
 import type { Authenticator, Principal } from '../access/principal.ts';
@@ -53,7 +53,7 @@ export class Sessions implements Authenticator {
     if (session === null) return null;
     return {
       user: session.user.name,
-      role: roleOf(session.user),
+      role: session.user.role,
       credential: { kind: 'session', id: session.id },
       expires: new Date(session.endS * 1000).toISOString(),
     };
@@ -125,7 +125,7 @@ export class Sessions implements Authenticator {
     return {
       token: formatSessionToken({ user, id: this.#drawn(SESSION_ID_BYTES), endS: endMs / 1000 }, this.#options),
       name: user.name,
-      role: roleOf(user),
+      role: user.role,
       expires: new Date(endMs).toISOString(),
     };
   }
@@ -147,7 +147,7 @@ export class Sessions implements Authenticator {
    */
   async credentials(name: string, password: string, role: UserRole): Promise<UserCredentials> {
     const passwordDigest = await this.#passwords.digestOf(password);
-    return { name, scope: scopeOf(role), passwordDigest, sessionSecret: this.newSecret() };
+    return { name, role, passwordDigest, sessionSecret: this.newSecret() };
   }
 
   /** Like {@link credentials}, but reuses the stored hash of the same password, so that the cluster can see no change. */

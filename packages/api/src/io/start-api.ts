@@ -18,7 +18,6 @@ import { asRemote } from '../server/access.ts';
 import { createApi } from '../server/create-api.ts';
 import type { RouteOptions } from '../server/route-options.ts';
 import { type CertificateSource, NodeCertificates } from './certificate.ts';
-import { openLegacyTokens } from './legacy-tokens.ts';
 import { openOutageStore } from './outage-store.ts';
 import { RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
 import { listenOnSocket } from './servers.ts';
@@ -102,16 +101,12 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
   const parts = new ApiParts();
-  // An unusable directory or file does not stop the API from starting.
-  const warn = (error: unknown): undefined => void parts.warn(error, log);
-  const isOwn = await ensureOwnDirectory(directory).then(() => true, warn);
+  // An unusable directory does not stop the API from starting.
+  await ensureOwnDirectory(directory).catch((error: unknown) => parts.warn(error, log));
   const audit = new AuditTrail({ ...options, directory: join(directory, 'audit'), node: service.status().seenBy });
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessionKeys = await SessionKeys.open(join(directory, 'session-keys.json'), service, log);
   const sessions = new Sessions({ ...options, sessionKeys });
-  const legacy = isOwn
-    ? await openLegacyTokens(join(directory, 'tokens.json'), service, sessions).catch(warn)
-    : undefined;
   const certificates = new NodeCertificates({ ...options, directory });
   const remote = new RemoteAccess(options, listenerDirectoryOf(socketPath), () => certificates.load());
   const warnings = (): readonly Warning[] => [
@@ -125,7 +120,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     audit,
     askAuditTrails: await options.shareAuditTrail?.((query) => audit.read(query)),
     history: outages.history,
-    tokens: new Tokens({ ...options, sessions, legacy }),
+    tokens: new Tokens({ ...options, sessions }),
     invitations: new Invitations(options),
     sessions,
     // A request on the Unix socket can arrive early, so wait until the TLS listener has started or failed.
@@ -144,7 +139,6 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const close = async (): Promise<void> => {
     // Close Fastify before the listeners: it ends the event streams cleanly, so that clients notice the shutdown.
     await app.close();
-    legacy?.close();
     await Promise.all([socket.close(), remote.close(), outages.close()]);
     await audit.close();
   };

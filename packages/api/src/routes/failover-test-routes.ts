@@ -41,11 +41,7 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
     },
     async ({ params, body, query }, reply) => {
       requireKnownNode(service, params.name);
-      // Translate the API's field names to the older names in the replicated command, which nodes on an earlier release
-      // must still understand.
-      const { downtimeMs, rejoined, ...rest } = body;
-      const result = { ...rest, node: params.name, awayMs: downtimeMs, isBack: rejoined };
-      return executeCommand(service, { type: 'report-failover-test', ...result }, query, reply);
+      return executeCommand(service, { type: 'report-failover-test', ...body, node: params.name }, query, reply);
     },
   );
 };

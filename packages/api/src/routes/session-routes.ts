@@ -1,6 +1,5 @@
 /** Routes under `session`: sign in, sign out, get the caller's identity, and change the caller's password. */
 
-import { roleOf } from '@nyx/crm/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
@@ -157,7 +156,7 @@ function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
       if (!(await sessions.isPasswordOf(before, request.body.old, request.clientAddress)))
         throw new NyxError('NYX_API_WRONG_PASSWORD', t`The old password is wrong.`);
       const { name, sessionSecret: replaces } = before;
-      const user = await sessions.credentials(name, request.body.new, roleOf(before));
+      const user = await sessions.credentials(name, request.body.new, before.role);
       await submit(name, { type: 'put-user', user, replaces });
       reply.header('cache-control', 'no-store');
       return sessions.begin(user);

@@ -1,10 +1,10 @@
 /** Routes under `tokens`: manage the tokens for remote access to the API. */
 
+import { UserRole } from '@nyx/crm/contract';
 import { formatDuration, NyxError, parseDurationMs, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { ChangeReport, TokenName, UserName } from '../schemas.ts';
 import { principalOf } from '../server/access.ts';
-import { ROLE_FIELDS, requestedRole } from '../server/role-field.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const LIFETIME_MAX_MS = 3650 * 86_400_000;
@@ -12,7 +12,7 @@ const LIFETIME_MAX_MS = 3650 * 86_400_000;
 const NewToken = Type.Object(
   {
     name: TokenName,
-    ...ROLE_FIELDS,
+    role: UserRole,
     user: Type.Optional(UserName),
     expiresIn: Type.Optional(
       Type.String({ maxLength: 32, description: 'The lifetime, such as `90d`; unlimited by default.' }),
@@ -64,7 +64,7 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
     },
     async (request, reply) => {
       const { name, user, expiresIn } = request.body;
-      const wanted = { name, user, role: requestedRole(request.body), lifetimeMs: lifetimeMsOf(expiresIn) };
+      const wanted = { name, user, role: request.body.role, lifetimeMs: lifetimeMsOf(expiresIn) };
       const created = await tokens.create(principalOf(request), wanted);
       reply.code(created.changed ? 201 : 200).header('cache-control', 'no-store');
       return created;

@@ -1,5 +1,5 @@
 /** Routes under `users`: manage the users who can sign in on any node. */
-import { type ClusterCommand, roleOf, type User, type UserCredentials } from '@nyx/crm/contract';
+import { type ClusterCommand, type User, type UserCredentials, UserRole } from '@nyx/crm/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
@@ -10,7 +10,6 @@ import type { Sessions } from '../io/sessions.ts';
 import { type CommandAnswer, NewPassword, UserName } from '../schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
-import { ROLE_FIELDS, requestedRole } from '../server/role-field.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const Named = Type.Object({ name: Type.String() });
@@ -18,9 +17,9 @@ const Named = Type.Object({ name: Type.String() });
 type App = Parameters<RoutePlugin>[0];
 type Change = (command: ClusterCommand, query: ChangeQuery, reply: FastifyReply) => Promise<CommandAnswer>;
 
-const viewOf = ({ name, scope, passwordDigest, createdBy }: UserCredentials): User => ({
+const viewOf = ({ name, role, passwordDigest, createdBy }: UserCredentials): User => ({
   name,
-  role: roleOf({ scope }),
+  role,
   hasPassword: passwordDigest !== '',
   ...(createdBy !== undefined && { createdBy }),
 });
@@ -95,7 +94,7 @@ export const userRoutes: RoutePlugin = async (app, options) => {
         tags: ['users'],
         params: Type.Object({ name: UserName }),
         querystring: ChangeQuery,
-        body: Type.Object({ password: Type.Optional(NewPassword), ...ROLE_FIELDS }, { additionalProperties: false }),
+        body: Type.Object({ password: Type.Optional(NewPassword), role: UserRole }, { additionalProperties: false }),
         response: COMMAND_RESPONSES,
       },
     },
@@ -105,7 +104,7 @@ export const userRoutes: RoutePlugin = async (app, options) => {
         body,
         query,
       } = request;
-      const role = requestedRole(body);
+      const { role } = body;
       // A credential is valid until its revocation is committed. Callers must not undo their own pending demotion or removal.
       const isOwnUser = isForwarded(request) && principalOf(request).user === name;
       const condition = isOwnUser ? { replaces: sessions.user(name).sessionSecret } : {};

@@ -54,18 +54,9 @@ async function askToJoin(
       addresses: fit.map((each) => `${each.address}/${each.prefix}`),
       ...(isChosen ? { links: fit.map((each) => each.address) } : {}),
     };
-    const preview = await member.previewJoin(newcomer).catch((error: unknown) => {
-      // Nyx 0.1.0 lacks the route, and reveals the configuration only when it adds the host.
-      if (isNyxError(error) && ['NYX_API_UNKNOWN_ROUTE', 'NYX_API_FORBIDDEN'].includes(error.code)) return null;
-      throw error;
-    });
-    if (preview) await requireReadyHost(options, preview.document, preview.paths);
-    const files = await member.join(newcomer);
-    if (!preview) {
-      const paths = [files.keyFile, ...secretFiles(files.secrets).map(({ path }) => path)];
-      await requireReadyHost(options, files.document, paths);
-    }
-    return { name, files };
+    const preview = await member.previewJoin(newcomer);
+    await requireReadyHost(options, preview.document, preview.paths);
+    return { name, files: await member.join(newcomer) };
   } catch (error) {
     throw toJoinError(error, address);
   }

@@ -85,7 +85,7 @@ export const remove: Command = {
     const code = await submitDraft(context, options, change, undefined, failover?.outcome);
     if (code === EXIT.refused) return code;
     const { terminal } = context;
-    terminal.print('All sessions and invitations have ended, unless a remaining node runs an older release.');
+    terminal.print('All sessions and invitations have ended.');
     terminal.print(
       `${name} still has the cluster key, the secrets and the password hashes. If the host leaves your control:`,
     );

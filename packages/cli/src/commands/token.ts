@@ -6,7 +6,7 @@
 import type { TokenSummary } from '@nyx/api/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { roleOption, roleOptions } from '../role-option.ts';
+import { roleOption } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
 
 const expiryOf = (expires: string | null): string =>
@@ -32,7 +32,7 @@ export const tokenCreate: Command = {
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
   options: {
-    ...roleOptions('viewer (default), operator or administrator'),
+    role: { value: 'ROLE', help: 'viewer (default), operator or administrator' },
     expires: { value: 'DURATION', help: 'Lifetime, such as 90d (default: unlimited)' },
     user: { value: 'USER', help: 'Owner (default: hacluster; with --url, the caller)' },
   },

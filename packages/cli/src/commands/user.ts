@@ -2,7 +2,7 @@
 import { type ApiClient, type CommandAnswer, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { parseRole, roleOption, roleOptions } from '../role-option.ts';
+import { parseRole, roleOption } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
 import type { Terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -33,7 +33,7 @@ export const passwd: Command = {
   summary: "Create a user or change a user's password",
   argumentsUsage: '[USER]',
   argumentCount: [0, 1],
-  options: roleOptions('viewer, operator or administrator (default for a new user)'),
+  options: { role: { value: 'ROLE', help: 'viewer, operator or administrator (default for a new user)' } },
   details: [
     `Users are cluster-wide and separate from the hosts' accounts. USER defaults to ${USER_DEFAULT} and is created if needed. There is no default ` +
       'password. The command prompts for the password or reads one line from stdin; the minimum length is 10 characters. ' +

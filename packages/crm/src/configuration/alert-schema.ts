@@ -31,8 +31,6 @@ export const AlertSchema = Mapping({
       },
     ),
   ),
-  language: Type.Optional(
-    OneOf(['en', 'ja'], 'The language of the alerts: English or Japanese. Default: `en`.', { en: 5, ja: 5 }),
-  ),
+  language: Type.Optional(OneOf(['en', 'ja'], 'The language of the alerts: English or Japanese. Default: `en`.')),
   timeout: Type.Optional(Duration('The timeout for one attempt to deliver an alert. Default: 10s.', 100, 5 * MINUTE)),
 });

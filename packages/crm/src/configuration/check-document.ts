@@ -3,8 +3,6 @@ import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import { readNewConfiguration } from './read-configuration.ts';
 import type { ValidationEnvironment } from './validation-environment.ts';
 
-const INSTALLED_FILE = '/etc/nyx/nyx.yaml';
-
 /**
  * Returns the errors and warnings for `document`. `origin` is its name in messages. Checks that need a missing part of
  * `surroundings` are skipped.
@@ -14,10 +12,7 @@ export function checkDocument(
   origin: string,
   surroundings: ValidationEnvironment,
 ): ConfigurationCheck {
-  // Treat the installed configuration file as already stored, so that its old key names are only warnings. An earlier
-  // release may have written it, and it is checked during a package upgrade and before nyxd restarts.
-  const storedDocument = origin === INSTALLED_FILE ? document : (surroundings.storedDocument ?? '');
-  const result = readNewConfiguration(document, origin, { ...surroundings, storedDocument });
+  const result = readNewConfiguration(document, origin, surroundings);
   const problems = result.ok ? result.warnings : result.errors;
   return {
     valid: result.ok,

@@ -50,7 +50,7 @@ const Node = Mapping({
   ),
 });
 
-const Profile = (description: string) => OneOf(['fast', 'default', 'wide-area', 'vm'], description, { vm: 5 });
+const Profile = (description: string) => OneOf(['fast', 'default', 'wide-area', 'vm'], description);
 
 const Timing = Type.Union([
   Profile('A timing profile.'),

@@ -17,7 +17,6 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
-import { pathAsWritten } from './renamed-keys.ts';
 
 /** A path of mapping keys and zero-based list indices. */
 export type DocumentPath = readonly (string | number)[];
@@ -38,7 +37,7 @@ type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
 
 /** Applies the edits in order and returns the new text. Throws `NYX_CLI_NOT_EDITED` if an edit cannot be made. */
 export const editDocument = (document: string, edits: readonly DocumentEdit[]): string =>
-  edits.reduce((text, edit) => edited(text, { ...edit, path: pathAsWritten(text, edit.path) }), document);
+  edits.reduce(edited, document);
 
 /** Parses YAML into plain data. Returns `undefined` if the text is empty or has syntax errors. */
 export function readValue(document: string): unknown {

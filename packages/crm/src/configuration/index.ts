@@ -93,7 +93,6 @@ export {
   readNewConfiguration,
   secretsNamed,
 } from './read-configuration.ts';
-export { pathAsWritten } from './renamed-keys.ts';
 export { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './requirements.ts';
 export { detectionSkewMs, pauseAllowanceMs, ringFormationExcessMs, suspicionTimeoutOf } from './ring-timing.ts';

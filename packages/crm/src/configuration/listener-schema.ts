@@ -21,5 +21,5 @@ export const ListenerSchema = Mapping(
       Type.Boolean({ description: 'Do not listen on the floating addresses of resources. Default: false.' }),
     ),
   },
-  { description: 'The addresses on which the nodes serve the API and the web console.', nyx: { since: 4 } },
+  { description: 'The addresses on which the nodes serve the API and the web console.' },
 );

@@ -1,6 +1,6 @@
 /** The schema of a resource's `operations`. */
-import { type Static, type TSchema, Type } from 'typebox';
-import { Duration, Entries, Mapping, OneOf, schemaNode, VerbatimText } from './schema-vocabulary.ts';
+import { Type } from 'typebox';
+import { Duration, Entries, Mapping, OneOf, VerbatimText } from './schema-vocabulary.ts';
 
 const DAY = 86_400_000;
 
@@ -10,18 +10,15 @@ const OperationTimeout = Duration(
   DAY,
 );
 
-const sinceLevel5 = <Schema extends TSchema>(schema: Schema) =>
-  Type.Optional(Type.Unsafe<Static<Schema>>({ ...schema, nyx: { ...schemaNode(schema).nyx, since: 5 } }));
-
 const common = {
   timeout: Type.Optional(OperationTimeout),
-  parameters: sinceLevel5(
+  parameters: Type.Optional(
     Entries('attribute-name', VerbatimText, "Agent parameters for this operation only. They override the resource's."),
   ),
 };
 
 const delay = {
-  'start-delay': sinceLevel5(Duration('How long the node waits before it first runs the operation.', 0, DAY)),
+  'start-delay': Type.Optional(Duration('How long the node waits before it first runs the operation.', 0, DAY)),
 };
 
 const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence'] as const;
@@ -52,7 +49,7 @@ const Monitor = Mapping({
   ),
   'on-fail': Type.Optional(OneOf(ON_FAIL, 'What the cluster does if this monitor fails. Default: `restart`.')),
   ...delay,
-  'interval-origin': sinceLevel5(
+  'interval-origin': Type.Optional(
     Duration('Runs the monitor this long after midnight UTC, and at whole intervals from then.', 0, DAY),
   ),
   'check-level': Type.Optional(

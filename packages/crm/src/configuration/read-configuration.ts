@@ -13,7 +13,6 @@ import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
 import { localNeeds } from './checks/local-node.ts';
 import { checkNodes } from './checks/nodes.ts';
-import { checkOldKeyNames } from './checks/old-key-names.ts';
 import { checkRequirements } from './checks/requirements.ts';
 import { checkResources } from './checks/resources.ts';
 import { checkRingTiming } from './checks/timing.ts';
@@ -27,7 +26,6 @@ import { parseYaml } from './parse-yaml.ts';
 import { placesOf } from './places.ts';
 import { problemList, TooManyErrors } from './problem-list.ts';
 import { readShape } from './read-shape.ts';
-import { convertRenamedKeys } from './renamed-keys.ts';
 import { schemaNode } from './schema-vocabulary.ts';
 import { expandTemplates } from './templates.ts';
 import { toConfiguration } from './to-configuration.ts';
@@ -63,7 +61,7 @@ export function readConfiguration(
 
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
- * reports unsafe fence devices, unsafe `requires` values, redacted values and old key names. A committed
+ * reports unsafe fence devices, unsafe `requires` values and redacted values. A committed
  * configuration is never read this way, because a cluster must keep a configuration that an earlier release accepted.
  */
 export function readNewConfiguration(
@@ -71,14 +69,8 @@ export function readNewConfiguration(
   origin: string,
   surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
-  const requirements = (context: CheckContext): void => checkRequirements(context, readStored);
-  const checks = [checkPlaceholders, checkOldKeyNames, checkDeviceDefects, ...CHECKS, requirements, checkOnThisHost];
+  const checks = [checkPlaceholders, checkDeviceDefects, ...CHECKS, checkRequirements, checkOnThisHost];
   return readWith(checks, document, origin, surroundings);
-}
-
-function readStored(document: string): ClusterConfiguration | null {
-  const read = readConfiguration(document, 'the stored configuration');
-  return read.ok ? read.configuration : null;
 }
 
 function readWith(
@@ -139,14 +131,13 @@ function readDocument(
 ): (CheckContext & { readonly featureLevel: number }) | null {
   const parsed = parseYaml(text, problems);
   if (!parsed) return null;
-  const spellings = convertRenamedKeys(parsed);
   const root = expandTemplates(parsed, problems);
   const places = placesOf();
   const start = root.range?.[0] ?? 0;
   places.record([], null, { start, end: start + 1 });
   const reading = { places, problems, featureLevel: 1, misindented: indentationHints(text, parsed) };
   const document = readShape(root, schemaNode(DocumentSchema), [], reading) as PartialDocument | undefined;
-  return document === undefined ? null : { ...reading, text, document, spellings, surroundings };
+  return document === undefined ? null : { ...reading, text, document, surroundings };
 }
 
 /**

@@ -12,7 +12,7 @@ import type { DocumentProblem } from './problem.ts';
 import type { ProblemList } from './problem-list.ts';
 import type { SchemaNode } from './schema-vocabulary.ts';
 import { allowedWords, foundWords, joinedWithOr, variantsOf } from './schema-words.ts';
-import { formLevel, formProblem, quoted } from './text-forms.ts';
+import { formProblem, quoted } from './text-forms.ts';
 
 /** Collects the positions and the problems during schema validation. */
 export interface ShapeReading {
@@ -331,7 +331,6 @@ function readPlain(
   if (schema.type === 'boolean') return node.value;
   if (schema.type === 'integer') return readInteger(node, schema, whole, path, reading);
   const text = node.source ?? String(node.value);
-  reading.featureLevel = Math.max(reading.featureLevel, formLevel(text, schema.nyx ?? {}));
   const problem = formProblem(text, schema.nyx ?? {}, nameOf(path));
   if (problem) {
     const literals = variantsOf(whole).some((variant) => variant.const !== undefined);

@@ -84,14 +84,10 @@ export const Duration = (description: string, minMs: number, maxMs: number) =>
   Type.String({ description, pattern: DURATION_PATTERN, nyx: { form: 'duration', minMs, maxMs } });
 
 /** An enumeration of strings. */
-export const OneOf = <const Words extends readonly [string, ...string[]]>(
-  words: Words,
-  description: string,
-  featureLevels: Readonly<Record<string, number>> = {},
-) =>
+export const OneOf = <const Words extends readonly [string, ...string[]]>(words: Words, description: string) =>
   Type.Unsafe<Words[number]>(
     Type.Union(
-      words.map((word) => Type.Literal(word, word in featureLevels ? { nyx: { since: featureLevels[word] } } : {})),
+      words.map((word) => Type.Literal(word)),
       { description },
     ),
   );

@@ -89,10 +89,6 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
   }
 }
 
-/** Returns the feature level from which nodes accept `text`, for formats that have been extended. */
-export const formLevel = (text: string, { form }: SchemaRule): number =>
-  form === 'agent' && /^(systemd|service):.*:/.test(text) ? 5 : 1;
-
 /** Names are keys of JavaScript objects, each of which already has `constructor`, `__proto__` and a few more. */
 const isUsableKey = (text: string): boolean => !(text in Object.prototype);
 

@@ -17,31 +17,26 @@ export const PortsSchema = Mapping(
   { description: 'The ports for cluster communication and for the API.' },
 );
 
-const nyx = { since: 2 };
-
 export const TransportSchema = Type.Union(
   [
-    Type.Literal('unicast', { nyx }),
-    Type.Literal('multicast', { nyx }),
-    Mapping(
-      {
-        multicast: Mapping(
-          {
-            group: Type.Optional(Text('multicast-group', 'The group address. Default: derived from the cluster name.')),
-            port: Type.Optional(Port("The group's UDP port on the first link. Default: `ports.ring`.")),
-            ttl: Type.Optional(
-              Type.Integer({
-                minimum: 1,
-                maximum: TTL_MAX,
-                description: 'The time to live. Default: 1, which crosses no router.',
-              }),
-            ),
-          },
-          { description: 'Use multicast with these settings.' },
-        ),
-      },
-      { nyx },
-    ),
+    Type.Literal('unicast'),
+    Type.Literal('multicast'),
+    Mapping({
+      multicast: Mapping(
+        {
+          group: Type.Optional(Text('multicast-group', 'The group address. Default: derived from the cluster name.')),
+          port: Type.Optional(Port("The group's UDP port on the first link. Default: `ports.ring`.")),
+          ttl: Type.Optional(
+            Type.Integer({
+              minimum: 1,
+              maximum: TTL_MAX,
+              description: 'The time to live. Default: 1, which crosses no router.',
+            }),
+          ),
+        },
+        { description: 'Use multicast with these settings.' },
+      ),
+    }),
   ],
   { description: 'How cluster messages reach the other nodes: `unicast` (the default) or `multicast`.' },
 );

@@ -89,9 +89,4 @@ export interface ValidationEnvironment {
   readonly agents?: KnownAgents;
   readonly files?: HostFiles;
   readonly checkTiming?: CheckTiming;
-  /**
-   * The stored configuration that the validated one was derived from. An outdated key name or an unsafe `requires`
-   * is an error unless the stored configuration already uses it.
-   */
-  readonly storedDocument?: string;
 }

@@ -45,7 +45,7 @@ export const WitnessSchema = Mapping(
       Type.Boolean({ description: 'Suspend the witness and its watchdogs, for planned network work. Default: false.' }),
     ),
   },
-  { description: 'The witness, which decides which of two nodes continues.', nyx: { since: 3 } },
+  { description: 'The witness, which decides which of two nodes continues.' },
 );
 type WitnessValue = Static<typeof WitnessSchema>;
 

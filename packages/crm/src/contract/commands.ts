@@ -139,7 +139,7 @@ export const ClusterCommand = Type.Union(
       {
         type: Type.Literal('report-failover-test'),
         node: Type.String(),
-        awayMs: Type.Union([Type.Integer({ minimum: 0 }), Type.Null()], {
+        downtimeMs: Type.Union([Type.Integer({ minimum: 0 }), Type.Null()], {
           description:
             'How long the services were down for clients during the failover test; null if that could not be measured.',
         }),
@@ -147,7 +147,7 @@ export const ClusterCommand = Type.Union(
           maxLength: 200,
           description: 'A description of the slowest step of the failover; may be empty.',
         }),
-        isBack: Type.Boolean({
+        rejoined: Type.Boolean({
           description: 'Whether the node that the failover test powered off has rejoined the cluster.',
         }),
         failure: Type.Optional(

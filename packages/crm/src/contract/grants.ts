@@ -35,15 +35,10 @@ export type StoredInvitation = Static<typeof StoredInvitation>;
 export const Grants = Type.Object({
   tokens: Type.Array(StoredToken),
   invitations: Type.Array(StoredInvitation),
-  /** The digests of all tokens ever imported from a node's file, so that an old file cannot undo a revocation. */
-  imported: Type.Array(Sha256),
 });
 export type Grants = Static<typeof Grants>;
 
-export const NO_GRANTS: Grants = { tokens: [], invitations: [], imported: [] };
-
-export const hasGrants = (grants: Grants | undefined): grants is Grants =>
-  grants !== undefined && grants.tokens.length + grants.invitations.length > 0;
+export const NO_GRANTS: Grants = { tokens: [], invitations: [] };
 
 export const GrantCommand = Type.Union([
   Type.Object({
@@ -54,7 +49,6 @@ export const GrantCommand = Type.Union([
     /** Create a missing owner with that marker, as an administrator without a password. */
     createsOwner: Type.Boolean(),
   }),
-  Type.Object({ type: Type.Literal('import-tokens'), tokens: Type.Array(StoredToken), sessionSecret: SessionSecret }),
   Type.Object({ type: Type.Literal('revoke-token'), name: Type.String() }),
   Type.Object({ type: Type.Literal('create-invitation'), invitation: StoredInvitation, sessionSecret: TextOrNull }),
   Type.Object({ type: Type.Literal('use-invitation'), id: Type.String(), node: Type.String() }),
@@ -65,7 +59,7 @@ export type GrantCommand = Static<typeof GrantCommand>;
 /** The part of the versioned state that authentication reads. */
 export interface AccessState {
   readonly users: readonly UserCredentials[];
-  readonly grants?: Grants;
+  readonly grants: Grants;
 }
 
 /** The committed users and grants, as this node knows them. */

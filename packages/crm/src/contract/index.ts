@@ -91,7 +91,7 @@ export {
   TakeoverGap,
   Warning,
 } from './status-view.ts';
-export { hasRole, ROLES, roleOf, Scope, scopeOf, User, type UserCredentials, UserName, UserRole } from './users.ts';
+export { hasRole, ROLES, User, type UserCredentials, UserName, UserRole } from './users.ts';
 export {
   ClusterVerdict,
   HealthProblem,

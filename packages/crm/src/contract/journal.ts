@@ -73,18 +73,12 @@ export const JournalEntry = Type.Object(
     }),
     by: Type.String({ description: 'The node that logged the event.' }),
     kind: JournalKind,
-    code: Type.Optional(
-      Type.String({
-        description:
-          'Identifies the message template, for example `resource-moved`. Later releases may add codes. Absent if the event was logged by a release without codes.',
-      }),
-    ),
-    parameters: Type.Optional(
-      Type.Record(Type.String(), Type.Unknown(), {
-        description:
-          'The values in the message, such as names and numbers. They depend on `code`, and are present with it.',
-      }),
-    ),
+    code: Type.String({
+      description: 'Identifies the message template, for example `resource-moved`. Later releases may add codes.',
+    }),
+    parameters: Type.Record(Type.String(), Type.Unknown(), {
+      description: 'The values in the message, such as names and numbers. They depend on `code`.',
+    }),
     message: Type.String({ description: 'The event as an English sentence, rendered from `code` and `parameters`.' }),
     node: Type.Union([Type.String(), Type.Null()]),
     resource: Type.Union([Type.String(), Type.Null()]),

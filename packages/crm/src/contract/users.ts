@@ -22,16 +22,6 @@ export const hasRole = (actual: UserRole | null | undefined, needed: UserRole): 
 
 export const UserName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$' });
 
-/** The older name of a role. User records keep it, because nodes below feature level 4 must derive the same state. */
-export const Scope = Type.Enum(['read', 'operate', 'admin'], { deprecated: true, description: 'Use `role` instead.' });
-export type Scope = Static<typeof Scope>;
-
-const SCOPES: Readonly<Record<UserRole, Scope>> = { viewer: 'read', operator: 'operate', administrator: 'admin' };
-
-export const scopeOf = (role: UserRole): Scope => SCOPES[role];
-export const roleOf = ({ scope }: { readonly scope: string }): UserRole =>
-  ROLES.find((role) => SCOPES[role] === scope) ?? 'viewer';
-
 const CreatedBy = Type.Optional(Type.String({ description: 'The user who created this user, if that is known.' }));
 
 export const User = Type.Object(
@@ -46,7 +36,7 @@ export const SessionSecret = Type.String({ pattern: '^[A-Za-z0-9_-]{43}$' });
 /** The user record that every member stores. The digest and the marker never appear in responses, logs or events. */
 export const UserCredentials = Type.Object({
   name: UserName,
-  scope: Scope,
+  role: UserRole,
   createdBy: CreatedBy,
   /** The Argon2id digest of the password, as a PHC string. Empty if the user has no password. */
   passwordDigest: Type.String({ maxLength: 512 }),

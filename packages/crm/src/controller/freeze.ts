@@ -9,7 +9,7 @@
 import { joinClauses, t } from '@nyx/foundation';
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { Warning } from '../contract/status-view.ts';
-import { renderEvent } from '../reporting/catalog.ts';
+import { messageOf } from '../reporting/catalog.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { warning } from '../reporting/warning.ts';
 import type { Partition } from './authority/authority.ts';
@@ -100,7 +100,7 @@ export class Freeze {
       return true;
     }
     const { lastSeq: seq, committed } = this.#replica.state;
-    const summary = renderEvent({ code: 'resync-requested', parameters: {} });
+    const summary = messageOf({ code: 'resync-requested', parameters: {} });
     effects.send.push({ type: 'resync' });
     effects.replies.push({ commandId, acceptance: { seq, version: committed.version?.sequence ?? 0, summary } });
     return true;
@@ -145,7 +145,7 @@ export class Freeze {
     return [...faults].map(([node, reason]) =>
       warning(
         'NYX_CLUSTER_STATE_INCONSISTENT',
-        renderEvent({ code: 'state-inconsistent', parameters: { node, reason } }),
+        messageOf({ code: 'state-inconsistent', parameters: { node, reason } }),
       ),
     );
   }

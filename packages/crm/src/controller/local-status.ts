@@ -49,8 +49,7 @@ export function statusInputOf(sources: StatusSources): StatusInput {
 
 function nyxVersionsOf({ self, environment, replica }: StatusSources): StatusInput['nyxVersions'] {
   const versions = new Map([[self.name, environment.nyxVersion]]);
-  // Every version after 0.1.0 reports itself.
-  for (const { name, nyxVersion = '0.1.0' } of replica.round?.summaries.values() ?? []) versions.set(name, nyxVersion);
+  for (const { name, nyxVersion } of replica.round?.summaries.values() ?? []) versions.set(name, nyxVersion);
   return versions;
 }
 

@@ -114,8 +114,8 @@ export const Summary = Type.Object({
   isListening: Type.Boolean(),
   /** Describes a peer that has its own quorum because only one of the two nodes lists the other. */
   nodeListConflict: Nullable(Phrase),
-  /** The member's Nyx version, for the status. 0.1.0 neither sends nor reads it. */
-  nyxVersion: Type.Optional(Type.String()),
+  /** The member's Nyx version, for the status. */
+  nyxVersion: Type.String(),
   /** The highest feature level that the member supports. */
   featureLevel: Count,
   /** The feature level that a node needs in order to read the configuration in this member's replica. */
@@ -260,7 +260,7 @@ export const Operation = Type.Object({
   secrets: Texts,
   meta: Texts,
   checkLevel: Nullable(Count),
-  /** Present only if the configuration sets them, which needs feature level 5. */
+  /** Present only if the configuration sets them. */
   options: Type.Optional(
     Type.Partial(Type.Object({ parameters: Texts, startDelayMs: Count, intervalOriginMs: Count })),
   ),
@@ -331,7 +331,7 @@ export const Report = Type.Object({
   expectedExitCode: Count,
   ...ENDING,
   trigger: OneOf('interval', 'kernel event'),
-  /** A package upgrade has left the resource stopped. Ignored below feature level 5. */
+  /** A package upgrade has left the resource stopped. */
   isPackageStop: Type.Optional(Type.Literal(true)),
   digest: Nullable(Type.String()),
 });

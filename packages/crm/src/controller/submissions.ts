@@ -8,7 +8,7 @@ import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import { primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandAcceptance, CommandOutcome } from '../contract/commands.ts';
 import type { HealthProblem } from '../contract/verdict.ts';
-import { renderEvent } from '../reporting/catalog.ts';
+import { messageOf } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { joinWithCommas } from '../reporting/template.ts';
@@ -264,7 +264,7 @@ export class Submissions {
         const { acceptance: accepted, priorLocations } = consequence;
         if (priorLocations)
           this.#remember(keyOf(accepted.seq, accepted.isUnchanged), withoutRetried(priorLocations, view.state));
-        const acceptance = { ...accepted, summary: renderEvent(accepted.summary) };
+        const acceptance = { ...accepted, summary: messageOf(accepted.summary) };
         return this.#answer(consequence, { acceptance }, view, effects);
       }
       default:

@@ -4,14 +4,7 @@
  */
 
 import { joinSentences, NyxError, nearestWord, t } from '@nyx/foundation';
-import {
-  type DocumentEdit,
-  type DocumentPath,
-  isFabricAgent,
-  pathAsWritten,
-  readValue,
-  SETTINGS,
-} from '../configuration/index.ts';
+import { type DocumentEdit, type DocumentPath, isFabricAgent, readValue, SETTINGS } from '../configuration/index.ts';
 
 type Tree = Readonly<Record<string, unknown>>;
 
@@ -96,7 +89,7 @@ export function documentEntry(document: string, noun: Noun, id: string): Documen
 
 /** Returns the value at `path`, or `undefined` if the document does not set it. */
 export const writtenValue = (document: string, path: DocumentPath): unknown =>
-  pathAsWritten(document, path).reduce<unknown>(
+  path.reduce<unknown>(
     (inner, each) => (isTree(inner) || Array.isArray(inner) ? (inner as Tree)[each] : undefined),
     readValue(document),
   );

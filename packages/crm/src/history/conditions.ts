@@ -6,7 +6,7 @@ import type { ClusterConfiguration } from '../configuration/index.ts';
 import { type ClusterState, findNode, isNodeOnline } from '../controller/state/cluster-state.ts';
 import { type Subject, WITNESS_SUBJECT } from '../controller/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
-import { eventCode, eventParameters, isClusterRestart, namedIn } from './event-subjects.ts';
+import { isClusterRestart, namedIn } from './event-subjects.ts';
 
 /** How an event relates to a condition. */
 export interface ConditionTie {
@@ -63,10 +63,10 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
         ...linkEnds(entry).map((end) => tie('mentions', `adapter ${data.link} ${end}`, SAME_FAULT_MS)),
       ];
     case 'network':
-      return [flapping(`network ${node}`, eventCode(entry) === 'network-recovered')];
+      return [flapping(`network ${node}`, entry.code === 'network-recovered')];
     case 'data':
       return [
-        flapping(`replica ${node} ${eventParameters(entry).volume}`, eventCode(entry) === 'replica-up-to-date'),
+        flapping(`replica ${node} ${entry.parameters.volume}`, entry.code === 'replica-up-to-date'),
         tie('follows', `node ${node}`, AFTERMATH_MS),
       ];
     case 'failure':
@@ -88,7 +88,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
 
 function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
   const nodes = () => namedIn(entry, 'node');
-  switch (eventCode(entry)) {
+  switch (entry.code) {
     case 'power-off-confirmed':
     case 'change-awaits-fencing':
       return nodes().map((node) => tie('follows', `node ${node}`));

@@ -7,7 +7,7 @@
  */
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { type ConditionTie, conditionTies, linkEnds, SAME_FAULT_MS } from './conditions.ts';
-import { eventCode, eventMs, eventParameters, isRoutineEvent, namedIn } from './event-subjects.ts';
+import { eventMs, isRoutineEvent, namedIn } from './event-subjects.ts';
 import type { ServiceOutage } from './service-outages.ts';
 
 export interface EventGroup {
@@ -35,7 +35,7 @@ function causesFirst(entries: readonly StoredEntry[]): StoredEntry[] {
     const isSymptom = (other: StoredEntry): boolean =>
       (entry.kind === 'node-lost' || entry.kind === 'node-left') &&
       entry.data.managerOnly !== true &&
-      (other.kind === 'link-down' || ['quorum-changed', 'promotion-claimed'].includes(eventCode(other))) &&
+      (other.kind === 'link-down' || ['quorum-changed', 'promotion-claimed'].includes(other.code)) &&
       eventMs(entry) - eventMs(other) < SAME_FAULT_MS;
     ordered.splice(ordered.findLastIndex((other) => !isSymptom(other)) + 1, 0, entry);
   }
@@ -110,7 +110,7 @@ class Grouping {
       const last = this.#conditions.get(key);
       return this.#holder(key) ?? (last && Math.abs(eventMs(entry) - last.lastMs) <= withinMs ? last.group : undefined);
     });
-    const isOfOneService = entry.resource !== null || typeof eventParameters(entry).resource === 'string';
+    const isOfOneService = entry.resource !== null || typeof entry.parameters.resource === 'string';
     const [service] = isOfOneService ? this.#servicesOf(entry) : [];
     if (service === undefined) return [cause?.group, ...byCondition];
     const work = entry.kind === 'operation-started' ? this.#work.get(service) : undefined;

@@ -17,10 +17,7 @@ function perEntry<Result>(compute: (entry: StoredEntry) => Result): (entry: Stor
   };
 }
 
-export const eventCode = (entry: StoredEntry): string => ('code' in entry ? entry.code : '');
 export const eventMs = perEntry(({ at }) => Date.parse(at));
-export const eventParameters = (entry: StoredEntry): Readonly<Record<string, unknown>> =>
-  'parameters' in entry ? entry.parameters : {};
 
 /** The parameters that hold names, at any depth. The `targets` of a maintenance can be of both kinds. */
 const NAME_PARAMETERS = {
@@ -38,7 +35,7 @@ function findNames(entry: StoredEntry, kind: 'node' | 'resource'): string[] {
   };
   visit(kind, entry[kind]);
   visit('from', entry.data.from);
-  visit('', eventParameters(entry));
+  visit('', entry.parameters);
   return [...new Set(names)];
 }
 
@@ -89,7 +86,7 @@ export function eventLevel(entry: StoredEntry): EventLevel {
   // These also occur in a planned restart. A node that does not return is logged again.
   if (entry.data.managerOnly === true || entry.data.awaited === true) return 'warning';
   if (ERRORS.has(entry.kind)) return 'error';
-  return WARNINGS.has(eventCode(entry) || entry.kind) || entry.data.quorate === false ? 'warning' : 'info';
+  return WARNINGS.has(entry.code) || entry.data.quorate === false ? 'warning' : 'info';
 }
 
 /** Whether the event is about an operation that changes where or in which role a resource runs. */

@@ -5,7 +5,7 @@ import { isoTime } from '../controller/state/journal.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { linkEnds } from './conditions.ts';
 import type { EventGroup } from './event-groups.ts';
-import { eventCode, eventLevel, eventMs, isRoleChange, isRoutineEvent, namedIn } from './event-subjects.ts';
+import { eventLevel, eventMs, isRoleChange, isRoutineEvent, namedIn } from './event-subjects.ts';
 import type { ServiceOutage } from './service-outages.ts';
 
 /** A downtime of 0 means that the service turned out to have kept running on an unreachable node. */
@@ -31,7 +31,7 @@ export function combinedOutage(all: readonly ServiceOutage[]): IncidentOutage | 
 
 /** Reduces a recovery that was reported for the services of several incidents to the part of this one. */
 function ownPart(entry: StoredEntry, { outages }: EventGroup): StoredEntry {
-  if (entry.kind !== 'service-back' || !('code' in entry)) return entry;
+  if (entry.kind !== 'service-back') return entry;
   const own = outages.filter(({ reports }) => reports.includes(entry));
   const outage = combinedOutage(own);
   if (!outage?.endedAt || own.length === namedIn(entry, 'resource').length) return entry;
@@ -57,7 +57,7 @@ const VARYING = /"(attempt|delayMs)":[\d.]+|"by":"[^"]*"|\d{4}-\d\d-\d\d|\d\d:\d
 
 function repetitionKey(entry: StoredEntry): string | number {
   if (entry.kind === 'command') return entry.seq;
-  const key = JSON.stringify('code' in entry ? [entry.code, entry.parameters] : entry.message).replace(VARYING, '');
+  const key = JSON.stringify([entry.code, entry.parameters]).replace(VARYING, '');
   // The nodes take turns at fencing, and each appends its name to the error.
   return entry.kind === 'fencing-failed' ? key.replace(`${entry.by})`, '') : key;
 }
@@ -114,7 +114,7 @@ function waitsIn(entries: readonly StoredEntry[]): IncidentPhase[] {
     const kind = isLink ? 'link' : 'fencing';
     const begins = isLink ? entry.kind === 'link-down' : ['fencing-delayed', 'fencing-started'].includes(entry.kind);
     const ends =
-      isLink || ['fencing-succeeded', 'node-joined'].includes(entry.kind) || eventCode(entry) === 'power-off-confirmed';
+      isLink || ['fencing-succeeded', 'node-joined'].includes(entry.kind) || entry.code === 'power-off-confirmed';
     if (!begins && !ends) continue;
     for (const subject of isLink ? [linkEnds(entry).join(' – ')] : namedIn(entry, 'node')) {
       const phase = running(kind, subject);

@@ -7,7 +7,7 @@
 import { isService, outagePeriodOf, type ServiceIncident } from '../controller/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutagePeriod } from '../reporting/service-events.ts';
-import { eventMs, eventParameters, isClusterRestart, namedIn } from './event-subjects.ts';
+import { eventMs, isClusterRestart, namedIn } from './event-subjects.ts';
 
 export interface ServiceOutage extends OutagePeriod {
   readonly isCertain: boolean;
@@ -20,21 +20,8 @@ const WORKED_WITHIN_MS = 120_000;
 const PLANNING_MS = 500;
 
 function periodsIn(entry: StoredEntry): readonly OutagePeriod[] {
-  const { periods } = eventParameters(entry);
-  if (Array.isArray(periods)) return periods;
-  // Release 0.1.0 logs one cause and one downtime for all services, and no times.
-  const { services = entry.resource, awayMs, estimated } = entry.data;
-  const downtimeMs = typeof awayMs === 'number' ? awayMs : null;
-  const period = {
-    causeSeq: entry.cause,
-    startMs: eventMs(entry) - (downtimeMs ?? 0),
-    endMs: entry.kind === 'service-back' ? eventMs(entry) : null,
-    downtimeMs,
-    isEstimated: estimated === true,
-  };
-  return String(services)
-    .split(', ')
-    .map((service) => ({ ...period, service }));
+  const { periods } = entry.parameters;
+  return Array.isArray(periods) ? periods : [];
 }
 
 /** Returns the outages. Their `causeSeq` is an event of `entries`, if there is any. */
@@ -81,7 +68,7 @@ function likelyCause(
   serviceOf: (resource: string) => string,
 ): StoredEntry | undefined {
   // No event precedes a restart by the host.
-  const { causes } = reports[0] ? eventParameters(reports[0]) : {};
+  const { causes } = reports[0] ? reports[0].parameters : {};
   if (Array.isArray(causes) && causes[0]?.type === 'restarting') return reports[0];
   const isCause = (entry: StoredEntry): boolean => {
     if (entry.kind !== 'transition-started' && entry.kind !== 'operation-finished' && !isClusterRestart(entry))

@@ -13,10 +13,9 @@ alerts:
   london: { to: mail, recipients: [root] }
 `;
 
-it('gives each recipient its own language, which needs feature level 5', async () => {
+it('gives each recipient its own language', async () => {
   const read = readConfiguration(DOCUMENT, 'nyx.yaml');
   assert(read.ok, JSON.stringify(read));
-  expect(read.featureLevel).toBe(5);
   const texts: unknown[] = [];
   const sender: AlertPort = {
     async send({ payload, localize }) {

@@ -1,5 +1,5 @@
 /** Exposes the cluster's users and grants to the authentication code, and notifies it of changes. */
-import { type AccessState, type Grants, NO_GRANTS, type UserDirectory } from '../contract/grants.ts';
+import type { AccessState, Grants, UserDirectory } from '../contract/grants.ts';
 import type { UserCredentials } from '../contract/users.ts';
 
 export class ClusterUsers implements UserDirectory {
@@ -7,7 +7,7 @@ export class ClusterUsers implements UserDirectory {
   #grants: Grants;
   readonly #listeners = new Set<() => void>();
 
-  constructor({ users, grants = NO_GRANTS }: AccessState) {
+  constructor({ users, grants }: AccessState) {
     this.#users = users;
     this.#grants = grants;
   }
@@ -26,7 +26,7 @@ export class ClusterUsers implements UserDirectory {
   }
 
   /** Updates the user list. The list is immutable, so an identical reference means that nothing has changed. */
-  take({ users, grants = NO_GRANTS }: AccessState): void {
+  take({ users, grants }: AccessState): void {
     if (users === this.#users && grants === this.#grants) return;
     this.#users = users;
     this.#grants = grants;

@@ -9,9 +9,9 @@ import { MESSAGE_SCHEMAS, type MessageBody, type MessageType } from '../controll
 
 /**
  * The message format version that this release writes, and the only one that it reads. Releases that can share a
- * cluster keep the format and raise the feature level instead. The package has a file that is named after the format.
+ * cluster keep the format and raise the feature level instead.
  */
-export const MESSAGE_FORMAT = 3;
+export const MESSAGE_FORMAT = 4;
 
 /** The frame defined in `proto/manager.proto`, where its fields are documented. */
 export const ManagerFrame = message({ format: [1, uint32], kind: [2, string], epochMs: [3, double], body: [4, bytes] });

@@ -4,12 +4,6 @@ import type { ClusterQueries } from '../contract/cluster-service.ts';
 import type { RevisionWithDocument } from '../contract/configuration-history.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
-/** Returns a submitted document's basis: itself if it is in the history, else the current configuration. */
-export function basisOf(history: readonly KeptDocument[], document: string): string {
-  const stored = history.map((kept) => kept.document);
-  return stored.includes(document) ? document : (stored[0] ?? '');
-}
-
 /** Returns the configuration that was current at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION`. */
 export function revisionAt(history: readonly KeptDocument[], version: number, current: number): RevisionWithDocument {
   const found = history.find(({ documentRevision }) => documentRevision.version <= version);

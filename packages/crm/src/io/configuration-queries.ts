@@ -6,7 +6,7 @@ import type { ClusterService } from '../contract/cluster-service.ts';
 import type { DryRunBasis } from '../controller/dry-run.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
-import { basisOf, revisionAt } from './configuration-history.ts';
+import { revisionAt } from './configuration-history.ts';
 
 interface QuerySources {
   readonly ask: QueryWorker['ask'];
@@ -27,11 +27,11 @@ export function configurationQueries(
     async checkConfiguration(document, origin, caller, scope) {
       if (scope === 'document') return ask(caller, 'check', () => [document, origin, null, scope]);
       const [language, agents] = [selectedLanguage(), await agentsIn(document, caller)];
-      return ask(caller, 'check', () => [document, origin, agents, scope, basisOf(revisions(), document)], language);
+      return ask(caller, 'check', () => [document, origin, agents, scope], language);
     },
     async planConfiguration(change, caller) {
       const [language, agents] = [selectedLanguage(), await agentsIn(change.document, caller)];
-      return ask(caller, 'plan', () => [basis(), change, agents, basisOf(revisions(), change.document)], language);
+      return ask(caller, 'plan', () => [basis(), change, agents], language);
     },
     editor: {
       entries: (caller) => ask(caller, 'editableEntries', () => [at(sources.version()).document, sources.version()]),

@@ -42,7 +42,7 @@ import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
 import { awaitOutcome } from './await-outcome.ts';
 import { ClusterUsers } from './cluster-users.ts';
-import { basisOf, cachedRedaction, revisionAt } from './configuration-history.ts';
+import { cachedRedaction, revisionAt } from './configuration-history.ts';
 import { configurationQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { cachingEnvironment } from './environment.ts';
@@ -449,13 +449,7 @@ class Manager implements RunningManager {
   async submit(command: ClusterCommand, requester: Requester = this.#self): Promise<CommandAcceptance> {
     if (command.type === 'configure') {
       const check = () => this.checkConfiguration(command.document, command.origin, requester.by);
-      await rejectIfInvalid(
-        this.#queryWorker,
-        requester.by,
-        command,
-        check,
-        basisOf(this.#revisions(), command.document),
-      );
+      await rejectIfInvalid(this.#queryWorker, requester.by, command, check);
     }
     if (command.type === 'recover') {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);

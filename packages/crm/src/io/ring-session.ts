@@ -188,7 +188,6 @@ export class RingSession {
     if (status) {
       this.#polled = { status, askedMs };
       const skewMs = detectionSkewMs([status.timing, ...status.differingTimings]);
-      // A ring from an earlier release, which keeps running after an upgrade, does not report conflicting peers.
       const { links, refusedPeers, conflictingPeers } = status;
       this.#feed({ type: 'links', links, refusedPeers, conflictingPeers, detectionSkewMs: skewMs });
     }

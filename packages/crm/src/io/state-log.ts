@@ -10,13 +10,10 @@ import { crc32 } from 'node:zlib';
 import { NyxError } from '@nyx/foundation';
 import { type ClusterState, JOURNAL_MAX } from '../controller/state/cluster-state.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
-import { readDocument } from './environment.ts';
 import { readStoredState } from './state-reader.ts';
 
 const MAGIC = 'nyxstate';
-export const STATE_FORMAT = 3;
-/** The records of these formats look the same, but the builds that wrote them must not read a newer state. */
-const PREVIOUS_FORMATS = [1, 2];
+export const STATE_FORMAT = 4;
 const HEADER_BYTES = MAGIC.length + 1;
 const RECORD_HEADER_BYTES = 8;
 /** The log is compacted once it exceeds this size. */
@@ -50,7 +47,6 @@ export interface Recovered {
 export class StateLog {
   #sizeBytes = HEADER_BYTES;
   #latest: string | null = null;
-  #hasPreviousFormat = false;
   #journal: StoredEntry[] = [];
   /**
    * Event log entries that have not been flushed to disk yet. The next write to the state log includes them, whatever
@@ -76,8 +72,7 @@ export class StateLog {
     if (bytes.length < HEADER_BYTES) return null;
     const format = bytes[MAGIC.length];
     if (bytes.toString('latin1', 0, MAGIC.length) !== MAGIC) throw unreadable(`${name} is not a Nyx state log`);
-    this.#hasPreviousFormat = PREVIOUS_FORMATS.includes(format ?? 0);
-    if (format !== STATE_FORMAT && !this.#hasPreviousFormat) {
+    if (format !== STATE_FORMAT) {
       throw unreadable(`${name} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`);
     }
     const { bodies, end, damagedBytes } = readRecords(bytes);
@@ -100,7 +95,7 @@ export class StateLog {
     // were lost.
     const journal = this.#journal.filter((entry) => entry.seq <= lastSeq);
     try {
-      return readStoredState({ ...state, journal }, readDocument);
+      return readStoredState({ ...state, journal });
     } catch (error) {
       throw unreadable(`${name} contains an unusable state: ${String(error)}`, error);
     }
@@ -142,9 +137,9 @@ export class StateLog {
     this.#unflushed = [];
   }
 
-  /** Returns a compacted log with the journal and the latest state if this log is too large or has the previous format, otherwise `null`. */
+  /** Returns a compacted log with the journal and the latest state if this log is too large, otherwise `null`. */
   rewritten(): Buffer | null {
-    if (this.#latest === null || (this.#sizeBytes <= COMPACT_ABOVE_BYTES && !this.#hasPreviousFormat)) return null;
+    if (this.#latest === null || this.#sizeBytes <= COMPACT_ABOVE_BYTES) return null;
     const journal = encodeRecord(JSON.stringify({ kind: 'journal', entries: this.#journal }));
     return Buffer.concat([StateLog.header(), journal, encodeRecord(this.#latest)]);
   }
@@ -152,7 +147,6 @@ export class StateLog {
   /** Records that the result of {@link rewritten} has replaced the old log. */
   replaced(bytes: Buffer): void {
     this.#sizeBytes = bytes.length;
-    this.#hasPreviousFormat = false;
     this.#unflushed = [];
   }
 }

@@ -2,10 +2,8 @@
 
 import { Compile, type Validator } from 'typebox/compile';
 import { invariantViolation } from '../controller/invariants.ts';
-import type { Environment } from '../controller/replica/context.ts';
 import { ClusterState } from '../controller/state/cluster-state.ts';
 import { salvageState } from '../controller/state/salvage.ts';
-import { withCurrentLayout } from './older-state.ts';
 
 let validator: Validator | null = null;
 
@@ -29,13 +27,13 @@ export function readSnapshot(text: string): ClusterState {
  * Returns the stored state, converted if necessary (`state/salvage.ts`). `convertedBecause` is then the reason. Throws
  * if even the fields that a conversion keeps are malformed.
  */
-export function readStoredState(
-  value: object,
-  readDocument: Environment['readDocument'],
-): { readonly state: ClusterState; readonly convertedBecause: string | null } {
+export function readStoredState(value: object): {
+  readonly state: ClusterState;
+  readonly convertedBecause: string | null;
+} {
   const convertedBecause = schemaProblem(value) ?? invariantViolation(value as ClusterState);
   if (convertedBecause === null) return { state: value as ClusterState, convertedBecause };
-  const state = salvageState(withCurrentLayout(value), readDocument);
+  const state = salvageState(value);
   const problem = schemaProblem(state);
   if (problem !== null) throw new Error(problem);
   return { state, convertedBecause };

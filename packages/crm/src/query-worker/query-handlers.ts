@@ -67,22 +67,15 @@ function heldActions(base: ClusterModel, { at, changes }: SimulationRequest, bas
 /** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
 export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'>) => {
   const { files: _, ...withoutFiles } = surroundings;
-  const check = (
-    document: string,
-    origin: string,
-    agents: KnownAgents | null,
-    scope?: CheckScope,
-    storedDocument = '',
-  ) => {
-    const seen = { ...(scope === 'document' ? withoutFiles : surroundings), storedDocument };
+  const check = (document: string, origin: string, agents: KnownAgents | null, scope?: CheckScope) => {
+    const seen = scope === 'document' ? withoutFiles : surroundings;
     return checkDocument(document, origin, agents === null ? seen : { ...seen, agents });
   };
   return {
     agentsNamed,
     check,
     /** Validates the configuration without the checks that depend on this host. */
-    checkAlone: (document: string, origin: string, storedDocument = ''): ConfigurationCheck =>
-      checkDocument(document, origin, { storedDocument }),
+    checkAlone: (document: string, origin: string): ConfigurationCheck => checkDocument(document, origin, {}),
     /** The digest by which configurations are compared, or an empty string if the configuration is invalid. */
     digestOf: (document: string): string => {
       const reading = readDocument(document, '');
@@ -93,8 +86,8 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       const [one, other] = [readDocument(before, ''), readDocument(after, '')];
       return one.ok && other.ok && mayFollow(one.configuration, other.configuration);
     },
-    plan: (basis: DryRunBasis, change: ConfigurationChange, agents: KnownAgents | null, storedDocument = '') =>
-      planOf(basis, change, check(change.document, change.origin, agents, 'host', storedDocument)),
+    plan: (basis: DryRunBasis, change: ConfigurationChange, agents: KnownAgents | null) =>
+      planOf(basis, change, check(change.document, change.origin, agents, 'host')),
     planCommand,
     editableEntries,
     entryDifferences,

@@ -15,11 +15,10 @@ export async function rejectIfInvalid(
   caller: string,
   { document, origin }: ConfigurationChange,
   check: () => Promise<ConfigurationCheck>,
-  storedDocument = '',
 ): Promise<void> {
   const { valid, problems } = await check().catch((error: unknown) => {
     if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_QUERY_TOO_COSTLY') throw error;
-    return queryWorker.ask(caller, 'checkAlone', () => [document, origin, storedDocument]);
+    return queryWorker.ask(caller, 'checkAlone', () => [document, origin]);
   });
   const errors = problems.filter((problem) => problem.severity === 'error');
   const [first] = errors;

@@ -1,7 +1,7 @@
 import { expect, expectTypeOf, it } from 'vitest';
 import { emptyState } from '../controller/state/cluster-state.ts';
 import { writeEntry } from '../controller/state/journal.ts';
-import { CATALOG_PARTS, type ClusterEvent, renderEntry, renderEvent } from './catalog.ts';
+import { CATALOG_PARTS, type ClusterEvent, messageOf, renderEntry } from './catalog.ts';
 import { attributed } from './command-events.ts';
 import { type Phrase, phrase } from './phrases.ts';
 
@@ -30,8 +30,8 @@ it('rejects an unknown code and wrong parameters at compile time', () => {
 
 it('names the requester and the version in the event of a command, but not in its summary', () => {
   const summary = { code: 'user-deleted', parameters: { name: 'bob' } } as const;
-  expect(renderEvent(summary)).toBe('user bob was deleted');
-  expect(renderEvent(attributed(summary, { requester: { by: 'alice', reason: 'left' }, version: 7 }))).toBe(
+  expect(messageOf(summary)).toBe('user bob was deleted');
+  expect(messageOf(attributed(summary, { requester: { by: 'alice', reason: 'left' }, version: 7 }))).toBe(
     'user bob was deleted (version 7, by alice: left)',
   );
 });
@@ -41,7 +41,7 @@ it.each([
   ['a code that is the name of an object property', 'constructor'],
   ['parameters that the template cannot use', 'node-left'],
 ])('shows the code and parameters of an event with %s', (_, code) => {
-  expect(renderEvent({ code, parameters: { node: 'beta' } })).toBe(`${code} {"node":"beta"}`);
+  expect(messageOf({ code, parameters: { node: 'beta' } })).toBe(`${code} {"node":"beta"}`);
 });
 
 it.each<[string, Phrase, string]>([
@@ -50,9 +50,9 @@ it.each<[string, Phrase, string]>([
     phrase('with-grace-period', { origin: phrase('no-fence-race'), ms: 1500 }),
     'only the partition with quorum may fence; the fencing grace period is 1.5 s',
   ],
-  ['the text that an older build stored', 'the peer runs more services', 'the peer runs more services'],
+  ['plain text', 'the peer runs more services', 'the peer runs more services'],
   ['an unknown phrase', { code: 'future', parameters: { ms: 1 } }, 'future {"ms":1}'],
 ])('renders an event with %s', (_, reason, text) => {
   const stored = JSON.stringify({ code: 'fencing-delayed', parameters: { target: 'beta', delayMs: 5, reason } });
-  expect(renderEvent(JSON.parse(stored))).toBe(`the DC waits another 5 ms before it fences beta: ${text}`);
+  expect(messageOf(JSON.parse(stored))).toBe(`the DC waits another 5 ms before it fences beta: ${text}`);
 });

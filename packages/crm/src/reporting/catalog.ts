@@ -5,7 +5,6 @@
  * events outlive a release, so a code keeps the meaning of its parameters. To change them, add a new code.
  */
 
-import { translated } from '@nyx/foundation';
 import type { JournalEntry, JournalKind } from '../contract/journal.ts';
 import { COMMAND_EVENTS, PENDING_CHANGE_EVENTS } from './command-events.ts';
 import { FENCING_EVENTS } from './fencing-events.ts';
@@ -39,9 +38,8 @@ interface CodedEvent {
   readonly parameters: Readonly<Record<string, unknown>>;
 }
 
-/** An entry of the replicated journal. Builds without the catalog stored the text instead of a code. */
-export type StoredEntry = Omit<JournalEntry, 'message' | 'code' | 'parameters'> &
-  (CodedEvent | { readonly message: string });
+/** An entry of the replicated journal. */
+export type StoredEntry = Omit<JournalEntry, 'message' | 'code' | 'parameters'> & CodedEvent;
 
 const TEMPLATES = new Map<string, Template<never>>(CATALOG_PARTS.flatMap((part) => Object.entries(part)));
 
@@ -53,7 +51,7 @@ export function kindOf({ code }: ClusterEvent): JournalKind {
 }
 
 /** Returns the text of an event. Never throws: an event that this release cannot render is shown as code and JSON. */
-export function renderEvent({ code, parameters }: CodedEvent): string {
+export function messageOf({ code, parameters }: CodedEvent): string {
   try {
     const template = TEMPLATES.get(code);
     if (template) return template.text(parameters as never);
@@ -62,9 +60,6 @@ export function renderEvent({ code, parameters }: CodedEvent): string {
   }
   return `${code} ${JSON.stringify(parameters)}`;
 }
-
-export const messageOf = (entry: StoredEntry): string =>
-  'code' in entry ? renderEvent(entry) : translated(entry.message);
 
 /** Returns the entry with the time at which it happened, if it was logged later. */
 export const withActualTime = (entry: StoredEntry): StoredEntry =>

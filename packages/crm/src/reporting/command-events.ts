@@ -1,8 +1,7 @@
 /** The summaries of accepted commands. A summary is both the reply to the client and, with its requester, an event. */
-import { durationInWords, joinClauses, listed, t, translated } from '@nyx/foundation';
+import { durationInWords, joinClauses, listed, t } from '@nyx/foundation';
 import type { Requester, TicketState } from '../contract/commands.ts';
 import type { JournalKind } from '../contract/journal.ts';
-import { roleOf } from '../contract/users.ts';
 import { describeRequester, type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
 /** The parameters that the event of a command has in addition to those of its summary. */
@@ -59,9 +58,6 @@ export const COMMAND_EVENTS = {
       t`the configuration was changed via ${origin}; to apply the change to ${settings.join(', ')}, enable maintenance mode, update the configuration file on every node, stop nyxd on all nodes and then start it again`,
     'configuration',
   ),
-  // A change that a build without the catalog proposed has only its text.
-  'converted-configuration-change': command<{ text: string }>(({ text }) => translated(text), 'configuration'),
-  'converted-command': command<{ text: string }>(({ text }) => translated(text)),
 
   'standby-started': command<{ nodes: Names; unmanaged: Names }>(({ nodes, unmanaged }) =>
     unmanaged.length === 0
@@ -154,22 +150,22 @@ export const COMMAND_EVENTS = {
   'failover-test-failed': command<{ node: string; reason: string }>(
     ({ node, reason }) => t`the failover test of ${node} failed: ${reason}`,
   ),
-  'failover-test-finished': command<{ node: string; downtimeMs: number | null; slowest: string; isBack: boolean }>(
-    ({ node, downtimeMs, slowest, isBack }) =>
+  'failover-test-finished': command<{ node: string; downtimeMs: number | null; slowest: string; rejoined: boolean }>(
+    ({ node, downtimeMs, slowest, rejoined }) =>
       joinClauses([
         downtimeMs === null
           ? t`the failover test of ${node} finished: the downtime is unknown`
           : t`the failover test of ${node} finished: the downtime was ${durationInWords(downtimeMs)}`,
         ...(slowest === '' ? [] : [t`the slowest step was ${slowest}`]),
-        ...(isBack ? [] : [t`${node} has not rejoined yet`]),
+        ...(rejoined ? [] : [t`${node} has not rejoined yet`]),
       ]),
   ),
 
-  'user-created': command<{ name: string; scope: string }>(
-    ({ name, scope }) => t`user ${name} was created with the role ${roleOf({ scope })}`,
+  'user-created': command<{ name: string; role: string }>(
+    ({ name, role }) => t`user ${name} was created with the role ${role}`,
   ),
-  'user-updated': command<{ name: string; scope: string }>(
-    ({ name, scope }) => t`user ${name} has a new password and the role ${roleOf({ scope })}`,
+  'user-updated': command<{ name: string; role: string }>(
+    ({ name, role }) => t`user ${name} has a new password and the role ${role}`,
   ),
   'user-deleted': command<{ name: string }>(({ name }) => t`user ${name} was deleted`),
   'user-signed-out': command<{ name: string }>(({ name }) => t`user ${name} was signed out of all sessions`),
@@ -178,9 +174,6 @@ export const COMMAND_EVENTS = {
   ),
   'token-created': command<{ name: string; user: string; role: string }>(
     ({ name, user, role }) => t`token ${name} was created for ${user} with the role ${role}`,
-  ),
-  'tokens-imported': command<{ count: number }>(
-    ({ count }) => t`the API tokens of one node became valid on all nodes, ${count} in total`,
   ),
   'token-revoked': command<{ name: string }>(({ name }) => t`token ${name} was revoked`),
   'invitation-created': command<{ id: string }>(({ id }) => t`invitation ${id} was created`),

@@ -11,7 +11,7 @@ import { FENCING_PHRASES } from './fencing-phrases.ts';
 import { RESOURCE_PHRASES } from './resource-phrases.ts';
 import { WITNESS_PHRASES } from './witness-phrases.ts';
 
-/** A plain string is text from an agent, an operator, the operating system, the scheduler or an older build. */
+/** A plain string is text from an agent, an operator, the operating system or the scheduler. */
 export const Phrase = Type.Union([
   Type.String(),
   Type.Object({ code: Type.String(), parameters: Type.Record(Type.String(), Type.Unknown()) }),

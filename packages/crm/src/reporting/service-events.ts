@@ -139,8 +139,8 @@ export interface OutagePeriod {
   readonly isEstimated: boolean;
 }
 
-/** `periods` has the cause and the times for each service. Release 0.1.0 does not log it. */
-type OfServices = { services: Names; periods?: readonly OutagePeriod[] };
+/** `periods` has the cause and the times for each service. */
+type OfServices = { services: Names; periods: readonly OutagePeriod[] };
 
 export const SERVICE_EVENTS = {
   // If only some outages are certain, `uncertain` lists the other services.

@@ -101,8 +101,8 @@ function takeoverGaps(
 /** The replicated state keeps the field names that are on disk; the API has its own. */
 function lastFailoverTest({ state }: StatusInput): StatusView['lastFailoverTest'] {
   if (!state.lastFailoverTest) return null;
-  const { awayMs, isBack, failure, ...rest } = state.lastFailoverTest;
-  return { ...rest, ...(failure ? { failure: renderPhrase(failure) } : {}), downtimeMs: awayMs, rejoined: isBack };
+  const { failure, ...rest } = state.lastFailoverTest;
+  return { ...rest, ...(failure ? { failure: renderPhrase(failure) } : {}) };
 }
 
 function ticketStatuses({ state, configuration }: StatusInput): Pick<StatusView, 'tickets'> {

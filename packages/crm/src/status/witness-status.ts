@@ -113,6 +113,6 @@ export function describeSelfFenced({ state, isCurrent }: StatusInput, node: Node
   if (!isCurrent || !usesWitness(state) || node?.condition !== 'fenced') return null;
   const entry = state.journal.findLast(({ seq }) => seq === node.conditionSeq);
   // The event may have left the journal. The text is true of any fenced node that has not rejoined.
-  if (entry && !('code' in entry && entry.code === 'self-fenced')) return null;
+  if (entry && entry.code !== 'self-fenced') return null;
   return t`${node.name} has not rejoined. It has stopped its exclusive resources, but may still be up and running unpromoted clone instances`;
 }

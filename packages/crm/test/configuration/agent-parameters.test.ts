@@ -81,10 +81,9 @@ test('a node needs no secret of a resource that is banned from it', () => {
 });
 
 test.each([
-  ['agent: systemd:store@a', 1],
-  ['agent: systemd:store@0x72:0x9', 5],
-  ['agent: systemd:store@a, operations: { start: { start-delay: 1s } }', 5],
-  ['agent: systemd:store@a, operations: { stop: { parameters: {} } }', 5],
-])('`%s` needs feature level %i', (settings, featureLevel) => {
-  expect(read(`it: { ${settings} }`)).toMatchObject({ featureLevel });
+  'agent: systemd:store@0x72:0x9',
+  'agent: systemd:store@a, operations: { start: { start-delay: 1s } }',
+  'agent: systemd:store@a, operations: { stop: { parameters: {} } }',
+])('`%s` is valid', (settings) => {
+  expect(read(`it: { ${settings} }`)).toMatchObject({ ok: true });
 });

@@ -14,8 +14,8 @@ const DUMMY = 'agent: "ocf:heartbeat:Dummy"';
 const mount = (parameters: string): string => `agent: "ocf:heartbeat:Filesystem", parameters: { ${parameters} }`;
 const EXT4 = mount('fstype: ext4');
 
-const problemsOf = (document: string, storedDocument = '', origin = 'new.yaml'): readonly string[] =>
-  checkDocument(document, origin, { storedDocument }).problems.map(({ severity, code }) => `${severity} ${code}`);
+const problemsOf = (document: string): readonly string[] =>
+  checkDocument(document, 'new.yaml', {}).problems.map(({ severity, code }) => `${severity} ${code}`);
 
 function honored(document: string): string | null {
   const read = readConfiguration(document, 'stored.yaml');
@@ -32,16 +32,9 @@ test.each([
   documentOf(`x: { ${EXT4} }`, 'defaults: { requires: nothing }'),
   documentOf('x: { template: t }', `templates: { t: { ${EXT4}, requires: quorum } }`),
   documentOf(`x: { promotable: {}, primitive: { ${DUMMY} }, requires: quorum }`),
-])('an unsafe value is rejected when new, and loaded with a warning but ignored when stored (%#)', (document) => {
+])('an unsafe value is rejected when new, and ignored when stored (%#)', (document) => {
   expect(problemsOf(document)).toEqual(['error NYX_CONFIG_UNSAFE_REQUIRES']);
-  expect(problemsOf(`${document}# edited\n`, document)).toEqual(['warning NYX_CONFIG_UNSAFE_REQUIRES']);
-  expect(problemsOf(document, '', '/etc/nyx/nyx.yaml')).toEqual(['warning NYX_CONFIG_UNSAFE_REQUIRES']);
   expect(honored(document)).toBeNull();
-});
-
-test('an unsafe value in the stored configuration does not excuse one on another resource', () => {
-  const stored = documentOf(`y: { ${EXT4}, requires: quorum }`);
-  expect(problemsOf(stored.replace('y: { agent', 'x: { agent'), stored)).toEqual(['error NYX_CONFIG_UNSAFE_REQUIRES']);
 });
 
 test.each([

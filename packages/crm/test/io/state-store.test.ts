@@ -1,12 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { JournalEntry } from '../../src/contract/journal.ts';
 import { type ClusterState, emptyState } from '../../src/controller/state/cluster-state.ts';
 import { reusableSeq } from '../../src/controller/state/journal.ts';
-import { type Recovered, StateLog } from '../../src/io/state-log.ts';
+import { type Recovered, STATE_FORMAT, StateLog } from '../../src/io/state-log.ts';
 import { StateStore } from '../../src/io/state-store.ts';
+import type { StoredEntry } from '../../src/reporting/catalog.ts';
 
 let directory = '';
 
@@ -17,12 +17,13 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const log = (): string => join(directory, 'state.log');
-const entry = (seq: number): JournalEntry => ({
+const entry = (seq: number): StoredEntry => ({
   seq,
   at: '2026-01-01T00:00:00.000Z',
   by: 'alpha',
   kind: 'command',
-  message: `entry ${seq}`,
+  code: `entry-${seq}`,
+  parameters: {},
   node: null,
   resource: null,
   cause: null,
@@ -172,14 +173,25 @@ describe('the state directory', () => {
     expect(state?.journal.map(({ seq }) => seq)).toEqual([1]);
   });
 
-  it('rejects a log with another format version or magic string', async () => {
-    const { store } = await StateStore.open(directory);
-    await store.writeState(textOf(1));
-    await store.close();
-    const bytes = readFileSync(log());
-    bytes[8] = 99;
-    writeFileSync(log(), bytes);
-    await expect(StateStore.open(directory)).rejects.toMatchObject({ code: 'NYX_CLUSTER_STATE_UNREADABLE' });
+  it.each([STATE_FORMAT - 1, STATE_FORMAT + 1])(
+    'rejects a log of format %i, and leaves it untouched',
+    async (format) => {
+      const { store } = await StateStore.open(directory);
+      await store.writeState(textOf(1));
+      await store.close();
+      const bytes = readFileSync(log());
+      bytes[8] = format;
+      writeFileSync(log(), bytes);
+      await expect(StateStore.open(directory)).rejects.toMatchObject({
+        code: 'NYX_CLUSTER_STATE_UNREADABLE',
+        message: `${log()} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`,
+        remedy: expect.stringContaining('move the file away'),
+      });
+      expect([readdirSync(directory), readFileSync(log())]).toEqual([['state.log'], bytes]);
+    },
+  );
+
+  it('rejects a file that is not a state log', async () => {
     writeFileSync(log(), 'something else altogether');
     await expect(StateStore.open(directory)).rejects.toMatchObject({ code: 'NYX_CLUSTER_STATE_UNREADABLE' });
   });

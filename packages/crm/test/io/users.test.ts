@@ -8,9 +8,9 @@ afterEach(() => bed.close());
 
 const NAMES = ['alpha', 'beta'] as const;
 const secretOf = (letter: string): string => letter.repeat(43);
-const user = (name: string, letter: string, scope: 'read' | 'admin' = 'admin') => ({
+const user = (name: string, letter: string, role: 'viewer' | 'administrator' = 'administrator') => ({
   name,
-  scope,
+  role,
   passwordDigest: `$argon2id$${letter}-digest-of-${name}`,
   sessionSecret: secretOf(letter),
 });
@@ -26,7 +26,7 @@ it('users are replicated, survive manager restarts and a total power loss, and t
   await Promise.all(NAMES.map((name) => bed.boot(name)));
   await untilMembers();
   const alice = user('alice', 'a');
-  const bob = user('bob', 'b', 'read');
+  const bob = user('bob', 'b', 'viewer');
   const [alpha, beta] = NAMES.map((name) => bed.manager(name));
   const told: string[][] = [];
   beta?.users.onChange(() => told.push((beta?.users.known() ?? []).map(({ name }) => name)));

@@ -107,10 +107,10 @@ export const HostFacts = Type.Object({
   hasWatchdogDevice: Type.Boolean(),
   /** Free space on the file system that holds the cluster state. */
   disk: Nullable(Type.Object({ path: Type.String(), freeBytes: Type.Number() })),
-  /** Pacemaker's handlers in DRBD's configuration files. Absent in replies from earlier versions. */
-  drbdHandlers: Type.Optional(Type.Array(Type.Object({ path: Type.String(), handler: Type.String() }))),
+  /** Pacemaker's handlers in DRBD's configuration files. */
+  drbdHandlers: Type.Array(Type.Object({ path: Type.String(), handler: Type.String() })),
   /** DRBD's `on` sections that have an address of this host and another name. */
-  drbdMisnamed: Type.Optional(Type.Array(Type.Object({ path: Type.String(), name: Type.String() }))),
+  drbdMisnamed: Type.Array(Type.Object({ path: Type.String(), name: Type.String() })),
   /** Absent unless a witness is configured. */
   witness: Type.Optional(Witness),
   /** Descriptions of the checks that failed or timed out. */

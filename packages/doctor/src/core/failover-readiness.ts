@@ -134,7 +134,7 @@ const drbdCallsPacemaker: FindingKind = {
   severity: 'fault',
   commands: 'none',
   look: ({ hosts }) =>
-    hosts.flatMap(({ node, facts: { drbdHandlers = [] } }) =>
+    hosts.flatMap(({ node, facts: { drbdHandlers } }) =>
       drbdHandlers.map(({ path, handler }) => ({
         nodes: [node],
         message: t`${path} on ${node} uses the Pacemaker handler ${handler}: when replication breaks, DRBD can freeze or an outdated replica can be promoted`,

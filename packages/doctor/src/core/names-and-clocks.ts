@@ -69,7 +69,7 @@ const drbdHostRenamed: FindingKind = {
   severity: 'fault',
   commands: 'none',
   look: ({ hosts }) =>
-    hosts.flatMap(({ node, facts: { hostName, drbdMisnamed = [] } }) =>
+    hosts.flatMap(({ node, facts: { hostName, drbdMisnamed } }) =>
       drbdMisnamed.map(({ path, name }) => ({
         nodes: [node],
         message: t`${path} on ${node} calls this host ${name}, but its host name is ${hostName}: DRBD cannot run there`,

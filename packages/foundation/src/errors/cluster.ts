@@ -273,9 +273,9 @@ export const CLUSTER_ERRORS = {
       'Save the output of nyxctl events --since 0 --json for a bug report. To resynchronize the state, run: nyxctl cleanup',
   },
   NYX_CLUSTER_STATE_UNREADABLE: {
-    meaning: 'The state directory cannot be read or was written by a newer version.',
+    meaning: 'The stored cluster state cannot be read, or has a format that this version of Nyx does not support.',
     remedy:
-      'Restore the state directory, or install the version of Nyx that wrote it. A node with no stored state gets the state from its peers.',
+      'Install the version of Nyx that wrote the file, or stop nyxd and move the file away. A node with no stored state gets the state from its peers. If no node has one, create the cluster again with: nyxctl restore',
   },
   NYX_CLUSTER_STATE_UNWRITABLE: {
     meaning: 'The state directory cannot be written. Resources keep running, but changes are refused.',

@@ -19,7 +19,6 @@ import {
 import { UnreadEvents } from './event-queue.ts';
 import { CLIENT_FORMAT, decodePreamble, encodePreamble, FrameReader, PREAMBLE_BYTES } from './frame-stream.ts';
 import { FrameWriter } from './frame-writer.ts';
-import { parseRingStatus } from './parse-ring-status.ts';
 import { createRegistryClient } from './registry-client.ts';
 import type { GroupHandle, RingClient, RingClientOptions } from './ring-client.ts';
 import { type SupervisedProcess, type SupervisionOptions, superviseBy } from './supervised-process.ts';
@@ -159,7 +158,7 @@ class RingConnection implements RingClient {
 
   async status(): Promise<RingStatus> {
     const { json } = await this.#ask({ type: 'get-status' }, 'status');
-    return parseRingStatus(json);
+    return JSON.parse(json) as RingStatus;
   }
 
   async reportFenced(node: NodeId, incarnation: Incarnation): Promise<void> {

@@ -110,15 +110,6 @@ it.each<[string, Act]>([
   expect(acknowledgeFirst(scene).refusal?.message).toContain('cannot be acknowledged');
 });
 
-it('has no effect, and is refused, while a node is at feature level 4', () => {
-  const scene = Scene.started(UNFENCED);
-  acknowledgeFirst(scene);
-  scene.host('node-1').release = (environment) => ({ ...environment, featureLevel: 4 });
-  scene.restartManager('node-1');
-  expect(acknowledgeFirst(scene).refusal?.code).toBe('NYX_CLUSTER_OLDER_MEMBER');
-  expect(verdictOf(scene).severity).toBe('warning');
-});
-
 it('is refused without a reason', () => {
   expect(acknowledgeFirst(Scene.started(UNFENCED), ' ').refusal?.message).toContain('no reason');
 });

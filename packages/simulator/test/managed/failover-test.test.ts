@@ -18,7 +18,13 @@ describe('a failover test', () => {
     cluster.runUntil(() => cluster.host('node-1').isPowered, 30_000, 'the node powered on again');
     cluster.settle();
     cluster.expectService('node-2');
-    cluster.ask('node-2', { type: 'report-failover-test', node: 'node-1', awayMs: 1200, slowest: '', isBack: true });
+    cluster.ask('node-2', {
+      type: 'report-failover-test',
+      node: 'node-1',
+      downtimeMs: 1200,
+      slowest: '',
+      rejoined: true,
+    });
     expect(cluster.core('node-1').status().lastFailoverTest).toMatchObject({
       node: 'node-1',
       downtimeMs: 1200,

@@ -40,19 +40,6 @@ describe('a command whose state already holds', () => {
     cluster.runUntil(isSettled);
   });
 
-  it('creates a version as long as a member at feature level 4 would', () => {
-    const cluster = new Scene();
-    const older = cluster.host('node-2');
-    older.release = (environment) => ({ ...environment, featureLevel: 4 });
-    cluster.boot();
-    cluster.settle();
-    expect(cluster.ask('node-1', UNSTANDBY).acceptance?.version).toBe(2);
-    older.release = (environment) => environment;
-    cluster.restartManager('node-2');
-    cluster.settle();
-    expect(cluster.ask('node-1', UNSTANDBY).acceptance).toMatchObject({ version: 2, isUnchanged: true });
-  });
-
   it('ignores a final line break of the configuration, but stores a new comment', () => {
     const cluster = Scene.started();
     const apply = (more: string) =>

@@ -154,5 +154,5 @@ it('a winner does not trust a stored fencing result that may predate the return 
   scene.host(STANDBY).disk.write({ type: 'state', text, token: null }, () => scene.boot(STANDBY));
   scene.cluster.devices.disconnect(null, HOLDER);
   scene.runUntil(() => scene.placeOf('web') === STANDBY);
-  expect(scene.core(STANDBY).state.journal.map((entry) => 'code' in entry && entry.code)).toContain('self-fenced');
+  expect(scene.core(STANDBY).state.journal.map((entry) => entry.code)).toContain('self-fenced');
 });

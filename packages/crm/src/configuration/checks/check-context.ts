@@ -4,13 +4,11 @@ import type { PartialDocument } from '../document-schema.ts';
 import { linePosition, type Place } from '../document-text.ts';
 import { type Path, type Places, showPath } from '../places.ts';
 import type { ProblemList } from '../problem-list.ts';
-import type { KeySpellings } from '../renamed-keys.ts';
 import type { ValidationEnvironment } from '../validation-environment.ts';
 
 export interface CheckContext {
   readonly text: string;
   readonly document: PartialDocument;
-  readonly spellings: KeySpellings;
   readonly places: Places;
   readonly problems: ProblemList;
   readonly surroundings: ValidationEnvironment;

@@ -1,6 +1,5 @@
 /** Validates `requires: quorum` and `nothing`, which let a resource start before a lost node is fenced. */
 import { t } from '@nyx/foundation';
-import type { ClusterConfiguration } from '../cluster-configuration.ts';
 import type { DocumentValue } from '../document-schema.ts';
 import type { Place } from '../document-text.ts';
 import { type PlacedPrimitive, placedPrimitives } from '../effective-meta.ts';
@@ -8,27 +7,17 @@ import { unsafeRequirements, writtenRequirement } from '../requirements.ts';
 import { toConfiguration } from '../to-configuration.ts';
 import type { CheckContext } from './check-context.ts';
 
-/**
- * Rejects a weak requirement on a resource that must never run twice. It is only a warning if the stored configuration
- * already has it, so that an upgraded cluster can still be restarted and edited. Runs only on a document without errors.
- */
-export function checkRequirements(
-  context: CheckContext,
-  readStored: (document: string) => ClusterConfiguration | null,
-): void {
-  const { document, problems, surroundings } = context;
+/** Rejects a weak requirement on a resource that must never run twice. Runs only on a document without errors. */
+export function checkRequirements(context: CheckContext): void {
+  const { document, problems } = context;
   if (problems.hasErrors()) return;
   const configuration = toConfiguration(document as DocumentValue);
   const unsafe = unsafeRequirements(configuration);
-  const stored = unsafe.length > 0 && surroundings.storedDocument ? readStored(surroundings.storedDocument) : null;
-  const known = new Set((stored ? unsafeRequirements(stored) : []).map(({ problem }) => problem));
   for (const { placed, problem } of unsafe) {
-    const remedy = t`Remove \`requires\`, or write \`requires: fencing\` on ${placed.clone?.id ?? placed.primitive.id}.`;
     problems.report(placeOf(context, placed), {
-      severity: known.has(problem) ? 'warning' : 'error',
       code: 'NYX_CONFIG_UNSAFE_REQUIRES',
       message: problem,
-      remedy: known.has(problem) ? t`${remedy} Until then, Nyx ignores the value and waits for fencing.` : remedy,
+      remedy: t`Remove \`requires\`, or write \`requires: fencing\` on ${placed.clone?.id ?? placed.primitive.id}.`,
     });
   }
   if (!configuration.fencing.enabled || !configuration.quorum.twoNode || configuration.witness) return;

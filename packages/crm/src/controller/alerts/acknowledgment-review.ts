@@ -2,7 +2,6 @@
 import type { HealthProblem } from '../../contract/verdict.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { isRestartedByHost } from '../instances/queries.ts';
-import { acknowledgmentsIn } from '../replica/acknowledgments.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** A restart of a manager or of a resource hides some problems for a moment, although their causes last. */
@@ -35,7 +34,7 @@ export class AcknowledgmentReview {
     const isDue = this.#isDue && !isInFlux(state);
     this.#isDue = false;
     if (!isDue) return [];
-    const known = acknowledgmentsIn(state);
+    const known = state.alerting.acknowledgments;
     const problems = known.length === 0 ? [] : problemsOrNull(problemsNow);
     if (problems === null) return [];
     const gaps = problems.filter((problem) => problem.state === 'no-redundancy');

@@ -14,7 +14,7 @@ export const IncidentUpdate = Type.Object({
   ended: ReadonlyList(INCIDENT.subject),
   /** The nodes whose failure would leave a resource with no node to run on. `null` if unknown, absent if unchanged. */
   takeoverGaps: Type.Optional(Nullable(ReadonlyList(RecordedGap))),
-  /** Absent if unchanged, and below feature level 5. */
+  /** Absent if unchanged. */
   successors: Type.Optional(ReadonlyList(Successor)),
   /** The ids of the acknowledged problems that have ended. Absent if there are none. */
   endedAcknowledgments: Type.Optional(ReadonlyList(Name)),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderEvent } from '../../reporting/catalog.ts';
+import { messageOf } from '../../reporting/catalog.ts';
 import type { ServiceIncident } from '../state/incidents.ts';
 import { backEntry } from './incident-events.ts';
 
@@ -14,7 +14,7 @@ const there = new Map([
 
 function back(...input: Parameters<typeof backEntry>) {
   const { event, data } = backEntry(...input);
-  return { message: renderEvent(event), data };
+  return { message: messageOf(event), data };
 }
 
 test('reports measured downtime if available, and otherwise labels it as an estimate', () => {

@@ -11,7 +11,6 @@ import type { HealthProblem } from '../../contract/verdict.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
-import { acknowledgmentsIn } from '../replica/acknowledgments.ts';
 import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import { isService, type ServiceIncident, type Subject, type Successor, WITNESS_SUBJECT } from '../state/incidents.ts';
@@ -129,7 +128,7 @@ export class IncidentReconciler {
     if (found !== undefined && this.#round?.beganSettled) this.#acknowledgments.request();
     // The verdict reads the replicated gaps, so the review waits for their delivery.
     const endedAcknowledgments = haveGapsChanged ? [] : this.#acknowledgments.review(state, view.problems);
-    this.#isReviewPending = haveGapsChanged && acknowledgmentsIn(state).length > 0;
+    this.#isReviewPending = haveGapsChanged && state.alerting.acknowledgments.length > 0;
     if (this.#acknowledgments.covers(takeoverGaps)) healthBySubject.delete(null);
     if (view.configuration.witness) healthBySubject.set(WITNESS_SUBJECT, assessWitness(view));
     this.#forgetAllBut(state.alerting.incidents);
@@ -173,7 +172,7 @@ export class IncidentReconciler {
   #changedSuccessors(view: IncidentView): Pick<IncidentUpdate, 'successors'> {
     if (this.#round?.left.length !== 0 || !recordsSuccessors(view)) return {};
     const { successors } = this.#round;
-    return JSON.stringify(successors) === JSON.stringify(view.state.alerting.successors ?? []) ? {} : { successors };
+    return JSON.stringify(successors) === JSON.stringify(view.state.alerting.successors) ? {} : { successors };
   }
 
   #forgetAllBut(incidents: readonly ServiceIncident[]): void {

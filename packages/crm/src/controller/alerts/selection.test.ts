@@ -24,6 +24,8 @@ const entry = (seq: number, kind: JournalKind, rest: Partial<JournalEntry> = {})
   at: '2030-01-31T18:00:00Z',
   by: 'beta',
   kind,
+  code: kind,
+  parameters: {},
   message: `${kind} ${seq}`,
   node: null,
   resource: null,

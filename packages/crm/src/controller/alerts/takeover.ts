@@ -10,7 +10,7 @@ import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
 import { isExcludedFrom } from '../../configuration/node-exclusion.ts';
 import { topLevelOf } from '../../configuration/service-layout.ts';
-import { hasPhraseCode, type Phrase, phrase, renderPhrase } from '../../reporting/phrases.ts';
+import { hasPhraseCode, type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { votesOf, wouldHaveQuorum } from '../authority/authority.ts';
 import { isOnline } from '../nodes/node-machine.ts';
@@ -21,7 +21,6 @@ import { isUnreachableForClients } from '../state/agent-attributes.ts';
 import { type ConfiguredState, onlineNames } from '../state/cluster-state.ts';
 import type { Successor } from '../state/incidents.ts';
 import { effectiveOverrides } from '../state/overrides.ts';
-import { featureLevelRefusal } from '../sync/feature-level.ts';
 import { usesWitness } from '../witness/terms.ts';
 import { arbitrationObstacle, fencingObstacle, isRuledOutWhenReady, needsFencing } from './readiness.ts';
 import type { ResourceAssessment } from './services.ts';
@@ -65,8 +64,7 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
   if (unfit) return gap(ended, unfit.why);
   const why = placementObstacle(view, then, node, ended) ?? noTakeoverWords(without, then, ended[0] ?? '', node);
-  // Release 0.1.0 cannot render these phrases.
-  return gap(ended, featureLevelRefusal(view.state, 5) === null ? why : renderPhrase(why));
+  return gap(ended, why);
 }
 
 const withoutNode = (model: ClusterModel, node: string): ClusterModel =>
@@ -98,8 +96,7 @@ function placementObstacle(
 }
 
 /** Whether the DC replicates the successors. Of two nodes, the successor is always the other one. */
-export const recordsSuccessors = ({ state, configuration }: ConfiguredState): boolean =>
-  configuration.nodes.length > 2 && featureLevelRefusal(state, 5) === null;
+export const recordsSuccessors = ({ configuration }: ConfiguredState): boolean => configuration.nodes.length > 2;
 
 /** Returns where the top-level resources of `node` would run, or be promoted, if it failed now. */
 export function successorsOf(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): Successor[] {
@@ -136,7 +133,7 @@ export function currentTakeovers(
     .filter((node) => unavailability(state, node) === null)
     .map(({ name }) => name)
     .filter((name) => !overrides.some(({ kind, node }) => kind === 'maintenance' && node === name));
-  const recorded = new Map(state.alerting.successors?.map((each) => [`${each.resource} ${each.from}`, each.to]));
+  const recorded = new Map(state.alerting.successors.map((each) => [`${each.resource} ${each.from}`, each.to]));
   const running = [...assessments].filter(([, { health, nodes }]) => health.is === 'up' && nodes.length === 1);
   const isRechecked = (why: Phrase): boolean =>
     hasPhraseCode(why, 'nodes-unavailable') ||

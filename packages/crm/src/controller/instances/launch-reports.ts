@@ -1,6 +1,6 @@
 /** Describes launch failures to the operator: in events, in warnings and as the reason for a resource's state. */
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
-import { type ClusterEvent, renderEvent } from '../../reporting/catalog.ts';
+import { type ClusterEvent, messageOf } from '../../reporting/catalog.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -15,7 +15,7 @@ export function launchFailureEvent(instance: Instance): ClusterEvent {
   return { code: mayRun(instance) ? 'launch-failed-running' : 'launch-failed-stopped', parameters };
 }
 
-export const describeLaunchFailure = (instance: Instance): string => renderEvent(launchFailureEvent(instance));
+export const describeLaunchFailure = (instance: Instance): string => messageOf(launchFailureEvent(instance));
 
 /** Returns the instances with a launch failure, except those on nodes where the resource is not meant to run. */
 export const reportedLaunchFailures = (state: ClusterState, configuration: ClusterConfiguration): readonly Instance[] =>

@@ -11,7 +11,6 @@ import { setMove } from '../replica/restarts.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { trigger, writeEntry, writeTrigger } from '../state/journal.ts';
 import { unmanagedBy } from '../state/overrides.ts';
-import { featureLevelRefusal } from '../sync/feature-level.ts';
 import {
   findInstance,
   type Instance,
@@ -86,12 +85,7 @@ export function applyReport(context: ApplyContext, report: Report): void {
     if (inFlight) context.consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
     return recordLaunchFailure(context, instance, inFlight ?? null, report.exitReason);
   }
-  if (
-    report.isPackageStop &&
-    instance.state === 'started' &&
-    isManaged(context, instance) &&
-    featureLevelRefusal(state, 5) === null
-  )
+  if (report.isPackageStop && instance.state === 'started' && isManaged(context, instance))
     return resumeAfterPackageStop(context, instance, report);
   const ended = endedOperation(context, { ...report, node }, { ...report, status });
   noteSupervision(instance, report);

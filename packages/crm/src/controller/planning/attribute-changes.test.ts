@@ -1,6 +1,6 @@
 import { DEFAULT_OPTIONS } from '@nyx/scheduler';
 import { expect, it } from 'vitest';
-import { renderEvent } from '../../reporting/catalog.ts';
+import { messageOf } from '../../reporting/catalog.ts';
 import type { AttributeChange } from '../messages.ts';
 import { type AttributeTable, withChange } from '../state/agent-attributes.ts';
 import { placementAttributeChanges } from './attribute-changes.ts';
@@ -52,7 +52,7 @@ const write = (
 
 function changesText(...tables: Parameters<typeof placementAttributeChanges>): string | null {
   const parameters = placementAttributeChanges(...tables);
-  return parameters && renderEvent({ code: 'attributes-changed', parameters });
+  return parameters && messageOf({ code: 'attributes-changed', parameters });
 }
 
 const before = write(write(write([], 'master-db', '5'), 'pingd', '100'), 'load', '0.1');

@@ -3,15 +3,8 @@
 import type { ClusterCommand, Requester } from '../../contract/commands.ts';
 import type { HealthProblem } from '../../contract/verdict.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
-import type { StoredAcknowledgment } from '../state/incidents.ts';
 import { isoTime, writeEntry } from '../state/journal.ts';
-import { featureLevelRefusal } from '../sync/feature-level.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';
-
-/** Acknowledgments have no effect after a downgrade of any node, because that node could not end them. */
-export const acknowledgmentsIn = (state: ClusterState): readonly StoredAcknowledgment[] =>
-  featureLevelRefusal(state, 5) === null ? (state.alerting.acknowledgments ?? []) : [];
 
 /** Checked before the command is sent, because the verdict also depends on what only the sender knows. */
 export function acknowledgmentRefusal(problems: readonly HealthProblem[], id: string): Refusal | null {
@@ -25,7 +18,7 @@ export function decideAcknowledgment(
   { by, reason }: Requester,
 ): RequestOutcome {
   const { id } = command;
-  const known = acknowledgmentsIn(state);
+  const known = state.alerting.acknowledgments;
   const isAdded = command.type === 'acknowledge';
   if (isAdded && reason.trim() === '') return refusalFor('reason-missing', { id });
   const summary = isAdded ? command.summary : (known.find((each) => each.id === id)?.summary ?? '');
@@ -41,7 +34,7 @@ export function decideAcknowledgment(
 
 /** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */
 export function endAcknowledgments({ state, writer }: ApplyContext, ids: readonly string[]): void {
-  const known = acknowledgmentsIn(state);
+  const known = state.alerting.acknowledgments;
   for (const { id, summary } of known)
     if (ids.includes(id)) writeEntry(state, writer, { code: 'acknowledgment-ended', parameters: { id, summary } });
   state.alerting.acknowledgments = known.filter(({ id }) => !ids.includes(id));

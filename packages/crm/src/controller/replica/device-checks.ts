@@ -51,7 +51,7 @@ export function applyDeviceChecked({ state, configuration }: ApplyContext, check
   }
   if (!check.working) return setDeviceError(device, check.reason || phrase('no-reason'));
   if (!device.failedTestFor?.length) setDeviceError(device, null);
-  device.checkDurationsMs = [...(device.checkDurationsMs ?? []), check.durationMs].slice(-CHECK_DURATIONS_MAX);
+  device.checkDurationsMs = [...device.checkDurationsMs, check.durationMs].slice(-CHECK_DURATIONS_MAX);
 }
 
 /**

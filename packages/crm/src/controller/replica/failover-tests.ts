@@ -45,15 +45,21 @@ export function decideFailoverTest(
 }
 
 export function recordFailoverTest({ state, writer }: ApplyContext, report: Report): RequestOutcome {
-  const { node, awayMs, slowest, isBack, failure } = report;
+  const { node, downtimeMs, slowest, rejoined, failure } = report;
   return {
     summary: failure
       ? { code: 'failover-test-failed', parameters: { node, reason: failure } }
-      : { code: 'failover-test-finished', parameters: { node, downtimeMs: awayMs, slowest, isBack } },
+      : { code: 'failover-test-finished', parameters: { node, downtimeMs, slowest, rejoined } },
     node,
     durable: true,
     then() {
-      state.lastFailoverTest = { node, at: isoTime(writer.epochMs), awayMs, isBack, ...(failure ? { failure } : {}) };
+      state.lastFailoverTest = {
+        node,
+        at: isoTime(writer.epochMs),
+        downtimeMs,
+        rejoined,
+        ...(failure ? { failure } : {}),
+      };
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Applies the commands for API tokens and invitations, and decides which of them end with a user or another token. */
 import { assertNever } from '@nyx/foundation';
 import type { AccessState, GrantCommand, Grants } from '../../contract/grants.ts';
-import { hasRole, roleOf, type UserCredentials } from '../../contract/users.ts';
+import { hasRole, type UserCredentials } from '../../contract/users.ts';
 import type { CommandSummary } from '../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 
@@ -15,12 +15,11 @@ export type AccessChange = (Partial<AccessState> & { readonly summary: CommandSu
 
 /** Drops the grants whose owner or parent token is gone, and the invitations of former administrators. */
 export function withoutOrphans(users: Users, grants: Grants): Grants {
-  const roles = new Map(users.map((user) => [user.name, roleOf(user)]));
+  const roles = new Map(users.map((user) => [user.name, user.role]));
   const kept = new Set<string | null>([null]);
   // A parent always precedes its children, so one pass is enough.
   for (const { user, parent, sha256 } of grants.tokens) if (roles.has(user) && kept.has(parent)) kept.add(sha256);
   return {
-    ...grants,
     tokens: grants.tokens.filter(({ sha256 }) => kept.has(sha256)),
     invitations: grants.invitations.filter(
       ({ user, isOwned, parent }) => kept.has(parent) && (!isOwned || roles.get(user) === 'administrator'),
@@ -31,7 +30,7 @@ export function withoutOrphans(users: Users, grants: Grants): Grants {
 const withOwner = (users: Users, name: string, sessionSecret: string): Users =>
   users.some((user) => user.name === name)
     ? users
-    : [...users, { name, scope: 'admin', passwordDigest: '', sessionSecret }];
+    : [...users, { name, role: 'administrator', passwordDigest: '', sessionSecret }];
 
 const isRevoked = ({ tokens }: Grants, parent: string | null): boolean =>
   parent !== null && !tokens.some(({ sha256 }) => sha256 === parent);
@@ -42,24 +41,13 @@ function createToken(known: Users, grants: Grants, command: CommandOf<'create-to
   const users = createsOwner ? withOwner(known, user, sessionSecret) : known;
   const owner = users.find((each) => each.name === user && (createsOwner || each.sessionSecret === sessionSecret));
   if (!owner || isRevoked(grants, token.parent)) return refusalFor('user-changed', { name: user });
-  if (!hasRole(roleOf(owner), role)) return refusalFor('role-above-owner', { user, role, ownerRole: roleOf(owner) });
+  if (!hasRole(owner.role, role)) return refusalFor('role-above-owner', { user, role, ownerRole: owner.role });
   if (grants.tokens.some((each) => each.name === name)) return refusalFor('token-exists', { name });
   if (grants.tokens.length >= TOKENS_MAX) return refusalFor('too-many-tokens', { max: TOKENS_MAX });
   return {
     users,
     grants: { ...grants, tokens: [...grants.tokens, token] },
     summary: { code: 'token-created', parameters: { name, user, role } },
-  };
-}
-
-/** Imported tokens are in use, so they keep their names even if those are taken, and may exceed the limit. */
-function importTokens(users: Users, grants: Grants, command: CommandOf<'import-tokens'>): AccessChange {
-  const added = command.tokens.filter(({ sha256 }) => !grants.imported.includes(sha256));
-  const imported = [...grants.imported, ...added.map(({ sha256 }) => sha256)];
-  return {
-    users: added.reduce((all, { user }) => withOwner(all, user, command.sessionSecret), users),
-    grants: { ...grants, tokens: [...grants.tokens, ...added], imported },
-    summary: { code: 'tokens-imported', parameters: { count: added.length } },
   };
 }
 
@@ -101,8 +89,6 @@ export function grantsAfter(users: Users, grants: Grants, command: GrantCommand)
   switch (command.type) {
     case 'create-token':
       return createToken(users, grants, command);
-    case 'import-tokens':
-      return importTokens(users, grants, command);
     case 'revoke-token':
       return revokeToken(grants, command);
     case 'create-invitation':

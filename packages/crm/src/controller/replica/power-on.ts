@@ -11,13 +11,10 @@ import { instancesOn } from '../instances/instance.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, type FencingOperation, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';
 import { writeEntry } from '../state/journal.ts';
-import { featureLevelRefusal } from '../sync/feature-level.ts';
 import type { ApplyContext } from './context.ts';
 
 /** How long a host that Nyx powered on must stay in the cluster before Nyx would power it on again. */
 const PROBATION_MS = 600_000;
-/** The feature level from which a scheduled power-on survives another fencing request. */
-const KEEPS_POWER_ON_LEVEL = 2;
 
 const isOnProbation = ({ probation }: NodeRecord, nowMs: number): boolean =>
   probation !== undefined && (probation.joinedMs === null || nowMs - probation.joinedMs < PROBATION_MS);
@@ -61,8 +58,8 @@ export function schedulePowerOn(
  * The reason for a new operation that replaces a scheduled power-on, or `null` if none is scheduled. That operation will
  * find the host off, so its reason must record that Nyx itself cut the power.
  */
-export function reasonKeepingPowerOn({ state }: ApplyContext, { fencing }: NodeRecord): Phrase | null {
-  if (fencing?.phase !== 'powered-off' || featureLevelRefusal(state, KEEPS_POWER_ON_LEVEL) !== null) return null;
+export function reasonKeepingPowerOn({ fencing }: NodeRecord): Phrase | null {
+  if (fencing?.phase !== 'powered-off') return null;
   return hasPhraseCode(fencing.reason, 'failover-test') ? fencing.reason : phrase('target-requested-before-power-on');
 }
 

@@ -5,14 +5,11 @@
 import { parseMoment } from '@nyx/scheduler';
 import { type ClusterConfiguration, splitVersionComment } from '../../configuration/index.ts';
 import type { ClusterCommand } from '../../contract/commands.ts';
-import { type AccessState, NO_GRANTS, type StoredToken } from '../../contract/grants.ts';
-import { scopeOf } from '../../contract/users.ts';
+import type { AccessState, StoredToken } from '../../contract/grants.ts';
 import { may } from '../authority/authority.ts';
 import { activityOf } from '../planning/activity.ts';
 import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitted } from '../state/cluster-state.ts';
 import { hasTicketState } from '../state/tickets.ts';
-import { featureLevelRefusal } from '../sync/feature-level.ts';
-import { acknowledgmentsIn } from './acknowledgments.ts';
 import { namedNodes } from './changes.ts';
 import type { ApplyContext } from './context.ts';
 import { locationsBeforeCommand } from './locations.ts';
@@ -24,11 +21,11 @@ type Configured = ApplyContext & { readonly configuration: ClusterConfiguration 
 
 /**
  * Whether the command would change nothing. Always false in a partition that may not commit, because its state may be
- * outdated, and below feature level 5, where an older member creates a version for every command.
+ * outdated.
  */
 export function changesNothing(context: ApplyContext, command: ClusterCommand): boolean {
   const { state, configuration } = context;
-  if (!configuration || !may(context, 'commit') || featureLevelRefusal(state, 5) !== null) return false;
+  if (!configuration || !may(context, 'commit')) return false;
   // A pending proposal can be committed or abandoned, so the state must hold in both cases.
   const outcomes = [state, ...state.proposals.map((proposal) => withCommitted(state, proposal))];
   return outcomes.every((each) => isSatisfied({ ...context, configuration, state: each }, command));
@@ -68,12 +65,12 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
     case 'acknowledge': {
       // The acknowledgment of an earlier standby has no effect, but is stored until the DC ends it.
       const end = command.id.startsWith('standby')
-        ? state.journal.findLast((entry) => 'code' in entry && entry.code === 'standby-ended')
+        ? state.journal.findLast((entry) => entry.code === 'standby-ended')
         : undefined;
-      return acknowledgmentsIn(state).some(({ id, seq }) => id === command.id && seq >= (end?.seq ?? 0));
+      return state.alerting.acknowledgments.some(({ id, seq }) => id === command.id && seq >= (end?.seq ?? 0));
     }
     case 'unacknowledge':
-      return !acknowledgmentsIn(state).some(({ id }) => id === command.id);
+      return !state.alerting.acknowledgments.some(({ id }) => id === command.id);
     case 'move':
       return isAtDestination(context, command);
     case 'ticket':
@@ -112,15 +109,15 @@ function isAtDestination({ state, configuration, writer }: Configured, { resourc
   return (placed.clone?.promotion ? activity.promotedOn : activity.activeOn).includes(node);
 }
 
-function isAccessSatisfied({ users, grants = NO_GRANTS }: AccessState, command: ClusterCommand): boolean {
+function isAccessSatisfied({ users, grants }: AccessState, command: ClusterCommand): boolean {
   const userNamed = (name: string) => users.find((user) => user.name === name);
   switch (command.type) {
     case 'put-user': {
       const known = userNamed(command.user.name);
-      return known?.scope === command.user.scope && known.passwordDigest === command.user.passwordDigest;
+      return known?.role === command.user.role && known.passwordDigest === command.user.passwordDigest;
     }
     case 'set-role':
-      return userNamed(command.name)?.scope === scopeOf(command.role);
+      return userNamed(command.name)?.role === command.role;
     case 'remove-user':
       return userNamed(command.name) === undefined;
     case 'create-token':

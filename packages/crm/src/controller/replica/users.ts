@@ -1,19 +1,17 @@
 /** Applies the commands that change who has access, and ends sessions and invitations when a node is removed. */
 
 import type { ClusterCommand } from '../../contract/commands.ts';
-import { type AccessState, hasGrants, NO_GRANTS } from '../../contract/grants.ts';
-import { scopeOf, type UserCredentials } from '../../contract/users.ts';
+import type { AccessState } from '../../contract/grants.ts';
+import type { UserCredentials } from '../../contract/users.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Digest } from '../state/lineage.ts';
-import { featureLevelRefusal } from '../sync/feature-level.ts';
 import { type AccessChange, grantsAfter, withoutOrphans } from './grants.ts';
 
 const USER_COMMANDS = ['put-user', 'remove-user', 'end-sessions', 'set-role'] as const;
 const ACCESS_COMMANDS = [
   ...USER_COMMANDS,
   'create-token',
-  'import-tokens',
   'revoke-token',
   'create-invitation',
   'use-invitation',
@@ -41,12 +39,10 @@ const proposedAccess = ({ committed, proposals }: ClusterState) => ({
 export function accessAfter(state: ClusterState, command: AccessCommand): AccessChange {
   const before = proposedAccess(state);
   const change = isUserCommand(command)
-    ? usersAfter(state, before.users, command)
-    : grantsAfter(before.users, before.grants ?? NO_GRANTS, command);
+    ? usersAfter(before.users, command)
+    : grantsAfter(before.users, before.grants, command);
   if ('code' in change) return change;
   const { users, grants } = { ...before, ...change };
-  // A cluster without grants may have members below level 4, whose proposals never contain that field.
-  if (!hasGrants(grants)) return change;
   // Root's invitations need no owner, but they still end with a user of the name under which they were created.
   const invitations = grants.invitations.filter(({ user }) => command.type !== 'remove-user' || user !== command.name);
   return { ...change, grants: withoutOrphans(users, { ...grants, invitations }) };
@@ -57,54 +53,47 @@ export function accessAfter(state: ClusterState, command: AccessCommand): Access
  * invitations end, because that node may have seen any of them.
  */
 export function accessAfterConfiguration(
-  { state, members }: { readonly state: ClusterState; readonly members: readonly string[] },
+  state: ClusterState,
   names: readonly string[],
   digest: Digest,
 ): Partial<AccessState> {
   const { attributes } = state.proposals.at(-1) ?? state.committed;
   if (Object.keys(attributes).every((name) => names.includes(name))) return {};
-  // The removed node does not apply this change, so its older release is no reason to keep the sessions.
-  const nodes = state.nodes.filter(({ name }) => names.includes(name) || members.includes(name));
-  if (featureLevelRefusal({ ...state, nodes }, 4) !== null) return {};
   const { users, grants } = proposedAccess(state);
   const next = (marker: string): string => digest(marker).slice(0, marker.length);
   return {
     users: users.map((user) => ({ ...user, sessionSecret: next(user.sessionSecret) })),
-    ...(grants && { grants: { ...grants, invitations: [] } }),
+    grants: { ...grants, invitations: [] },
   };
 }
 
-function usersAfter(state: ClusterState, users: readonly UserCredentials[], command: UserCommand): AccessChange {
-  if (command.type === 'put-user') return put(state, users, command);
+function usersAfter(users: readonly UserCredentials[], command: UserCommand): AccessChange {
+  if (command.type === 'put-user') return put(users, command);
   const { name } = command;
   const user = users.find((each) => each.name === name);
   if (!user) return refusalFor('unknown-user', { name, known: users.map((each) => each.name) });
   if (command.type === 'remove-user') {
     return { users: users.filter((each) => each !== user), summary: { code: 'user-deleted', parameters: { name } } };
   }
-  const changed = (scope: UserCredentials['scope']) =>
-    users.map((each) => (each === user ? { ...user, scope, sessionSecret: command.sessionSecret } : each));
+  const changed = (role: UserCredentials['role']) =>
+    users.map((each) => (each === user ? { ...user, role, sessionSecret: command.sessionSecret } : each));
   if (command.type === 'end-sessions')
-    return { users: changed(user.scope), summary: { code: 'user-signed-out', parameters: { name } } };
+    return { users: changed(user.role), summary: { code: 'user-signed-out', parameters: { name } } };
   const { role, replaces = user.sessionSecret } = command;
   if (replaces !== user.sessionSecret) return refusalFor('user-changed', { name });
-  return { users: changed(scopeOf(role)), summary: { code: 'user-role-changed', parameters: { name, role } } };
+  return { users: changed(role), summary: { code: 'user-role-changed', parameters: { name, role } } };
 }
 
-function put(
-  state: ClusterState,
-  users: readonly UserCredentials[],
-  command: Extract<UserCommand, { type: 'put-user' }>,
-): AccessChange {
-  const { name, scope } = command.user;
+function put(users: readonly UserCredentials[], command: Extract<UserCommand, { type: 'put-user' }>): AccessChange {
+  const { name, role } = command.user;
   const known = users.find((each) => each.name === name);
   if (command.replaces !== null && known?.sessionSecret !== command.replaces)
     return refusalFor('user-changed', { name });
   if (!known && users.length >= USERS_MAX) return refusalFor('too-many-users', { max: USERS_MAX });
   const { createdBy } = known ?? command;
-  const user = createdBy === undefined || featureLevelRefusal(state, 4) ? command.user : { ...command.user, createdBy };
+  const user = createdBy === undefined ? command.user : { ...command.user, createdBy };
   return {
     users: known ? users.map((each) => (each === known ? user : each)) : [...users, user],
-    summary: { code: known ? 'user-updated' : 'user-created', parameters: { name, scope } },
+    summary: { code: known ? 'user-updated' : 'user-created', parameters: { name, role } },
   };
 }

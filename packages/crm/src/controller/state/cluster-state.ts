@@ -8,7 +8,7 @@
 
 import Type, { type Static } from 'typebox';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
-import { Grants } from '../../contract/grants.ts';
+import { Grants, NO_GRANTS } from '../../contract/grants.ts';
 import { JournalKind } from '../../contract/journal.ts';
 import { Override } from '../../contract/overrides.ts';
 import { UserCredentials } from '../../contract/users.ts';
@@ -61,7 +61,8 @@ export type AttributesByNode = Static<typeof AttributesByNode>;
 
 /** Codes and parameters are not checked against the catalog, because a newer release may have written them. */
 const EVENT = { code: Text, parameters: Table(Type.Unknown()) };
-const ENTRY = {
+const Entry = Type.Object({
+  ...EVENT,
   seq: Num,
   at: Text,
   by: Text,
@@ -70,10 +71,7 @@ const ENTRY = {
   resource: TextOrNull,
   cause: NumOrNull,
   data: Table(Type.Union([Text, Num, Flag, Type.Null()])),
-};
-const Entry = Type.Unsafe<StoredEntry>(
-  Type.Union([Type.Object({ ...ENTRY, ...EVENT }), Type.Object({ ...ENTRY, message: Text })]),
-);
+});
 
 /** A change that waits until every present member has it on disk. */
 export const Proposal = ReadonlyFields({
@@ -131,7 +129,7 @@ export const NodeRecord = Type.Object({
   boot: TextOrNull,
   /** The highest feature level that it supported when it last took part; null if that is unknown. */
   featureLevel: NumOrNull,
-  /** The last configuration version that it is known to have on disk. Absent below feature level 4. */
+  /** The last configuration version that it is known to have on disk. Absent until that is first recorded. */
   storedVersion: Type.Optional(Num),
   /**
    * A majority of disks record it as a member, so any later primary partition fences it before taking over its
@@ -171,7 +169,7 @@ export const DeviceRecord = Type.Object({
   failure: Nullable(Phrase),
   offDurationsMs: Type.Array(Num),
   /** The durations of up to {@link CHECK_DURATIONS_MAX} recent successful checks (`monitor`). */
-  checkDurationsMs: Type.Optional(ReadonlyList(Num)),
+  checkDurationsMs: ReadonlyList(Num),
   /** The evidence that the device reports a running node as fenced. While this is set, it is not used for fencing. */
   distrustReason: Nullable(Phrase),
   /**
@@ -234,8 +232,8 @@ export const CommittedState = Type.Object({
   overrides: ReadonlyList(Override),
   /** The users who may sign in. Each change replaces the whole array. */
   users: ReadonlyList(UserCredentials),
-  /** Absent until the first token or invitation, which needs feature level 4. Each change replaces the whole object. */
-  grants: Type.Optional(Grants),
+  /** The API tokens and invitations. Each change replaces the whole object. */
+  grants: Grants,
 });
 export type CommittedState = Static<typeof CommittedState>;
 
@@ -277,10 +275,9 @@ const AlertingState = Type.Object({
   incidents: ReadonlyList(ServiceIncident),
   /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
   takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
-  /** Computed with the gaps, from feature level 5 and for more than two nodes. */
-  successors: Type.Optional(ReadonlyList(Successor)),
-  /** Absent until the first acknowledgment, which needs feature level 5. */
-  acknowledgments: Type.Optional(ReadonlyList(StoredAcknowledgment)),
+  /** Computed with the gaps, for more than two nodes. */
+  successors: ReadonlyList(Successor),
+  acknowledgments: ReadonlyList(StoredAcknowledgment),
   /** The alerts that are still to be delivered, in event log order. */
   pendingAlerts: ReadonlyList(PendingAlert),
   /** The last event log entry that has been checked for alerts. */
@@ -325,10 +322,10 @@ export const ClusterState = Type.Object({
   /** The resources that were blocked when the cluster last settled, with the reasons. */
   blocked: Type.Array(ReadonlyFields({ resource: Text, why: Phrase })),
   lastFailoverTest: Nullable(
-    ReadonlyFields({ node: Text, at: Text, awayMs: NumOrNull, isBack: Flag, failure: Type.Optional(Phrase) }),
+    ReadonlyFields({ node: Text, at: Text, downtimeMs: NumOrNull, rejoined: Flag, failure: Type.Optional(Phrase) }),
   ),
   dc: TextOrNull,
-  journal: Type.Array(Entry),
+  journal: Type.Array(Type.Unsafe<StoredEntry>(Entry)),
   lastSeq: Num,
 });
 export type ClusterState = Static<typeof ClusterState>;
@@ -363,6 +360,7 @@ export function emptyState(): ClusterState {
       attributes: {},
       overrides: [],
       users: [],
+      grants: NO_GRANTS,
     },
     primary: {
       component: { recoveries: 0, ringSeq: 0, change: 0, majority: { ringSeq: 0, change: 0 }, members: [] },
@@ -371,7 +369,14 @@ export function emptyState(): ClusterState {
       survivorOnDisk: null,
     },
     transition: noTransition(),
-    alerting: { incidents: [], takeoverGaps: null, pendingAlerts: [], alertedSeq: 0 },
+    alerting: {
+      incidents: [],
+      takeoverGaps: null,
+      successors: [],
+      acknowledgments: [],
+      pendingAlerts: [],
+      alertedSeq: 0,
+    },
     agentAttributes: [],
     proposals: [],
     divergences: [],

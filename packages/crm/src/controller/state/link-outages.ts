@@ -7,7 +7,7 @@
 import type { LinkView } from '@nyx/membership/client';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { Observed } from '../messages.ts';
-import { type ClusterState, type ConfiguredState, findNode, isNodeOnline, JOURNAL_MAX } from './cluster-state.ts';
+import { type ClusterState, type ConfiguredState, isNodeOnline, JOURNAL_MAX } from './cluster-state.ts';
 
 export interface LinkOutage {
   readonly link: number;
@@ -19,8 +19,6 @@ export interface LinkOutage {
 
 /** An outage is logged again after this many other events, before the log drops its entry. */
 const REPEAT_AFTER_ENTRIES = 0.75 * JOURNAL_MAX;
-/** Nodes below this feature level report only the changes that they see while they are in sync. */
-const RECONCILING_LEVEL = 5;
 
 const endsOf = (one: string, other: string): LinkOutage['nodes'] => (one < other ? [one, other] : [other, one]);
 const keyOf = (link: unknown, one: string, other: string): string => `${link} ${endsOf(one, other).join(' ')}`;
@@ -67,8 +65,7 @@ export function unrecordedLinks(state: ClusterState, self: string, links: readon
     const up = actual === 'up';
     const isRecorded = recorded ? !up && state.lastSeq - recorded.seq < REPEAT_AFTER_ENTRIES : up;
     if (isRecorded || !isNodeOnline(state, peer)) return [];
-    const isReporter = self < peer || (findNode(state, peer)?.featureLevel ?? 0) < RECONCILING_LEVEL;
     const isReachable = links.some((other) => other.peer === peer && other.state === 'up');
-    return isReporter && isReachable ? [{ peer, link, up, localAddress, peerAddress }] : [];
+    return self < peer && isReachable ? [{ peer, link, up, localAddress, peerAddress }] : [];
   });
 }

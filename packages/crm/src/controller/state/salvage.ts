@@ -1,14 +1,12 @@
 /**
- * Converts a stored state that this release cannot use as it is, because an older build wrote it or it is inconsistent.
+ * Salvages a stored state that is malformed or violates an invariant.
  *
  * Only the fields that cannot be discovered again are kept. The others, such as resource records and fencing
- * operations, start empty, and every node is probed before resources start. So those fields can change their form freely.
+ * operations, start empty, and every node is probed before resources start.
  */
 
-import { phraseText } from '../../reporting/phrases.ts';
 import { salvageNodes } from '../nodes/salvage-nodes.ts';
-import type { Environment } from '../replica/context.ts';
-import { type ClusterState, emptyState, type Proposal } from './cluster-state.ts';
+import { type ClusterState, emptyState } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, the changes that may have been acknowledged, and tickets, bans and permanent attributes.
@@ -25,29 +23,9 @@ const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof
   Object.fromEntries(keys.filter((key) => key in whole).map((key) => [key, whole[key]])) as Partial<Whole>;
 
 /** Returns a state with the kept fields of `stored`. May throw if they are malformed; the caller validates the result. */
-export function salvageState(stored: Partial<ClusterState>, readDocument: Environment['readDocument']): ClusterState {
+export function salvageState(stored: Partial<ClusterState>): ClusterState {
   const state = { ...emptyState(), ...pick(stored, KEPT_FIELDS) };
-  salvageNodes(state, stored);
+  salvageNodes(state, stored.nodes ?? []);
   state.alerting.takeoverGaps = null;
-  // Older builds computed the digest of a document differently.
-  const digestOf = (document: string): string => {
-    const reading = readDocument(document, phraseText('stored-document'));
-    return reading.ok ? reading.digest : '';
-  };
-  state.committed.documentDigest = digestOf(state.committed.document);
-  state.proposals = state.proposals.map((proposal) => ({
-    ...proposal,
-    summary: summaryOf(proposal),
-    documentDigest: digestOf(proposal.document),
-  }));
   return state;
-}
-
-/** Older builds stored the summary of a proposal as text. */
-function summaryOf({ kind, summary }: Proposal): Proposal['summary'] {
-  if (typeof summary !== 'string') return summary;
-  return {
-    code: kind === 'attributes' ? 'converted-command' : 'converted-configuration-change',
-    parameters: { text: summary },
-  };
 }

@@ -7,15 +7,13 @@
  */
 
 import type { ClusterCommand } from '../../contract/commands.ts';
-import { hasGrants } from '../../contract/grants.ts';
-import type { UserCredentials } from '../../contract/users.ts';
 import { phraseText } from '../../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { Environment } from '../replica/context.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** The highest feature level that this release supports. */
-export const FEATURE_LEVEL = 5;
+export const FEATURE_LEVEL = 1;
 
 /** The feature level that introduced each command. */
 const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
@@ -40,24 +38,18 @@ const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
   stop: 1,
   ticket: 1,
   unstandby: 1,
-  'set-role': 4,
-  'create-token': 4,
-  'import-tokens': 4,
-  'revoke-token': 4,
-  'create-invitation': 4,
-  'use-invitation': 4,
-  'withdraw-invitation': 4,
-  acknowledge: 5,
-  unacknowledge: 5,
+  'set-role': 1,
+  'create-token': 1,
+  'revoke-token': 1,
+  'create-invitation': 1,
+  'use-invitation': 1,
+  'withdraw-invitation': 1,
+  acknowledge: 1,
+  unacknowledge: 1,
 };
 
-const userLevel = ({ scope }: UserCredentials): number => (scope === 'operate' ? 4 : 1);
-
 /** The feature level that a member needs in order to decode the command. */
-export function commandLevel(command: ClusterCommand): number {
-  if (command.type === 'put-user') return userLevel(command.user);
-  return command.type === 'cleanup' && command.skipsFenceDevices ? 4 : COMMAND_LEVELS[command.type];
-}
+export const commandLevel = ({ type }: ClusterCommand): number => COMMAND_LEVELS[type];
 
 /**
  * Returns the refusal of a change that needs `level`, or `null` if every node supports that level.
@@ -75,7 +67,5 @@ export function featureLevelRefusal({ nodes }: ClusterState, level: number): Ref
 export function requiredFeatureLevel(state: ClusterState, environment: Environment): number {
   const documents = state.committed.version === null ? state.proposals : [state.committed, ...state.proposals];
   const readings = documents.map(({ document }) => environment.readDocument(document, phraseText('current-document')));
-  const usesGrants = hasGrants(state.committed.grants) || state.proposals.some(({ grants }) => grants !== undefined);
-  const access = [usesGrants ? 4 : 1, ...documents.flatMap(({ users = [] }) => users.map(userLevel))];
-  return Math.max(1, ...access, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
+  return Math.max(1, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

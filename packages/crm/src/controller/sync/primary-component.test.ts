@@ -42,6 +42,7 @@ const summary = (name: string, changes: Partial<Summary> = {}): Summary => ({
   mayBeFabricFenced: false,
   isListening: false,
   nodeListConflict: null,
+  nyxVersion: '1.0.0',
   featureLevel: 1,
   requiredLevel: 1,
   hasFault: false,

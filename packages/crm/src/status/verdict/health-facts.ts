@@ -7,11 +7,10 @@ import { assessResources, type ResourceAssessment } from '../../controller/alert
 import { currentTakeovers, type TakeoverOutlook } from '../../controller/alerts/takeover.ts';
 import { listFailures } from '../../controller/instances/failures.ts';
 import { clusterModel } from '../../controller/planning/cluster-model.ts';
-import { acknowledgmentsIn } from '../../controller/replica/acknowledgments.ts';
 import { findNode } from '../../controller/state/cluster-state.ts';
 import type { StoredAcknowledgment } from '../../controller/state/incidents.ts';
 import { type LinkOutage, linkOutages } from '../../controller/state/link-outages.ts';
-import { eventCode, namedIn } from '../../history/event-subjects.ts';
+import { namedIn } from '../../history/event-subjects.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 import type { DetailedWarning } from './problem.ts';
@@ -72,14 +71,14 @@ export function collectHealthFacts(
     })),
     failures: isCurrent ? listFailures(state) : [],
     links: view ? linkOutages(view) : [],
-    acknowledgments: isCurrent ? acknowledgmentsIn(state) : [],
+    acknowledgments: isCurrent ? state.alerting.acknowledgments : [],
     servicesWith: (resources) => [
       ...new Set(resources.flatMap((each) => users.get(tops.get(each) ?? each)?.map(({ id }) => id) ?? [])),
     ],
     withoutManager: state.nodes.filter(({ condition }) => condition === 'manager-gone').map(({ name }) => name),
     absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
     standbyEndOf: (node) =>
-      state.journal.findLast((entry) => eventCode(entry) === 'standby-ended' && namedIn(entry, 'node').includes(node))
-        ?.seq ?? 0,
+      state.journal.findLast((entry) => entry.code === 'standby-ended' && namedIn(entry, 'node').includes(node))?.seq ??
+      0,
   };
 }

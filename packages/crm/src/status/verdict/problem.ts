@@ -130,23 +130,18 @@ export function withLocalWarnings(status: StatusView, warnings: readonly Warning
   };
 }
 
-function describeAbsence(node: string, why: 'starting' | 'down' | 'older'): Pick<ProblemDraft, 'summary' | 'nextStep'> {
+function describeAbsence(node: string, why: 'starting' | 'down'): Pick<ProblemDraft, 'summary' | 'nextStep'> {
   if (why === 'starting') return { summary: t`The manager on ${node} is starting.`, nextStep: null };
-  if (why === 'down')
-    return {
-      summary: t`The manager on ${node} is down.`,
-      nextStep: nextStepOf(t`Check the log on ${node}: journalctl -u nyxd -n 20`),
-    };
   return {
-    summary: t`${node} runs an earlier release of Nyx, which does not report the health of services.`,
-    nextStep: nextStepOf(t`Finish the upgrade of ${node}.`),
+    summary: t`The manager on ${node} is down.`,
+    nextStep: nextStepOf(t`Check the log on ${node}: journalctl -u nyxd -n 20`),
   };
 }
 
 /** Completes a status for which no manager has computed a verdict. */
 export function withUnknownVerdict(
   status: Omit<StatusView, 'verdict' | 'services'>,
-  why: 'starting' | 'down' | 'older',
+  why: 'starting' | 'down',
 ): StatusView {
   const { seenBy, manager, warnings } = status;
   const problem = completeProblem(

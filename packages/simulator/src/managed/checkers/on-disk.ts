@@ -24,7 +24,6 @@ const NEEDS_ALL_DISKS: readonly string[] = [
   'end-sessions',
   'set-role',
   'create-token',
-  'import-tokens',
   'revoke-token',
   'create-invitation',
   'use-invitation',

@@ -46,7 +46,7 @@ export class RecipientsGetTheirEvents implements ManagedChecker {
     const required = this.#events.flatMap((event) => REQUIRED_KINDS[event] ?? []);
     const { journal = [] } = this.#cluster.hosts[0]?.manager?.core.state ?? {};
     // No recipient exists before the first configuration is committed.
-    const configured = journal.findIndex((entry) => 'code' in entry && entry.code === 'cluster-created');
+    const configured = journal.findIndex((entry) => entry.code === 'cluster-created');
     for (const { seq, kind } of journal.slice(configured + 1)) {
       if (required.includes(kind) && !this.#received.has(`${seq} ${kind}`))
         throw new Violation(this.property, `no alert was sent for event ${seq} (${kind})`);
