@@ -1,9 +1,8 @@
 /**
- * Upgrades a running cluster from the previous release to this source tree, node by node, and downgrades it again. Both versions
+ * Upgrades a running cluster from this source tree to a next release, node by node, and downgrades it again. Both versions
  * are real packages. Each test continues where the one before it ended.
  */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Examination, JournalEntry } from '@nyx/crm/contract';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -19,19 +18,17 @@ import {
   watchAddresses,
   webServer,
 } from './installed-hosts.ts';
+import { buildNextRelease, NEXT_KEY } from './next-release.ts';
 import { BUILD_DEADLINE_MS, currentPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
-import { packageOfCommit, previousReleaseCommit } from './previous-release.ts';
 import type { SystemdHost } from './systemd-host.ts';
 
-const commit = previousReleaseCommit();
-const reason =
-  commit === null ? 'the git history lacks the previous release (git fetch --unshallow)' : skipReasonForHosts();
+const reason = skipReasonForHosts();
 if (reason !== null) process.stderr.write(`the tests of the rolling upgrade are skipped: ${reason}\n`);
 
-const INSTALL = { previous: 'dpkg --install /mnt/shared/nyx.deb', current: 'dpkg --install /mnt/shared/current.deb' };
-/** `sed` scripts that add and remove a setting that the previous release cannot read. */
-const NEW_SETTING = { add: 's/^timing: default/timing: vm/', remove: 's/^timing: vm/timing: default/' };
+const INSTALL = { older: 'dpkg --install /mnt/shared/nyx.deb', newer: 'dpkg --install /mnt/shared/newer.deb' };
+/** `sed` scripts that add and remove a setting that only the next release can read. */
+const NEW_SETTING = { add: `/^${NEXT_KEY}:/d; /^cluster:/a ${NEXT_KEY}: true`, remove: `/^${NEXT_KEY}:/d` };
 const ALICE = { name: 'alice', password: 'long enough' };
 const CURL = 'curl -fsSk https://127.0.0.1:2224';
 
@@ -43,9 +40,9 @@ const processesOf = async (host: SystemdHost): Promise<string[]> =>
 const eventsOn = async (host: SystemdHost): Promise<JournalEntry[]> =>
   (await host.must('nyxctl events --since 0 --json')).split('\n').map((line) => JSON.parse(line));
 
-describe.skipIf(!canMakeNodes || reason !== null)('a cluster of the previous release', { timeout: 400_000 }, () => {
+describe.skipIf(!canMakeNodes || reason !== null)('a cluster of this release', { timeout: 400_000 }, () => {
   const site = useHosts();
-  const versions = { previous: '', current: '' };
+  const versions = { older: '', newer: '' };
   let addresses: AddressWatch;
   /** The host with the service, the other host, and the process of the service. Only {@link failOver} may change them. */
   let holder: SystemdHost;
@@ -109,19 +106,19 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster of the previous rel
 
   async function expectRefusedDowngrade(because: string): Promise<void> {
     const before = await processesOf(other);
-    const { status, stderr } = await other.run(INSTALL.previous);
+    const { status, stderr } = await other.run(INSTALL.older);
     expect([status, stderr]).toEqual([1, expect.stringContaining(`Cannot downgrade Nyx: ${because}`)]);
-    expect(await other.must('dpkg --audit nyx; dpkg-query --show nyx')).toBe(`nyx\t${versions.current}`);
+    expect(await other.must('dpkg --audit nyx; dpkg-query --show nyx')).toBe(`nyx\t${versions.newer}`);
     expect(await processesOf(other)).toEqual(before);
   }
 
   beforeAll(async () => {
-    const [previous, current] = [packageOfCommit(commit ?? ''), currentPackage()];
-    Object.assign(versions, { previous: versionOf(previous), current: versionOf(current) });
-    execFileSync('dpkg', ['--compare-versions', versions.previous, 'lt', versions.current]);
-    copyFileSync(current, join(site().shared, 'current.deb'));
+    const [older, newer] = [currentPackage(), join(site().shared, 'newer.deb')];
+    buildNextRelease(newer);
+    Object.assign(versions, { older: versionOf(older), newer: versionOf(newer) });
+    execFileSync('dpkg', ['--compare-versions', versions.older, 'lt', versions.newer]);
     addresses = await watchAddresses(site());
-    await installOnHosts(site(), previous);
+    await installOnHosts(site(), older);
     [holder, other] = await untilBothOnline(site());
     server = await webServer(holder);
     await holder.must(`echo '${ALICE.password}' | nyxctl passwd ${ALICE.name} --role operator`);
@@ -136,22 +133,23 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster of the previous rel
   });
 
   it('keeps the service running while its host is upgraded, and then shows both versions', async () => {
-    await install(holder, 'current');
+    await install(holder, 'newer');
     const [screen, metrics] = [
-      await holder.must('nyxctl status'),
+      // The line of a node is wrapped if its latencies have many digits.
+      (await holder.must('nyxctl status')).replace(/\n {4,}/g, ' '),
       await holder.must(`${CURL}/metrics --oauth2-bearer ${token}`),
     ];
     for (const [name, version] of [
-      [holder.name, versions.current],
-      [other.name, versions.previous],
+      [holder.name, versions.newer],
+      [other.name, versions.older],
     ]) {
       expect((await statusOn(holder))?.nodes).toContainEqual(expect.objectContaining({ name, version }));
       expect(screen.split('\n').find((line) => line.includes(`● ${name} `))).toContain(`Nyx ${version}`);
       expect(metrics).toContain(`nyx_node_info{node="${name}",version="${version}"} 1`);
     }
-    expect(await holder.must('nyxctl --version')).toBe(`nyxctl ${versions.current}`);
+    expect(await holder.must('nyxctl --version')).toBe(`nyxctl ${versions.newer}`);
     const bill = JSON.parse(await holder.must('cat /usr/share/doc/nyx/sbom.cdx.json'));
-    expect(bill.metadata.component.version).toBe(versions.current);
+    expect(bill.metadata.component.version).toBe(versions.newer);
     for (const host of site().hosts) {
       const { findings }: Examination = JSON.parse((await host.run('nyxctl doctor --json')).stdout);
       expect(findings.map(({ kind }) => kind)).toContain('version-differs');
@@ -168,27 +166,23 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster of the previous rel
   it('fails over from the newer version to the older one', failOver);
 
   it('loses nothing when the second host is upgraded, and then accepts the new setting', async () => {
-    await install(holder, 'current');
+    await install(holder, 'newer');
     await expectNothingLost();
     await holder.must(edit(NEW_SETTING.add));
     await changeOnBothHosts();
   });
 
   it("refuses a downgrade while the cluster or the host's file has the new setting", async () => {
-    await expectRefusedDowngrade('the cluster uses settings of feature level');
-    await other.must(`${edit(NEW_SETTING.remove)} && sed -i '${NEW_SETTING.add}' /etc/nyx/nyx.yaml`);
+    // The files follow the cluster's last change. Wait for that, so that Nyx does not overwrite the edits below.
+    for (const host of site().hosts) await host.until(`grep -q 'stickiness: ${stickiness}' /etc/nyx/nyx.yaml`);
     await expectRefusedDowngrade('/etc/nyx/nyx.yaml uses settings of feature level');
-    await other.must(`sed -i '${NEW_SETTING.remove}' /etc/nyx/nyx.yaml`);
-  });
-
-  it('refuses a downgrade on a host that is not named like its node', async () => {
-    await other.must('hostname renamed');
-    await expectRefusedDowngrade('this host is named renamed');
-    await other.must(`hostname ${other.name}`);
+    for (const host of site().hosts) await host.must(`sed -i '${NEW_SETTING.remove}' /etc/nyx/nyx.yaml`);
+    await expectRefusedDowngrade('the cluster uses settings of feature level');
+    await other.must(edit(NEW_SETTING.remove));
   });
 
   it('keeps the service running while its host is downgraded', async () => {
-    await install(holder, 'previous');
+    await install(holder, 'older');
     await changeOnBothHosts();
     await expectUndisturbed();
   });
@@ -196,7 +190,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster of the previous rel
   it('fails over from the older version to the newer one', failOver);
 
   it('loses nothing when the second host is downgraded', async () => {
-    await install(holder, 'previous');
+    await install(holder, 'older');
     await expectNothingLost();
   });
 

@@ -1,11 +1,10 @@
-/** Tests the version numbers, the search for the previous release, and the checks that precede an upgrade. */
+/** Tests the version numbers and the checks that precede an upgrade. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { pageAt } from '../documentation/command-lines.ts';
-import { previousReleaseCommit } from '../namespaces/previous-release.ts';
 
 const { version } = JSON.parse(pageAt('package.json'));
 const level = Number(/FEATURE_LEVEL = (\d+)/.exec(pageAt('packages/crm/src/controller/sync/feature-level.ts'))?.[1]);
@@ -52,16 +51,6 @@ describe.skipIf(!hasDpkg)('a history of releases', () => {
     for (const [index, later] of versions.slice(1).entries())
       shell(`dpkg --compare-versions ${versions[index]} lt ${later}`);
   });
-
-  it('yields the previous release without tags, unless the clone is shallow', () => {
-    for (const date of ['unreleased', '2027-01-01']) commit('0.9.0', date);
-    const released = shell('git rev-parse HEAD');
-    for (const date of ['unreleased', '2027-02-01']) commit('0.10.0', date);
-    expect(previousReleaseCommit(directory)).toBe(released);
-    expect(shell(`mkdir old; git archive ${released} | tar -xC old; old/deploy/version`)).toBe('0.9.0');
-    shell('git clone --depth=2 "file://$PWD" shallow');
-    expect(previousReleaseCommit(join(directory, 'shallow'))).toBeNull();
-  });
 });
 
 describe.skipIf(!hasDpkg)('the check before an upgrade', () => {
@@ -71,12 +60,11 @@ describe.skipIf(!hasDpkg)('the check before an upgrade', () => {
   const prints = (fields: object): string => `echo '${JSON.stringify({ seenBy: 'alpha', nodes, ...fields })}'`;
 
   /** Runs `preinst` beside a running nyxd of an unknown version, whose `nyxctl` is the given script. */
-  function check(nyxctl: string, { alone = '', format = 3 } = {}) {
+  function check(nyxctl: string, { alone = '' } = {}) {
     write('nyxctl', `#!/bin/sh\n${nyxctl}\n`);
     write('systemctl', '#!/bin/sh\n');
-    write(`message-format-${format}`, '');
     const script = pageAt('deploy/debian/nyx.preinst')
-      .replaceAll(/\/(usr\/lib|run)\/nyx/g, directory)
+      .replaceAll('/usr/lib/nyx', directory)
       .replace(`${directory}/bin/node`, `'${process.execPath}'`);
     const env = { PATH: `${directory}:${process.env.PATH}`, NYX_UPGRADE_ALONE: alone };
     const { status, stdout, stderr } = spawnSync('sh', ['-c', script, 'preinst', 'upgrade', '1', '2'], {
@@ -113,11 +101,9 @@ describe.skipIf(!hasDpkg)('the check before an upgrade', () => {
   });
 
   it.each([
-    ['a higher feature level', prints({ requiredFeatureLevel: level + 1 }), 3, `supports only level ${level}`],
-    ['a file of a higher level', prints({ featureLevel: level + 1 }), 3, 'nyx.yaml uses settings'],
-    ['another message format', prints({}), 2, 'cannot share a cluster'],
-    ['another message format and no status', CRASH, 2, 'cannot share a cluster'],
-  ])('cannot be overridden in a cluster with %s', (_, nyxctl, format, reason) => {
-    expect(check(nyxctl, { alone: '1', format })).toEqual(refusal(reason));
+    ['a higher feature level', prints({ requiredFeatureLevel: level + 1 }), `supports only level ${level}`],
+    ['a file of a higher level', prints({ featureLevel: level + 1 }), 'nyx.yaml uses settings'],
+  ])('cannot be overridden in a cluster with %s', (_, nyxctl, reason) => {
+    expect(check(nyxctl, { alone: '1' })).toEqual(refusal(reason));
   });
 });
