@@ -137,7 +137,7 @@ function orderChanges(cluster: Cluster, dependency: Dependency): void {
     for (const down of changesOf({ primitives: [dependent], operation: invert(then) })) {
       orderAll(cluster, [down], seenFrom(dependency, prospect, down.node).changes);
     }
-    // A dependent that may be running is taken down, or left alone, once the probes have shown what is running.
+    // A dependent that may be running is taken down only once the probes have shown what is running.
     const suspects = probesOf(dependent).filter((probe) => isListed(cluster.model.suspected, probe));
     for (const node of [...nodesInRole(dependent, then), ...suspects.map((probe) => probe.node)]) {
       const { steady, changes, probes } = seenFrom(dependency, prospect, node);
