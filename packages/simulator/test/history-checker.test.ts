@@ -32,6 +32,7 @@ function eventsOf(step: string): readonly HistoryEvent[] {
   const [verb = '', place = '', phase, code = '0'] = step.split(' ');
   const [resource = '', node = ''] = place.split('@');
   if (verb === 'settled') return [{ type: 'settled' }];
+  if (verb === 'managers-lost') return [{ type: 'managers-lost' }];
   if (verb === 'crash') return [{ type: 'crash', resource, node }];
   if (verb === 'lose') return [{ type: 'node-lost', node: place }];
   if (verb === 'inquorate') return [{ type: 'quorum', node: place, isQuorate: false }];
@@ -147,6 +148,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; promote told@1; post-promote told@1; settled`, 'missing-notification'],
   ['', `${TOLD}; promote told@1; post-promote told@1; lose 2; settled`],
   ['', `${TOLD}; stop told@1 (; post-stop told@2; stop told@1 ); settled`, 'missing-notification'],
+  ['', `${TOLD}; stop told@1 (; managers-lost; stop told@1 ); settled`],
+  ['', `${TOLD}; managers-lost; stop told@1; settled`, 'missing-notification'],
   ['', `${TOLD}; promote told@1 = 1; settled`],
   ['', `${TOLD}; pre-stop told@2; settled`],
   ['', `${TOLD}; pre-stop told@2; post-stop told@2`, 'false-notification'],

@@ -31,6 +31,8 @@ export type HistoryEvent =
    * because it also keeps running while the other nodes no longer wait for it.
    */
   | { readonly type: 'quorum'; readonly node: string; readonly isQuorate: boolean }
+  /** No manager runs on any node. The replicated state is written with a delay, so its latest changes may be lost. */
+  | { readonly type: 'managers-lost' }
   /** The complete list of the instances that are unmanaged, in maintenance mode, or whose agent cannot be launched. */
   | { readonly type: 'unmanaged'; readonly instances: readonly InstanceSelector[] }
   /** Every lost node is fenced, and no operation is in flight or planned. */
@@ -70,6 +72,8 @@ export function describeEntry(entry: HistoryEvent): string {
       return `${entry.node}: ${entry.resource} crashes`;
     case 'node-lost':
       return `${entry.node} is lost`;
+    case 'managers-lost':
+      return 'no manager is running';
     case 'quorum':
       return `${entry.node} is ${entry.isQuorate ? 'quorate' : 'inquorate'}`;
     case 'unmanaged': {

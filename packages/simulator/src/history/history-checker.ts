@@ -52,6 +52,9 @@ export class HistoryChecker {
         instances.loseNode(entry.node);
         this.#notifications.loseNode();
         break;
+      case 'managers-lost':
+        this.#notifications.loseManagers();
+        break;
       case 'quorum':
         if (entry.isQuorate) instances.inquorate.delete(entry.node);
         else instances.inquorate.add(entry.node);

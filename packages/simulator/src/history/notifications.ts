@@ -19,6 +19,8 @@ export class Notifications {
   readonly #announced = new Map<Instance, Set<string>>();
   /** The clones that have had a notification. Without `notify`, that is the only sign that the agent supports them. */
   readonly #notified = new Set<string | undefined>();
+  /** The instances whose latest operation began before all managers were lost. */
+  readonly #forgotten = new Set<Instance>();
   /** True if a node may have been fenced since the cluster last settled, which counts as a stop of its instances. */
   #hasLostNode = false;
 
@@ -35,10 +37,12 @@ export class Notifications {
   }
 
   begin(instance: Instance, operation: string): void {
+    this.#forgotten.delete(instance);
     for (const peer of this.#peersOf(instance)) this.#announced.get(peer)?.delete(operation);
   }
 
   succeed(subject: Instance, operation: string): void {
+    if (this.#forgotten.has(subject)) return;
     const clone = this.#instances.rules.primitives.get(subject.primitive)?.clone;
     if (!NOTIFIED.includes(operation) || !(clone?.notify ?? this.#notified.has(this.#parentOf(subject)))) return;
     const due = this.#peersOf(subject)
@@ -68,6 +72,12 @@ export class Notifications {
 
   loseNode(): void {
     this.#hasLostNode = true;
+  }
+
+  /** Only the managers' memory says which notifications are due, so none is required for earlier operations. */
+  loseManagers(): void {
+    this.#due = [];
+    for (const instance of this.#instances.all) this.#forgotten.add(instance);
   }
 
   /** Drops the notifications that the cluster cannot send, because an instance is exempt or in another partition. */

@@ -72,6 +72,10 @@ export class HistoryFollowsConstraints implements ManagedChecker {
     this.#log({ type: 'node-lost', node: name });
   }
 
+  onRecovered(): void {
+    if (this.#cluster.hosts.every(({ hasTakenPart }) => !hasTakenPart)) this.#log({ type: 'managers-lost' });
+  }
+
   onStep(host: ManagedHost, { type }: InputBody): void {
     const core = host.manager?.core;
     if (!core?.configuration) return;
