@@ -161,10 +161,21 @@ function awaitedBeforeRising(cluster: Cluster, prospect: Prospect, node: Node | 
 function orderExclusion(cluster: Cluster, { steps: [one, other], isSerialized }: Exclusion): void {
   const [firsts, thens] = [changesOf(one), changesOf(other)];
   const inFlight = (actions: readonly Action[]): readonly Action[] => actions.filter((action) => action.inFlight);
-  orderAll(cluster, inFlight(firsts), thens);
-  orderAll(cluster, inFlight(thens), firsts);
+  orderAll(cluster, [...inFlight(firsts), ...unfinished(cluster, one)], thens);
+  orderAll(cluster, [...inFlight(thens), ...unfinished(cluster, other)], firsts);
   if (isSerialized) orderAll(cluster, firsts, thens, ORDER.ordered | ORDER.serialize);
 }
+
+/** An agent outlives its manager. Returns the probes that will show that the step has ended on the nodes without one. */
+const unfinished = (cluster: Cluster, { primitives, operation }: Step): readonly Action[] =>
+  cluster.model.history
+    .filter(({ operations }) => operations.some((each) => each.status === 'pending' && each.operation === operation))
+    .flatMap(({ node: name, resource }) => {
+      const node = cluster.nodeByName.get(name);
+      if (!node?.pending) return [];
+      const own = primitives.filter((each) => [each.id, each.baseId].includes(resource) && each.runningOn.includes(node));
+      return own.map((primitive) => awaitedProbe(cluster, primitive, node));
+    });
 
 /** Orders operations that an agent runs. An action whose agent cannot be launched would be awaited forever. */
 function orderAll(
