@@ -90,6 +90,9 @@ export const isSymmetric = (constraint: OrderConstraint | OrderSetConstraint): b
 
 export function addOrderConstraints(cluster: Cluster): void {
   for (const constraint of cluster.model.constraints.orders) {
+    // `keep-order.ts` serializes the primitives in either direction. The fixed direction here could contradict a
+    // mandatory order, and the cycle would then be broken at any of its orderings.
+    if (cluster.model.keepsOrder && constraint.kind === 'serialize') continue;
     if ('sets' in constraint) addSets(cluster, constraint);
     else addSimple(cluster, constraint);
   }
