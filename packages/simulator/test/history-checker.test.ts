@@ -150,6 +150,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; stop told@1 (; post-stop told@2; stop told@1 ); settled`, 'missing-notification'],
   ['', `${TOLD}; stop told@1 (; managers-lost; stop told@1 ); settled`],
   ['', `${TOLD}; managers-lost; stop told@1; settled`, 'missing-notification'],
+  ['', `${TOLD}; promote told@1; lose 1; settled`],
+  ['', `${TOLD}; promote told@1; post-promote told@1; lose 1; settled`, 'missing-notification'],
   ['', `${TOLD}; promote told@1 = 1; settled`],
   ['', `${TOLD}; pre-stop told@2; settled`],
   ['', `${TOLD}; pre-stop told@2; post-stop told@2`, 'false-notification'],

@@ -50,7 +50,7 @@ export class HistoryChecker {
         break;
       case 'node-lost':
         instances.loseNode(entry.node);
-        this.#notifications.loseNode();
+        this.#notifications.loseNode(entry.node);
         break;
       case 'managers-lost':
         this.#notifications.loseManagers();
@@ -58,7 +58,7 @@ export class HistoryChecker {
       case 'quorum':
         if (entry.isQuorate) instances.inquorate.delete(entry.node);
         else instances.inquorate.add(entry.node);
-        this.#notifications.loseNode();
+        this.#notifications.loseNode(entry.node);
         this.#notifications.excuse();
         break;
       case 'unmanaged':

@@ -8,6 +8,8 @@ interface Due {
   readonly period: Period;
   readonly operation: string;
   readonly subject: Instance;
+  /** Shared by all recipients. Once one of them has been notified, the cluster is known to have the result. */
+  readonly result: { isReported: boolean };
 }
 
 const NOTIFIED: readonly string[] = ['start', 'stop', 'promote', 'demote'];
@@ -45,9 +47,10 @@ export class Notifications {
     if (this.#forgotten.has(subject)) return;
     const clone = this.#instances.rules.primitives.get(subject.primitive)?.clone;
     if (!NOTIFIED.includes(operation) || !(clone?.notify ?? this.#notified.has(this.#parentOf(subject)))) return;
+    const result = { isReported: false };
     const due = this.#peersOf(subject)
       .filter((recipient) => isUp(recipient, 'started'))
-      .map((recipient) => ({ recipient, period: recipient.periods.started, operation, subject }));
+      .map((recipient) => ({ recipient, period: recipient.periods.started, operation, subject, result }));
     this.#due = [...this.#due, ...due];
     this.excuse();
   }
@@ -62,15 +65,17 @@ export class Notifications {
       announced.add(operation);
       return [];
     }
-    const others = this.#due.filter((due) => due.recipient !== recipient || due.operation !== operation);
-    const wasDue = others.length < this.#due.length;
-    this.#due = others;
-    if (wasDue || !announced.has(operation) || (operation === 'stop' && this.#hasLostNode)) return [];
+    const delivered = this.#due.filter((due) => due.recipient === recipient && due.operation === operation);
+    for (const { result } of delivered) result.isReported = true;
+    this.#due = this.#due.filter((due) => !delivered.includes(due));
+    if (delivered.length > 0 || !announced.has(operation) || (operation === 'stop' && this.#hasLostNode)) return [];
     const message = `${nameOf(recipient)} got ${notification}, but no ${operation} has begun since its pre-${operation}`;
     return [{ rule: 'false-notification', message }];
   }
 
-  loseNode(): void {
+  /** A node that is lost or fenced may not have been able to report its last results. */
+  loseNode(node: string): void {
+    this.#due = this.#due.filter(({ subject, result }) => subject.node !== node || result.isReported);
     this.#hasLostNode = true;
   }
 
