@@ -66,6 +66,8 @@ export interface ManagedScenario {
   readonly agentMs: Range;
   /** The duration of `migrate_to`, if it differs from that of other operations. */
   readonly migrationMs?: Range;
+  /** The duration of every probe and notification, if it is fixed. Results that arrive together need only one plan. */
+  readonly inquiryMs?: number;
   /** The probability that one agent run fails during the fault phase. */
   readonly failProbability: number;
   readonly hangProbability: number;

@@ -26,9 +26,10 @@ export class RandomBehavior implements ClusterBehavior {
 
   agent(_host: ManagedHost, { operation }: OperationInFlight): AgentRun {
     const random = this.#random;
-    const { agentMs, migrationMs = agentMs, failProbability, hangProbability } = this.#scenario;
+    const { agentMs, migrationMs = agentMs, inquiryMs, failProbability, hangProbability } = this.#scenario;
     const [low, high] = operation === 'migrate_to' ? migrationMs : agentMs;
-    const durationMs = low + random.unit() * (high - low);
+    const drawnMs = low + random.unit() * (high - low);
+    const durationMs = operation === 'monitor' || operation === 'notify' ? (inquiryMs ?? drawnMs) : drawnMs;
     const effectAt = random.unit();
     const works: AgentRun = { durationMs, effectAt, takesEffect: true, exitCode: null };
     if (this.isCalm) return works;

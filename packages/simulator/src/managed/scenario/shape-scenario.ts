@@ -32,6 +32,7 @@ export function withShape(drawn: ManagedScenario, random: SeededRandom): Managed
     nodeCount: nodes.length,
     terms: { ...drawn.terms, nodes, resources: [], shape, fencing: 'devices', failureTimeout: '5s' },
     agentMs: [100, 900],
+    ...(random.stream('inquiries').chance(0.75) && { inquiryMs: 300 }),
     failProbability: random.pick([0, 0, 0.03]),
     hangProbability: 0,
     deviceMs: nodes.map(() => random.pick([60, 300])),
