@@ -1,17 +1,26 @@
 /** Enforces mandatory orders and the order of groups: the Order and Restart guarantees of `docs/reference/guarantees.md`. */
-import type { Problem } from './entries.ts';
-import { ENTERS, type Instance, type Instances, isUp, LEAVES, nameOf, type Period, seemsUp } from './instances.ts';
-import type { Dependency, Role } from './rules.ts';
+import type { HistoryProblem } from './entries.ts';
+import {
+  ENTERS,
+  type Instances,
+  isUpAs,
+  LEAVES,
+  type LoggedInstance,
+  nameOf,
+  type Period,
+  seemsUpAs,
+} from './instances.ts';
+import type { ActiveRole, DependencyRule } from './rules.ts';
 
 /** The operations of a dependent that need its prerequisite, by the role that the constraint names. */
-const NEEDS_PREREQUISITE: Readonly<Record<Role, readonly (string | null)[]>> = {
+const NEEDS_PREREQUISITE: Readonly<Record<ActiveRole, readonly (string | null)[]>> = {
   started: ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'],
   promoted: ['promote', 'demote'],
 };
 
-const numberOf = ({ name, primitive }: Instance): string => name.slice(primitive.length);
-const keyOf = (dependency: Dependency): string => JSON.stringify(dependency);
-const describeNeed = ({ prerequisites, needs }: Dependency): string =>
+const numberOf = ({ name, primitive }: LoggedInstance): string => name.slice(primitive.length);
+const keyOf = (dependency: DependencyRule): string => JSON.stringify(dependency);
+const describeNeed = ({ prerequisites, needs }: DependencyRule): string =>
   `${needs === 'promoted' ? 'promoted ' : ''}${prerequisites.join(' or ')}`;
 
 export class Dependencies {
@@ -20,14 +29,14 @@ export class Dependencies {
    * For each instance and dependency, the periods of the prerequisites that the instance relies on: those that it
    * started with, and those that began before the last of them ended. It is due a restart once all of them are over.
    */
-  readonly #reliances = new Map<Instance, Map<string, Period[]>>();
+  readonly #reliances = new Map<LoggedInstance, Map<string, Period[]>>();
 
   constructor(instances: Instances) {
     this.#instances = instances;
   }
 
   /** Judges an operation that begins. Call this before the instance's state changes. */
-  begin(instance: Instance, operation: string): readonly Problem[] {
+  begin(instance: LoggedInstance, operation: string): readonly HistoryProblem[] {
     return this.#instances.rules.dependencies.flatMap((dependency) => {
       const { dependent, role, prerequisites, needs, isSymmetrical } = dependency;
       if (dependent === instance.primitive && ENTERS[operation] === role)
@@ -37,15 +46,15 @@ export class Dependencies {
     });
   }
 
-  #judgeStart(dependency: Dependency, instance: Instance, operation: string): readonly Problem[] {
+  #judgeStart(dependency: DependencyRule, instance: LoggedInstance, operation: string): readonly HistoryProblem[] {
     const { role, needs, scope, minimum } = dependency;
     const candidates = this.#candidates(dependency, instance);
-    if (!isUp(instance, role)) this.#rely(dependency, instance);
+    if (!isUpAs(instance, role)) this.#rely(dependency, instance);
     // An inquorate node acts on what it last knew about the other nodes.
     const isExempt =
       this.#hasExemptPrerequisite(dependency, instance) ||
       (scope === 'cluster' && this.#instances.inquorate.has(instance.node));
-    const ready = candidates.filter((each) => seemsUp(each, needs) && !isChanging(each, needs));
+    const ready = candidates.filter((each) => seemsUpAs(each, needs) && !isChanging(each, needs));
     if (isExempt || ready.length >= minimum) return [];
     const busy = candidates.find((each) => isChanging(each, needs));
     const when = busy
@@ -54,17 +63,17 @@ export class Dependencies {
     return [{ rule: 'start-order', message: `the ${operation} of ${nameOf(instance)} began ${when}` }];
   }
 
-  #judgeStop(dependency: Dependency, prerequisite: Instance, operation: string): readonly Problem[] {
+  #judgeStop(dependency: DependencyRule, prerequisite: LoggedInstance, operation: string): readonly HistoryProblem[] {
     const { dependent, role, needs } = dependency;
     const instances = this.#instances;
-    if (!isUp(prerequisite, needs) || instances.isExempt(prerequisite)) return [];
-    return instances.of(dependent).flatMap((instance): readonly Problem[] => {
+    if (!isUpAs(prerequisite, needs) || instances.isExempt(prerequisite)) return [];
+    return instances.of(dependent).flatMap((instance): readonly HistoryProblem[] => {
       const isBusy = NEEDS_PREREQUISITE[role].includes(instance.operation);
-      if (!(isBusy || isUp(instance, role)) || instances.isExempt(instance)) return [];
+      if (!(isBusy || isUpAs(instance, role)) || instances.isExempt(instance)) return [];
       if (!instances.areConnected(instance, prerequisite)) return [];
       const candidates = this.#candidates(dependency, instance);
       if (!candidates.includes(prerequisite)) return [];
-      if (candidates.some((each) => each !== prerequisite && seemsUp(each, needs))) return [];
+      if (candidates.some((each) => each !== prerequisite && seemsUpAs(each, needs))) return [];
       const when = isBusy ? `during the ${instance.operation} of ${nameOf(instance)}` : `under ${nameOf(instance)}`;
       return [{ rule: 'stop-order', message: `the ${operation} of ${nameOf(prerequisite)} began ${when}` }];
     });
@@ -74,7 +83,7 @@ export class Dependencies {
    * Notes that an instance has entered a role. Its dependents need no restart if a probe found it there, or if they
    * cannot be restarted now.
    */
-  enter(prerequisite: Instance, role: Role, isFound: boolean): void {
+  enter(prerequisite: LoggedInstance, role: ActiveRole, isFound: boolean): void {
     const held = this.heldPrimitives();
     for (const dependency of this.#instances.rules.dependencies) {
       if (dependency.needs !== role || !dependency.prerequisites.includes(prerequisite.primitive)) continue;
@@ -88,12 +97,12 @@ export class Dependencies {
   }
 
   /** Forgets what an instance relied on, because the log does not show when it entered its role. */
-  forget(instance: Instance): void {
+  forget(instance: LoggedInstance): void {
     this.#reliances.delete(instance);
   }
 
   /** A migrated instance keeps relying on the same prerequisites, except for those on its former node. */
-  migrate(source: Instance, target: Instance): void {
+  migrate(source: LoggedInstance, target: LoggedInstance): void {
     const keys = this.#instances.rules.dependencies.filter(({ scope }) => scope === 'cluster').map(keyOf);
     this.#reliances.set(
       target,
@@ -119,25 +128,25 @@ export class Dependencies {
   }
 
   /** Judges the dependents that run in a settled cluster. */
-  settle(): readonly Problem[] {
+  settle(): readonly HistoryProblem[] {
     const held = this.heldPrimitives();
     return this.#instances.rules.dependencies
       .filter(({ isSymmetrical }) => isSymmetrical)
       .flatMap((dependency) =>
         this.#instances
           .of(dependency.dependent)
-          .filter((instance) => isUp(instance, dependency.role) && !held.has(instance.primitive))
+          .filter((instance) => isUpAs(instance, dependency.role) && !held.has(instance.primitive))
           .flatMap((instance) => this.#judgeSettled(dependency, instance)),
       );
   }
 
-  #judgeSettled(dependency: Dependency, instance: Instance): readonly Problem[] {
+  #judgeSettled(dependency: DependencyRule, instance: LoggedInstance): readonly HistoryProblem[] {
     const { needs } = dependency;
     const periods = this.#reliances.get(instance)?.get(keyOf(dependency));
     if (periods?.some(({ state }) => state !== 'over') || this.#hasExemptPrerequisite(dependency, instance)) return [];
     const candidates = this.#candidates(dependency, instance);
     this.#rely(dependency, instance);
-    const current = candidates.find((each) => seemsUp(each, needs));
+    const current = candidates.find((each) => seemsUpAs(each, needs));
     if (!current)
       return [{ rule: 'requirement', message: `${nameOf(instance)} runs without ${describeNeed(dependency)}` }];
     if (!periods) return [];
@@ -146,10 +155,10 @@ export class Dependencies {
     ];
   }
 
-  #rely(dependency: Dependency, instance: Instance): void {
+  #rely(dependency: DependencyRule, instance: LoggedInstance): void {
     const { needs } = dependency;
     const periods = this.#candidates(dependency, instance)
-      .filter((each) => seemsUp(each, needs))
+      .filter((each) => seemsUpAs(each, needs))
       .map((each) => each.periods[needs]);
     const reliances = this.#reliances.get(instance) ?? new Map<string, Period[]>();
     this.#reliances.set(instance, reliances);
@@ -157,7 +166,7 @@ export class Dependencies {
     else reliances.delete(keyOf(dependency));
   }
 
-  #hasExemptPrerequisite(dependency: Dependency, instance: Instance): boolean {
+  #hasExemptPrerequisite(dependency: DependencyRule, instance: LoggedInstance): boolean {
     return (
       this.#candidates(dependency, instance).some((each) => this.#instances.isExempt(each)) ||
       dependency.prerequisites.some((id) => this.#instances.isUnmanaged(id, instance.node))
@@ -165,7 +174,7 @@ export class Dependencies {
   }
 
   /** Returns the instances, running or not, that could satisfy the dependency of `dependent`. */
-  #candidates({ prerequisites, scope }: Dependency, dependent: Instance): readonly Instance[] {
+  #candidates({ prerequisites, scope }: DependencyRule, dependent: LoggedInstance): readonly LoggedInstance[] {
     return prerequisites
       .flatMap((id) => this.#instances.of(id))
       .filter((each) => scope === 'cluster' || each.node === dependent.node)
@@ -174,5 +183,5 @@ export class Dependencies {
 }
 
 /** True if an operation in flight takes the instance into the role or out of it. */
-const isChanging = ({ operation }: Instance, role: Role): boolean =>
+const isChanging = ({ operation }: LoggedInstance, role: ActiveRole): boolean =>
   operation !== null && (ENTERS[operation] === role || (LEAVES[operation]?.includes(role) ?? false));

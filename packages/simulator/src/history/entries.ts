@@ -52,12 +52,12 @@ export const HISTORY_RULES = {
   'false-notification': 'a canceled operation gets no post-notification',
 } as const;
 
-export interface Problem {
+export interface HistoryProblem {
   readonly rule: keyof typeof HISTORY_RULES;
   readonly message: string;
 }
 
-export type Finding = Problem & { readonly atMs: number };
+export type HistoryFinding = HistoryProblem & { readonly atMs: number };
 
 /** Returns one line of text for an entry, without its time. */
 export function describeEntry(entry: HistoryEvent): string {

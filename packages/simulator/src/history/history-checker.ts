@@ -3,15 +3,15 @@
  * The checker shares no code with the scheduler or the manager, and reads none of their state.
  */
 import { Dependencies } from './dependencies.ts';
-import type { Finding, HistoryEntry, Problem } from './entries.ts';
-import { ENTERS, type Instance, Instances, isUp, nameOf, seemsUp } from './instances.ts';
+import type { HistoryEntry, HistoryFinding, HistoryProblem } from './entries.ts';
+import { ENTERS, Instances, isUpAs, type LoggedInstance, nameOf, seemsUpAs } from './instances.ts';
 import { Notifications } from './notifications.ts';
-import { type Colocation, type Placed, type Rules, readRules, rulesDuringChange } from './rules.ts';
+import { type ColocationRule, type Placed, type Rules, readRules, rulesDuringChange } from './rules.ts';
 
-export { describeEntry, type Finding, type HistoryEntry } from './entries.ts';
+export { describeEntry, type HistoryEntry, type HistoryFinding } from './entries.ts';
 
 /** Returns all violations in a log. The entries are in time order, and begin with the configuration. */
-export function checkHistory(entries: Iterable<HistoryEntry>): readonly Finding[] {
+export function checkHistory(entries: Iterable<HistoryEntry>): readonly HistoryFinding[] {
   const checker = new HistoryChecker();
   return [...entries].flatMap((entry) => checker.add(entry));
 }
@@ -24,11 +24,11 @@ export class HistoryChecker {
   #configured: Rules | null = null;
 
   /** Takes the next entry of the log, and returns the violations that it reveals. */
-  add(entry: HistoryEntry): readonly Finding[] {
+  add(entry: HistoryEntry): readonly HistoryFinding[] {
     return this.#judge(entry).map((problem) => ({ ...problem, atMs: entry.atMs }));
   }
 
-  #judge(entry: HistoryEntry): readonly Problem[] {
+  #judge(entry: HistoryEntry): readonly HistoryProblem[] {
     const instances = this.#instances;
     switch (entry.type) {
       case 'begin':
@@ -69,7 +69,7 @@ export class HistoryChecker {
     return [];
   }
 
-  #begin(instance: Instance, operation: string, notification = ''): readonly Problem[] {
+  #begin(instance: LoggedInstance, operation: string, notification = ''): readonly HistoryProblem[] {
     if (operation === 'monitor') return [];
     if (operation === 'notify') return this.#notifications.receive(instance, notification);
     const problems = [...this.#dependencies.begin(instance, operation), ...this.#overlaps(instance, operation)];
@@ -78,7 +78,7 @@ export class HistoryChecker {
     return problems;
   }
 
-  #end(instance: Instance, operation: string, exitCode: number | null): void {
+  #end(instance: LoggedInstance, operation: string, exitCode: number | null): void {
     const instances = this.#instances;
     if (operation === 'notify') return;
     if (operation === 'monitor') {
@@ -99,7 +99,7 @@ export class HistoryChecker {
     this.#notifications.succeed(instance, operation);
   }
 
-  #overlaps(instance: Instance, operation: string): readonly Problem[] {
+  #overlaps(instance: LoggedInstance, operation: string): readonly HistoryProblem[] {
     const instances = this.#instances;
     return instances.rules.exclusions
       .filter(({ step }) => step.resource === instance.primitive && step.operation === operation)
@@ -111,7 +111,7 @@ export class HistoryChecker {
       }));
   }
 
-  #settle(): readonly Problem[] {
+  #settle(): readonly HistoryProblem[] {
     const instances = this.#instances;
     instances.settle();
     const missing = this.#notifications.settle();
@@ -123,15 +123,17 @@ export class HistoryChecker {
     return [...this.#dependencies.settle(), ...colocations.flatMap((each) => this.#misplaced(each)), ...missing];
   }
 
-  #misplaced({ dependent, primary, isApart, locations }: Colocation): readonly Problem[] {
-    const placed = ({ members, role }: Placed, has: typeof isUp): readonly Instance[] =>
+  #misplaced({ dependent, primary, isApart, locations }: ColocationRule): readonly HistoryProblem[] {
+    const placed = ({ members, role }: Placed, has: typeof isUpAs): readonly LoggedInstance[] =>
       members
         .flatMap((id) => this.#instances.of(id))
-        .filter((each) => (role === 'unpromoted' ? has(each, 'started') && !isUp(each, 'promoted') : has(each, role)));
-    const locationOf = ({ node }: Instance): unknown => (locations ? locations[node] : node);
+        .filter((each) =>
+          role === 'unpromoted' ? has(each, 'started') && !isUpAs(each, 'promoted') : has(each, role),
+        );
+    const locationOf = ({ node }: LoggedInstance): unknown => (locations ? locations[node] : node);
     // A primary that has crashed unnoticed still explains why its dependent runs, and no longer keeps another away.
-    const primaries = placed(primary, isApart ? isUp : seemsUp);
-    return placed(dependent, isUp).flatMap((instance): readonly Problem[] => {
+    const primaries = placed(primary, isApart ? isUpAs : seemsUpAs);
+    return placed(dependent, isUpAs).flatMap((instance): readonly HistoryProblem[] => {
       const beside = primaries.find((each) => locationOf(each) === locationOf(instance));
       // The log does not show attributes that agents write, so only configured locations can be compared.
       if (locationOf(instance) === undefined || isApart === (beside === undefined)) return [];

@@ -1,13 +1,13 @@
 /** Enforces that successful operations of a clone get their post-notifications, and that canceled ones get none. */
-import type { Problem } from './entries.ts';
-import { type Instance, type Instances, isUp, nameOf, type Period } from './instances.ts';
+import type { HistoryProblem } from './entries.ts';
+import { type Instances, isUpAs, type LoggedInstance, nameOf, type Period } from './instances.ts';
 
 /** A post-notification that an instance must get, unless its period ends first. */
 interface Due {
-  readonly recipient: Instance;
+  readonly recipient: LoggedInstance;
   readonly period: Period;
   readonly operation: string;
-  readonly subject: Instance;
+  readonly subject: LoggedInstance;
   /** Shared by all recipients. Once one of them has been notified, the cluster is known to have the result. */
   readonly result: { isReported: boolean };
 }
@@ -18,11 +18,11 @@ export class Notifications {
   readonly #instances: Instances;
   #due: readonly Due[] = [];
   /** The operations that were announced to each instance, and that no instance of its clone has begun since. */
-  readonly #announced = new Map<Instance, Set<string>>();
+  readonly #announced = new Map<LoggedInstance, Set<string>>();
   /** The clones that have had a notification. Without `notify`, that is the only sign that the agent supports them. */
   readonly #notified = new Set<string | undefined>();
   /** The instances whose latest operation began before all managers were lost. */
-  readonly #forgotten = new Set<Instance>();
+  readonly #forgotten = new Set<LoggedInstance>();
   /** True if a node may have been fenced since the cluster last settled, which counts as a stop of its instances. */
   #hasLostNode = false;
 
@@ -30,33 +30,33 @@ export class Notifications {
     this.#instances = instances;
   }
 
-  #parentOf({ primitive }: Instance): string | undefined {
+  #parentOf({ primitive }: LoggedInstance): string | undefined {
     return this.#instances.rules.primitives.get(primitive)?.parent;
   }
 
-  #peersOf(instance: Instance): readonly Instance[] {
+  #peersOf(instance: LoggedInstance): readonly LoggedInstance[] {
     return this.#instances.all.filter((each) => this.#parentOf(each) === this.#parentOf(instance));
   }
 
-  begin(instance: Instance, operation: string): void {
+  begin(instance: LoggedInstance, operation: string): void {
     this.#forgotten.delete(instance);
     for (const peer of this.#peersOf(instance)) this.#announced.get(peer)?.delete(operation);
   }
 
-  succeed(subject: Instance, operation: string): void {
+  succeed(subject: LoggedInstance, operation: string): void {
     if (this.#forgotten.has(subject)) return;
     const clone = this.#instances.rules.primitives.get(subject.primitive)?.clone;
     if (!NOTIFIED.includes(operation) || !(clone?.notify ?? this.#notified.has(this.#parentOf(subject)))) return;
     const result = { isReported: false };
     const due = this.#peersOf(subject)
-      .filter((recipient) => isUp(recipient, 'started'))
+      .filter((recipient) => isUpAs(recipient, 'started'))
       .map((recipient) => ({ recipient, period: recipient.periods.started, operation, subject, result }));
     this.#due = [...this.#due, ...due];
     this.excuse();
   }
 
   /** Judges a notification such as `post-start`. */
-  receive(recipient: Instance, notification: string): readonly Problem[] {
+  receive(recipient: LoggedInstance, notification: string): readonly HistoryProblem[] {
     const [type, operation = ''] = notification.split('-');
     const announced = this.#announced.get(recipient) ?? new Set();
     this.#announced.set(recipient, announced);
@@ -94,7 +94,7 @@ export class Notifications {
     );
   }
 
-  settle(): readonly Problem[] {
+  settle(): readonly HistoryProblem[] {
     this.excuse();
     const missing = this.#due.filter(({ period }) => period.state === 'up');
     this.#due = [];

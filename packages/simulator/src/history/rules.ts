@@ -4,7 +4,7 @@
  */
 import { parse } from 'yaml';
 
-export type Role = 'started' | 'promoted';
+export type ActiveRole = 'started' | 'promoted';
 
 export interface Primitive {
   /** The ID of the top-level resource, which may be the primitive itself. */
@@ -15,11 +15,11 @@ export interface Primitive {
 }
 
 /** `dependent` may enter `role` only while one of the `prerequisites` has the role `needs`. */
-export interface Dependency {
+export interface DependencyRule {
   readonly dependent: string;
-  readonly role: Role;
+  readonly role: ActiveRole;
   readonly prerequisites: readonly string[];
-  readonly needs: Role;
+  readonly needs: ActiveRole;
   /** The instances that count: those of the same group instance, of the same node, or of the whole cluster. */
   readonly scope: 'group' | 'node' | 'cluster';
   /** How many instances must have the role before the dependent starts. */
@@ -33,17 +33,17 @@ interface Step {
 }
 
 /** `step` must not begin while `during` is in flight. */
-export interface Exclusion {
+export interface ExclusionRule {
   readonly step: Step;
   readonly during: Step;
 }
 
 export interface Placed {
   readonly members: readonly string[];
-  readonly role: Role | 'unpromoted';
+  readonly role: ActiveRole | 'unpromoted';
 }
 
-export interface Colocation {
+export interface ColocationRule {
   readonly dependent: Placed;
   readonly primary: Placed;
   readonly isApart: boolean;
@@ -53,9 +53,9 @@ export interface Colocation {
 
 export interface Rules {
   readonly primitives: ReadonlyMap<string, Primitive>;
-  readonly dependencies: readonly Dependency[];
-  readonly exclusions: readonly Exclusion[];
-  readonly colocations: readonly Colocation[];
+  readonly dependencies: readonly DependencyRule[];
+  readonly exclusions: readonly ExclusionRule[];
+  readonly colocations: readonly ColocationRule[];
 }
 
 interface CloneOptions {
@@ -98,7 +98,7 @@ interface WrittenDocument {
 
 const listOf = <Item>(value: OneOrMany<Item> | undefined): readonly Item[] => [value ?? []].flat() as Item[];
 
-const ROLE_AFTER: Readonly<Record<string, Role>> = { start: 'started', promote: 'promoted' };
+const ROLE_AFTER: Readonly<Record<string, ActiveRole>> = { start: 'started', promote: 'promoted' };
 const OPPOSITE: Readonly<Record<string, string>> = {
   start: 'stop',
   stop: 'start',
@@ -115,9 +115,9 @@ export function readRules(text: string): Rules {
 
 class RuleReader {
   readonly primitives = new Map<string, Primitive>();
-  readonly dependencies: Dependency[] = [];
-  readonly exclusions: Exclusion[] = [];
-  readonly colocations: Colocation[] = [];
+  readonly dependencies: DependencyRule[] = [];
+  readonly exclusions: ExclusionRule[] = [];
+  readonly colocations: ColocationRule[] = [];
   readonly #document: WrittenDocument;
   /** The primitives of each top-level resource. */
   readonly #members = new Map<string, readonly string[]>();
@@ -144,7 +144,7 @@ class RuleReader {
         .map(([operation]) => operation);
       this.primitives.set(id, { parent, clone, unrecovered });
     }
-    const roles: readonly Role[] = resource.promotable ? ['started', 'promoted'] : ['started'];
+    const roles: readonly ActiveRole[] = resource.promotable ? ['started', 'promoted'] : ['started'];
     const terms = { scope: 'group', minimum: 1, isSymmetrical: true } as const;
     for (const [index, dependent] of members.entries())
       for (const earlier of members.slice(0, index))
@@ -243,8 +243,8 @@ class RuleReader {
  */
 export function rulesDuringChange(before: Rules, after: Rules): Rules {
   const known = new Set([...before.dependencies, ...before.exclusions].map((rule) => JSON.stringify(rule)));
-  const isKept = (rule: Dependency | Exclusion): boolean => known.has(JSON.stringify(rule));
-  const isRemoved = ({ dependent, prerequisites }: Dependency): boolean =>
+  const isKept = (rule: DependencyRule | ExclusionRule): boolean => known.has(JSON.stringify(rule));
+  const isRemoved = ({ dependent, prerequisites }: DependencyRule): boolean =>
     [dependent, ...prerequisites].every((id) => !after.primitives.has(id));
   return {
     primitives: new Map([...before.primitives, ...after.primitives]),

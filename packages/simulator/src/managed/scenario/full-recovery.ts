@@ -1,5 +1,6 @@
 /** Decides whether a simulated cluster has fully recovered after all faults were repaired. */
 import { isOnline, mayTakeOver } from '@nyx/crm/core';
+import { hasRoleOn } from '../checkers/world-history.ts';
 import type { DocumentTerms } from '../world/documents.ts';
 import {
   addedResources,
@@ -14,7 +15,7 @@ import {
 import { wayOf } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
-import { describeIdleResource } from './shape-scenario.ts';
+import type { Shape } from '../world/shapes.ts';
 
 /**
  * Returns the resources that the recovery check skips because of unmanaged resources. One unmanaged group member or
@@ -61,6 +62,17 @@ function findIncompleteClone({ hosts }: ManagedCluster, terms: DocumentTerms): {
     const count = hosts.filter(({ agents }) => agents?.active.has(resource)).length;
     if (count < Math.min(nodesAllowedFor(resource), terms.nodes.length))
       return { id: resource.replace(/:\d+$/, ''), words: `${resource} runs on only ${count} nodes` };
+  }
+  return null;
+}
+
+/** Describes a primitive of the shape that could run or be promoted but is not, or returns `null`. */
+function describeIdleResource({ hosts }: ManagedCluster, { resources, mayStayDown }: Shape): string | null {
+  for (const { id, members, clone } of resources.filter((each) => !mayStayDown.includes(each.id))) {
+    const role = clone?.key === 'promotable' ? 'promoted' : 'active';
+    const idle = members.find((member) => !hosts.some((host) => hasRoleOn(host, member, role)));
+    if (idle === undefined) continue;
+    return `${idle === id ? id : `${idle} of ${id}`} is not ${role} on any node`;
   }
   return null;
 }

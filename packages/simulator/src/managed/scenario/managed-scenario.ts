@@ -5,15 +5,16 @@ import {
   DATA,
   type DocumentTerms,
   MIGRATING,
+  nameOfNode,
   SERVICE,
   SERVICE_MEMBERS,
   SINGLE_RESOURCES,
   WITNESS,
 } from '../world/documents.ts';
 import { drawSetting, RARE_SETTINGS } from '../world/rare-settings.ts';
+import { drawShape } from '../world/shapes.ts';
 import type { TicketTerms } from '../world/tickets.ts';
 import { drawVotes } from './changing-votes.ts';
-import { withShape } from './shape-scenario.ts';
 import { drawWitness } from './witness-faults.ts';
 
 /** The relative frequency of each fault. */
@@ -308,6 +309,40 @@ const withVerdicts: Narrowed = (drawn, random) => {
     hangProbability: 0,
     faultPhaseMs: 0,
     testsPromises,
+  };
+};
+
+const SHAPE_FAULTS: Partial<ManagedFaultWeights> = {
+  ...{ standby: 4, unstandby: 5, move: 5, stop: 4, start: 5, restart: 4, cleanup: 2, maintenance: 2, configure: 3 },
+  ...{ crashResource: 6, cyclePower: 4, crashManager: 3, crashAllManagers: 1, stallManager: 1, cutOff: 1, leave: 1 },
+};
+
+/**
+ * A generated configuration with slow agents, so that commands and faults meet operations in flight. Runs are short,
+ * because most of the variety comes from the number of shapes.
+ */
+const withShape: Narrowed = (drawn, random) => {
+  const nodes = random.pick([
+    [1, 2],
+    [1, 2],
+    [1, 2, 3],
+  ]);
+  const shape = drawShape(nodes.map(nameOfNode), random.stream('shape'));
+  return {
+    ...drawn,
+    nodeCount: nodes.length,
+    terms: { ...drawn.terms, nodes, resources: [], shape, fencing: 'devices', failureTimeout: '5s' },
+    agentMs: [100, 900],
+    ...(random.stream('inquiries').chance(0.75) && { inquiryMs: 300 }),
+    failProbability: random.pick([0, 0, 0.03]),
+    hangProbability: 0,
+    deviceMs: nodes.map(() => random.pick([60, 300])),
+    firstBootsMs: 10,
+    faultsFromMs: 2000,
+    faults: weightsOf((name) => SHAPE_FAULTS[name] ?? 0),
+    faultIntervalMs: [200, 2200],
+    faultPhaseMs: 8000,
+    togetherProbability: 0.15,
   };
 };
 

@@ -29,7 +29,7 @@ import { PromisedTakeovers } from './promised-takeovers.ts';
 import { RandomBehavior } from './random-behavior.ts';
 import { ReplicatedData } from './replicated-data.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
-import { ShapeAgents } from './shape-scenario.ts';
+import { ShapeAgents } from './shape-agents.ts';
 import { SingleFailures } from './single-failures.ts';
 import { flapSpareLink } from './spare-links.ts';
 import { TicketOperators } from './ticket-operators.ts';

@@ -1,54 +1,15 @@
-/**
- * The scenario `shapes`: a generated configuration with slow agents, so that commands and faults meet operations in
- * flight. Runs are short, because most of the variety comes from the number of shapes.
- */
+/** The agents and the operator that keep the attributes, promotion scores and ticket of a generated shape up to date. */
 import { findAttribute } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import { hasRoleOn } from '../checkers/world-history.ts';
-import { nameOfNode } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
-import { drawShape, SHAPE_ATTRIBUTES, SHAPE_TICKET, type Shape } from '../world/shapes.ts';
-import type { ManagedFaultWeights, ManagedScenario } from './managed-scenario.ts';
+import { SHAPE_ATTRIBUTES, SHAPE_TICKET } from '../world/shapes.ts';
 import type { Operators } from './operators.ts';
 import type { RandomBehavior } from './random-behavior.ts';
 
-const FAULTS: Partial<ManagedFaultWeights> = {
-  ...{ standby: 4, unstandby: 5, move: 5, stop: 4, start: 5, restart: 4, cleanup: 2, maintenance: 2, configure: 3 },
-  ...{ crashResource: 6, cyclePower: 4, crashManager: 3, crashAllManagers: 1, stallManager: 1, cutOff: 1, leave: 1 },
-};
-
-export function withShape(drawn: ManagedScenario, random: SeededRandom): ManagedScenario {
-  const nodes = random.pick([
-    [1, 2],
-    [1, 2],
-    [1, 2, 3],
-  ]);
-  const shape = drawShape(nodes.map(nameOfNode), random.stream('shape'));
-  const weights = Object.keys(drawn.faults).map((name) => [name, FAULTS[name as keyof ManagedFaultWeights] ?? 0]);
-  return {
-    ...drawn,
-    nodeCount: nodes.length,
-    terms: { ...drawn.terms, nodes, resources: [], shape, fencing: 'devices', failureTimeout: '5s' },
-    agentMs: [100, 900],
-    ...(random.stream('inquiries').chance(0.75) && { inquiryMs: 300 }),
-    failProbability: random.pick([0, 0, 0.03]),
-    hangProbability: 0,
-    deviceMs: nodes.map(() => random.pick([60, 300])),
-    firstBootsMs: 10,
-    faultsFromMs: 2000,
-    faults: Object.fromEntries(weights),
-    faultIntervalMs: [200, 2200],
-    faultPhaseMs: 8000,
-    togetherProbability: 0.15,
-  };
-}
-
-/**
- * Acts as the agents that keep a shape's attributes and promotion scores up to date, and as the operator of its ticket.
- * During the fault phase, the values change now and then.
- */
+/** During the fault phase, each value is low now and then. Afterward, all are high and the ticket is granted. */
 export class ShapeAgents implements ManagedChecker {
   readonly property = 'agents write the attributes that a shape depends on';
   evaluations = 0;
@@ -100,15 +61,4 @@ export class ShapeAgents implements ManagedChecker {
     if (isWanted !== isGranted)
       this.#cluster.ask(host, { type: 'ticket', ticket: SHAPE_TICKET, state: isWanted ? 'granted' : 'revoked' });
   }
-}
-
-/** Describes a primitive of the shape that could run or be promoted but is not, or returns `null`. */
-export function describeIdleResource({ hosts }: ManagedCluster, { resources, mayStayDown }: Shape): string | null {
-  for (const { id, members, clone } of resources.filter((each) => !mayStayDown.includes(each.id))) {
-    const role = clone?.key === 'promotable' ? 'promoted' : 'active';
-    const idle = members.find((member) => !hosts.some((host) => hasRoleOn(host, member, role)));
-    if (idle === undefined) continue;
-    return `${idle === id ? id : `${idle} of ${id}`} is not ${role} on any node`;
-  }
-  return null;
 }
