@@ -1,5 +1,5 @@
 description: A node with a failed stop runs the fence agent against itself.
-caught-by: --script packages/simulator/test/clusters/stop-fails-on-dc.txt
+caught-by: --matrix failures --cell group-last/stop/always/default/3-nodes-dc-1
 edits:
   - file: packages/crm/src/controller/fencing/targets.ts
     find: |

@@ -1,5 +1,5 @@
 description: A failed stop requires fencing even if no other node could take over.
-caught-by: --script packages/simulator/test/clusters/stop-fails-on-both.txt
+caught-by: --matrix failures --cell primitive/probe-and-stop/everywhere/default/2-nodes-dc-1
 edits:
   - file: packages/crm/src/controller/planning/spared-nodes.ts
     find: |

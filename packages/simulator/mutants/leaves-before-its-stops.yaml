@@ -1,5 +1,5 @@
 description: A node shuts down before its resources have stopped.
-caught-by: --script packages/simulator/test/clusters/graceful-shutdown.txt
+caught-by: --matrix interruptions --cell group/start/shutdown-1/2-nodes-dc-1
 edits:
   - file: packages/crm/src/controller/planning/next-steps.ts
     find: |

@@ -91,15 +91,6 @@ describe('a clone', () => {
     expect(started('start disk node-1')).toBeGreaterThan(started('start cache node-1'));
   });
 
-  it('stops on a node that shuts down gracefully', () => {
-    const cluster = withClone(cache());
-    cluster.ask('node-3', { type: 'leave', stopServices: true });
-    cluster.runUntil(() => cluster.host('node-3').hasLeft, 10_000, 'node-3 gone');
-    cluster.settle();
-    expect(nodesOf(cluster, 'cache')).toEqual(['node-1', 'node-2']);
-    expect(cluster.fenced).toEqual([]);
-  });
-
   it('can contain a group, which runs on every node and is shown in the status', () => {
     const cluster = withClone(`pair: { clone: {}, group: { cache: ${DUMMY} } }`);
     expect(nodesOf(cluster, 'cache')).toEqual(['node-1', 'node-2', 'node-3']);

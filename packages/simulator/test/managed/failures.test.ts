@@ -68,18 +68,6 @@ describe('a failure', () => {
     expect(countOf(cluster, 'web')).toBe(1);
   });
 
-  it('with on-fail: stop leaves the resource stopped until a cleanup', () => {
-    const cluster = Scene.started({ document: withWeb('operations: { monitor: { interval: 10s, on-fail: stop } }') });
-    cluster.crash('web');
-    cluster.runUntil(hasFailed(cluster, 'web'), 30_000, 'a failure');
-    cluster.runFor(60_000);
-    expect(cluster.placeOf('web')).toBeNull();
-    expect(cluster.core('node-1').state.settled).toBe(true);
-    cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: null });
-    cluster.settle();
-    cluster.expectService('node-1');
-  });
-
   it('with on-fail: standby keeps all resources off the node until the failure expires', () => {
     const cluster = Scene.started({
       document: withWeb(

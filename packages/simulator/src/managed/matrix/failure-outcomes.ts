@@ -115,15 +115,18 @@ function restartOutcome(which: FailureCase, nodes: readonly string[]): Outcome {
 function fencingOutcome(which: FailureCase, nodes: readonly string[]): Outcome {
   const { shape, subject, failure, pattern, faulty } = which;
   const { service, eligible, healthy, isHopeless, explained, runs, bystanderRuns } = termsOf(which, nodes);
-  if (isHopeless) return [explained, bystanderRuns];
+  // With `on-fail: fence`, the last node ends up waiting for its own fencing, and manages nothing meanwhile.
+  if (isHopeless) return which.policy === 'fence' ? [explained] : [explained, bystanderRuns];
+  const blocked: Outcome = [{ type: 'warning', code: 'NYX_CLUSTER_STOP_BLOCKED' }, bystanderRuns];
+  // The probes show that no node could take over.
+  if (pattern === 'everywhere' && failure.operations.includes('probe')) return [...blocked, { type: 'spared', nodes }];
   const fencing: Outcome = [
     { type: 'fenced', node: faulty },
     { type: 'spared', nodes: nodes.filter((node) => node !== faulty) },
   ];
   if (failure.trigger !== 'stop') return [...fencing, runs(pattern === 'once' ? eligible : healthy), bystanderRuns];
   // A clone whose stop fails on every node is blocked there.
-  if (pattern === 'everywhere' && clonedIn(shape).includes(subject))
-    return [{ type: 'warning', code: 'NYX_CLUSTER_STOP_BLOCKED' }, bystanderRuns];
+  if (pattern === 'everywhere' && clonedIn(shape).includes(subject)) return blocked;
   return [
     ...fencing,
     { type: 'stopped', resources: service.slice(service.indexOf(subject)), on: nodes },

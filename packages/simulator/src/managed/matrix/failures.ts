@@ -47,6 +47,7 @@ const FAILURES: Readonly<Record<string, Failure>> = {
   // A process that holds a DRBD device open makes both fail.
   'demote-and-stop': { operations: ['demote', 'stop'], trigger: 'standby' },
   'start-and-stop': { operations: ['start', 'stop'], trigger: 'boot' },
+  'probe-and-stop': { operations: ['probe', 'stop'], trigger: 'boot' },
   notify: { operations: ['notify'], trigger: 'standby' },
   'migrate-to': { operations: ['migrateTo'], trigger: 'standby' },
   'migrate-from': { operations: ['migrateFrom'], trigger: 'standby' },
