@@ -13,7 +13,7 @@ import type { AgentRun } from '../world/host-agents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { sharedEnvironment } from '../world/shared-environment.ts';
-import { BYSTANDER, type CellSettings, cellDocument, clonedIn, HOME, primitivesOf } from './shapes.ts';
+import { BYSTANDER, type CellSettings, cellDocument, clonedIn, HOME, serviceOf } from './shapes.ts';
 
 export interface Cell {
   /** Unique within its matrix. The parts are the cell's coordinates, separated by slashes. */
@@ -100,7 +100,7 @@ export class CellRun {
     const { manager, agents } = this.cluster.host(HOME);
     assert(manager?.core.state.dc === this.#dc, `${this.#dc} is the DC`);
     const { layers, isSpread } = this.settings.shape;
-    const atHome = isSpread ? layers[0].members : primitivesOf(this.settings.shape);
+    const atHome = isSpread ? layers[0].members : serviceOf(this.settings.shape);
     assert(
       atHome.every((resource) => agents?.active.has(resource)),
       `the service starts on ${HOME}`,
@@ -171,7 +171,7 @@ export class CellRun {
   finish(): void {
     const { shape } = this.settings;
     this.expect(() => [
-      { type: 'runs', resources: [...primitivesOf(shape), BYSTANDER], on: this.nodes },
+      { type: 'runs', resources: [...serviceOf(shape), BYSTANDER], on: this.nodes },
       { type: 'replicated', resources: clonedIn(shape), on: this.nodes },
     ]);
     this.cluster.rest();

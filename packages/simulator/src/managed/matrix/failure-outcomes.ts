@@ -7,7 +7,7 @@
  */
 import type { Demand, Outcome } from '../checkers/recovery.ts';
 import type { Layout } from './cell.ts';
-import { BYSTANDER, clonedIn, HOME, PEER, type PolicyOperation, primitivesOf, type Shape } from './shapes.ts';
+import { BYSTANDER, clonedIn, HOME, PEER, type PolicyOperation, type Shape, serviceOf } from './shapes.ts';
 
 /** `once`, `always` and `hangs` (always) apply to one node. `everywhere` always fails on every node. */
 export const PATTERNS = ['once', 'always', 'everywhere', 'hangs'] as const;
@@ -41,7 +41,7 @@ const VITAL: readonly string[] = ['start', 'promote', 'monitor', 'promoted-monit
 
 /** The terms in which the outcomes of one cell are stated. */
 function termsOf({ shape, subject, failure, pattern, faulty }: FailureCase, nodes: readonly string[]) {
-  const service = primitivesOf(shape);
+  const service = serviceOf(shape);
   const eligible = nodes.filter((node) => failure.trigger !== 'standby' || node !== HOME);
   const isVital = failure.operations.some((operation) => VITAL.includes(operation));
   const explained: Demand = { type: 'explained', resources: service, cause: subject };

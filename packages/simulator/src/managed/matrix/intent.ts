@@ -5,7 +5,7 @@ import { type OperatorRequest, refusalOf } from '../checkers/checker.ts';
 import type { Outcome } from '../checkers/recovery.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { CellRun } from './cell.ts';
-import { BYSTANDER, type CellSettings, clonedIn, HOME, PEER, primitivesOf } from './shapes.ts';
+import { BYSTANDER, type CellSettings, clonedIn, HOME, PEER, serviceOf } from './shapes.ts';
 
 /** What the accepted commands and the faults require of the cluster. */
 interface Goal {
@@ -125,7 +125,7 @@ export const NODE_FAULTS = {
   },
 } satisfies Readonly<Record<string, Perform>>;
 
-export const ACTS = {
+export const INTERRUPTIONS = {
   stop: command((run) => ({ type: 'stop', resource: baseOf(run) }), { stoppedFrom: 0 }),
   start: command((run) => ({ type: 'start', resource: baseOf(run) }), { stoppedFrom: null }),
   restart: (run) => ({ request: run.ask({ type: 'restart', resource: baseOf(run) }), mayBeRefused: true, goal: {} }),
@@ -149,10 +149,10 @@ export const ACTS = {
   ...NODE_FAULTS,
 } satisfies Readonly<Record<string, Perform>>;
 
-export type ActName = keyof typeof ACTS;
+export type ActName = keyof typeof INTERRUPTIONS;
 
 /** Performs commands and faults, and keeps track of what they ask for. */
-export class Intent {
+export class OperatorIntent {
   readonly #run: CellRun;
   readonly #acts: (Act & { readonly name: ActName })[] = [];
 
@@ -161,7 +161,7 @@ export class Intent {
   }
 
   perform(name: ActName): void {
-    this.#acts.push({ name, ...ACTS[name](this.#run) });
+    this.#acts.push({ name, ...INTERRUPTIONS[name](this.#run) });
   }
 
   #goal(): Goal {
@@ -199,7 +199,7 @@ export class Intent {
     const excluded = [...goal.standby, ...goal.down, ...losers];
     const eligible = nodes.filter((node) => !excluded.includes(node));
     const forBase = eligible.filter((node) => !goal.isBanned || node !== HOME);
-    const all = primitivesOf(shape);
+    const all = serviceOf(shape);
     const removed = settings.lacksLastLayer ? (shape.layers.at(-1)?.members.length ?? 0) : 0;
     const running = all.slice(
       0,
@@ -229,9 +229,9 @@ export class Intent {
     if (hasFault) run.repair();
     if (isBanned || isUnmanaged || lacksLastLayer)
       run.configure({ isBanned: false, isUnmanaged: false, lacksLastLayer: false });
-    if (isHandsOff && !isUnmanaged) ACTS['maintenance-off'](run);
-    if (inStandby.length > 0) ACTS.unstandby(run);
-    if (stoppedFrom === 0) ACTS.start(run);
+    if (isHandsOff && !isUnmanaged) INTERRUPTIONS['maintenance-off'](run);
+    if (inStandby.length > 0) INTERRUPTIONS.unstandby(run);
+    if (stoppedFrom === 0) INTERRUPTIONS.start(run);
     if (this.#acts.some(({ name }) => name === 'stop-dependent'))
       run.ask({ type: 'start', resource: dependentOf(run).id });
     return hasFault || run.cluster.requests.length > asked;

@@ -5,8 +5,8 @@
  */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { type Cell, CellRun, type Layout, nameOfLayout } from './cell.ts';
-import { ACTS, type ActName, Intent, NODE_FAULTS } from './intent.ts';
-import { HOME, PEER, primitivesOf, SHAPES, type Shape } from './shapes.ts';
+import { type ActName, INTERRUPTIONS, NODE_FAULTS, OperatorIntent } from './intent.ts';
+import { HOME, PEER, SHAPES, type Shape, serviceOf } from './shapes.ts';
 
 /** The interrupted operation outlasts the detection and the fencing of a node that has lost power. */
 const SLOW_MS = 1800;
@@ -81,10 +81,10 @@ interface InterruptionCase {
 }
 
 function runInterruption({ shape, moment, acts, layout }: InterruptionCase, onTrace?: (line: string) => void): void {
-  const [base = '', second = ''] = primitivesOf(shape);
+  const [base = '', second = ''] = serviceOf(shape);
   const resource = moment.of === 'base' ? base : (shape.layers[1]?.members[0] ?? second);
   const run = new CellRun({ shape, subject: base, ...layout, timeoutMs: TIMEOUT_MS }, layout.dc, onTrace);
-  const intent = new Intent(run);
+  const intent = new OperatorIntent(run);
   const cause = moment.after.at(-1);
   if (cause) run.start();
   for (const act of moment.after.slice(0, -1)) {
@@ -113,7 +113,7 @@ function runInterruption({ shape, moment, acts, layout }: InterruptionCase, onTr
 
 function cellsOf(prefix: string, shape: Shape, moment: Moment): readonly Cell[] {
   const isApplicable = (act: ActName): boolean => [undefined, moment.after.at(-1)].includes(REVERSES[act]);
-  const singles = (Object.keys(ACTS) as ActName[])
+  const singles = (Object.keys(INTERRUPTIONS) as ActName[])
     .filter((act) => isApplicable(act) && (act !== 'remove-dependent' || shape.layers.length > 1))
     // Repeating a command that states a goal changes nothing.
     .filter((act) => act !== moment.after.at(-1) || act === 'cleanup');

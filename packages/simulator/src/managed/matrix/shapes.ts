@@ -42,7 +42,7 @@ export const SHAPES = {
 } as const satisfies Readonly<Record<string, Shape>>;
 
 /** The primitives of the service, in start order. */
-export const primitivesOf = ({ layers }: Shape): readonly string[] => layers.flatMap(({ members }) => members);
+export const serviceOf = ({ layers }: Shape): readonly string[] => layers.flatMap(({ members }) => members);
 
 /** The primitives that run on every node. */
 export const clonedIn = ({ layers }: Shape): readonly string[] =>
