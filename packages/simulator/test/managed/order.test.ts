@@ -85,6 +85,26 @@ describe('a dependent', () => {
     expect(changes().slice(2)).toEqual([...STOP_APP, 'start db node-3', ...START_APP]);
   });
 
+  it('restarts when its node returns unfenced, if its prerequisite has stopped meanwhile', () => {
+    const constraints = [...APART, 'order: [db, app]'];
+    const { cluster, changes, untilBegun } = started([DB, APP], constraints, []);
+    cluster.ask('node-1', { type: 'announce-restart', withinMs: 30_000 });
+    cluster.restartRing('node-1', 10_000);
+    cluster.runFor(SLOW_MS);
+    cluster.crash('db');
+    cluster.ask('node-2', { type: 'cleanup', resource: 'db', node: 'node-2' });
+    untilBegun('start front node-1');
+    expect(changes()).toEqual([...STOP_APP, 'start db node-2', ...START_APP]);
+  });
+
+  it('stops before its prerequisite although the same change removes it', () => {
+    const { cluster, untilBegun } = started([DB, APP], [...APART, 'order: [db, app]'], ['stop front']);
+    const changed = document('  db: { agent: ocf:heartbeat:Dummy, target-role: Stopped }\n', 3);
+    cluster.ask('node-1', { type: 'configure', document: changed, origin: 'changed.yaml' });
+    untilBegun('stop db node-2');
+    expect(['worker', 'front'].map((resource) => cluster.placeOf(resource))).toEqual([null, null]);
+  });
+
   it('does not delay the recovery of another dependent of the same prerequisite', () => {
     const resources = [DB, `worker: ${DUMMY}`, `front: ${DUMMY}`];
     const constraints = ['locate: [worker, front], prefer: node-1', 'order: [db, [worker, front]]'];

@@ -52,15 +52,19 @@ function disownUnmanaged(state: ClusterState, configuration: ClusterConfiguratio
 /** Saves how to stop each removed resource, which the configuration no longer says, and clears its failures. */
 function noteRemovals(state: ClusterState, before: ClusterConfiguration, after: ClusterConfiguration): void {
   const stoppingFirst = stoppingBefore(before);
-  for (const placed of removedFrom(before, after)) {
+  const removed = removedFrom(before, after);
+  if (removed.length === 0) return;
+  const remaining = placedPrimitives(after).map(({ primitive: { id } }) => ({ id, dependents: stoppingFirst(id) }));
+  for (const placed of removed) {
     const { id, agent } = placed.primitive;
     const operations = operationModels(before, placed, state.agents[agent] ?? null);
     const stopTimeoutMs = operations.find(({ name }) => name === 'stop')?.timeoutMs ?? null;
+    const stopsBefore = remaining.filter(({ dependents }) => dependents.includes(id)).map((each) => each.id);
+    const removal = { stopTimeoutMs, stopsAfter: stoppingFirst(id), stopsBefore };
     for (const instance of state.instances.filter(({ resource }) => withoutNumber(resource) === id)) {
       clearFailures(instance);
       if (instance.startedWith === null) sendEvent(instance, 'REPROBE');
-      else
-        instance.startedWith = { ...instance.startedWith, removal: { stopTimeoutMs, stopsAfter: stoppingFirst(id) } };
+      else instance.startedWith = { ...instance.startedWith, removal };
     }
   }
 }

@@ -76,7 +76,9 @@ export const StartParameters = ReadonlyFields({
    */
   isAssumed: Flag,
   /** Set when the resource is removed from the configuration, which then no longer says how to stop it. */
-  removal: Nullable(ReadonlyFields({ stopTimeoutMs: NumOrNull, stopsAfter: ReadonlyList(Text) })),
+  removal: Nullable(
+    ReadonlyFields({ stopTimeoutMs: NumOrNull, stopsAfter: ReadonlyList(Text), stopsBefore: ReadonlyList(Text) }),
+  ),
 });
 export type StartParameters = Static<typeof StartParameters>;
 

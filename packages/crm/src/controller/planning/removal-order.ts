@@ -15,9 +15,10 @@ import type { ClusterState } from '../state/cluster-state.ts';
 const isEnding = ({ kind }: Pick<GraphAction, 'kind'>): boolean => kind === 'stop' || kind === 'demote';
 
 /**
- * Returns the actions of `ready` that need not wait. Removed resources stop in the order of their last configuration. A
- * new resource is probed after the removed resources with the same agent have stopped on that node: it may be one of
- * them under a new name, and would be found running just before it is stopped.
+ * Returns the actions of `ready` that need not wait. Removed resources stop in the order of their last configuration,
+ * and before their prerequisites that are still configured. A new resource is probed after the removed resources with the
+ * same agent have stopped on that node: it may be one of them under a new name, and would be found running just before
+ * it is stopped.
  */
 export function inOrderOfRemoval(
   state: ClusterState,
@@ -36,6 +37,7 @@ export function inOrderOfRemoval(
   const stopping = removed.filter((start) =>
     ending.some(({ resource, node }) => resource === start.resource && node === start.node),
   );
+  const prerequisites = new Set(stopping.flatMap(({ startedWith }) => startedWith?.removal?.stopsBefore ?? []));
   // The plan treats all instances of a removed clone as one resource, and demotes them all while one is promoted.
   const demotions = ending.filter(
     ({ kind, resource, node }) => kind === 'demote' && mayBePromotedAt(state, resource, node),
@@ -49,6 +51,7 @@ export function inOrderOfRemoval(
     const start = startParametersOf(findInstance(state, resource, node));
     if (agent === undefined && kind === 'demote' && isNeedless(resource, node)) return false;
     if (agent === undefined) return !isEnding(action) || !start?.removal?.stopsAfter.some((id) => endingIds.has(id));
+    if (isEnding(action)) return !prerequisites.has(withoutNumber(resource));
     const isNew = kind === 'probe' && start === null;
     return !isNew || !stopping.some((each) => each.node === node && each.startedWith?.agent === agent);
   });
