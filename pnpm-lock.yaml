@@ -387,6 +387,9 @@ importers:
       '@nyx/membership':
         specifier: workspace:*
         version: link:../packages/membership
+      '@nyx/simulator':
+        specifier: workspace:*
+        version: link:../packages/simulator
       picocolors:
         specifier: 1.1.1
         version: 1.1.1

@@ -42,6 +42,11 @@ export class LabDirectory {
     return join(this.powerDirectory, 'socket');
   }
 
+  /** The directory that all machines see as `/run/nyx-lab/shared`. */
+  get sharedDirectory(): string {
+    return join(this.path, 'shared');
+  }
+
   /** Returns the path of the socket that is proxied to the node's REST API. */
   apiSocketOf(node: string): string {
     return join(this.path, 'api', node);
@@ -82,7 +87,7 @@ export class LabDirectory {
 
   make(): void {
     mkdirSync(this.path, { recursive: true, mode: 0o700 });
-    for (const name of ['power', 'api', 'logs', 'disks', 'programs/node', 'programs/client']) {
+    for (const name of ['power', 'shared', 'api', 'logs', 'disks', 'programs/node', 'programs/client']) {
       mkdirSync(join(this.path, name), { recursive: true });
     }
   }

@@ -20,7 +20,8 @@ interface PacemakerFiles {
   readonly cib: string;
 }
 
-const parametersOf = (id: string, parameters: Readonly<Record<string, string>>): string =>
+/** Returns the `nvpair` elements of the attribute set `id`. */
+export const parametersOf = (id: string, parameters: Readonly<Record<string, string | number | boolean>>): string =>
   Object.entries(parameters)
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
     .join('\n');

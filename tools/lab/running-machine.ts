@@ -313,6 +313,7 @@ export class RunningMachine {
         DISK: disk,
         LAB: this.#directory.path,
         POWER: this.#directory.powerDirectory,
+        SHARED: this.#directory.sharedDirectory,
         PROGRAMS: this.#directory.programsOf(this.machine.kind),
         KEEP: keep.join('\n'),
         CGROUP: cgroupMount ?? '',

@@ -11,6 +11,7 @@
 #   DISK      the directory of the machine's persistent files
 #   LAB       the lab directory
 #   POWER     the directory of the power controller's socket
+#   SHARED    the directory that all machines share
 #   PROGRAMS  the directory of the lab's programs
 #   KEEP      host paths that must stay visible, one per line
 #   CGROUP    the mount point for cgroup2, or empty
@@ -26,6 +27,8 @@ mount -n -t tmpfs -o mode=755 tmpfs "$stage"
 mkdir "$stage/run" "$stage/run/lock" "$stage/run/nyx-lab" "$stage/run/nyx-lab/power" "$stage/run/resource-agents"
 mkdir -m 1777 "$stage/tmp"
 mount -n --bind "$POWER" "$stage/run/nyx-lab/power"
+mkdir "$stage/run/nyx-lab/shared"
+mount -n --bind "$SHARED" "$stage/run/nyx-lab/shared"
 
 if ! [ -e "$DISK/formatted" ]; then
   # Preserve file ownership only if the user namespace maps more than one user.
