@@ -18,6 +18,7 @@ import {
   Texts,
 } from '../../schema-parts.ts';
 import { CloneFacts, type DispatchedOperation, NotifiedEvent, Operation } from '../messages.ts';
+import { isVerifiedByProbe } from './ignored-failures.ts';
 import { INSTANCE_STATES, type InstanceEvent, isBusy, nextState } from './instance-machine.ts';
 
 /** Identifies an instance. For a globally unique clone, `resource` includes the instance number (`web:1`). */
@@ -244,7 +245,8 @@ export function revertOperation(instance: Instance, { kind }: OperationInFlight)
 function resetHistory(instance: Instance): void {
   const failed = instance.history.filter((record) => judgeResult(record) === 'failed');
   instance.failures = instance.failures.map((failure) =>
-    failure.count > 0 && failed.some((record) => isSameOperation(record, failure.latest))
+    (failure.count > 0 || isVerifiedByProbe(failure.latest.operation)) &&
+    failed.some((record) => isSameOperation(record, failure.latest))
       ? { ...failure, predatesProbe: true }
       : failure,
   );

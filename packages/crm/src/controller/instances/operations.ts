@@ -17,6 +17,7 @@ import { operationModels } from '../planning/operation-settings.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
+import { isIgnored, leavesUnpromoted, noteVerifiedEffect } from './ignored-failures.ts';
 import {
   endOnFailPolicies,
   type Instance,
@@ -181,14 +182,16 @@ type RecordingContext = Pick<ApplyContext, 'state' | 'configuration' | 'writer'>
 
 /** Applies a result to the instance. */
 export function recordEnd(context: RecordingContext, instance: Instance, ended: Ended, blame: Blame): void {
-  const event = eventOf(ended);
+  const isExcused = judgeResult(ended) === 'failed' && isIgnored(context.configuration, instance, ended);
+  const event = isExcused && leavesUnpromoted(instance, ended) ? null : eventOf(ended);
   if (event !== null) sendEvent(instance, event);
   noteOutcome(context.state, context.configuration, instance);
   // The scheduler probes an instance only while it has no history.
   if (instance.state === 'unknown') return;
+  noteVerifiedEffect(instance);
   // A successful start shows that no earlier failure keeps the resource off this node.
   if (event === 'SUCCEEDED' && ended.operation === 'start') endOnFailPolicies(instance);
-  addToHistory(context, instance, ended, blame);
+  addToHistory(context, instance, ended, isExcused && blame === 'counted' ? 'listed' : blame);
   if (event !== null) updateOwnership(instance, judgeResult(ended) !== 'failed');
 }
 

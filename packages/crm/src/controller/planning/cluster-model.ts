@@ -21,6 +21,7 @@ import {
   type PrimitiveConfiguration,
   pauseAllowanceMs,
   placedPrimitive,
+  primitiveOf,
   type ResourceMeta,
   type SettingsWhile,
   type WrittenMeta,
@@ -29,6 +30,7 @@ import {
 import { nodesNamed } from '../../configuration/text-forms.ts';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../fencing/access.ts';
+import { withoutFutileIgnores } from '../instances/ignored-failures.ts';
 import { findInstance, type OperationInFlight } from '../instances/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '../instances/queries.ts';
 import { isLeaving } from '../nodes/node-machine.ts';
@@ -268,7 +270,11 @@ function primitiveModel(cluster: ConfiguredState, primitive: PrimitiveConfigurat
       .map(([nodes, parameters]) => ({ parameters: parameterTexts(parameters), condition: conditionFor(nodes) })),
     meta: metaAttributes(primitive.meta),
     ...conditionalPart(primitive.meta),
-    operations: operationModels(configuration, placed, state.agents[primitive.agent] ?? null),
+    operations: withoutFutileIgnores(
+      operationModels(configuration, placed, state.agents[primitive.agent] ?? null),
+      () =>
+        state.instances.filter(({ resource }) => primitiveOf(configuration, resource)?.primitive.id === primitive.id),
+    ),
     utilization: { ...primitive.utilization, ...plannedNumbers(state.agentAttributes, 'utilization', primitive.id) },
   };
 }
