@@ -19,6 +19,7 @@ import { commitRefusal } from './denials.ts';
 import type { Effects } from './effects.ts';
 import { isMember } from './nodes/node-machine.ts';
 import { outcomeSince } from './outcome.ts';
+import { activityOf } from './planning/activity.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
 import { acknowledgmentRefusal } from './replica/acknowledgments.ts';
@@ -88,9 +89,9 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
   const { configuration, epochMs } = view;
   const assumed = { ...view.state, transition: { ...view.state.transition } };
   const outcome = decideMove(assumed, epochMs, configuration, resource, to);
-  // This refusal is reported when the command is delivered.
-  if ('code' in outcome) return null;
-  outcome.then(assumed.lastSeq);
+  if (!('code' in outcome)) outcome.then(assumed.lastSeq);
+  // Other refusals are reported when the command is delivered.
+  else if (!mayBeLeaving(view, resource, to)) return null;
   const model = clusterModel({ ...view, state: assumed });
   const plan = view.schedule(model);
   const [placed] = primitivesNamed(configuration, resource);
@@ -119,6 +120,18 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
     message: t`${resource} would not stay on ${listed(assignedNodes)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
     remedy: t`Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: nyxctl why ${resource} --scores`,
   };
+}
+
+/** Whether the resource is on the node while work is in progress. A move there must not succeed if it is on its way out. */
+function mayBeLeaving(
+  { state, configuration, epochMs }: ConfiguredView,
+  resource: string,
+  node: string | null,
+): boolean {
+  const [placed] = primitivesNamed(configuration, resource);
+  if (!placed || node === null || state.settled || !isNodeOnline(state, node)) return false;
+  const activity = activityOf(state, configuration, epochMs).get(placed.primitive.id);
+  return (placed.clone?.promotion ? activity?.promotedOn : activity?.activeOn)?.includes(node) ?? false;
 }
 
 /**
