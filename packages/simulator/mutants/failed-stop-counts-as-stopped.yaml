@@ -1,5 +1,5 @@
 description: An instance whose operation has failed counts as stopped.
-caught-by: --matrix failures --cell primitive/stop/always/default/2-nodes-dc-1
+caught-by: --matrix failures --cell primitive/stuck-stop/always/ignore/2-nodes-dc-1
 edits:
   - file: packages/crm/src/controller/instances/instance-machine.ts
     find: |
