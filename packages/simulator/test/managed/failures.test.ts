@@ -38,7 +38,7 @@ describe('a failure', () => {
       /^monitor failed on node-1: not running \(ignored because on-fail is ignore\)/,
     );
     expect(cluster.core('node-1').state).toMatchObject({ blocked: [], settled: true });
-    expect(countOf(cluster, 'web')).toBe(1);
+    expect(countOf(cluster, 'web')).toBe(0);
   });
 
   it('counts once if the monitor first reports an error and then "not running"', () => {
