@@ -25,6 +25,7 @@ import {
 import { invert } from '../constraints/order.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { type Action, type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
+import { placeResource } from '../state/place.ts';
 import { probesOf } from './probes.ts';
 import { propagateOrders } from './propagate.ts';
 
@@ -35,6 +36,20 @@ export function keepOrder(cluster: Cluster): void {
   while (dependencies.filter(takeDependentsDown).length > 0) propagateOrders(cluster);
   for (const dependency of dependencies) orderChanges(cluster, dependency);
   for (const exclusion of exclusionsOf(cluster)) orderExclusion(cluster, exclusion);
+}
+
+/**
+ * Unassigns each instance of an interleaved clone that will have no prerequisite on its node. Runs before actions are
+ * created: a start that is planned and then blocked would make every plan restart the resources after the clone.
+ */
+export function unassignUnpaired(cluster: Cluster): void {
+  const paired = dependenciesOf(cluster).filter((each) => each.isLocal && each.isSymmetric && each.then === 'start');
+  const unpaired = ({ alternatives, dependents }: Dependency): readonly Resource[] =>
+    dependents.filter(
+      ({ assignedTo }) => assignedTo && !alternatives.some(([first]) => first?.assignedTo === assignedTo),
+    );
+  for (let found = paired.flatMap(unpaired); found.length > 0; found = paired.flatMap(unpaired))
+    for (const dependent of found) placeResource(cluster, dependent, null, true, true);
 }
 
 /** Fencing implies the stops on an unclean node. A live migration changes nothing for other resources. */
@@ -173,7 +188,9 @@ const unfinished = (cluster: Cluster, { primitives, operation }: Step): readonly
     .flatMap(({ node: name, resource }) => {
       const node = cluster.nodeByName.get(name);
       if (!node?.pending) return [];
-      const own = primitives.filter((each) => [each.id, each.baseId].includes(resource) && each.runningOn.includes(node));
+      const own = primitives.filter(
+        (each) => [each.id, each.baseId].includes(resource) && each.runningOn.includes(node),
+      );
       return own.map((primitive) => awaitedProbe(cluster, primitive, node));
     });
 
