@@ -117,6 +117,35 @@ describe('a dependent', () => {
   });
 });
 
+describe('a clone', () => {
+  const clone = (id: string, settings = ''): string => `${id}: { clone: { ${settings} }, primitive: ${DUMMY} }`;
+
+  it('that is ordered starts no instance while a start continues without its manager', () => {
+    const { cluster, changes, untilBegun } = started([clone('data', 'ordered: true')], [], ['start data']);
+    cluster.ask('node-2', { type: 'restart', resource: 'data' });
+    untilBegun('start data node-1');
+    cluster.restartManager('node-1', 2 * SLOW_MS);
+    cluster.runFor(SLOW_MS / 2);
+    expect(changes().at(-1)).toBe('start data node-1');
+    cluster.settle();
+    expect(changes().filter((line) => line.startsWith('start'))).toHaveLength(3);
+  });
+
+  it('starts after its prerequisite although `serialize` lists the two in the opposite order', () => {
+    const stack = `cache: { clone: {}, group: { store: ${DUMMY}, front: ${DUMMY} } }`;
+    const orders = ['order: [cache, data]', 'order: [data, cache], kind: serialize'];
+    const { log } = started([stack, clone('data')], orders, ['start store']).cluster;
+    const starts = log.filter((line) => /^start (front|data) node-1/.test(line));
+    expect(starts).toEqual(['start front node-1', 'start data node-1']);
+  });
+
+  it('that lacks its interleaved prerequisite on one node does not restart the clone after it', () => {
+    const clones = [clone('pair', 'instances: 2'), clone('cache'), clone('data', 'interleave: false')];
+    const { log } = started(clones, ['order: [pair, cache, data]'], []).cluster;
+    expect(log.filter((line) => line.includes(' data '))).toHaveLength(3);
+  });
+});
+
 describe('a post-notification', () => {
   it.each(['node-1', 'node-3'])('reaches every instance although the manager of %s exits meanwhile', (restarted) => {
     const { cluster, untilBegun, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, [
