@@ -1,0 +1,7 @@
+description: A dependent keeps running although no instance of its prerequisite stays up.
+caught-by: --cluster --scenario shapes --seeds 200 --from 36
+edits:
+  - file: packages/scheduler/src/ordering/keep-order.ts
+    find: |
+      clear(down, ACTION.optional);
+    replace: ''

@@ -1,0 +1,7 @@
+description: Each plan assumes that the operations of earlier plans have ended.
+caught-by: --cluster --scenario shapes --seeds 200 --from 30
+edits:
+  - file: packages/scheduler/src/run.ts
+    find: |
+      if (model.keepsOrder) keepOrder(cluster);
+    replace: ''
