@@ -155,6 +155,7 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; promote told@1 = 1; settled`],
   ['', `${TOLD}; pre-stop told@2; settled`],
   ['', `${TOLD}; pre-stop told@2; post-stop told@2`, 'false-notification'],
+  ['', `${TOLD}; pre-start told@2; managers-lost; post-start told@2`],
   ['', `${TOLD}; pre-stop told@2; lose 1; post-stop told@2`],
 
   ['', `configure ${AB}; start b@2`],

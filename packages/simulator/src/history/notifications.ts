@@ -79,8 +79,9 @@ export class Notifications {
     this.#hasLostNode = true;
   }
 
-  /** Only the managers' memory says which notifications are due, so none is required for earlier operations. */
+  /** The disks may have an older record of the due notifications, so some may be omitted and others repeated. */
   loseManagers(): void {
+    this.#announced.clear();
     this.#due = [];
     for (const instance of this.#instances.all) this.#forgotten.add(instance);
   }
