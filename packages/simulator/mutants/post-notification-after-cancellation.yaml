@@ -1,5 +1,5 @@
 description: An announced operation that is canceled still gets its post-notification.
-caught-by: --cluster --scenario shapes --seeds 200 --from 15
+caught-by: --cluster --scenario shapes --seeds 200 --from 17
 edits:
   - file: packages/crm/src/controller/planning/notifications.ts
     find: |
