@@ -5,8 +5,14 @@
  * standby would then demote DRBD under a mounted file system. That fails, and a failed stop gets the node fenced.
  */
 
-import { type ClusterModel, schedule } from '@nyx/scheduler';
-import { type PlacedPrimitive, placedPrimitives, primitiveOf, stoppingBefore } from '../../configuration/index.ts';
+import { type ClusterModel, type SummaryEntry, schedule } from '@nyx/scheduler';
+import {
+  nameInState,
+  type PlacedPrimitive,
+  placedPrimitives,
+  primitiveOf,
+  stoppingBefore,
+} from '../../configuration/index.ts';
 import type { Instance } from '../instances/instance.ts';
 import { mayRun, mayRunOn } from '../instances/queries.ts';
 import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';
@@ -14,15 +20,23 @@ import { unmanagedBy } from '../state/overrides.ts';
 
 type Pin = NonNullable<ClusterModel['pinned']>[number];
 
+const KEEPS_RUNNING: readonly SummaryEntry['verb'][] = ['Start', 'Promote', 'Reload'];
+
 /** Returns the model in which each instance is pinned that would be stopped or demoted under an unmanaged resource. */
 export function withPinnedInstances(cluster: ConfiguredState, model: ClusterModel): ClusterModel {
   // Without quorum or a ticket, other nodes may start the resources, so the stops must be attempted.
   if (!model.quorate || model.tickets.some(({ granted, standby }) => !granted || standby)) return model;
   const needed = neededByUnmanaged(cluster);
   if (needed.length === 0) return model;
-  const endings = schedule(model).graph.actions.filter(({ kind }) => kind === 'stop' || kind === 'demote');
+  // The summary also has the changes that the unmanaged resource blocks. They would stop the dependents after it in vain.
+  const { summary } = schedule(model);
   const pinned = needed.filter((pin) =>
-    endings.some(({ recordedAs, node }) => recordedAs === pin.resource && node === pin.node),
+    summary.some(
+      ({ verb, resource, fromNode }) =>
+        !KEEPS_RUNNING.includes(verb) &&
+        fromNode === pin.node &&
+        nameInState(cluster.configuration, resource ?? '') === pin.resource,
+    ),
   );
   return { ...model, pinned };
 }
