@@ -92,7 +92,11 @@ export function addPrimitiveActions(cluster: Cluster, resource: Resource): void 
   if (resource.nextRole === ROLE.unknown) {
     setNextRole(resource, resource.assignedTo ? ROLE.started : ROLE.stopped);
   }
-  for (const node of resource.dangling) stopAction(cluster, resource, node, false);
+  for (const node of resource.dangling) {
+    const cleanup = stopAction(cluster, resource, node, false);
+    // This stop completes a live migration, so the dependents that follow the resource may still migrate too.
+    if (cluster.model.keepsOrder) setFlag(cleanup, ACTION.migratable);
+  }
   const active = activeNodes(resource);
   const current = active.chosen;
   const migrationEnded = checkPartialMigration(resource, active.all, active.clean, current);

@@ -148,8 +148,13 @@ function orderChanges(cluster: Cluster, dependency: Dependency): void {
     orderAll(cluster, awaitedBeforeRising(cluster, seenFrom(dependency, prospect, up.node), up.node), [up]);
   }
   if (!isSymmetric || prospect.changes.length === 0) return;
+  // If a migration loses its target before it has ended, the plan has a restart, but the next one has another migration.
+  const arrivals = dependency.alternatives
+    .flat()
+    .flatMap((primitive) => actionsOn(primitive, 'migrate_from', null).filter(({ inFlight }) => inFlight));
   for (const dependent of dependents) {
     for (const down of changesOf({ primitives: [dependent], operation: invert(then) })) {
+      orderAll(cluster, arrivals, [down]);
       orderAll(cluster, [down], seenFrom(dependency, prospect, down.node).changes);
     }
     // A dependent that may be running is taken down only once the probes have shown what is running.

@@ -4,6 +4,7 @@ import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
 const DUMMY = '{ agent: ocf:heartbeat:Dummy }';
+const GUEST = '{ agent: ocf:heartbeat:Dummy, live-migration: true }';
 const SLOW_MS = 3000;
 const DB = `db: ${DUMMY}`;
 const APP = `app: { group: { worker: ${DUMMY}, front: ${DUMMY} } }`;
@@ -36,6 +37,7 @@ function started(resources: readonly string[], constraints: readonly string[], s
 
 const STOP_APP = ['stop front node-1', 'stop worker node-1'];
 const START_APP = ['start worker node-1', 'start front node-1'];
+const migrationOf = (id: string) => [`migrate_to ${id} node-2`, `migrate_from ${id} node-3`, `stop ${id} node-2`];
 const APART = ['locate: app, prefer: node-1', 'locate: db, prefer: node-2', 'locate: db, avoid: node-1'];
 
 describe('a dependent', () => {
@@ -95,6 +97,41 @@ describe('a dependent', () => {
     cluster.ask('node-2', { type: 'cleanup', resource: 'db', node: 'node-2' });
     untilBegun('start front node-1');
     expect(changes()).toEqual([...STOP_APP, 'start db node-2', ...START_APP]);
+  });
+
+  it.each([
+    ['stays', `worker: ${DUMMY}`, 'locate: worker, prefer: node-1', []],
+    ['migrates too', `worker: ${GUEST}`, 'colocate: worker, with: db', migrationOf('worker')],
+  ])('is not restarted by a live migration of its prerequisite if it %s', (_, worker, constraint, expected) => {
+    const constraints = ['locate: db, prefer: node-2', constraint, 'order: [db, worker]'];
+    const slow = ['migrate_to db', 'migrate_from db', 'stop db'];
+    const { cluster, changes } = started([`db: ${GUEST}`, worker], constraints, slow);
+    cluster.ask('node-1', { type: 'move', resource: 'db', node: 'node-3' });
+    cluster.settle();
+    expect(changes().toSorted()).toEqual([...migrationOf('db'), ...expected].toSorted());
+  });
+
+  it('is not restarted if its prerequisite is moved again during a live migration', () => {
+    const constraints = ['locate: db, prefer: node-2', 'locate: worker, prefer: node-1', 'order: [db, worker]'];
+    const resources = [`db: ${GUEST}`, `worker: ${DUMMY}`];
+    const { cluster, changes, untilBegun } = started(resources, constraints, ['migrate_from db', 'stop db']);
+    cluster.ask('node-1', { type: 'move', resource: 'db', node: 'node-3' });
+    untilBegun('migrate_from db node-3');
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-3'], stopServices: true });
+    cluster.settle();
+    expect(cluster.placeOf('db')).toBe('node-2');
+    expect(changes().filter((line) => line.startsWith('start') || line.includes('worker'))).toEqual([]);
+  });
+
+  it('keeps running if a member in maintenance mode holds up the restart of its prerequisite', () => {
+    const db = (value: number): string =>
+      `db: { agent: ocf:heartbeat:Dummy, parameters: { fake: v${value} }, operations: { monitor: [] } }`;
+    const app = (value: number): string => `app: { group: { ${db(value)}, worker: ${DUMMY}, front: ${DUMMY} } }`;
+    const { cluster, changes } = started([app(1)], [], []);
+    cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: ['worker'] });
+    cluster.ask('node-1', { type: 'configure', document: document(`  ${app(2)}\n`, 3), origin: 'changed.yaml' });
+    cluster.settle();
+    expect(changes()).toEqual([]);
   });
 
   it('stops before its prerequisite although the same change removes it', () => {
