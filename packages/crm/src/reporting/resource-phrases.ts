@@ -65,6 +65,8 @@ export const RESOURCE_PHRASES = {
   'probe-after-migration': ({ nodes }: { nodes: Names }) =>
     t`it will be probed on ${nodes.join(', ')} after its live migration ends`,
   'being-probed': ({ nodes }: { nodes: Names }) => t`it is being probed on ${nodes.join(', ')}`,
+  'on-dependent': ({ resource, node }: With<'resource' | 'node'>) =>
+    t`it waits for its dependent ${resource} to stop on ${node}`,
   'membership-not-durable': () => t`too few nodes can write the cluster membership to disk`,
   'awaits-group-member': ({ resource, node }: With<'resource' | 'node'>) =>
     t`it waits for ${resource}, whose agent ${node} cannot launch`,

@@ -63,6 +63,16 @@ describe('a dependent', () => {
     },
   );
 
+  it('is named in the status while its lost prerequisite waits for its stop', () => {
+    const { cluster, untilBegun } = started([DB, APP], [...APART, 'order: [db, app]'], ['stop front']);
+    cluster.kill('node-2');
+    untilBegun('stop front node-1');
+    cluster.runUntil(() => cluster.fenced.length > 0);
+    cluster.runFor(100);
+    const { resources } = cluster.core('node-1').status();
+    expect(resources.find(({ id }) => id === 'db')?.why).toContain('waits for its dependent front to stop on node-1');
+  });
+
   it('restarts when a promotion moves between two other nodes', () => {
     const constraints = ['locate: app, prefer: node-1', ...PROMOTED_ON_2, 'order: [promote data, app]'];
     const { cluster, changes } = started([promotable(), APP], constraints, []);

@@ -1,8 +1,8 @@
 /**
  * Explains what a resource is waiting for, and lists the resources that are blocked.
  *
- * This file covers the reasons in the replicated state: pending probes, members that are catching up, and pending
- * fencing. The scheduler explains placement (`placementWords`).
+ * This file covers the reasons in the replicated state: pending probes, members that are catching up, pending
+ * fencing, and dependents that are stopping. The scheduler explains placement (`placementWords`).
  */
 
 import { type ClusterModel, placementWords, type Schedule } from '@nyx/scheduler';
@@ -13,13 +13,20 @@ import {
   placedPrimitives,
   placesOf,
   primitiveOf,
+  stoppingBefore,
   withoutNumber,
 } from '../../configuration/index.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { fencingObstacle } from '../alerts/readiness.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
 import { describeWaitForMember, launchFailureEvent, reportedLaunchFailures } from '../instances/launch-reports.ts';
-import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
+import {
+  hasLaunchFailure,
+  isConfirmedUnpromoted,
+  operationsInFlight,
+  operationsOnOnlineNodes,
+  stateOf,
+} from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
@@ -69,12 +76,28 @@ export function describeResourceWait(
   const unprobed = state.nodes.filter(
     (node) => isOnline(node) && names.some((name) => awaitsProbe(state, configuration, name, node.name)),
   );
-  if (unprobed.length === 0) return null;
+  if (unprobed.length === 0) return describeWaitForDependent(state, configuration, names);
   const nodes = unprobed.map((node) => node.name);
   const kinds = operationsInFlight(state).flatMap((each) => (names.includes(each.resource) ? each.kind : []));
   return kinds.includes('migrateTo') && !kinds.includes('probe')
     ? phrase('probe-after-migration', { nodes })
     : phrase('being-probed', { nodes });
+}
+
+/** A resource that has lost its role gets it back only after its dependents have stopped. */
+function describeWaitForDependent(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  names: readonly string[],
+): Phrase | null {
+  const stops = operationsOnOnlineNodes(state).filter(({ kind }) => kind === 'stop');
+  const [name] = names;
+  if (stops.length === 0 || name === undefined) return null;
+  const role = placesOf(configuration, name).promoted > 0 ? 'promoted' : 'started';
+  if (state.instances.some((each) => names.includes(each.resource) && each.state === role)) return null;
+  const dependents = stoppingBefore(configuration)(withoutNumber(name));
+  const stop = stops.find(({ resource }) => dependents.includes(withoutNumber(resource)));
+  return stop ? phrase('on-dependent', { resource: stop.resource, node: stop.node }) : null;
 }
 
 /**
