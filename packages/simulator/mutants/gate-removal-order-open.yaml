@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/removed-group-stops-in-orde
 edits:
   - file: packages/crm/src/controller/planning/gates.ts
     find: |
-      inOrderOfRemoval(state, configuration, actions)
+      inOrderOfRemoval(state, configuration, model, actions)
     replace: |
       actions

@@ -38,6 +38,8 @@ function eventsOf(step: string): readonly HistoryEvent[] {
   if (verb === 'inquorate') return [{ type: 'quorum', node: place, isQuorate: false }];
   if (verb === 'unmanage') return [{ type: 'unmanaged', instances: [{ resource, node: null }] }];
   if (verb === 'manage') return [{ type: 'unmanaged', instances: [] }];
+  if (verb === 'remove')
+    return [{ type: 'configuration', document: documentWith('').replace(`,${resource}: { agent: x }`, '') }];
   if (verb === 'configure') return [{ type: 'configuration', document: documentWith(step.slice(verb.length)) }];
   if (/^p(re|ost)-/.test(verb)) return [{ type: 'begin', resource, node, operation: 'notify', notification: verb }];
   const begin = { type: 'begin', resource, node, operation: verb } as const;
@@ -161,6 +163,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `configure ${AB}; start b@2`],
   ['', `configure ${AB}; settled; start b@2`, 'start-order'],
   [AB, `${UP}; configure; stop a@1; settled`],
+  [AB, `${UP}; remove b; stop b@2; stop a@1; settled`],
+  [AB, `${UP}; remove b; stop b@2 (; stop a@1`, 'stop-order'],
 ];
 
 test.each(CASES.map(([constraints, log, rule]) => ({ constraints, log, rules: rule ? [rule] : [] })))(

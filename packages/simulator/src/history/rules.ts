@@ -239,13 +239,12 @@ class RuleReader {
 /**
  * Returns the rules to enforce while the cluster changes from one configuration to the next. An operation that begins
  * now may have been decided under either, so a rule holds if both have it. A rule about a new resource holds at once, and
- * removed resources stop in their former order.
+ * a removed resource stops before its former prerequisites.
  */
 export function rulesDuringChange(before: Rules, after: Rules): Rules {
   const known = new Set([...before.dependencies, ...before.exclusions].map((rule) => JSON.stringify(rule)));
   const isKept = (rule: DependencyRule | ExclusionRule): boolean => known.has(JSON.stringify(rule));
-  const isRemoved = ({ dependent, prerequisites }: DependencyRule): boolean =>
-    [dependent, ...prerequisites].every((id) => !after.primitives.has(id));
+  const isRemoved = ({ dependent }: DependencyRule): boolean => !after.primitives.has(dependent);
   return {
     primitives: new Map([...before.primitives, ...after.primitives]),
     dependencies: [

@@ -164,6 +164,17 @@ describe('a dependent', () => {
   });
 });
 
+describe('a removed group', () => {
+  it('stops in order although its last member is still starting', () => {
+    const { cluster, changes, untilBegun } = started([APP], ['locate: app, prefer: node-1'], ['start front']);
+    cluster.ask('node-1', { type: 'restart', resource: 'front' });
+    untilBegun('start front node-1');
+    cluster.ask('node-1', { type: 'configure', document: document('', 3), origin: 'new.yaml' });
+    cluster.settle();
+    expect(changes().slice(-2)).toEqual(STOP_APP);
+  });
+});
+
 describe('a clone', () => {
   const clone = (id: string, settings = ''): string => `${id}: { clone: { ${settings} }, primitive: ${DUMMY} }`;
 

@@ -62,7 +62,7 @@ export const GATES = {
     actions.filter(
       ({ kind, node }) => kind !== 'shutdown' || (node !== null && hasStoppedAll(input, node, unconfirmed)),
     ),
-  'removal-order': (actions, { state, configuration }) => inOrderOfRemoval(state, configuration, actions),
+  'removal-order': (actions, { state, configuration, model }) => inOrderOfRemoval(state, configuration, model, actions),
   'migration-source': (actions, { state }) => sourcesFirst(state, actions),
 } as const satisfies Readonly<Record<string, Gate>>;
 

@@ -6,7 +6,7 @@
  * An action waits only for operations that are ready or in flight, so every wait ends.
  */
 
-import type { GraphAction } from '@nyx/scheduler';
+import type { ClusterModel, GraphAction } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
 import { findInstance } from '../instances/instance.ts';
 import { mayBePromotedAt, operationsOnOnlineNodes, removedInstances, startParametersOf } from '../instances/queries.ts';
@@ -23,11 +23,19 @@ const isEnding = ({ kind }: Pick<GraphAction, 'kind'>): boolean => kind === 'sto
 export function inOrderOfRemoval(
   state: ClusterState,
   configuration: ClusterConfiguration,
+  { inFlight }: ClusterModel,
   ready: readonly GraphAction[],
 ): readonly GraphAction[] {
   const removed = removedInstances(state, configuration);
   if (removed.length === 0) return ready;
+  // The stop of a removed resource is not ready while another of its operations is in flight, but it follows that one.
+  const busy = inFlight.flatMap(({ kind, resource, node }) =>
+    kind !== 'monitor' && resource !== undefined && !primitiveOf(configuration, resource)
+      ? [{ kind, resource, node }]
+      : [],
+  );
   const ending = [
+    ...busy,
     ...operationsOnOnlineNodes(state).filter(isEnding),
     ...ready
       .filter(isEnding)
