@@ -10,15 +10,12 @@
 import { OCF, type OnFail, type OperationModel, type OperationRecord } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { operationModels } from '../planning/operation-settings.ts';
-import type { Instance } from './instance.ts';
+import { type Instance, isVerifiedByProbe } from './instance.ts';
 
 /** The policy that replaces `ignore`. The operator asked for no fencing, so a stop blocks. */
 const FALLBACKS: Readonly<Partial<Record<string, OnFail>>> = { stop: 'block', demote: 'restart' };
 
 const PROMOTED_CODES: readonly number[] = [OCF.promoted, OCF.failedPromoted, OCF.degradedPromoted];
-
-/** Whether a probe verifies the operation if its failure is ignored. */
-export const isVerifiedByProbe = (operation: string): boolean => FALLBACKS[operation] !== undefined;
 
 type Result = Pick<OperationRecord, 'operation' | 'intervalMs' | 'exitCode'>;
 

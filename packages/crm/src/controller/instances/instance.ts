@@ -18,7 +18,6 @@ import {
   Texts,
 } from '../../schema-parts.ts';
 import { CloneFacts, type DispatchedOperation, NotifiedEvent, Operation } from '../messages.ts';
-import { isVerifiedByProbe } from './ignored-failures.ts';
 import { INSTANCE_STATES, type InstanceEvent, isBusy, nextState } from './instance-machine.ts';
 
 /** Identifies an instance. For a globally unique clone, `resource` includes the instance number (`web:1`). */
@@ -241,6 +240,9 @@ export function revertOperation(instance: Instance, { kind }: OperationInFlight)
   const isDoubtful = instance.history.length === 0 || (instance.state === 'stopped' && instance.startedWith !== null);
   if (isDoubtful || instance.state === 'unknown') sendEvent(instance, 'REPROBE');
 }
+
+/** Whether a probe verifies the operation if its failure is ignored. See `ignored-failures.ts`. */
+export const isVerifiedByProbe = (operation: string): boolean => operation === 'stop' || operation === 'demote';
 
 function resetHistory(instance: Instance): void {
   const failed = instance.history.filter((record) => judgeResult(record) === 'failed');
