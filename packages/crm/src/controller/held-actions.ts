@@ -15,7 +15,6 @@ const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>>
   reprobe: t`resources that were running have not been probed again yet`,
   shutdown: t`the node may still be running resources`,
   'removal-order': t`a resource that was removed from the configuration has to stop first`,
-  'migration-source': t`the resource has to stop on the source of its live migration first`,
 });
 
 export function gateReason(input: GateInput, gate: GateName, action: GraphAction): string {

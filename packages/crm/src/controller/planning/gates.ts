@@ -7,12 +7,12 @@ import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Partition } from '../authority/authority.ts';
 import { awaitsAccess } from '../fencing/access.ts';
-import type { InstanceKey } from '../instances/instance.ts';
+import { type InstanceKey, instancesOn } from '../instances/instance.ts';
+import { isBusy } from '../instances/instance-machine.ts';
 import { makesRun, mayRunAt, mayRunOn, stateOf } from '../instances/queries.ts';
 import { type ConfiguredState, onlineNames } from '../state/cluster-state.ts';
 import { drainingNodes } from './draining.ts';
 import { assumingUnchanged } from './instance-model.ts';
-import { sourcesFirst } from './migration-stops.ts';
 import { readyActions, type Shortcut } from './next-steps.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
 import { awaitsReprobe } from './reprobe-waits.ts';
@@ -63,7 +63,6 @@ export const GATES = {
       ({ kind, node }) => kind !== 'shutdown' || (node !== null && hasStoppedAll(input, node, unconfirmed)),
     ),
   'removal-order': (actions, { state, configuration, model }) => inOrderOfRemoval(state, configuration, model, actions),
-  'migration-source': (actions, { state }) => sourcesFirst(state, actions),
 } as const satisfies Readonly<Record<string, Gate>>;
 
 export type GateName = keyof typeof GATES;
@@ -76,6 +75,8 @@ export function hasStoppedAll(
 ): boolean {
   // The plan does not contain the resources that a fabric-fenced node still runs.
   if (drainingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
+  // The plan orders a shutdown after its own stops, but not after an operation in flight that it would not have chosen.
+  if (instancesOn(state, node).some((instance) => isBusy(instance.state))) return false;
   return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
 }
 

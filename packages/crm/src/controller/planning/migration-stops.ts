@@ -1,30 +1,9 @@
-/** Delays stops on the source and target of a live migration, although the plan has them ready. */
+/** Delays stops on the target of a live migration, although the plan has them ready. */
 
 import type { GraphAction } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
-import { hasMigratedAway, instanceHistory, operationsInFlight } from '../instances/queries.ts';
-import { type ClusterState, isNodeOnline } from '../state/cluster-state.ts';
-
-/**
- * Returns `ready` without the stops that must wait for the stop on a migration's source. That stop is ready or in
- * flight on an online node, so the wait ends. Until the source has stopped, a plan would move the resource again by a
- * stop and a start. Afterward, the plan uses another live migration.
- */
-export function sourcesFirst(state: ClusterState, ready: readonly GraphAction[]): readonly GraphAction[] {
-  const stops = [...operationsInFlight(state), ...ready.map((action) => ({ ...action, resource: action.recordedAs }))];
-  const atSources = stops.filter(
-    ({ kind, resource, node }) =>
-      kind === 'stop' &&
-      resource !== null &&
-      node !== null &&
-      isNodeOnline(state, node) &&
-      hasMigratedAway(instanceHistory(state, resource, node)),
-  );
-  return ready.filter(({ kind, recordedAs, node }) => {
-    const first = atSources.filter(({ resource }) => resource === recordedAs);
-    return kind !== 'stop' || first.length === 0 || first.some((stop) => stop.node === node);
-  });
-}
+import { operationsInFlight } from '../instances/queries.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 
 const TIMER_PREFIX = 'controller/stop-at-target/';
 const PAUSE_MS = 5000;
