@@ -53,6 +53,7 @@ const PROMOTED = 'start data@1; start data@2; promote data@1';
 const MOVED = 'lose 1; promote data@2';
 const CLONES = 'start clone@1; start clone@2';
 const TOLD = 'start told@1; post-start told@1; start told@2; post-start told@1; post-start told@2';
+const THIRD_TOLD = 'start told@3; post-start told@1; post-start told@2; post-start told@3';
 const ANY = '{ order: [{ any: [a, c] }, b] }';
 
 /** The constraints, the log, and the rule that the log violates. */
@@ -153,7 +154,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; stop told@1 (; managers-lost; stop told@1 ); settled`],
   ['', `${TOLD}; managers-lost; stop told@1; settled`, 'missing-notification'],
   ['', `${TOLD}; promote told@1; lose 1; settled`],
-  ['', `${TOLD}; promote told@1; post-promote told@1; lose 1; settled`, 'missing-notification'],
+  ['', `${TOLD}; promote told@1; post-promote told@1; lose 1; settled`],
+  ['', `${TOLD}; ${THIRD_TOLD}; promote told@1; post-promote told@3; lose 1; settled`, 'missing-notification'],
   ['', `${TOLD}; promote told@1 = 1; settled`],
   ['', `${TOLD}; pre-stop told@2; settled`],
   ['', `${TOLD}; pre-stop told@2; post-stop told@2`, 'false-notification'],

@@ -8,7 +8,10 @@ interface Due {
   readonly period: Period;
   readonly operation: string;
   readonly subject: LoggedInstance;
-  /** Shared by all recipients. Once one of them has been notified, the cluster is known to have the result. */
+  /**
+   * Shared by all recipients. Once one on another node has been notified, the cluster is known to have the result. The
+   * subject's own node can notify itself while it is partitioned, and lose the result when it is fenced.
+   */
   readonly result: { isReported: boolean };
 }
 
@@ -66,7 +69,7 @@ export class Notifications {
       return [];
     }
     const delivered = this.#due.filter((due) => due.recipient === recipient && due.operation === operation);
-    for (const { result } of delivered) result.isReported = true;
+    for (const { result, subject } of delivered) result.isReported ||= recipient.node !== subject.node;
     this.#due = this.#due.filter((due) => !delivered.includes(due));
     if (delivered.length > 0 || !announced.has(operation) || (operation === 'stop' && this.#hasLostNode)) return [];
     const message = `${nameOf(recipient)} got ${notification}, but no ${operation} has begun since its pre-${operation}`;
