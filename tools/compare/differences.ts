@@ -46,8 +46,13 @@ function areRelated(shape: Shape, one: OperationRun, other: OperationRun): boole
 }
 
 function relationOf(one: OperationRun, other: OperationRun): string {
-  if (one.endMs !== null && one.endMs <= other.beginMs) return 'in this order';
-  return other.endMs !== null && other.endMs <= one.beginMs ? 'in reverse order' : 'at the same time';
+  const isBefore = one.endMs !== null && one.endMs <= other.beginMs;
+  const isAfter = other.endMs !== null && other.endMs <= one.beginMs;
+  if (!isBefore && !isAfter) return 'at the same time';
+  // An ordered clone follows its instance numbers, and the configuration does not say which node has which number.
+  const areSiblings = one.resource === other.resource && one.operation === other.operation && one.node !== other.node;
+  if (areSiblings) return 'one at a time';
+  return isBefore ? 'in this order' : 'in reverse order';
 }
 
 /**
