@@ -107,7 +107,7 @@ const OPERATION_FAULTS = {
     until('start db', B, fail('monitor db', A, 'hang')),
   ),
   'on-fail-stop': scenario(ordered({ onFail: { monitor: 'stop' } }), fail('monitor db', A, 'once')),
-  'on-fail-block': scenario(ordered({ onFail: { monitor: 'block' } }), fail('monitor db', A, 'once')),
+  'on-fail-block': scenario(ordered({ onFail: { monitor: 'block' } }), fail('monitor db', A, 'always')),
   'on-fail-standby': scenario(ordered({ onFail: { monitor: 'standby' } }), fail('monitor db', A, 'once')),
   'on-fail-fence': scenario(ordered({ onFail: { monitor: 'fence' } }), fail('monitor db', A, 'once')),
   'on-fail-demote': scenario(promoted({ onFail: { monitor: 'demote' } }), fail('monitor db', A, 'once')),

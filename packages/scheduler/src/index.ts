@@ -23,7 +23,7 @@ export type {
 export { whatIf } from './explain/what-if.ts';
 export { askWhy, askWhyNot, why, whyNot } from './explain/why.ts';
 export { intervalWords, operationWords, resultWords } from './explain/words.ts';
-export type { OnFail } from './history/on-fail.ts';
+export { ON_FAIL_POLICIES, type OnFail } from './history/on-fail.ts';
 export {
   type EndedOperation,
   type FailureSelection,

@@ -228,3 +228,24 @@ describe('a post-notification', () => {
     expect(notifications.filter((line) => !line.startsWith('pre-demote'))).toEqual([]);
   });
 });
+
+it.each([
+  ['standby', 'node-3'],
+  ['stop', null],
+])('on-fail: %s takes effect although the monitor succeeds again while the dependents stop', (policy, place) => {
+  let failuresLeft = 0;
+  const db = `db: { agent: ocf:heartbeat:Dummy, operations: { monitor: { interval: 1s, on-fail: ${policy} } } }`;
+  const constraints = [...APART, 'order: [db, app]'].map((each) => `{ ${each} }`).join(', ');
+  const cluster = Scene.started({
+    nodeCount: 3,
+    document: document(`  ${db}\n  ${APP}\nconstraints: [${constraints}]\n`, 3),
+    agent: ({ operation, resource }) => {
+      if (operation === 'monitor' && resource === 'db' && failuresLeft-- > 0) return { exitCode: 1 };
+      return operation === 'stop' && resource === 'front' ? { durationMs: SLOW_MS } : null;
+    },
+  });
+  failuresLeft = 1;
+  cluster.runFor(SLOW_MS);
+  cluster.settle();
+  expect(cluster.placeOf('db')).toBe(place);
+});

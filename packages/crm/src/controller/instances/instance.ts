@@ -88,8 +88,8 @@ const InstanceFailure = ReadonlyFields({
   /** The fail count. 0 if the failures did not count, for example because the resource was unmanaged. */
   count: Num,
   /**
-   * The failure was still in the history when the state became `unknown`. The scheduler then gets it separately, so that
-   * an `on-fail` policy such as `block` stays in effect.
+   * The failure has left the history, because the state became `unknown` or the monitor succeeded again. The scheduler
+   * then gets it separately, so that an `on-fail` policy such as `block` stays in effect.
    */
   predatesProbe: Flag,
 });

@@ -5,6 +5,7 @@ import {
   type EndedOperation,
   judgeResult,
   OCF,
+  ON_FAIL_POLICIES,
   type ParameterDigests,
   plainExitCode,
   recordResult,
@@ -207,6 +208,8 @@ function addToHistory(context: RecordingContext, instance: Instance, ended: Ende
   const placed = configuration && primitiveOf(configuration, resource);
   const known = instance.failures.find(({ latest }) => isSameOperation(latest, ended));
   const count = known?.count ?? 0;
+  const operations = placed ? operationModels(configuration, placed, null) : [];
+  const replaced = instance.history.find((record) => isSameOperation(record, ended));
   state.callId += 1;
   const { history, failCounts } = recordResult(
     {
@@ -219,12 +222,19 @@ function addToHistory(context: RecordingContext, instance: Instance, ended: Ende
       callId: state.callId,
       startFailureIsFatal: configuration?.defaults.startFailureIsFatal ?? true,
       managed: blame === 'counted',
-      operations: placed ? operationModels(configuration, placed, null) : [],
+      operations,
     },
   );
   instance.history = history[0]?.operations ?? [];
   const latest = instance.history.at(-1);
-  if (!latest || judgeResult(latest) !== 'failed' || blame === 'none') return;
+  if (!latest || blame === 'none') return;
+  if (judgeResult(latest) !== 'failed') {
+    // A monitor can succeed again while the dependents stop. `on-fail: stop` and `standby` must outlast its record.
+    const onFail = operations.find((each) => each.name === operation && each.intervalMs === intervalMs)?.onFail;
+    if (count > 0 && replaced && judgeResult(replaced) === 'failed' && onFail && ON_FAIL_POLICIES[onFail].survivesStop)
+      instance.failures = instance.failures.map((each) => (each === known ? { ...each, predatesProbe: true } : each));
+    return;
+  }
   const failure = { latest, count: failCounts[0]?.count ?? count, predatesProbe: known?.predatesProbe ?? false };
   instance.failures = [...instance.failures.filter((other) => other !== known), failure];
 }
