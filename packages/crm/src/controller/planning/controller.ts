@@ -39,6 +39,7 @@ import { TargetStops } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
 import { stepNotifications } from './notifications.ts';
 import { OperationWatch } from './operation-watch.ts';
+import { PlanPause } from './plan-pause.ts';
 import { blockedResources } from './resource-waits.ts';
 import { isCatchingUpUncertain, isProbed, maySafelyBegin } from './safety.ts';
 import { nextPlanningState, type PlanningEvent, type PlanningState } from './transition-machine.ts';
@@ -73,6 +74,7 @@ export class Controller {
   readonly #unfencing = new UnfencingReconciler();
   readonly #watch = new OperationWatch();
   readonly #shutdownAlerts = new ShutdownAlert();
+  readonly #pause = new PlanPause();
   readonly #targetStops = new TargetStops();
   #inTransit = 0;
   #operationCount = 0;
@@ -129,6 +131,7 @@ export class Controller {
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
     this.alerts.reset(effects);
+    this.#pause.end(effects);
     this.#take('EPOCH', effects);
   }
 
@@ -144,7 +147,8 @@ export class Controller {
     if (!view) return this.#take('NOTHING_READY', effects);
     const before = effects.send.length;
     if (view.isFrozen) this.#decideWhileFrozen(view, effects);
-    else if (agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
+    else if (!this.#pause.holdsPlan(view.state, effects) && agentsAreDescribed(view.state, view.configuration))
+      this.#decide(view, effects);
     this.#watch.reconcile(view.state, effects);
     this.#inTransit = effects.send.slice(before).filter(isDecision).length;
     this.#take(this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY', effects);
@@ -175,8 +179,8 @@ export class Controller {
       attributeChanges: placementAttributeChanges(this.#knownAttributes, state.agentAttributes, model),
     });
     if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
-    if (
-      !dispatch &&
+    if (dispatch) this.#pause.begin(state, dispatch, effects);
+    else if (
       isQuiet(state) &&
       !isBeingRecorded(state, configuration) &&
       !(
@@ -189,7 +193,8 @@ export class Controller {
       const blocked = blockedResources(state, configuration, model, plan);
       effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
     }
-    this.alerts.reviewServices(view, model, plan, effects);
+    // The review would delay the next step of a transition. The plan at the end of the pause does it instead.
+    if (!(dispatch?.announce === null && this.#pause.isActive)) this.alerts.reviewServices(view, model, plan, effects);
     armRecheck([plan, ...drainPlans], epochMs, effects);
   }
 
@@ -239,7 +244,7 @@ export class Controller {
   }
 
   takeTimer(view: ControllerView | null, id: string, effects: Effects): void {
-    const waiting = [this.#unfencing, this.alerts, this.#targetStops];
+    const waiting = [this.#unfencing, this.alerts, this.#pause, this.#targetStops];
     if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) return this.noteChange(view, effects);
     const before = effects.send.length;
     const fencingView = view && may(view, 'fence') ? view : null;
