@@ -11,7 +11,7 @@ export function applyCriteria(cluster: Cluster): void {
     for (const resource of cluster.resources) applyShutdownLock(cluster, resource);
   applyLocations(cluster);
   for (const resource of cluster.resources) {
-    applyStickiness(resource);
+    applyStickiness(cluster, resource);
     for (const node of cluster.nodes) {
       applyFailures(cluster, resource, node);
       applyDiscovery(resource, node);
@@ -19,17 +19,22 @@ export function applyCriteria(cluster: Cluster): void {
   }
 }
 
-function applyStickiness(resource: Resource): void {
+function applyStickiness(cluster: Cluster, resource: Resource): void {
   if (resource.children.length > 0) {
-    for (const child of resource.children) applyStickiness(child);
+    for (const child of resource.children) applyStickiness(cluster, child);
     return;
   }
   // Negative stickiness is treated as zero. It does not push the resource off its node.
-  if (!resource.managed || resource.stickiness <= 0 || resource.runningOn.length !== 1) return;
-  const node = resource.runningOn[0] as Node;
+  if (!resource.managed || resource.stickiness <= 0 || resource.runningOn.length > 1) return;
+  const node = resource.runningOn[0] ?? justStoppedOn(cluster, resource);
   // In an opt-in cluster, the resource may no longer be allowed on its current node.
-  if (!resource.scores.has(node)) return;
+  if (!node || !resource.scores.has(node)) return;
   scoreNode(resource, node, resource.stickiness, 'stickiness', 'resource-stickiness');
+}
+
+function justStoppedOn({ model, nodeByName }: Cluster, { id }: Resource): Node | undefined {
+  const stopped = model.justStopped?.find(({ resource }) => resource === id);
+  return stopped && nodeByName.get(stopped.node);
 }
 
 function applyFailures(cluster: Cluster, resource: Resource, node: Node): void {

@@ -135,6 +135,11 @@ export interface ClusterModel {
    * carried out whole.
    */
   readonly keepsOrder?: boolean;
+  /**
+   * The resources that earlier plans of the current transition have stopped. Each keeps its stickiness to that node, so
+   * that a restart does not turn into a move between its stop and its start.
+   */
+  readonly justStopped?: readonly { readonly resource: string; readonly node: string }[];
   /** Instances whose node cannot launch their agent, named as in the operation history. `keepsOrder` exempts them. */
   readonly unlaunchable?: readonly { readonly resource: string; readonly node: string }[];
   /**

@@ -249,3 +249,17 @@ it.each([
   cluster.settle();
   expect(cluster.placeOf('db')).toBe(place);
 });
+
+it.each(['node-1', 'node-2', 'node-3'])('a recovery restarts a resource and its dependents in place on %s', (node) => {
+  const weakly = ['locate: db, prefer: node-1', 'locate: app, prefer: node-2'];
+  const sticky = (resource: string): string => resource.replace('{', '{ stickiness: 100,');
+  const { cluster } = started([DB, APP].map(sticky), [...weakly, 'order: [db, app]'], []);
+  for (const resource of ['db', 'app']) {
+    cluster.ask('node-1', { type: 'move', resource, node });
+    cluster.settle();
+  }
+  const before = cluster.log.length;
+  cluster.crash('db');
+  cluster.runUntil(() => cluster.log.slice(before).some((line) => line.startsWith('start front')));
+  expect(cluster.log.slice(before).filter((line) => !line.endsWith(node))).toEqual([]);
+});

@@ -223,7 +223,7 @@ function writeFailure(
 
 const STARTING_KINDS: readonly OperationInFlight['kind'][] = ['start', 'migrateFrom'];
 
-/** Records where the resource last ran and was promoted. Writes a `failover` event if an exclusive role has moved. */
+/** Records where the resource last ran, stopped and was promoted. Writes a `failover` event if an exclusive role has moved. */
 function noteLocation(
   { state, writer, configuration }: ApplyContext,
   instance: Instance,
@@ -231,6 +231,10 @@ function noteLocation(
   seq: number,
 ): void {
   const { resource, node } = instance;
+  if (kind === 'stop') {
+    const others = state.transition.stopped.filter((each) => each.resource !== resource);
+    state.transition.stopped = [...others, { resource, node }];
+  }
   const places = configuration && placesOf(configuration, resource);
   const note = (last: Record<string, string>, isExclusive: boolean, role: 'running' | 'promoted'): void => {
     const before = last[resource];

@@ -118,6 +118,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     constraints: constraintModels(state, configuration),
     startsDespiteLostNodes: true,
     keepsOrder: true,
+    justStopped: state.transition.stopped,
     overrides: state.committed.overrides,
     restarting: state.transition.restarts.map(({ resource }) => resource),
     tickets: ticketModels(state.agentAttributes),

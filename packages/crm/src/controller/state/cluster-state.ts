@@ -261,6 +261,8 @@ const Transition = Type.Object({
   notifications: Type.Array(NotificationProgress),
   moves: Type.Array(MoveRequest),
   restarts: ReadonlyList(RestartRequest),
+  /** Where each resource was last stopped. It keeps its stickiness to that node until the cluster has settled. */
+  stopped: ReadonlyList(ReadonlyFields({ resource: Text, node: Text })),
   /**
    * The resources that were recorded as running when all members restarted from disk. If one is stopped now, the stop
    * was unplanned.
@@ -341,6 +343,7 @@ export const noTransition = (): Transition => ({
   notifications: [],
   moves: [],
   restarts: [],
+  stopped: [],
   ranBefore: [],
 });
 
