@@ -33,8 +33,9 @@ function applyStickiness(cluster: Cluster, resource: Resource): void {
 }
 
 function justStoppedOn({ model, nodeByName }: Cluster, { id }: Resource): Node | undefined {
-  const stopped = model.justStopped?.find(({ resource }) => resource === id);
-  return stopped && nodeByName.get(stopped.node);
+  const [stopped, ...others] = model.justStopped?.filter(({ resource }) => resource === id) ?? [];
+  // A resource that was active on several nodes had no stickiness to begin with.
+  return stopped && others.length === 0 ? nodeByName.get(stopped.node) : undefined;
 }
 
 function applyFailures(cluster: Cluster, resource: Resource, node: Node): void {

@@ -77,10 +77,26 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   // failed monitor is the reason for the operation, and a plan that is made meanwhile must still see it.
   instance.pending = event === null ? [...instance.pending, inFlight] : [inFlight];
   if (event !== null) sendEvent(instance, event);
-  if (event === 'START') setStartParameters(instance, dispatched);
+  if (event === 'START') {
+    setStartParameters(instance, dispatched);
+    forgetStopsElsewhere(context, dispatched);
+  }
   expectOutcome(instance, dispatched);
   if (kind === 'migrateTo') expectMigration(context, dispatched);
   context.consequences.push({ type: 'execute', node: node.name, operation: inFlight });
+}
+
+/** Once a resource or a member of its group starts on a node, its former nodes no longer attract it. */
+function forgetStopsElsewhere(
+  { state: { transition }, configuration }: ApplyContext,
+  start: DispatchedOperation,
+): void {
+  const wholeOf = (resource: string): string =>
+    (configuration && primitiveOf(configuration, resource)?.group) ?? resource;
+  const whole = wholeOf(start.resource);
+  transition.stopped = transition.stopped.filter(
+    ({ resource, node }) => node === start.node || wholeOf(resource) !== whole,
+  );
 }
 
 function canReceive(state: ClusterState, { migration }: DispatchedOperation): boolean {

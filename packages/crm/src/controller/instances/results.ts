@@ -232,7 +232,7 @@ function noteLocation(
 ): void {
   const { resource, node } = instance;
   if (kind === 'stop') {
-    const others = state.transition.stopped.filter((each) => each.resource !== resource);
+    const others = state.transition.stopped.filter((each) => each.resource !== resource || each.node !== node);
     state.transition.stopped = [...others, { resource, node }];
   }
   const places = configuration && placesOf(configuration, resource);

@@ -261,7 +261,7 @@ const Transition = Type.Object({
   notifications: Type.Array(NotificationProgress),
   moves: Type.Array(MoveRequest),
   restarts: ReadonlyList(RestartRequest),
-  /** Where each resource was last stopped. It keeps its stickiness to that node until the cluster has settled. */
+  /** Where resources have stopped. Each keeps its stickiness until it or its group starts elsewhere, or the cluster settles. */
   stopped: ReadonlyList(ReadonlyFields({ resource: Text, node: Text })),
   /**
    * The resources that were recorded as running when all members restarted from disk. If one is stopped now, the stop
