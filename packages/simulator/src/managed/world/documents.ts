@@ -3,7 +3,7 @@
  * standalone resources.
  */
 import type { RareSetting, SettingPlace } from './rare-settings.ts';
-import { type Shape, shapeResourceLines } from './shapes.ts';
+import { rackAttributeOf, type Shape, shapeResourceLines } from './shapes.ts';
 import { type TicketTerms, ticketConstraint } from './tickets.ts';
 
 export interface WitnessTerms {
@@ -191,6 +191,7 @@ function nodeLine(terms: DocumentTerms, id: number): string {
   const attributes = [
     ...settingsAt(terms, 'attributes'),
     ...(id === 1 ? settingsAt(terms, 'attributes of the first node') : []),
+    ...(terms.shape ? [rackAttributeOf(id)] : []),
   ];
   const settings = [
     terms.votes ? `, votes: ${terms.votes[id - 1]}` : '',

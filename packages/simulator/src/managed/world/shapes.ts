@@ -25,6 +25,8 @@ export interface Shape {
 
 /** The node attributes that conditions test. Agents set each to 0 or 1, and to 1 once the faults are repaired. */
 export const SHAPE_ATTRIBUTES: readonly string[] = ['reach', 'speed'];
+/** Returns the node attribute that a colocation can name under `by`. Of three nodes, two share a rack. */
+export const rackAttributeOf = (nodeId: number): string => `rack: ${nodeId === 1 ? 'left' : 'right'}`;
 /** The ticket of a shape. Operators grant it once the faults are repaired. */
 export const SHAPE_TICKET = 'site';
 
@@ -167,14 +169,18 @@ class ConstraintDraw {
   #colocate(resource: ShapeResource, other: ShapeResource, isWithPromoted: boolean): void {
     const random = this.#random;
     const subject = isPromotable(resource) && random.chance(0.5) ? `promoted ${resource.id}` : resource.id;
-    const primary = isWithPromoted ? `promoted ${other.id}` : other.id;
+    const isWithUnpromoted = isPromotable(other) && !isWithPromoted && random.chance(0.4);
+    const primary = `${isWithPromoted ? 'promoted ' : isWithUnpromoted ? 'unpromoted ' : ''}${other.id}`;
     const isApart = random.chance(0.2);
     const isMandatory = random.chance(0.8);
     const pair = isApart ? `separate: ${subject}, from: ${primary}` : `colocate: ${subject}, with: ${primary}`;
-    this.constraints.push(`{ ${pair}${isMandatory ? '' : ', score: 500'} }`);
+    const by = random.chance(0.15) ? ', by: rack' : '';
+    this.constraints.push(`{ ${pair}${by}${isMandatory ? '' : ', score: 500'} }`);
     // A negative total score bans a node, so an optional separation can leave no node either.
     if (isApart) this.mayStayDown.add(resource.id);
     if (!isMandatory) return;
+    // Every instance may be promoted.
+    if (isWithUnpromoted) this.mayStayDown.add(resource.id);
     this.#need(resource, other);
     this.#confine(resource);
   }
