@@ -57,9 +57,12 @@ importers:
       '@noble/curves':
         specifier: 2.5.1
         version: 2.5.1
-      '@nyx/crm':
+      '@nyx/config':
         specifier: workspace:*
-        version: link:../crm
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
@@ -79,6 +82,9 @@ importers:
         specifier: 1.4.3
         version: 1.4.3
     devDependencies:
+      '@nyx/crm':
+        specifier: workspace:*
+        version: link:../crm
       '@nyx/scheduler':
         specifier: workspace:*
         version: link:../scheduler
@@ -97,6 +103,12 @@ importers:
       '@nyx/api':
         specifier: workspace:*
         version: link:../api
+      '@nyx/config':
+        specifier: workspace:*
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@nyx/crm':
         specifier: workspace:*
         version: link:../crm
@@ -106,6 +118,9 @@ importers:
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
+      '@nyx/import':
+        specifier: workspace:*
+        version: link:../import
       '@nyx/membership':
         specifier: workspace:*
         version: link:../membership
@@ -124,6 +139,27 @@ importers:
       seek-bzip:
         specifier: 2.0.0
         version: 2.0.0
+
+  packages/config:
+    dependencies:
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@nyx/foundation':
+        specifier: workspace:*
+        version: link:../foundation
+      '@nyx/membership':
+        specifier: workspace:*
+        version: link:../membership
+      '@nyx/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
+      typebox:
+        specifier: 1.4.3
+        version: 1.4.3
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/console:
     dependencies:
@@ -160,9 +196,12 @@ importers:
       '@nyx/api':
         specifier: workspace:*
         version: link:../api
-      '@nyx/crm':
+      '@nyx/config':
         specifier: workspace:*
-        version: link:../crm
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
@@ -176,11 +215,32 @@ importers:
         specifier: 11.3.0
         version: 11.3.0
 
+  packages/contract:
+    dependencies:
+      '@nyx/foundation':
+        specifier: workspace:*
+        version: link:../foundation
+      '@nyx/membership':
+        specifier: workspace:*
+        version: link:../membership
+      '@nyx/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
+      typebox:
+        specifier: 1.4.3
+        version: 1.4.3
+
   packages/crm:
     dependencies:
       '@nyx/agents':
         specifier: workspace:*
         version: link:../agents
+      '@nyx/config':
+        specifier: workspace:*
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
@@ -208,6 +268,12 @@ importers:
       '@nyx/api':
         specifier: workspace:*
         version: link:../api
+      '@nyx/config':
+        specifier: workspace:*
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@nyx/crm':
         specifier: workspace:*
         version: link:../crm
@@ -241,9 +307,12 @@ importers:
       '@nyx/agents':
         specifier: workspace:*
         version: link:../agents
-      '@nyx/crm':
+      '@nyx/config':
         specifier: workspace:*
-        version: link:../crm
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
@@ -263,6 +332,31 @@ importers:
         specifier: 8.8.1
         version: 8.8.1
 
+  packages/import:
+    dependencies:
+      '@nyx/config':
+        specifier: workspace:*
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@nyx/crm':
+        specifier: workspace:*
+        version: link:../crm
+      '@nyx/foundation':
+        specifier: workspace:*
+        version: link:../foundation
+      '@nyx/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+    devDependencies:
+      '@nyx/membership':
+        specifier: workspace:*
+        version: link:../membership
+
   packages/membership:
     dependencies:
       '@nyx/foundation':
@@ -274,6 +368,12 @@ importers:
       '@nyx/api':
         specifier: workspace:*
         version: link:../api
+      '@nyx/config':
+        specifier: workspace:*
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@nyx/crm':
         specifier: workspace:*
         version: link:../crm
@@ -304,6 +404,12 @@ importers:
 
   packages/simulator:
     dependencies:
+      '@nyx/config':
+        specifier: workspace:*
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@nyx/crm':
         specifier: workspace:*
         version: link:../crm
@@ -341,6 +447,9 @@ importers:
 
   test:
     dependencies:
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../packages/contract
       '@nyx/crm':
         specifier: workspace:*
         version: link:../packages/crm
@@ -378,6 +487,9 @@ importers:
       '@nyx/api':
         specifier: workspace:*
         version: link:../packages/api
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../packages/contract
       '@nyx/crm':
         specifier: workspace:*
         version: link:../packages/crm

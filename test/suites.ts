@@ -14,7 +14,7 @@ const SLOW: readonly string[] = [
   'test/namespaces/!(failover).test.ts',
   // Slow tests that compare Nyx with the OCF agent scripts and with Pacemaker.
   'packages/agents/test/builtin-parity.test.ts',
-  'packages/crm/test/import/conformance.test.ts',
+  'packages/import/test/conformance.test.ts',
   // Tests that are slow because they first build an installation or a library.
   'packages/crm/test/query-worker/installed-worker.test.ts',
   'packages/membership/test/packed-client.test.ts',

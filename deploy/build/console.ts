@@ -6,7 +6,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { basename, join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { build } from 'esbuild';
-import { editorSchema } from '../../packages/crm/src/configuration/index.ts';
+import { editorSchema } from '../../packages/config/src/index.ts';
 
 const PACKAGE = join(import.meta.dirname, '..', '..', 'packages', 'console');
 /** Console files smaller than this many bytes are not compressed, because they would gain nothing. */

@@ -5,7 +5,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { GenericContainer, getContainerRuntimeClient, Wait } from 'testcontainers';
 import { parseDocument } from 'yaml';
 import { realTimeOfEach } from './engine.ts';

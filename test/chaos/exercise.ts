@@ -8,7 +8,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { requireCommand, runCommand } from '../../tools/lab/system-command.ts';
 import { failureCount, report } from '../machines/findings.ts';

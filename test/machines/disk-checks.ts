@@ -1,5 +1,5 @@
 /** Checks for two machines with a DRBD volume. They query both the kernels and the cluster status. */
-import type { JournalEntry, StatusView } from '@nyx/crm/contract';
+import type { JournalEntry, StatusView } from '@nyx/contract';
 import type { RingStatus } from '@nyx/membership/client';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, eventually, report } from './findings.ts';

@@ -11,7 +11,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { nodesConfiguration } from '../../tools/lab/cluster-files.ts';
 import { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';

@@ -8,7 +8,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { DEADLINE_MS, eventually, report } from './findings.ts';
 import { REPOSITORY } from './image.ts';
 import { installNyx } from './installed-machine.ts';

@@ -1,5 +1,5 @@
 /** Accounts for the time of a failover, using the event log of the node that takes over. */
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import { eventsSince, statusOf } from './disk-checks.ts';
 import { DEADLINE_MS, report } from './findings.ts';
 import { until } from './machine.ts';

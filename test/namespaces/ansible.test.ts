@@ -1,7 +1,7 @@
 /** Runs the role and the playbooks of `deploy/ansible` against two Debian 13 hosts. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { findProgram } from '../../tools/lab/packages.ts';
 import { runCommand } from '../../tools/lab/system-command.ts';

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { nodesConfiguration } from '../../tools/lab/cluster-files.ts';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';

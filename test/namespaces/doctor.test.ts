@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Examination } from '@nyx/crm/contract';
+import type { Examination } from '@nyx/contract';
 import { FINDING_KINDS } from '@nyx/doctor';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { waitFor } from '../../tools/lab/deadline.ts';

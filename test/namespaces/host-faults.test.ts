@@ -3,7 +3,7 @@
  * may be missing, each alert must have arrived exactly once, and both nodes' status must match what the client sees.
  * Faults that need a separate kernel are in `pnpm test:drbd`.
  */
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';

@@ -1,7 +1,7 @@
 /** Sets up two hosts with Nyx installed as documented, using the package's example configuration. */
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { findProgram } from '../../tools/lab/packages.ts';

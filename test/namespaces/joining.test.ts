@@ -3,7 +3,7 @@
  * /etc/nyx.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { editDocument } from '../../packages/crm/src/configuration/index.ts';
+import { editDocument } from '../../packages/config/src/index.ts';
 import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { installUnconfigured } from './installed-hosts.ts';

@@ -21,7 +21,7 @@ const EDITS: readonly (readonly [path: string, pattern: RegExp, replacement: str
   [LEVEL_FILE, /FEATURE_LEVEL = \d+/, `FEATURE_LEVEL = ${level}`],
   ['deploy/debian/nyx.preinst', /^level=\d+$/m, `level=${level}`],
   [
-    'packages/crm/src/configuration/document-schema.ts',
+    'packages/config/src/schema/document-schema.ts',
     /const DocumentSchema = Mapping\(\{/,
     `$& '${NEXT_KEY}': Type.Optional(Type.Boolean({ nyx: { since: ${level} } })),`,
   ],

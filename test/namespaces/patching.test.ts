@@ -1,7 +1,7 @@
 /** Tests that restarts, reloads and real package upgrades are no failures, and leave failure detection intact. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Examination, JournalEntry } from '@nyx/crm/contract';
+import type { Examination, JournalEntry } from '@nyx/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
 import { installUnconfigured, skipReasonForHosts, untilStatus } from './installed-hosts.ts';

@@ -1,4 +1,4 @@
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { type ClusterSession, PAGE_RESOURCE } from '../../tools/lab/cluster-session.ts';

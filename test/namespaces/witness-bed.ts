@@ -1,5 +1,5 @@
 /** Two real nodes with a witness and model watchdogs, and the steps that the witness tests share. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { expect } from 'vitest';
 import { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';

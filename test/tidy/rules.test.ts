@@ -66,7 +66,7 @@ const CAUGHT: readonly Case[] = [
   ['core-rule', 'a timer', CORE, 'setTimeout(() => {}, 5);'],
   ['core-rule', 'an async function', CORE, 'const f = async () => {};'],
   ['core-rule', 'an await', CORE, 'await x;'],
-  ['core-rule', 'a promise as a type', 'packages/crm/src/configuration/a.ts', 'type X = Promise<number>;'],
+  ['core-rule', 'a promise as a type', 'packages/config/src/a.ts', 'type X = Promise<number>;'],
   ['core-rule', 'the process global', CORE, 'const { env } = process;'],
   ['core-rule', 'the global object', CORE, 'globalThis.x = 1;'],
   ['core-rule', 'the console', CORE, "console.log('x');"],

@@ -77,7 +77,8 @@ export const isCore = (path: string): boolean =>
   !path.endsWith('.test.ts') &&
   (/^packages\/[^/]+\/src\/(.*\/)?(core|protobuf|protocol)\//.test(path) ||
     path.startsWith('packages/scheduler/src/') ||
-    /^packages\/crm\/src\/((controller|reporting|status|configuration|joining)\/|schema-parts\.ts)/.test(path));
+    /^packages\/config\/src\/(?!editing\/)/.test(path) ||
+    /^packages\/crm\/src\/((controller|reporting|status)\/|schema-parts\.ts)/.test(path));
 
 /** A reference to a module in an import statement, a re-export or an `import()`. */
 export interface ModuleReference {

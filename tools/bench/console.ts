@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { connect } from 'node:http2';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import type { BrowserContext, Page } from 'playwright-core';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';

@@ -1,4 +1,4 @@
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { accountOf, NOT_EXPLAINED, outageTimesOf } from './time-account.ts';

@@ -1,7 +1,7 @@
 /**
  * Splits the outage of one Nyx failover into phases, using the event log and the client's HTTP responses. Does no I/O.
  */
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import { PAGE_RESOURCE } from '../lab/cluster-session.ts';
 import type { PageAnswer } from '../lab/outage.ts';
 

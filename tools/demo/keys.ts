@@ -2,7 +2,7 @@
  * The interactive part of the demo. Each key acts on the cluster, shows the equivalent command, and explains in one
  * sentence where the service runs afterward.
  */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
 import { type ClusterSession, isServing, PAGE_RESOURCE } from '../lab/cluster-session.ts';
 import { explainPlacement, newestEvent, operate, seconds, showFailover, showRejoin, standby } from './scenario.ts';

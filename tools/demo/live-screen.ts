@@ -2,7 +2,7 @@
  * The demo's full-screen terminal view. It redraws the cluster status and the client's responses ten times per second,
  * and restores the terminal on exit.
  */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import type { ClusterSession } from '../lab/cluster-session.ts';
 import type { Palette } from './palette.ts';
 import { type LogLine, renderScreen } from './screen.ts';

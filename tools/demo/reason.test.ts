@@ -1,4 +1,4 @@
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { reasonFor } from './reason.ts';
 

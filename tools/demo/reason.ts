@@ -2,7 +2,7 @@
  * Explains in one sentence why a resource runs on its current node, by following the causes in the event log. Does no
  * I/O.
  */
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 
 /** Returns the event that triggered the transition containing `entry`, or null if that event is not in `entries`. */
 function origin(entry: JournalEntry, entries: readonly JournalEntry[]): JournalEntry | null {

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { paletteOf } from './palette.ts';
 import { renderScreen, SCREEN_ROWS, type ScreenModel } from './screen.ts';

@@ -3,7 +3,7 @@
  *
  * The output has at most {@link SCREEN_ROWS} rows and fits the given width, so an 80x24 terminal does not scroll.
  */
-import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { ResourceStatus, StatusView } from '@nyx/contract';
 import type { PageAnswer } from '../lab/outage.ts';
 import type { Palette } from './palette.ts';
 import { wrap } from './wrap.ts';

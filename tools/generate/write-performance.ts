@@ -9,7 +9,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import { type ColorScheme, drawFailover } from '../bench/failover-drawing.ts';
 import { measureInTurns } from '../bench/measure.ts';
 import { DEVICES, parseOptions } from '../bench/options.ts';

@@ -2,7 +2,7 @@
  * A lab with a running cluster and a client that monitors its service. The demo, the benchmarks and the tests build on
  * this class.
  */
-import type { JournalEntry, StatusView } from '@nyx/crm/contract';
+import type { JournalEntry, StatusView } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { type BringUpOptions, bringUp } from './bring-up.ts';
 import { waitFor } from './deadline.ts';

@@ -1,4 +1,4 @@
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { readTakeover, slowestPart } from './takeover.ts';
 

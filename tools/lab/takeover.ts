@@ -1,5 +1,5 @@
 /** Times and checks one failover after a power failure, using the event log and the client's responses. Does no I/O. */
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import type { PageAnswer } from './outage.ts';
 
 /**

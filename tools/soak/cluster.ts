@@ -10,7 +10,7 @@ import { spawn } from 'node:child_process';
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import { spreadOf } from '../bench/statistics.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import type { LabDirectory } from '../lab/lab-directory.ts';

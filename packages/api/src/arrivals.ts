@@ -1,5 +1,5 @@
 /** Finds in the event log when and why a resource came to the node where it runs. */
-import type { JournalEntry, ResourceArrival, ResourceStatus } from '@nyx/crm/contract';
+import type { JournalEntry, ResourceArrival, ResourceStatus } from '@nyx/contract';
 
 function arrivalOf(events: readonly JournalEntry[], entry: JournalEntry): ResourceArrival {
   let first = entry;

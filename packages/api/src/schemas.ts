@@ -3,7 +3,7 @@
  * Each schema provides the TypeScript type, the validation and the entry in the OpenAPI document.
  */
 
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import {
   type CommandAcceptance,
   type CommandOutcome,
@@ -11,7 +11,7 @@ import {
   TokenName,
   UserName,
   UserRole,
-} from '@nyx/crm/contract';
+} from '@nyx/contract';
 import { type Static, Type } from 'typebox';
 import { PASSWORD_LENGTH_MIN } from './password-length.ts';
 

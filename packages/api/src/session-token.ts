@@ -5,7 +5,7 @@
  * signature also covers the cluster key and the user's session marker. Changing either ends the session.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import type { UserCredentials } from '@nyx/crm/contract';
+import type { UserCredentials } from '@nyx/contract';
 import type { SessionKeys } from './access/session-keys.ts';
 
 type Owner = Pick<UserCredentials, 'name' | 'sessionSecret'>;

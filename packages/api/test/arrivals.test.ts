@@ -1,5 +1,5 @@
 /** Tests which event is given as the cause of a move. */
-import type { JournalEntry, JournalKind } from '@nyx/crm/contract';
+import type { JournalEntry, JournalKind } from '@nyx/contract';
 import { expect, it } from 'vitest';
 import { arrivalsOf } from '../src/arrivals.ts';
 import { healthyStatus } from './statuses.ts';

@@ -1,7 +1,7 @@
 /** Tests which requests the audit trail records, and what a record may contain. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AuditListing } from '@nyx/crm/contract';
+import type { AuditListing } from '@nyx/contract';
 import { hasSecret, NyxError, silentLog } from '@nyx/foundation';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ROUTE_TABLE } from '../src/access/route-table.ts';

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ReplicatedVolume } from '@nyx/crm/contract';
+import type { ReplicatedVolume } from '@nyx/contract';
 import { NyxError, type Random, silentLog } from '@nyx/foundation';
 import { Invitations } from '../src/access/invitations.ts';
 import { SessionKeys } from '../src/access/session-keys.ts';

@@ -2,7 +2,7 @@
  * Tests that queries written for Pacemaker and Corosync give the same results with Nyx. The queries come from the two
  * dashboards that SUSE ships with `ha_cluster_exporter`.
  */
-import type { ReplicatedVolume, StatusView } from '@nyx/crm/contract';
+import type { ReplicatedVolume, StatusView } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { type Answer, evaluate, hasPromtool, metricsOf, NEEDS_PROMTOOL, seriesOf } from './promtool.ts';
 import { failedResourceStatus, failoverStatus, healthyStatus, linkDownStatus, lostUnfencedStatus } from './statuses.ts';

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { evaluate, hasPromtool, metricsOf, NEEDS_PROMTOOL, promtool, type Series, seriesOf } from './promtool.ts';
 import {

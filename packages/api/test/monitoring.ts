@@ -1,5 +1,5 @@
 /** The monitoring data for the clusters in `statuses.ts`, which use the reference deployment's configuration. */
-import type { MonitoringView, StatusView } from '@nyx/crm/contract';
+import type { MonitoringView, StatusView } from '@nyx/contract';
 
 const ABSENT = ['lost', 'fencing', 'fenced', 'left', 'never-seen'];
 

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JournalEntry } from '@nyx/crm/contract';
+import type { JournalEntry } from '@nyx/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
 import { apiBed } from './fixtures.ts';

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ReplicatedVolume, StatusView } from '@nyx/crm/contract';
+import type { ReplicatedVolume, StatusView } from '@nyx/contract';
 import { localApi, temporaryDirectory } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 

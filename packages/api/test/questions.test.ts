@@ -3,7 +3,7 @@
  * host's files.
  */
 
-import type { CheckScope } from '@nyx/crm/contract';
+import type { CheckScope } from '@nyx/contract';
 import { QueryWorker } from '@nyx/crm/query-worker';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { queryHandlers } from '../../crm/src/query-worker/query-handlers.ts';

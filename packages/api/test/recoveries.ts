@@ -2,7 +2,7 @@
  * Recovery reports, which an operator reviews before confirming that absent nodes are off. Used to test screens and
  * schemas.
  */
-import type { Recovery, UnconfirmedNode } from '@nyx/crm/contract';
+import type { Recovery, UnconfirmedNode } from '@nyx/contract';
 
 export const nothingPending = (): Recovery => ({
   seenBy: 'nyx-secondary',

@@ -1,5 +1,5 @@
 /** The status of a two-node ring, with an example of each kind of entry. */
-import type { RingOperations } from '@nyx/crm/contract';
+import type { RingOperations } from '@nyx/contract';
 import { incarnation, nodeId, nodeName } from '@nyx/foundation';
 
 const [ONE, TWO, THREE] = [nodeId(1), nodeId(2), nodeId(3)];

@@ -2,6 +2,9 @@
  * A fake `ClusterService` that tests control, so that they exercise only the API. The real service is tested with real
  * nodes elsewhere.
  */
+
+import { draftEntryChange, editableEntries, entryDifferences } from '@nyx/config/editing';
+import { redactDocument } from '@nyx/config/redactor';
 import type {
   ClusterCommand,
   ClusterService,
@@ -31,9 +34,7 @@ import type {
   WhatIfAnswer,
   WhyAnswer,
   WhyNotAnswer,
-} from '@nyx/crm/contract';
-import { draftEntryChange, editableEntries, entryDifferences } from '@nyx/crm/editing';
-import { redactDocument } from '@nyx/crm/redactor';
+} from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { accessAfter, isAccessCommand } from '../../crm/src/controller/replica/users.ts';

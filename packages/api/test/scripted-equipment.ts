@@ -2,7 +2,7 @@
  * A fake host with two agents, a working fence device and a failing alert recipient. The real ones are tested with real
  * nodes.
  */
-import type { Equipment } from '@nyx/crm/contract';
+import type { Equipment } from '@nyx/contract';
 
 export const scriptedEquipment: Equipment = {
   agents: async () => ({ resourceAgents: ['ocf:heartbeat:IPaddr2'], fenceAgents: ['fence_ipmilan'] }),

@@ -1,7 +1,7 @@
 /** Sample statuses of the reference deployment, used to test screens and schemas. */
-import type { LinkStatus, NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { LinkStatus, NodeStatus, ResourceStatus, StatusView } from '@nyx/contract';
+import { withUnknownVerdict } from '@nyx/contract/problems';
 import { withVerdict } from '@nyx/crm/core';
-import { withUnknownVerdict } from '@nyx/crm/verdict';
 
 const link = (index: number, change: Partial<LinkStatus> = {}): LinkStatus => ({
   peer: 'nyx-secondary',

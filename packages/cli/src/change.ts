@@ -4,7 +4,7 @@
  */
 
 import type { CommandAnswer, Wait } from '@nyx/api/client';
-import type { CommandOutcome, ResourceStatus } from '@nyx/crm/contract';
+import type { CommandOutcome, ResourceStatus } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { durationOption } from './duration-option.ts';

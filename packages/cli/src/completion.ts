@@ -74,8 +74,8 @@ const resources = async ({ api }: Place): Promise<Words> =>
 const documentOf = async (api: ApiClient): Promise<string> => (await api.configuration()).document;
 
 /** Imported on demand, because most completions do not need these modules and are faster without them. */
-const entries = () => import('@nyx/crm/editing');
-const settings = async () => (await import('@nyx/crm/configuration')).SETTINGS;
+const entries = () => import('@nyx/config/editing');
+const settings = async () => (await import('@nyx/config')).SETTINGS;
 
 async function keys({ noun }: Place): Promise<Words> {
   const { resource, node, fenceDevice, alert, defaults } = await settings();
@@ -108,7 +108,7 @@ const WORDS: Readonly<Record<string, (place: Place) => Promise<Words>>> = {
   USER: async ({ api }) => (await api().users()).map(({ name }) => name),
   VERSION: async ({ api }) => (await api().configurationHistory()).map(({ version }) => String(version)),
   AGENT: agents,
-  ROLE: async () => (await import('@nyx/crm/contract')).ROLES,
+  ROLE: async () => (await import('@nyx/contract')).ROLES,
   INVITATION: async ({ api }) => (await api().invitations()).map(({ id }) => id),
   KIND: async () => ['mattermost', 'webhook', 'mail', 'ocf'],
   KEY: keys,

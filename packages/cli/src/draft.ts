@@ -4,8 +4,8 @@
  */
 
 import type { CommandAnswer } from '@nyx/api/client';
-import { checkDocument } from '@nyx/crm/configuration';
-import type { ConfigurationChange, ConfigurationPlan } from '@nyx/crm/contract';
+import { checkDocument } from '@nyx/config';
+import type { ConfigurationChange, ConfigurationPlan } from '@nyx/contract';
 import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
 import { CHANGE_OPTIONS, combinedOutcome, runChange } from './change.ts';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';

@@ -1,5 +1,5 @@
 /** The filter options that `events` and `outages` share. */
-import type { EventFilter, StatusView } from '@nyx/crm/contract';
+import type { EventFilter, StatusView } from '@nyx/contract';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
 import { timeOption } from './time-of-text.ts';
 import { UsageError } from './usage-error.ts';

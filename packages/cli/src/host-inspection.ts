@@ -1,7 +1,7 @@
 /** Runs the manager's host checks inside `nyxctl`, for use when the manager is not responding. */
 
-import type { ValidationEnvironment } from '@nyx/crm/configuration';
-import type { ConfigurationCheck, Examination, HostFinding } from '@nyx/crm/contract';
+import type { ValidationEnvironment } from '@nyx/config';
+import type { ConfigurationCheck, Examination, HostFinding } from '@nyx/contract';
 import type { HostCheckContext } from '@nyx/doctor';
 import { thisHost } from '@nyx/doctor/this-host';
 import { silentLog } from '@nyx/foundation';
@@ -21,7 +21,7 @@ export async function checkOnHost(
 ): Promise<ConfigurationCheck> {
   const { createAgentInspection } = await import('@nyx/agents');
   const { agentsBy, hostFiles } = await import('@nyx/doctor');
-  const { agentsNamed, checkDocument } = await import('@nyx/crm/configuration');
+  const { agentsNamed, checkDocument } = await import('@nyx/config');
   const inspection = createAgentInspection({ ...clocks, log: silentLog });
   try {
     const agents = await agentsBy(inspection.catalogue)(agentsNamed(document));

@@ -1,7 +1,7 @@
 /** Lists this host's network interfaces by running `ip`, and finds its BMC. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import type { HostInterface } from '@nyx/crm/joining';
+import type { HostInterface } from '@nyx/config/joining';
 import { NyxError } from '@nyx/foundation';
 
 /** The key under which `ip` reports the bridge or bond that an interface belongs to. */

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { AuditFile } from '@nyx/api/audit-file';
-import type { LocalAction } from '@nyx/crm/contract';
+import type { LocalAction } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { CommandContext } from './command.ts';
 import { userName } from './connection.ts';

@@ -1,5 +1,5 @@
 /** The output and the exit codes of `status --check`, as Nagios and Icinga define them for plugins. */
-import type { HealthSeverity } from '@nyx/crm/contract';
+import type { HealthSeverity } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { ExitCode } from './exit-code.ts';
 import type { Terminal } from './terminal.ts';

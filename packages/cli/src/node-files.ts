@@ -5,7 +5,7 @@
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { SECRETS_DIRECTORY } from '@nyx/crm/configuration';
+import { SECRETS_DIRECTORY } from '@nyx/config';
 import { isIdentifier, NyxError } from '@nyx/foundation';
 import { createDirectories, createFile, ensureOwnDirectory, isOwnFile, openForUpdate } from '@nyx/foundation/files';
 

@@ -1,6 +1,6 @@
 /** Updates the version line of a configuration file after the file has been applied. */
 
-import { splitVersionComment, withVersion } from '@nyx/crm/configuration';
+import { splitVersionComment, withVersion } from '@nyx/config';
 import { openForUpdate } from '@nyx/foundation/files';
 
 /** Sets the file's version line to `version`, if the file has such a line. Read and write errors are ignored. */

@@ -1,7 +1,7 @@
 /** Determines this host's node name and link addresses for `setup` and `join`. */
 import { hostname } from 'node:os';
-import { parseAddress } from '@nyx/crm/configuration';
-import { type LinkCandidate, type LinkSelection, selectLinkInterfaces } from '@nyx/crm/joining';
+import { parseAddress } from '@nyx/config';
+import { type LinkCandidate, type LinkSelection, selectLinkInterfaces } from '@nyx/config/joining';
 import { resolveHostNames } from '@nyx/doctor/this-host';
 import { isNodeName } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';

@@ -35,7 +35,7 @@ export function momentOption(options: GivenOptions): number | null {
 
 /** Returns the model of a Nyx configuration file, assuming that all nodes are online and no resource is running. */
 async function modelOfConfiguration(path: string, nowMs: number): Promise<ClusterModel> {
-  const { readConfiguration } = await import('@nyx/crm/configuration');
+  const { readConfiguration } = await import('@nyx/config');
   const { assumedModel } = await import('@nyx/crm/planning');
   const result = readConfiguration(readInputFile(path), path === '-' ? 'stdin' : path, {});
   if (result.ok) return assumedModel(result.configuration, nowMs);

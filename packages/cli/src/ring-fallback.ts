@@ -2,8 +2,8 @@
  * Builds a status from the ring process alone, for use while the manager is down. It contains only nodes, links and
  * quorum.
  */
-import type { LinkStatus, NodeState, NodeStatus, StatusView, Warning } from '@nyx/crm/contract';
-import { withUnknownVerdict } from '@nyx/crm/verdict';
+import type { LinkStatus, NodeState, NodeStatus, StatusView, Warning } from '@nyx/contract';
+import { withUnknownVerdict } from '@nyx/contract/problems';
 import type { NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 

@@ -1,5 +1,5 @@
 /** The `--role` option. */
-import { ROLES, type UserRole } from '@nyx/crm/contract';
+import { ROLES, type UserRole } from '@nyx/contract';
 import type { GivenOptions } from './command.ts';
 import { UsageError } from './usage-error.ts';
 

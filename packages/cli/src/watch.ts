@@ -3,7 +3,7 @@
  * process every second while the manager is down.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import type { CommandContext } from './command.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { onScreen, paint, rowsOf } from './screens/repaint.ts';

@@ -1,6 +1,6 @@
 /** Changes the `witness` section, and waits for the nodes to agree on new terms, which happens after the commit. */
-import { type DocumentEdit, editDocument, readConfiguration } from '@nyx/crm/configuration';
-import type { StatusView } from '@nyx/crm/contract';
+import { type DocumentEdit, editDocument, readConfiguration } from '@nyx/config';
+import type { StatusView } from '@nyx/contract';
 import { NyxError, printable } from '@nyx/foundation';
 import { CHANGE_OPTIONS, TIMEOUT_DEFAULT_MS } from './change.ts';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';

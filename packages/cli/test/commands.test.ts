@@ -6,7 +6,7 @@ import { chmodSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:f
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { recoveries, statuses } from '@nyx/api/testing';
-import type { ClusterCommand } from '@nyx/crm/contract';
+import type { ClusterCommand } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { readKeyFile } from '@nyx/membership/key-file';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';

@@ -1,4 +1,4 @@
-import type { Examination } from '@nyx/crm/contract';
+import type { Examination } from '@nyx/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type NyxctlBed, nyxctlBed, runHere } from './nyxctl-bed.ts';
 

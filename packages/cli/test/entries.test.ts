@@ -1,6 +1,6 @@
 /** Tests which lines of the configuration file each editing command changes. */
 import { readFileSync } from 'node:fs';
-import { readConfiguration } from '@nyx/crm/configuration';
+import { readConfiguration } from '@nyx/config';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
 

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { placedPrimitives, readConfiguration } from '@nyx/crm/configuration';
-import { withManagement } from '@nyx/crm/import';
+import { placedPrimitives, readConfiguration } from '@nyx/config';
+import { withManagement } from '@nyx/import';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type NyxctlBed, nyxctlBed, runHere, timeless } from './nyxctl-bed.ts';
 

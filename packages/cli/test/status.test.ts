@@ -1,7 +1,7 @@
 /** Tests the `nyxctl status` screens at 80 columns, and the output while processes are down. */
 
 import { statuses } from '@nyx/api/testing';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import { type RunningRing, startRing, TIMING_PROFILES } from '@nyx/membership';
 import { connectRing, type RingStatus } from '@nyx/membership/client';

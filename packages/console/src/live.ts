@@ -4,7 +4,7 @@
  * A host that loses power closes no connections. The node therefore sends a heartbeat every second, and missing
  * heartbeats mark the data as stale.
  */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { batch, computed, signal } from '@preact/signals';
 import { createParser } from 'eventsource-parser';
 import { parseSanitized } from './model/sanitize.ts';

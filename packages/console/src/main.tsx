@@ -1,6 +1,6 @@
 /** The entry point of the web console, which is an ordinary client of the REST API. */
 import './style/index.css';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { render } from 'preact';
 import { followCluster, liveStatus, silentS } from './live.ts';
 import { ActDialog } from './parts/act-dialog.tsx';

@@ -1,5 +1,5 @@
 /** Tests autocompletion in the configuration editor. `|` marks the cursor. */
-import { editorSchema } from '@nyx/crm/configuration';
+import { editorSchema } from '@nyx/config';
 import { expect, it } from 'vitest';
 import { type OfferSchema, type OfferSources, offersAt } from '../src/model/completion.ts';
 

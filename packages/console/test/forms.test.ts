@@ -1,7 +1,7 @@
 /** Fills in the forms, and passes each printed command through a real shell to the real `nyxctl`. */
 import { execFileSync } from 'node:child_process';
-import type { AgentManual } from '@nyx/crm/contract';
-import { constraintWords, editableEntries } from '@nyx/crm/editing';
+import { constraintWords, editableEntries } from '@nyx/config/editing';
+import type { AgentManual } from '@nyx/contract';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { nyxctlBed } from '../../cli/test/nyxctl-bed.ts';

@@ -1,5 +1,5 @@
 /** Status and event fixtures for the console's model tests, in the format of the API. */
-import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { ResourceStatus, StatusView } from '@nyx/contract';
 
 export const resource = (id: string, change: Partial<ResourceStatus> = {}): ResourceStatus => ({
   id,

@@ -1,5 +1,5 @@
 /** Tests where the diagram and the table put each resource, and which services a search finds. */
-import type { InstanceStatus, ResourceStatus, ServiceStatus, StatusView } from '@nyx/crm/contract';
+import type { InstanceStatus, ResourceStatus, ServiceStatus, StatusView } from '@nyx/contract';
 import { expect, it } from 'vitest';
 import { presencesOf } from '../src/model/placement.ts';
 import { serviceRowsOf } from '../src/model/service-rows.ts';

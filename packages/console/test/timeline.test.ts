@@ -1,5 +1,5 @@
 /** Tests the layout of timelines. */
-import type { IncidentPhase } from '@nyx/crm/contract';
+import type { IncidentPhase } from '@nyx/contract';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { timelineOf } from '../src/model/timeline.ts';

@@ -7,10 +7,8 @@ export {
   placedPrimitives,
   settingsOfNode,
   stoppingBefore,
-} from './configuration/index.ts';
-export type { ClusterCommand, TicketState } from './contract/commands.ts';
-export type { JournalEntry } from './contract/journal.ts';
-export type { StatusView } from './contract/status-view.ts';
+} from '@nyx/config';
+export type { ClusterCommand, JournalEntry, StatusView, TicketState } from '@nyx/contract';
 export { AlertQueue } from './controller/alerts/alert-queue.ts';
 export { dryRunCommand, predictRefusal } from './controller/dry-run.ts';
 export type {

@@ -7,9 +7,8 @@
  */
 
 import type { AgentExecutor, AlertSender, FenceExecutor } from '@nyx/agents/contract';
-import type { ServiceAddress } from './configuration/cluster-configuration.ts';
-import type { WitnessLocation } from './configuration/witness-settings.ts';
-import type { ReplicatedVolume } from './contract/replicated-volume.ts';
+import type { FloatingAddress, ServiceAddress, WitnessLocation } from '@nyx/config';
+import type { ReplicatedVolume } from '@nyx/contract';
 
 /** Runs resource agents on this node. Actions are serial for one resource and parallel across resources. */
 export type OperationExecutorPort = Omit<AgentExecutor, 'close'>;
@@ -43,12 +42,6 @@ export type ResolveSecret = (name: string) => string | Promise<string>;
 
 /** Delivers alerts, one attempt per call. */
 export type AlertPort = AlertSender;
-
-/** A floating IP address, and the interface configured for it, if any. */
-export interface FloatingAddress {
-  readonly address: string;
-  readonly interfaceName: string | null;
-}
 
 /** The addresses whose networks are monitored: floating IPs, this node's links, and the other nodes' links. */
 export interface WatchedAddresses {

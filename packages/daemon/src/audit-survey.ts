@@ -1,6 +1,6 @@
 /** Connects this node's audit trail to those of the other nodes, for `nyxctl audit`. */
 import type { StartApiOptions } from '@nyx/api';
-import { AuditQuery, NodeAuditRecords } from '@nyx/crm/contract';
+import { AuditQuery, NodeAuditRecords } from '@nyx/contract';
 import { GroupSurvey } from '@nyx/doctor';
 import type { Log } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';

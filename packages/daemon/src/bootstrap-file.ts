@@ -3,8 +3,8 @@
  * the agents installed on this host.
  */
 
+import { agentsNamed, type KnownAgents, readNewConfiguration } from '@nyx/config';
 import { MANAGER_GROUP } from '@nyx/crm';
-import { agentsNamed, type KnownAgents, readNewConfiguration } from '@nyx/crm/configuration';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
 import type { RingClient } from '@nyx/membership/client';

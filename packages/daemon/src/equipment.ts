@@ -1,7 +1,7 @@
 /** Exposes this node's agent catalog, secret store, fence device tests and alert tests to the REST API. */
 import { type Agents, type AlertPayload, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
+import type { AgentManual, Equipment, TestReport } from '@nyx/contract';
 import { deliverAlert, type ResolveSecret, type RunningManager } from '@nyx/crm';
-import type { AgentManual, Equipment, TestReport } from '@nyx/crm/contract';
 import type { Examiner } from '@nyx/doctor';
 import { formatDuration, isNyxError, isSecretName, NyxError, type NyxErrorCode, t } from '@nyx/foundation';
 

@@ -1,4 +1,4 @@
-import { ringFormationExcessMs, suspicionTimeoutOf } from '@nyx/crm/configuration';
+import { ringFormationExcessMs, suspicionTimeoutOf } from '@nyx/config';
 import { TIMING_PROFILES, type TimingView } from '@nyx/membership';
 import { expect, test } from 'vitest';
 import { effectiveTiming } from './local-configuration.ts';

@@ -13,7 +13,7 @@ import {
   nodeOfHost,
   readConfiguration,
   settingsOfNode,
-} from '@nyx/crm/configuration';
+} from '@nyx/config';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
 import { isNyxError, type Log, NyxError } from '@nyx/foundation';

@@ -1,4 +1,4 @@
-import type { ClusterCommand, StatusView } from '@nyx/crm/contract';
+import type { ClusterCommand, StatusView } from '@nyx/contract';
 import { NyxError, silentLog } from '@nyx/foundation';
 import { describe, expect, test } from 'vitest';
 import { leaveOnStop } from './manager-leave.ts';

@@ -3,7 +3,7 @@
  * shutdown or an upgrade, so it cannot be refused. If it will cause an outage, logged-in users are warned.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ClusterService, StatusView } from '@nyx/crm/contract';
+import type { ClusterService, StatusView } from '@nyx/contract';
 import { isNyxError, type Log } from '@nyx/foundation';
 
 /** How long to wait for this node to catch up with the cluster state. That normally takes a few seconds. */

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type LocalSettings, localPartOf, nodeOfHost, readConfiguration } from '@nyx/crm/configuration';
+import { type LocalSettings, localPartOf, nodeOfHost, readConfiguration } from '@nyx/config';
 import { RUNNING_NODE_VARIABLE, resolveLinks, rewriteConfigurationFile, thisHost } from '@nyx/doctor/this-host';
 import { type Log, NyxError } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';

@@ -1,9 +1,9 @@
 /** Keeps this node's agent logs in files, and offers them to all nodes for `nyxctl logs`. */
 import { join } from 'node:path';
 import type { AgentLogLine } from '@nyx/agents';
+import { withoutNumber } from '@nyx/config';
+import { mergeLogParts, type ResourceLogLine, ResourceLogPart, ResourceLogQuestion } from '@nyx/contract';
 import { readResourceLog } from '@nyx/crm';
-import { withoutNumber } from '@nyx/crm/configuration';
-import { mergeLogParts, type ResourceLogLine, ResourceLogPart, ResourceLogQuestion } from '@nyx/crm/contract';
 import { GroupSurvey } from '@nyx/doctor';
 import { type Log, within } from '@nyx/foundation';
 import { RotatingFile } from '@nyx/foundation/files';

@@ -1,6 +1,6 @@
 /** Main function of the ring process: starts the ring and the manager, notifies systemd, and handles shutdown. */
 import { join } from 'node:path';
-import { type LocalSettings, pauseAllowanceMs } from '@nyx/crm/configuration';
+import { type LocalSettings, pauseAllowanceMs } from '@nyx/config';
 import type { Log } from '@nyx/foundation';
 import { type RingOptions, type SupervisionReport, startRing, type WatchdogHost } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';

@@ -1,7 +1,7 @@
 /** Tests each kind of finding by changing one fact in an otherwise healthy two-host cluster. */
 
 import { readFileSync } from 'node:fs';
-import { readConfiguration } from '@nyx/crm/configuration';
+import { readConfiguration } from '@nyx/config';
 import { translated } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { describe, expect, it, test } from 'vitest';

@@ -1,6 +1,6 @@
-import { readConfiguration } from '@nyx/crm/configuration';
+import { readConfiguration } from '@nyx/config';
+import { Redactor } from '@nyx/config/redactor';
 import { assumedModel } from '@nyx/crm/planning';
-import { Redactor } from '@nyx/crm/redactor';
 import { type ClusterModel, schedule } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
 import { parseSavedState, savedState } from './saved-state.ts';

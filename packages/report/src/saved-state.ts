@@ -1,6 +1,6 @@
 /** The saved state of a report: the scheduler's input without secrets. */
 
-import { mapStrings, type Redactor } from '@nyx/crm/redactor';
+import { mapStrings, type Redactor } from '@nyx/config/redactor';
 import { type ClusterModel, withMaskedDigests } from '@nyx/scheduler';
 
 export const STATE_FILE = 'state.json';

@@ -1,5 +1,5 @@
 /** Writes the first file of a report: the missing data, the main events, and the records of all nodes in order of time. */
-import type { JournalKind } from '@nyx/crm/contract';
+import type { JournalKind } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import { byRecordTime } from './log-sources.ts';
 import { isInRange, type LogRecord, type NodePart, type TimeRange } from './part.ts';

@@ -1,7 +1,7 @@
 description: With two nodes, a resource that requires only quorum starts before its lost node is fenced.
 caught-by: --script packages/simulator/test/clusters/requires-quorum-with-two-nodes.txt
 edits:
-  - file: packages/crm/src/configuration/requirements.ts
+  - file: packages/config/src/model/requirements.ts
     find: |
       quorum.twoNode && !configuration.witness && requires === 'quorum'
     replace: |

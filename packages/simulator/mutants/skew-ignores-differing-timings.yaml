@@ -1,7 +1,7 @@
 description: The fencing delay does not allow for a peer with a longer suspicion timeout.
 caught-by: --script packages/simulator/test/clusters/partition-while-timings-differ.txt
 edits:
-  - file: packages/crm/src/configuration/ring-timing.ts
+  - file: packages/config/src/model/ring-timing.ts
     find: |
       Math.max(...timeouts) - Math.min(...timeouts)
     replace: |

@@ -1,7 +1,7 @@
 description: If a resource requires unfencing and no device unfences, no resource is probed or started.
 caught-by: --script packages/simulator/test/clusters/requires-unfencing-without-a-device.txt
 edits:
-  - file: packages/crm/src/configuration/requirements.ts
+  - file: packages/config/src/model/requirements.ts
     find: |
       if (requires === 'unfencing') return byDefault;
     replace: |

@@ -1,7 +1,7 @@
 description: A local file system that requires nothing does not wait for fencing.
 caught-by: --script packages/simulator/test/clusters/requires-ignored-on-data.txt
 edits:
-  - file: packages/crm/src/configuration/requirements.ts
+  - file: packages/config/src/model/requirements.ts
     find: |
       unsafe.has(primitive)
     replace: |

@@ -1,7 +1,7 @@
 description: An operator can acknowledge an outage.
 caught-by: --script packages/simulator/test/clusters/verdict-follows-the-world.txt
 edits:
-  - file: packages/crm/src/status/verdict/problem.ts
+  - file: packages/contract/src/problems.ts
     find: |
       isTolerable && nextStep !== null &&
     replace: |

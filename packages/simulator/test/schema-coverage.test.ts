@@ -1,5 +1,5 @@
 /** Tests that the random clusters use every key of the configuration schema, except those that are listed with a reason. */
-import { readNewConfiguration } from '@nyx/crm/configuration';
+import { readNewConfiguration } from '@nyx/config';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { makeManagedScenario } from '../src/managed/scenario/managed-scenario.ts';

@@ -10,22 +10,25 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   scheduler: ['@nyx/foundation'],
   agents: ['@nyx/foundation*'],
   witness: ['@nyx/foundation*'],
-  crm: ['@nyx/foundation*', '@nyx/scheduler*', '@nyx/membership/client'],
-  api: ['@nyx/foundation*', '@nyx/crm/contract', '@nyx/crm/verdict'],
+  contract: ['@nyx/foundation'],
+  config: ['@nyx/foundation*', '@nyx/scheduler/rules'],
+  crm: ['@nyx/foundation*', '@nyx/config*', '@nyx/contract*', '@nyx/scheduler*', '@nyx/membership/client'],
+  import: ['@nyx/foundation', '@nyx/config', '@nyx/crm/planning', '@nyx/scheduler'],
+  api: ['@nyx/foundation*', '@nyx/contract', '@nyx/contract/problems'],
   doctor: [
     '@nyx/witness',
     '@nyx/foundation*',
     '@nyx/agents/contract',
-    '@nyx/crm/configuration',
-    '@nyx/crm/contract',
+    '@nyx/config',
+    '@nyx/contract',
     '@nyx/membership/client',
     '@nyx/membership/key-file',
   ],
   report: [
     '@nyx/foundation*',
     '@nyx/api/client',
-    '@nyx/crm/contract',
-    '@nyx/crm/redactor',
+    '@nyx/contract',
+    '@nyx/config/redactor',
     '@nyx/crm/stored-cluster',
     '@nyx/membership/client',
     '@nyx/scheduler',
@@ -39,14 +42,14 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     // `nyxctl` imports these for commands that work without a cluster: generating a key, validating a file, planning
     // from a file.
     '@nyx/membership/key-file',
-    '@nyx/crm/configuration',
-    '@nyx/crm/contract',
-    '@nyx/crm/editing',
-    '@nyx/crm/import',
-    '@nyx/crm/joining',
+    '@nyx/config',
+    '@nyx/contract',
+    '@nyx/config/editing',
+    '@nyx/import',
+    '@nyx/config/joining',
     '@nyx/crm/planning',
-    '@nyx/crm/redactor',
-    '@nyx/crm/verdict',
+    '@nyx/config/redactor',
+    '@nyx/contract/problems',
     '@nyx/scheduler',
     // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',
@@ -61,6 +64,8 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/membership*',
     '@nyx/scheduler',
     '@nyx/agents',
+    '@nyx/config*',
+    '@nyx/contract*',
     '@nyx/crm*',
     '@nyx/doctor*',
     '@nyx/report/collector',
@@ -70,7 +75,14 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/api/listener',
     '@nyx/witness*',
   ],
-  simulator: ['@nyx/foundation', '@nyx/membership/core/*', '@nyx/scheduler', '@nyx/crm*'],
+  simulator: [
+    '@nyx/foundation',
+    '@nyx/membership/core/*',
+    '@nyx/scheduler',
+    '@nyx/config',
+    '@nyx/contract',
+    '@nyx/crm*',
+  ],
 };
 
 /** Modules that a package may use in type-only imports, which run no code. */
@@ -78,10 +90,13 @@ const TYPES_TOO: Readonly<Record<string, readonly string[]>> = {
   // The cluster manager needs the types of agent requests and results, and the type of the membership settings, which
   // are part of the configuration.
   crm: ['@nyx/agents/contract', '@nyx/membership'],
+  contract: ['@nyx/membership/client', '@nyx/scheduler'],
+  config: ['@nyx/contract', '@nyx/membership', '@nyx/scheduler'],
+  import: ['@nyx/contract'],
   simulator: ['@nyx/membership'],
   report: ['@nyx/membership'],
   // The web console imports only the types of API responses, so no API code is bundled into it.
-  console: ['@nyx/crm/contract', '@nyx/api/client'],
+  console: ['@nyx/contract', '@nyx/api/client'],
 };
 
 const HISTORY_CHECKER = /^packages\/simulator\/src\/history\//;

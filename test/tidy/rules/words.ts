@@ -25,7 +25,7 @@ const FORBIDDEN_WORDS: Readonly<Record<string, string>> = {
 const FOREIGN_NAMES: readonly RegExp[] = [
   /^packages\/scheduler\/src\/cib\//,
   /^packages\/agents\/src\/core\/ocf-/,
-  /^packages\/crm\/src\/import\//,
+  /^packages\/import\/src\//,
 ];
 
 /** Operating system terms that are allowed although they contain a forbidden word. */

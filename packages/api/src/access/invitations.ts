@@ -3,7 +3,7 @@
  * host to use an invitation may use it again, so that an interrupted join can be resumed.
  */
 import { createHmac } from 'node:crypto';
-import type { ClusterService, JoiningNode, NodeFiles, StoredInvitation } from '@nyx/crm/contract';
+import type { ClusterService, JoiningNode, NodeFiles, StoredInvitation } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { INVITATION_SECRET_BYTES } from '../invitation.ts';
 import { digestOfSecret } from '../io/list-file.ts';

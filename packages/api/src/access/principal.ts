@@ -1,5 +1,5 @@
 /** The identity behind an API request. The manager derives it from the request's credential alone. */
-import type { Requester, UserRole } from '@nyx/crm/contract';
+import type { Requester, UserRole } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 
 export interface Principal {

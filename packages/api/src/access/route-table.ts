@@ -5,7 +5,7 @@
  * that runs, read a secret, or override fencing and quorum. Every other route needs an administrator.
  */
 
-import { hasRole, type UserRole } from '@nyx/crm/contract';
+import { hasRole, type UserRole } from '@nyx/contract';
 import { assert, NyxError, t } from '@nyx/foundation';
 import { describePrincipal, type Principal } from './principal.ts';
 import { PUBLIC_ROUTES } from './public-routes.ts';

@@ -5,7 +5,7 @@
  * the other managers. Every node stores the public keys, so a session survives a restart and the loss of its node.
  */
 import { createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
-import type { ClusterService } from '@nyx/crm/contract';
+import type { ClusterService } from '@nyx/contract';
 import type { Log } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';

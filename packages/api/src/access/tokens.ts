@@ -1,5 +1,5 @@
 /** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
-import { type ClusterService, hasRole, type StoredToken, type UserRole } from '@nyx/crm/contract';
+import { type ClusterService, hasRole, type StoredToken, type UserRole } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { digestOfSecret } from '../io/list-file.ts';
 import type { Sessions } from '../io/sessions.ts';

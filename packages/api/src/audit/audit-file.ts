@@ -1,6 +1,6 @@
 /** The files of the audit trail, which the manager shares with `nyxctl`: one JSON record on each line. */
 import { join } from 'node:path';
-import type { AuditRecord } from '@nyx/crm/contract';
+import type { AuditRecord } from '@nyx/contract';
 import { RotatingFile } from '@nyx/foundation/files';
 
 /**

@@ -1,5 +1,5 @@
 /** Selects the parts of a request and its response that an audit record may contain. */
-import type { ClusterService } from '@nyx/crm/contract';
+import type { ClusterService } from '@nyx/contract';
 import type { FastifyRequest } from 'fastify';
 
 /** Fields of the path and the body. No other field is recorded, so a new route cannot leak a secret by default. */

@@ -1,5 +1,5 @@
 /** Makes the audit records of all API requests. A new route is recorded without code of its own. */
-import { type ClusterService, hasRole, type LocalAction } from '@nyx/crm/contract';
+import { type ClusterService, hasRole, type LocalAction } from '@nyx/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { Authenticator, Principal } from '../access/principal.ts';
 import type { AuditClass } from './audit-file.ts';

@@ -1,6 +1,6 @@
 /** This node's audit trail: writes each record to a file and to the log, and answers queries. See decision 0067. */
 import { randomBytes } from 'node:crypto';
-import type { AuditQuery, AuditRecord, NodeAuditRecords, Warning } from '@nyx/crm/contract';
+import type { AuditQuery, AuditRecord, NodeAuditRecords, Warning } from '@nyx/contract';
 import { type Log, NyxError, printable, t, type WallClock, within } from '@nyx/foundation';
 import { AUDIT_CLASSES, type AuditClass, AuditFile } from './audit-file.ts';
 import { isFailure, newestOf, readRecords, selection } from './read-records.ts';

@@ -1,5 +1,5 @@
 /** Reads, filters and merges audit records. */
-import { type AuditQuery, AuditRecord, type NodeAuditRecords } from '@nyx/crm/contract';
+import { type AuditQuery, AuditRecord, type NodeAuditRecords } from '@nyx/contract';
 import { readRotatedJson } from '@nyx/foundation/files';
 import { Compile } from 'typebox/compile';
 

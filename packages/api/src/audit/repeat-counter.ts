@@ -1,5 +1,5 @@
 /** Aggregates the audit records that a client can cause at will: the first is written at once, and the rest are counted. */
-import type { AuditRecord } from '@nyx/crm/contract';
+import type { AuditRecord } from '@nyx/contract';
 
 const SEVERAL = '*';
 

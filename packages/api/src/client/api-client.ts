@@ -42,7 +42,7 @@ import type {
   WhatIfAnswer,
   WhyAnswer,
   WhyNotAnswer,
-} from '@nyx/crm/contract';
+} from '@nyx/contract';
 import type {
   CertificateView,
   ChangeReport,

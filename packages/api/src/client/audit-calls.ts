@@ -1,5 +1,5 @@
 /** The client's calls for the audit trail. */
-import type { AuditListing, AuditQuery, LocalAction } from '@nyx/crm/contract';
+import type { AuditListing, AuditQuery, LocalAction } from '@nyx/contract';
 import { askAllNodes } from './ask-all-nodes.ts';
 import type { Transport } from './transport.ts';
 

@@ -1,6 +1,6 @@
 /** The registry over REST, with the same interface as in the ring's client library. */
 
-import type { Registry, RegistryEntry } from '@nyx/crm/contract';
+import type { Registry, RegistryEntry } from '@nyx/contract';
 import { messagesOfStream } from './event-stream.ts';
 import type { Transport } from './transport.ts';
 

@@ -7,7 +7,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { Warning } from '@nyx/crm/contract';
+import type { Warning } from '@nyx/contract';
 import { assert, NyxError, t, type WallClock } from '@nyx/foundation';
 import type { CertificateView, KeyAndChain } from '../schemas.ts';
 import { type AuthoritySecret, authoritySerial } from './authority-secret.ts';

@@ -1,6 +1,6 @@
 /** Stores the events of outages in a file on this node, for longer than the event log keeps them. */
 import { isDeepStrictEqual } from 'node:util';
-import { type ClusterHistory, type ClusterQueries, JournalEntry } from '@nyx/crm/contract';
+import { type ClusterHistory, type ClusterQueries, JournalEntry } from '@nyx/contract';
 import type { Log } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { openListFile } from './list-file.ts';

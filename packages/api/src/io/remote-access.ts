@@ -6,7 +6,7 @@ import type { RequestListener } from 'node:http';
 import { isIPv6 } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { Warning } from '@nyx/crm/contract';
+import type { Warning } from '@nyx/contract';
 import { isNyxError, type Log, NyxError, t } from '@nyx/foundation';
 import type { ListenerSettings } from '../listener/control-protocol.ts';
 import type { CertificateView } from '../schemas.ts';

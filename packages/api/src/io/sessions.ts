@@ -3,7 +3,7 @@
  *
  * Sessions are not stored. A session token is self-contained; see `session-token.ts`.
  */
-import type { ClusterService, UserCredentials, UserRole } from '@nyx/crm/contract';
+import type { ClusterService, UserCredentials, UserRole } from '@nyx/contract';
 import { type MonotonicClock, NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { PasswordLimit } from '../access/failure-limits.ts';
 import type { Authenticator, Principal } from '../access/principal.ts';

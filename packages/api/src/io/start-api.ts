@@ -6,7 +6,7 @@
  */
 
 import { basename, dirname, join } from 'node:path';
-import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
+import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/contract';
 import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { Invitations } from '../access/invitations.ts';

@@ -1,5 +1,5 @@
 /** Routes under `audit`: the merged audit trail of all nodes. */
-import { AuditListing, AuditQuery, LocalAction } from '@nyx/crm/contract';
+import { AuditListing, AuditQuery, LocalAction } from '@nyx/contract';
 import { NyxError, t, within } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { newestOf } from '../audit/read-records.ts';

@@ -1,5 +1,5 @@
 /** Routes under `configuration`: get the current configuration and its history; check, preview or apply a new one. */
-import type { ClusterService, ConfigurationChange } from '@nyx/crm/contract';
+import type { ClusterService, ConfigurationChange } from '@nyx/contract';
 import { Type } from 'typebox';
 import { CONFIGURATION_BYTES_MAX } from '../listener/messages.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';

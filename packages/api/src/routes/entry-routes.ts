@@ -1,5 +1,5 @@
 /** Routes under `configuration` that list, compare and draft single entries. They change nothing. */
-import { EditableEntries, EntryDifference, EntryDraftAnswer, EntryDraftRequest } from '@nyx/crm/contract';
+import { EditableEntries, EntryDifference, EntryDraftAnswer, EntryDraftRequest } from '@nyx/contract';
 import { Type } from 'typebox';
 import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

@@ -3,7 +3,7 @@
  * test devices and alerts.
  */
 
-import { StoredSecret } from '@nyx/crm/contract';
+import { StoredSecret } from '@nyx/contract';
 import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';

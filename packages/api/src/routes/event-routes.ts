@@ -1,5 +1,5 @@
 /** `GET events`: the event log, as a resumable stream or as a list. */
-import { type ClusterService, EventFilter, type JournalEntry } from '@nyx/crm/contract';
+import { type ClusterService, EventFilter, type JournalEntry } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';

@@ -1,7 +1,7 @@
 /**
  * `why`, `why-not` and `what-if`: explanations of the scheduler's decisions. They change nothing.
  */
-import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
+import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { Type } from 'typebox';
 import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

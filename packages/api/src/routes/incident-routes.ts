@@ -1,5 +1,5 @@
 /** `GET incidents` and `GET outages`: the event log and the saved outages, grouped from cause to recovery. */
-import { Incident, IncidentDetail, IncidentQuery } from '@nyx/crm/contract';
+import { Incident, IncidentDetail, IncidentQuery } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { checkEventFilter } from '../server/event-filter.ts';

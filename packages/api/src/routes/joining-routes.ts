@@ -1,5 +1,5 @@
 /** `invitations` and `join`: adding a host to the cluster. */
-import { JoiningNode, JoinPreview } from '@nyx/crm/contract';
+import { JoiningNode, JoinPreview } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../invitation.ts';

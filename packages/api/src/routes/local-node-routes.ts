@@ -1,5 +1,5 @@
 /** Routes that act on the local node: leave the cluster and announce a restart. */
-import { RESTART_WITHIN_MAX_MS, RESTART_WITHIN_MIN_MS } from '@nyx/crm/contract';
+import { RESTART_WITHIN_MAX_MS, RESTART_WITHIN_MIN_MS } from '@nyx/contract';
 import { Type } from 'typebox';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand, optionalBody, StopServices } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

@@ -1,5 +1,5 @@
 /** The route that merges a resource's agent logs from all nodes. */
-import { mergeLogParts, ResourceLogListing, ResourceLogQuery } from '@nyx/crm/contract';
+import { mergeLogParts, ResourceLogListing, ResourceLogQuery } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { limitPerCaller } from '../server/caller-limit.ts';

@@ -1,5 +1,5 @@
 /** Routes under `nodes`: list nodes, put them in or out of standby, and fence them. */
-import type { ClusterService } from '@nyx/crm/contract';
+import type { ClusterService } from '@nyx/contract';
 import { Type } from 'typebox';
 import {
   ChangeQuery,

@@ -1,6 +1,6 @@
 /** Routes under `registry`. They forward each request to the ring process, which validates keys and values. */
 
-import type { RegistryType, RegistryWatch } from '@nyx/crm/contract';
+import type { RegistryType, RegistryWatch } from '@nyx/contract';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 import { Changed } from '../schemas.ts';

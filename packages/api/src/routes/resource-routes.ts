@@ -1,5 +1,5 @@
 /** Routes under `resources`: list, show, move, stop, start, restart and clean up resources. */
-import { type ClusterService, type JournalEntry, ResourceDetails } from '@nyx/crm/contract';
+import { type ClusterService, type JournalEntry, ResourceDetails } from '@nyx/contract';
 import { isNyxError, NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { arrivalsOf } from '../arrivals.ts';

@@ -1,5 +1,5 @@
 /** Routes at the well-known root paths: the health check, metrics and the OpenAPI document. */
-import { NodeState, ResourceState } from '@nyx/crm/contract';
+import { NodeState, ResourceState } from '@nyx/contract';
 import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { CALLER_PATH, type Caller } from '../listener/messages.ts';

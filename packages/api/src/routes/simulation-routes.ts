@@ -1,5 +1,5 @@
 /** `simulate` and `plan`: dry runs. They change nothing. */
-import { CommandPlan, CommandRefusals, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/crm/contract';
+import { CommandPlan, CommandRefusals, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/contract';
 import { Type } from 'typebox';
 import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

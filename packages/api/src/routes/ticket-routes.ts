@@ -1,5 +1,5 @@
 /** `tickets`: in a multi-site cluster, a ticket allows the resources that depend on it to run at one site. */
-import { TicketState } from '@nyx/crm/contract';
+import { TicketState } from '@nyx/contract';
 import { Type } from 'typebox';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

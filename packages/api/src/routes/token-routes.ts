@@ -1,6 +1,6 @@
 /** Routes under `tokens`: manage the tokens for remote access to the API. */
 
-import { UserRole } from '@nyx/crm/contract';
+import { UserRole } from '@nyx/contract';
 import { formatDuration, NyxError, parseDurationMs, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { ChangeReport, TokenName, UserName } from '../schemas.ts';

@@ -1,5 +1,5 @@
 /** Routes under `users`: manage the users who can sign in on any node. */
-import { type ClusterCommand, type User, type UserCredentials, UserRole } from '@nyx/crm/contract';
+import { type ClusterCommand, type User, type UserCredentials, UserRole } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';

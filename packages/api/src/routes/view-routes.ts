@@ -3,7 +3,7 @@
  * are queried on every known address, including the service network, so they stay visible when the cluster links are
  * down. `GET addresses` lists those addresses.
  */
-import type { NodeStatus } from '@nyx/crm/contract';
+import type { NodeStatus } from '@nyx/contract';
 import { shared, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { createApiClient } from '../client/index.ts';

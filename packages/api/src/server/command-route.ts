@@ -2,7 +2,7 @@
  * Code shared by all routes that make changes: the query parameters for waiting, command submission, the response, and
  * checks that a named node or resource exists.
  */
-import type { ClusterCommand, ClusterService } from '@nyx/crm/contract';
+import type { ClusterCommand, ClusterService } from '@nyx/contract';
 import { formatDuration, joinSentences, NyxError, nearestWord, parseDurationMs, t } from '@nyx/foundation';
 import type { FastifyReply } from 'fastify';
 import { type Static, Type } from 'typebox';

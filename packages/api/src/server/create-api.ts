@@ -5,7 +5,7 @@
 
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
-import * as contract from '@nyx/crm/contract';
+import * as contract from '@nyx/contract';
 import { joinSentences, type Log, NyxError, nearestWord, t } from '@nyx/foundation';
 import { translatedResponse } from '@nyx/foundation/language';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';

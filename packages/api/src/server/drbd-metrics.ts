@@ -1,5 +1,5 @@
 /** Metrics for this host's DRBD volumes, with the names and labels of `ha_cluster_exporter`. */
-import type { ReplicatedVolume, ReplicationCounters } from '@nyx/crm/contract';
+import type { ReplicatedVolume, ReplicationCounters } from '@nyx/contract';
 import { family, type Labels, type Sample } from './metrics-text.ts';
 
 /** For each volume counter: DRBD's name, the exporter's name and the help text. */

@@ -1,5 +1,5 @@
 /** Validates the filters of events and incidents, so that a typing mistake does not look like a quiet history. */
-import type { ClusterHistory, EventFilter } from '@nyx/crm/contract';
+import type { ClusterHistory, EventFilter } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { refuseUnknown } from './command-route.ts';
 

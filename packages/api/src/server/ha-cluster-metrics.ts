@@ -6,7 +6,7 @@
  * Values that Nyx does not know are omitted and never invented, because operators investigate a missing value but trust
  * a wrong one.
  */
-import type { MonitoringView, NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { MonitoringView, NodeStatus, ResourceStatus, StatusView } from '@nyx/contract';
 import { family, gauge, type Sample } from './metrics-text.ts';
 
 /** Scores and counts at or above this value are infinite, like Pacemaker's INFINITY. */

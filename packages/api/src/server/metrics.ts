@@ -13,8 +13,8 @@ import {
   type ServiceStatus,
   type StatusView,
   WitnessStatus,
-} from '@nyx/crm/contract';
-import { PROBLEM_KINDS } from '@nyx/crm/verdict';
+} from '@nyx/contract';
+import { PROBLEM_KINDS } from '@nyx/contract/problems';
 import { drbdMetrics } from './drbd-metrics.ts';
 import { haClusterMetrics } from './ha-cluster-metrics.ts';
 import { family, gauge, type Sample } from './metrics-text.ts';

@@ -4,7 +4,7 @@
  * Responses are not searched for the secrets themselves. Many responses repeat a part of the request, so a viewer could
  * send guesses and see which one is redacted. Agent output is redacted earlier, before it enters the cluster state.
  */
-import type { ClusterService } from '@nyx/crm/contract';
+import type { ClusterService } from '@nyx/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 
 /** A digest as a JSON field, and abbreviated in the reason why a node was refused or in the name of a diverged file. */

@@ -13,8 +13,8 @@ import type {
   ResourceLogQuestion,
   StatusView,
   Warning,
-} from '@nyx/crm/contract';
-import { withLocalWarnings } from '@nyx/crm/verdict';
+} from '@nyx/contract';
+import { withLocalWarnings } from '@nyx/contract/problems';
 import type { MonotonicClock } from '@nyx/foundation';
 import type { Invitations } from '../access/invitations.ts';
 import type { Tokens } from '../access/tokens.ts';

@@ -1,5 +1,5 @@
 /** Submits the changes that users make to their own credentials. Each is written to the disks of all nodes. */
-import type { ClusterCommand } from '@nyx/crm/contract';
+import type { ClusterCommand } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { rateLimit } from './rate-limit.ts';
 import type { RouteOptions } from './route-options.ts';

@@ -1,5 +1,5 @@
 /** Completes a `what-if` prediction with the services and the known failover problems in the cluster's status. */
-import type { StatusView, WhatIfAnswer } from '@nyx/crm/contract';
+import type { StatusView, WhatIfAnswer } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 
 type Placement = WhatIfAnswer['placements'][number];

@@ -1,4 +1,4 @@
-import type { LinkStatus } from '@nyx/crm/contract';
+import type { LinkStatus } from '@nyx/contract';
 import { expect, it } from 'vitest';
 import { LinkTrends, withSample } from './trends.ts';
 

@@ -2,7 +2,7 @@
  * Samples of the cluster and of this node's links over the last hour, for the console's charts. Longer history belongs
  * in a metrics system.
  */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import type { ClusterSample, LinkTrend } from '../schemas.ts';
 
 export const SAMPLE_EVERY_MS = 10_000;

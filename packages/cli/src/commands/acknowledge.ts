@@ -1,6 +1,6 @@
 /** `ack` and `unack`: accept a known warning, so that the cluster can be healthy despite it. */
 import type { CommandAnswer } from '@nyx/api/client';
-import type { HealthProblem } from '@nyx/crm/contract';
+import type { HealthProblem } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';

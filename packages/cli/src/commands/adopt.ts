@@ -37,7 +37,7 @@ const refusal = (obstacles: readonly string[]): NyxError =>
 
 /** True if Nyx manages at least one resource under this configuration, which is expected to be valid. */
 async function manages(document: string): Promise<boolean> {
-  const { managesSomething, readConfiguration } = await import('@nyx/crm/configuration');
+  const { managesSomething, readConfiguration } = await import('@nyx/config');
   const read = readConfiguration(document, ORIGIN);
   return !read.ok || managesSomething(read.configuration);
 }
@@ -53,7 +53,7 @@ async function obstaclesTo(
 ): Promise<readonly string[]> {
   const { outcome } = await api.cleanup(null, null, { timeoutMs });
   if (outcome?.settled !== true) return ['Nyx did not finish probing all resources in time'];
-  const { handOverObstacles } = await import('@nyx/crm/import');
+  const { handOverObstacles } = await import('@nyx/import');
   const status = await api.status();
   return handOverObstacles({ to, cib: await readRunningCib(), document, status, nowMs: Date.now() });
 }
@@ -68,7 +68,7 @@ const unlessInterrupted = <Value>({ context: { signal } }: HandOver, work: Promi
   });
 
 async function suspendPacemaker(handOver: HandOver): Promise<void> {
-  const { isInMaintenance } = await import('@nyx/crm/import');
+  const { isInMaintenance } = await import('@nyx/import');
   await setMaintenanceMode('true');
   await unlessInterrupted(handOver, untilIdle(handOver.timeoutMs));
   if (!isInMaintenance(await readRunningCib(), Date.now())) {
@@ -128,7 +128,7 @@ async function letNyxBegin(handOver: HandOver, document: string): Promise<Comman
 async function takeOver(handOver: HandOver): Promise<ExitCode> {
   const { context, api } = handOver;
   const { terminal, program } = context;
-  const { hostNamesToImport, importObstacles, withManagement } = await import('@nyx/crm/import');
+  const { hostNamesToImport, importObstacles, withManagement } = await import('@nyx/import');
   const { document } = await api.configuration();
   if (await manages(document)) throw refusal(['Nyx is already managing resources']);
   const [cib, corosync] = [await readRunningCib(), readInputFile(COROSYNC_CONF)];
@@ -151,7 +151,7 @@ async function takeOver(handOver: HandOver): Promise<ExitCode> {
 async function giveBack(handOver: HandOver): Promise<ExitCode> {
   const { context, api, timeoutMs } = handOver;
   const { terminal } = context;
-  const { withManagement } = await import('@nyx/crm/import');
+  const { withManagement } = await import('@nyx/import');
   const { document } = await api.configuration();
   if (!(await manages(document))) throw refusal(['Nyx is not managing any resources']);
   const observeOnly = withManagement(document, false);

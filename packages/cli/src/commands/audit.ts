@@ -1,5 +1,5 @@
 /** `audit`: prints the merged audit trail of all nodes. */
-import type { AuditQuery, AuditRecord } from '@nyx/crm/contract';
+import type { AuditQuery, AuditRecord } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';

@@ -4,14 +4,8 @@
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import {
-  nodeOfHost,
-  readConfiguration,
-  replicatedDisks,
-  SECRETS_DIRECTORY,
-  secretsNamed,
-} from '@nyx/crm/configuration';
-import type { StatusView } from '@nyx/crm/contract';
+import { nodeOfHost, readConfiguration, replicatedDisks, SECRETS_DIRECTORY, secretsNamed } from '@nyx/config';
+import type { StatusView } from '@nyx/contract';
 import { thisHost } from '@nyx/doctor/this-host';
 import { isNyxError, listed, NyxError, type NyxErrorCode, printable } from '@nyx/foundation';
 import { isOwnFile, replaceFile } from '@nyx/foundation/files';

@@ -1,8 +1,8 @@
 /** `config plan` and `config apply`: preview and apply a configuration file. */
 
 import { resolve } from 'node:path';
-import { splitVersionComment } from '@nyx/crm/configuration';
-import type { ConfigurationChange } from '@nyx/crm/contract';
+import { splitVersionComment } from '@nyx/config';
+import type { ConfigurationChange } from '@nyx/contract';
 import { rewriteConfigurationFile } from '@nyx/doctor/this-host';
 import type { Command, CommandContext } from '../command.ts';
 import { CONFIGURATION_FILE } from '../configuration-file.ts';

@@ -1,5 +1,5 @@
-import { withVersion } from '@nyx/crm/configuration';
-import type { ConfigurationCheck } from '@nyx/crm/contract';
+import { withVersion } from '@nyx/config';
+import type { ConfigurationCheck } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
@@ -49,7 +49,7 @@ async function checkBest(
   origin: string,
 ): Promise<Checked> {
   if (options.has('document-only')) {
-    const { checkDocument } = await import('@nyx/crm/configuration');
+    const { checkDocument } = await import('@nyx/config');
     const leftOut = 'agents and files on this host were not checked';
     return { check: checkDocument(document, origin, {}), leftOut, next: null };
   }
@@ -115,7 +115,7 @@ export const configSchema: Command = {
   ],
   examples: ['nyxctl config schema > nyx.schema.json'],
   async run(context) {
-    const { editorSchema } = await import('@nyx/crm/configuration');
+    const { editorSchema } = await import('@nyx/config');
     const schema = editorSchema();
     context.result(schema);
     context.terminal.print(JSON.stringify(schema, null, 2));

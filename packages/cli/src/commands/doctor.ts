@@ -5,7 +5,7 @@
  * nyxctl runs the same checks on this host only.
  */
 import { existsSync } from 'node:fs';
-import type { Examination } from '@nyx/crm/contract';
+import type { Examination } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';

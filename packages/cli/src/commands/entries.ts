@@ -3,9 +3,9 @@
  * as edits of the configuration file that preserve its comments and order. Like `config apply`, each command shows the
  * plan, asks for confirmation and submits the whole document.
  */
-import { SETTINGS } from '@nyx/crm/configuration';
-import type { EntryChange, NamedEntryChange } from '@nyx/crm/contract';
-import { applyEntryChange, constraintWords, type Noun, originOfChange } from '@nyx/crm/editing';
+import { SETTINGS } from '@nyx/config';
+import { applyEntryChange, constraintWords, type Noun, originOfChange } from '@nyx/config/editing';
+import type { EntryChange, NamedEntryChange } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';

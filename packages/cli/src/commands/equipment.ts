@@ -2,7 +2,7 @@
  * `agents`, `attributes`, `fence test` and `alert test`: list agents and node attributes, and test fence devices and
  * alerts.
  */
-import type { TestReport } from '@nyx/crm/contract';
+import type { TestReport } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';

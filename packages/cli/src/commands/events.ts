@@ -1,6 +1,6 @@
 /** `events`: prints the event log with each event's cause, either once or continuously. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { EventFilter, JournalEntry } from '@nyx/crm/contract';
+import type { EventFilter, JournalEntry } from '@nyx/contract';
 import { isNyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';

@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
-import type { JournalEntry, StatusView } from '@nyx/crm/contract';
+import type { JournalEntry, StatusView } from '@nyx/contract';
 import { listed, NyxError, printable, t } from '@nyx/foundation';
 import {
   SERVICE_ADDRESS_WORDS,
@@ -137,7 +137,7 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
     if (!(await serviceResponds(url))) throw refusal(`${given} is not responding, so the downtime cannot be measured`);
     return url;
   }
-  const { floatingAddresses, readConfiguration } = await import('@nyx/crm/configuration');
+  const { floatingAddresses, readConfiguration } = await import('@nyx/config');
   const read = readConfiguration((await api.configuration()).document, 'the current configuration');
   if (!read.ok) return null;
   for (const { address } of read.configuration.clients) {

@@ -5,10 +5,10 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ImportedCluster } from '@nyx/crm/import';
 import { resolveHostNames } from '@nyx/doctor/this-host';
 import { NyxError } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
+import type { ImportedCluster } from '@nyx/import';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { COROSYNC_CONF, outputOf, readRunningCib } from '../host-pacemaker.ts';
@@ -98,7 +98,7 @@ export const importCommand: Command = {
         `${join(directory, 'nyx.yaml')} already exists. Choose another directory with --out.`,
       );
     }
-    const { hostNamesToImport, importCluster } = await import('@nyx/crm/import');
+    const { hostNamesToImport, importCluster } = await import('@nyx/import');
     const source = await readSource(named, options);
     const imported = importCluster({
       ...source,

@@ -78,7 +78,7 @@ async function ownAddress(context: Parameters<Command['run']>[0]): Promise<strin
   const { nodes, seenBy } = await context.api().status();
   const [link] = nodes.flatMap(({ links }) => links);
   if (link) return link.localAddress;
-  const { readValue } = await import('@nyx/crm/configuration');
+  const { readValue } = await import('@nyx/config');
   const { document } = await context.api().configuration();
   const written = readValue(document) as { nodes?: Record<string, { links?: readonly string[] }> } | undefined;
   const links = written?.nodes?.[seenBy]?.links ?? [];

@@ -2,8 +2,8 @@
 
 import { isIPv6 } from 'node:net';
 import { createApiClient, type Invitation, parseInvitation } from '@nyx/api/client';
-import { readConfiguration } from '@nyx/crm/configuration';
-import type { NodeFiles, NodeStatus, StatusView } from '@nyx/crm/contract';
+import { readConfiguration } from '@nyx/config';
+import type { NodeFiles, NodeStatus, StatusView } from '@nyx/contract';
 import { isNyxError, listed, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';

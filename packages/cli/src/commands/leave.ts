@@ -1,7 +1,7 @@
 /** `leave`: shuts this node down gracefully. The systemd unit runs it to stop nyxd. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { isNyxError, listed, NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, printMoves, STOP_SERVICES, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';

@@ -1,6 +1,7 @@
 /** `resource list`, `resource show`, `node list` and `fence list`. Secrets are masked, also for administrators. */
-import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
-import { flowText, isTree } from '@nyx/crm/editing';
+
+import { flowText, isTree } from '@nyx/config/editing';
+import type { ResourceStatus, StatusView } from '@nyx/contract';
 import { isNyxError, NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';

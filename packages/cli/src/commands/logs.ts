@@ -1,5 +1,5 @@
 /** `logs`: prints the agent log of a resource, merged from all nodes. */
-import type { ResourceLogListing, ResourceLogQuery } from '@nyx/crm/contract';
+import type { ResourceLogListing, ResourceLogQuery } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';

@@ -4,7 +4,7 @@
  * Requests go through the API. If the local manager is unreachable, they go directly to the ring socket with the same
  * effect, so that a compromised key can be rotated while the manager is down.
  */
-import type { ExpectedVotesReport, RingOperations, RingReport } from '@nyx/crm/contract';
+import type { ExpectedVotesReport, RingOperations, RingReport } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';

@@ -2,7 +2,7 @@
  * `recover`: lets the operator confirm that lost nodes are powered off, so that the cluster continues without them. The
  * output shows the evidence first and the confirming command last.
  */
-import type { Recovery } from '@nyx/crm/contract';
+import type { Recovery } from '@nyx/contract';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';

@@ -1,9 +1,9 @@
 /** `remove`: permanently removes a node that has left the cluster or is powered off. */
 
 import type { CommandAnswer } from '@nyx/api/client';
-import { editDocument } from '@nyx/crm/configuration';
-import type { NodeStatus } from '@nyx/crm/contract';
-import { entriesIn, removal, unknownEntry } from '@nyx/crm/editing';
+import { editDocument } from '@nyx/config';
+import { entriesIn, removal, unknownEntry } from '@nyx/config/editing';
+import type { NodeStatus } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { waitOf } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';

@@ -10,13 +10,7 @@ import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import {
-  type DocumentEdit,
-  editDocument,
-  placedPrimitives,
-  readConfiguration,
-  replicatedDisks,
-} from '@nyx/crm/configuration';
+import { type DocumentEdit, editDocument, placedPrimitives, readConfiguration, replicatedDisks } from '@nyx/config';
 import { assert, NyxError } from '@nyx/foundation';
 import { createDirectories, replaceFile } from '@nyx/foundation/files';
 import type { Command } from '../command.ts';

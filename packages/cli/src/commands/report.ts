@@ -3,7 +3,7 @@
 import { constants } from 'node:fs';
 import { access, lstat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { SECRETS_DIRECTORY } from '@nyx/crm/configuration';
+import { SECRETS_DIRECTORY } from '@nyx/config';
 import { DOCTOR_GROUP } from '@nyx/doctor';
 import { NyxError, within } from '@nyx/foundation';
 import { createFile } from '@nyx/foundation/files';

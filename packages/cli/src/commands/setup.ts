@@ -1,8 +1,8 @@
 /** `setup`: creates a single-node cluster on this host. Other hosts then join it. */
 
 import { existsSync } from 'node:fs';
-import { readConfiguration } from '@nyx/crm/configuration';
-import { initialDocument } from '@nyx/crm/joining';
+import { readConfiguration } from '@nyx/config';
+import { initialDocument } from '@nyx/config/joining';
 import { isIdentifier, listed, NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';

@@ -2,7 +2,7 @@
  * `simulate`: shows the actions that the cluster would take after a hypothetical event. A live cluster is queried
  * through its API. A file is simulated locally with the same scheduler and needs no daemon.
  */
-import type { Simulation, SimulationRequest } from '@nyx/crm/contract';
+import type { Simulation, SimulationRequest } from '@nyx/contract';
 import { ASSUMPTION_OPTIONS, readAssumption, readOutcome } from '../assumption.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';

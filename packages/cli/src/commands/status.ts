@@ -2,7 +2,7 @@
  * `status`: shows the cluster on one screen. If the manager does not respond, shows the ring's view in the same layout
  * and reports that the manager is down.
  */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';

@@ -2,7 +2,7 @@
  * `ticket`: manually grants and revokes tickets, which decide which site of a multi-site setup may run certain
  * resources.
  */
-import type { TicketState } from '@nyx/crm/contract';
+import type { TicketState } from '@nyx/contract';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 

@@ -3,7 +3,7 @@
  * evaluated locally with the same scheduler and needs no daemon.
  */
 import { arrivalsOf } from '@nyx/api/client';
-import type { ResourceArrival, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
+import type { ResourceArrival, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { FILE_OPTIONS, modelOfFile } from '../planned-model.ts';

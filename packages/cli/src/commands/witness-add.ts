@@ -12,7 +12,7 @@ import {
   type WitnessConfiguration,
   type WitnessLocation,
   witnessEntry,
-} from '@nyx/crm/configuration';
+} from '@nyx/config';
 import { prepareWitness } from '@nyx/doctor';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';

@@ -1,5 +1,5 @@
 /** `witness status`, `disarm`, `arm` and `remove`. */
-import { type DocumentEdit, devicesFor } from '@nyx/crm/configuration';
+import { type DocumentEdit, devicesFor } from '@nyx/config';
 import { listed } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';

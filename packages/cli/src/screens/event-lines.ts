@@ -1,6 +1,6 @@
 /** Formats one entry of the event log: its number, time, message, and the number of the event that caused it. */
 
-import type { JournalEntry, JournalKind } from '@nyx/crm/contract';
+import type { JournalEntry, JournalKind } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { ScreenOptions } from './status-screen.ts';
 import { foldLine, hangingText, timeOfDay } from './text.ts';

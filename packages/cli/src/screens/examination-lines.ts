@@ -1,5 +1,5 @@
 /** Formats the output of `doctor`: the findings with their remedies, most severe first, then the checks that passed. */
-import type { Examination, HostFinding } from '@nyx/crm/contract';
+import type { Examination, HostFinding } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { counted, hangingText } from './text.ts';

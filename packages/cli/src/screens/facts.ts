@@ -3,7 +3,7 @@
  * fencing.
  */
 
-import type { StatusView, WitnessStatus } from '@nyx/crm/contract';
+import type { StatusView, WitnessStatus } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Style, Styles } from '../terminal.ts';
 import { hangingText, spokenDuration } from './text.ts';

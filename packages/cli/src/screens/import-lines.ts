@@ -1,5 +1,5 @@
 /** Formats the report of a Pacemaker import, with the blockers first. */
-import type { Finding, ImportedCluster } from '@nyx/crm/import';
+import type { Finding, ImportedCluster } from '@nyx/import';
 import type { Styles } from '../terminal.ts';
 
 const LINES_SHOWN = 12;

@@ -1,6 +1,6 @@
 /** Formats the Nodes section of the status screen, including the links to each node. */
 
-import type { LinkStatus, NodeState, NodeStatus, StatusView } from '@nyx/crm/contract';
+import type { LinkStatus, NodeState, NodeStatus, StatusView } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { counted, hangingText, spokenDuration, spokenRoundTrip, widest } from './text.ts';

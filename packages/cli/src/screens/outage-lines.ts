@@ -1,5 +1,5 @@
 /** Formats the list of outages, and one incident in detail. */
-import type { Incident, IncidentDetail, IncidentOutage } from '@nyx/crm/contract';
+import type { Incident, IncidentDetail, IncidentOutage } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { foldLine, hangingText, localDate, momentNear, spokenDuration, timeOfDay, widest } from './text.ts';

@@ -1,6 +1,6 @@
 /** Describes where a resource is running, and detects a resource that is active on too many nodes. */
 
-import type { ResourceStatus } from '@nyx/crm/contract';
+import type { ResourceStatus } from '@nyx/contract';
 import { listed } from '@nyx/foundation';
 
 /** True if a resource that is not a clone is active on more than one node. */

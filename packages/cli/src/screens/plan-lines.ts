@@ -1,5 +1,5 @@
 /** Formats the plan for a proposed configuration, so that the operator can decide whether to apply it. */
-import type { ConfigurationPlan } from '@nyx/crm/contract';
+import type { ConfigurationPlan } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { counted, hangingText } from './text.ts';

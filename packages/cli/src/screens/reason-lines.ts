@@ -3,7 +3,7 @@
  * command to run.
  */
 
-import type { ResourceArrival, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
+import type { ResourceArrival, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { ActionReason, Because, CandidateReasons, MemberReasons } from '@nyx/scheduler';
 import type { Terminal } from '../terminal.ts';

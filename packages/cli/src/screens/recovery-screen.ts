@@ -2,7 +2,7 @@
  * Formats the output of `recover` without `--confirm`. The evidence comes first, then the risk, and the command last,
  * so that the operator sees both before copying the command.
  */
-import type { Recovery, UnconfirmedNode } from '@nyx/crm/contract';
+import type { Recovery, UnconfirmedNode } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { hangingText, momentNear, widest, wrapText } from './text.ts';

@@ -1,6 +1,6 @@
 /** Tests that the resource list shows a location only if it is known. */
 import { statuses } from '@nyx/api/testing';
-import type { ResourceStatus } from '@nyx/crm/contract';
+import type { ResourceStatus } from '@nyx/contract';
 import { expect, it } from 'vitest';
 import { resourcesLines } from './resource-lines.ts';
 

@@ -1,6 +1,6 @@
 /** Formats the Resources section of the status screen as a tree of groups and their members, in configuration order. */
 
-import type { ResourceState, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { ResourceState, ResourceStatus, StatusView } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { isActiveTwice, placeWords } from './places.ts';

@@ -2,7 +2,7 @@
  * Formats a simulation: the assumptions, the initial status, the planned changes, the executed actions and the final
  * status.
  */
-import type { Simulation, SimulationRequest } from '@nyx/crm/contract';
+import type { Simulation, SimulationRequest } from '@nyx/contract';
 import { assertNever, formatDuration, printable } from '@nyx/foundation';
 import type { Injection, SimulatedAction, SimulatedTransition, SummaryEntry } from '@nyx/scheduler';
 import type { Styles } from '../terminal.ts';

@@ -4,7 +4,7 @@
  */
 
 import { describeOcfExit } from '@nyx/agents/contract';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { factLines } from './facts.ts';

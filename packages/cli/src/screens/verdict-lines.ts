@@ -1,5 +1,5 @@
 /** Displays the manager's verdict, its problems and the services. Nothing here judges the health of the cluster. */
-import type { HealthProblem, HealthSeverity, HealthState, ServiceStatus, StatusView } from '@nyx/crm/contract';
+import type { HealthProblem, HealthSeverity, HealthState, ServiceStatus, StatusView } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { FAIL_COUNT_INFINITY } from './resource-lines.ts';

@@ -1,5 +1,5 @@
 /** The output of `witness status`, which the other `witness` commands also end with. */
-import { isSoftdog, type StatusView } from '@nyx/crm/contract';
+import { isSoftdog, type StatusView } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { hangingText, spokenDuration, widest } from './text.ts';

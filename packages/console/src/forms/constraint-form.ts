@@ -1,5 +1,5 @@
 /** The form of a constraint. Keys and sets of resources that it has no field for are kept as they are. */
-import type { EditableEntries } from '@nyx/crm/contract';
+import type { EditableEntries } from '@nyx/contract';
 import { type Choice, FieldList, type FormContext, type FormModel, plainChoices } from './form-model.ts';
 
 const shown = (value: unknown = ''): string => (typeof value === 'string' ? value : JSON.stringify(value));

@@ -1,5 +1,5 @@
 /** The form of a resource or a fence device. Its change names only the settings that the user has changed. */
-import type { AgentManual, EditableEntry, NamedEntryChange } from '@nyx/crm/contract';
+import type { AgentManual, EditableEntry, NamedEntryChange } from '@nyx/contract';
 import {
   type Choice,
   FieldList,

@@ -1,5 +1,5 @@
 /** Folded lists of all resources, fence devices and constraints. Each entry opens its form. */
-import type { EditableEntries } from '@nyx/crm/contract';
+import type { EditableEntries } from '@nyx/contract';
 import { FormButton } from '../parts/edit-buttons.tsx';
 import { ApiError } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';

@@ -1,5 +1,5 @@
 /** Draws the fields of a form, each with its help and its problems. */
-import type { FieldProblem, InstalledAgents } from '@nyx/crm/contract';
+import type { FieldProblem, InstalledAgents } from '@nyx/contract';
 import { useId, useState } from 'preact/hooks';
 import { ApiError } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';

@@ -6,7 +6,7 @@ import type {
   EntryDraftAnswer,
   FieldProblem,
   StatusView,
-} from '@nyx/crm/contract';
+} from '@nyx/contract';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FormButton, type FormSubject, openForm } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';

@@ -1,5 +1,5 @@
 /** The description of a form. It is computed from the configuration and from what the user has entered so far. */
-import type { AgentManual, EditableEntries, EntryChange, FieldProblem } from '@nyx/crm/contract';
+import type { AgentManual, EditableEntries, EntryChange, FieldProblem } from '@nyx/contract';
 import { printable } from '@nyx/foundation/printable';
 import type { FormWording } from '../texts/forms-english.ts';
 

@@ -6,7 +6,7 @@ import type {
   EntryDifference,
   FieldProblem,
   StoredSecret,
-} from '@nyx/crm/contract';
+} from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { withReason } from '../model/acts.ts';

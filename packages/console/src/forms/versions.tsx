@@ -1,10 +1,5 @@
 /** The configuration history: who changed what and why, and the dialog that restores a version. */
-import type {
-  ConfigurationPlan,
-  ConfigurationRevision,
-  EntryDifference,
-  RevisionWithDocument,
-} from '@nyx/crm/contract';
+import type { ConfigurationPlan, ConfigurationRevision, EntryDifference, RevisionWithDocument } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
 import { Card } from '../parts/card.tsx';

@@ -2,7 +2,7 @@
  * The actions that an operator can take in the console, each with its API request, its dry run and its `nyxctl`
  * command.
  */
-import type { HealthProblem, PlannedCommand, StepAction, UserRole } from '@nyx/crm/contract';
+import type { HealthProblem, PlannedCommand, StepAction, UserRole } from '@nyx/contract';
 import { shellWord } from '@nyx/foundation/printable';
 
 /**

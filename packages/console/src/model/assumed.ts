@@ -1,5 +1,5 @@
 /** Copies the placements of a `what-if` response into a status, so that the prediction is drawn like the real cluster. */
-import type { ResourceStatus, StatusView, WhatIfAnswer } from '@nyx/crm/contract';
+import type { ResourceStatus, StatusView, WhatIfAnswer } from '@nyx/contract';
 
 function placed(resource: ResourceStatus, { after, impact }: WhatIfAnswer['placements'][number]): ResourceStatus {
   const { id, instances } = resource;

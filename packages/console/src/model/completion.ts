@@ -1,5 +1,5 @@
 /** Autocompletion for the configuration editor, based on the JSON schema and on the metadata of the host's agents. */
-import type { AgentManual, InstalledAgents } from '@nyx/crm/contract';
+import type { AgentManual, InstalledAgents } from '@nyx/contract';
 import { type Outline, outlineOf } from './outline.ts';
 
 export interface OfferSchema {

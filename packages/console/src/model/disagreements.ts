@@ -3,7 +3,7 @@
  * all views.
  */
 import type { PeerView } from '@nyx/api/client';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 
 export interface Disagreement {
   readonly subject: string;

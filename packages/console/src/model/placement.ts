@@ -6,7 +6,7 @@ import type {
   ResourceStatus,
   ServiceStatus,
   StatusView,
-} from '@nyx/crm/contract';
+} from '@nyx/contract';
 
 export type Tone = 'good' | 'warn' | 'bad' | 'none';
 

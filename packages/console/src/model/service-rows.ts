@@ -1,5 +1,5 @@
 /** Sorts and searches the rows of the table of services. */
-import type { HealthSeverity, HealthState, ResourceStatus, ServiceStatus, StatusView } from '@nyx/crm/contract';
+import type { HealthSeverity, HealthState, ResourceStatus, ServiceStatus, StatusView } from '@nyx/contract';
 import { presencesOf, type Tone, toneOfHealth } from './placement.ts';
 
 export interface ServiceRow {

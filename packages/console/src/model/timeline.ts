@@ -1,5 +1,5 @@
 /** Lays out the phases of an incident on one linear time axis. */
-import type { IncidentPhase } from '@nyx/crm/contract';
+import type { IncidentPhase } from '@nyx/contract';
 
 /** `start` and `width` are fractions of the axis. */
 interface Bar {

@@ -1,5 +1,5 @@
 /** The buttons for actions. */
-import type { StepAction } from '@nyx/crm/contract';
+import type { StepAction } from '@nyx/contract';
 import { signal } from '@preact/signals';
 import { useId } from 'preact/hooks';
 import { liveStatus } from '../live.ts';

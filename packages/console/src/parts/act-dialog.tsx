@@ -1,5 +1,5 @@
 /** The dialogs that the action buttons open. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { LazyScreen } from '../screens/lazy-screen.tsx';
 import { isRecovering, openAct } from './act-buttons.tsx';
 import { ActQuestion } from './act-question.tsx';

@@ -2,7 +2,7 @@
  * The confirmation dialog for an action, with a preview of its effects or the reason why it would be refused. The most
  * disruptive actions require typing the target's name. Cancel has the initial keyboard focus.
  */
-import type { CommandPlan, CommandRefusals } from '@nyx/crm/contract';
+import type { CommandPlan, CommandRefusals } from '@nyx/contract';
 import { useState } from 'preact/hooks';
 import { type Act, withReason } from '../model/acts.ts';
 import { ApiError, post, send } from '../session.ts';

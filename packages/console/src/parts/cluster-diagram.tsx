@@ -2,7 +2,7 @@
  * Shows where everything runs. A small cluster is a diagram of its nodes with their links and resources. A large one is
  * a table of services next to a list of nodes.
  */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import { CompactHost, Host } from './host.tsx';

@@ -1,5 +1,5 @@
 /** The buttons that open the configuration forms. Only administrators see them. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { signal } from '@preact/signals';
 import { session } from '../session.ts';
 import { texts } from '../texts/index.ts';

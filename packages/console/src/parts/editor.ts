@@ -18,7 +18,7 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
-import type { ConfigurationProblem } from '@nyx/crm/contract';
+import type { ConfigurationProblem } from '@nyx/contract';
 import { type OfferSources, offersAt } from '../model/completion.ts';
 import { get } from '../session.ts';
 import { texts } from '../texts/index.ts';

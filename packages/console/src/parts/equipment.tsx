@@ -1,5 +1,5 @@
 /** The Health screen's cards for fence devices, the witness, alert recipients and host checks. */
-import type { AlertRecipientSummary, Examination, StatusView, TestReport, WitnessStatus } from '@nyx/crm/contract';
+import type { AlertRecipientSummary, Examination, StatusView, TestReport, WitnessStatus } from '@nyx/contract';
 import { useState } from 'preact/hooks';
 import { post, session } from '../session.ts';
 import { texts } from '../texts/index.ts';

@@ -1,5 +1,5 @@
 /** The card of one node: its state, its resources, its links and its fence devices. */
-import type { NodeStatus, StatusView } from '@nyx/crm/contract';
+import type { NodeStatus, StatusView } from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { hasMaintenance, presencesOf, TONE_OF_NODE } from '../model/placement.ts';
 import { panelAddress } from '../place.ts';

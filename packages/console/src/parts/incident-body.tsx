@@ -1,5 +1,5 @@
 /** The content of an opened incident card: the timeline, the steps, and on request every event. */
-import type { Incident, IncidentDetail, IncidentStep } from '@nyx/crm/contract';
+import type { Incident, IncidentDetail, IncidentStep } from '@nyx/contract';
 import { useState } from 'preact/hooks';
 import { nodeMs } from '../live.ts';
 import { timelineOf } from '../model/timeline.ts';

@@ -1,5 +1,5 @@
 /** The card of one incident: its cause and outcome, and when opened its timeline and events. */
-import type { Incident, IncidentQuery } from '@nyx/crm/contract';
+import type { Incident, IncidentQuery } from '@nyx/contract';
 import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { historyVersion, minuteMs } from '../live.ts';

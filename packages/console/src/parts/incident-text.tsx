@@ -1,5 +1,5 @@
 /** The wording and colors that an incident's card and its content share. */
-import type { Incident, IncidentStep } from '@nyx/crm/contract';
+import type { Incident, IncidentStep } from '@nyx/contract';
 import { minuteMs } from '../live.ts';
 import { texts } from '../texts/index.ts';
 import { duration, moment } from '../texts/times.ts';

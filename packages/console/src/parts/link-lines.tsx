@@ -1,5 +1,5 @@
 /** Draws what connects the nodes: the links from the responding node to a peer, and the witness. */
-import type { NodeStatus, StatusView, WitnessStatus } from '@nyx/crm/contract';
+import type { NodeStatus, StatusView, WitnessStatus } from '@nyx/contract';
 import { linkTo } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { roundTripWords } from '../texts/times.ts';

@@ -1,6 +1,6 @@
 /** While quorum or a node is lost, polls the status of the other nodes and shows where their views differ. */
 import type { PeerView } from '@nyx/api/client';
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { disagreementsOf } from '../model/disagreements.ts';
 import { get } from '../session.ts';

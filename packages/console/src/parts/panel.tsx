@@ -2,7 +2,7 @@
  * The side panel for a node or resource: its state and the reasons for it, its recent events, and the available
  * actions.
  */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { ACTS } from '../model/acts.ts';
 import { hasMaintenance } from '../model/placement.ts';

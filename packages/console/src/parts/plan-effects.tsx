@@ -1,5 +1,5 @@
 /** The preview of an action or of a configuration change. */
-import type { CommandPlan } from '@nyx/crm/contract';
+import type { CommandPlan } from '@nyx/contract';
 import { texts } from '../texts/index.ts';
 
 export function PlanEffects({ changes, blocked }: CommandPlan) {

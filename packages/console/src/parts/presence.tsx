@@ -1,5 +1,5 @@
 /** Shows the state of a resource on one node: its role, its fail count, and the state of its DRBD replica. */
-import type { ReplicaStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { ReplicaStatus, ResourceStatus, StatusView } from '@nyx/contract';
 import { type ResourcePresence, TONE_OF_RESOURCE } from '../model/placement.ts';
 import { texts } from '../texts/index.ts';
 

@@ -1,5 +1,5 @@
 /** Shows the problems of the manager's verdict, each with its cause, its next step and its acknowledgment. */
-import type { ClusterVerdict, HealthProblem, StatusView } from '@nyx/crm/contract';
+import type { ClusterVerdict, HealthProblem, StatusView } from '@nyx/contract';
 import { minuteMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
 import { toneOfHealth } from '../model/placement.ts';

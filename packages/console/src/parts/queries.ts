@@ -1,5 +1,5 @@
 /** Requests whose answers depend on the cluster state, and are repeated when it changes. */
-import type { CommandRefusals, PlannedCommand } from '@nyx/crm/contract';
+import type { CommandRefusals, PlannedCommand } from '@nyx/contract';
 import { computed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { liveStatus } from '../live.ts';

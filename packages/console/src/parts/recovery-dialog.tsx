@@ -2,7 +2,7 @@
  * The dialog for a failover that waits for absent nodes. Like `nyxctl recover`, it shows the evidence first, and the
  * confirmation that overrides fencing last.
  */
-import type { Recovery, StatusView, UnconfirmedNode } from '@nyx/crm/contract';
+import type { Recovery, StatusView, UnconfirmedNode } from '@nyx/contract';
 import { minuteMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
 import { session } from '../session.ts';

@@ -1,5 +1,5 @@
 /** The resources in the diagram of a small cluster: those on a node's card, and those that are not running. */
-import type { NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { NodeStatus, ResourceStatus, StatusView } from '@nyx/contract';
 import { failCountOn, presencesOf } from '../model/placement.ts';
 import { panelAddress } from '../place.ts';
 import { texts } from '../texts/index.ts';

@@ -1,5 +1,5 @@
 /** The panel of a primitive, group or clone: its actions, and the details that `nyxctl resource show` prints. */
-import type { ResourceDetails, ResourceLogListing, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { ResourceDetails, ResourceLogListing, ResourceStatus, StatusView } from '@nyx/contract';
 import { type ComponentChildren, Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';

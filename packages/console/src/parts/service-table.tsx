@@ -1,5 +1,5 @@
 /** The table of services of a large cluster, with search. Each service unfolds into its resources. */
-import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { ResourceStatus, StatusView } from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { failCountOn, presencesOf } from '../model/placement.ts';

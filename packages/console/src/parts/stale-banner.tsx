@@ -1,6 +1,6 @@
 /** The banner shown when the node stops responding: how stale the data is, and links to the console on other nodes. */
 import type { PeerAddresses } from '@nyx/api/client';
-import type { NodeStatus, StatusView } from '@nyx/crm/contract';
+import type { NodeStatus, StatusView } from '@nyx/contract';
 import { silentS } from '../live.ts';
 import { texts } from '../texts/index.ts';
 import { useLatest } from './latest.ts';

@@ -1,5 +1,5 @@
 /** The timeline of an incident, drawn to scale. Labels are outside the bars, so that they cannot widen them. */
-import type { IncidentPhase } from '@nyx/crm/contract';
+import type { IncidentPhase } from '@nyx/contract';
 import { nodeMs } from '../live.ts';
 import { timelineOf } from '../model/timeline.ts';
 import { historyTexts } from '../texts/history.ts';

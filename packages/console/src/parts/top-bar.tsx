@@ -1,5 +1,5 @@
 /** The top bar: the cluster name, the navigation, the node that supplies the data, and the user menu. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { seenMs } from '../live.ts';
 import { linkTo, place, SCREENS } from '../place.ts';

@@ -1,5 +1,5 @@
 /** The top of the Cluster screen: the manager's verdict, its most urgent problem, and the next step. */
-import type { HealthState, StatusView } from '@nyx/crm/contract';
+import type { HealthState, StatusView } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { minuteMs, nodeMs, silentS } from '../live.ts';
 import { toneOfHealth } from '../model/placement.ts';

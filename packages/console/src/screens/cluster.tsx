@@ -1,5 +1,5 @@
 /** The Cluster screen: the verdict, where everything runs, further problems and recent incidents. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { ACTS } from '../model/acts.ts';
 import { hasMaintenance } from '../model/placement.ts';
 import { ActButton, StepButton } from '../parts/act-buttons.tsx';

@@ -3,7 +3,7 @@
  * configuration, and the actions that it would cause. Nothing changes until the draft is applied.
  */
 import type { CurrentConfiguration } from '@nyx/api/client';
-import type { ConfigurationPlan, StatusView } from '@nyx/crm/contract';
+import type { ConfigurationPlan, StatusView } from '@nyx/contract';
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { EntryLists } from '../forms/entry-lists.tsx';

@@ -1,6 +1,6 @@
 /** The Health screen: quorum, links, fence devices, alerts, host checks, users and tokens. */
 import type { CertificateView, ClusterSample, LinkTrend, NotedAttribute, TokenSummary } from '@nyx/api/client';
-import type { RingOperations, StatusView, User } from '@nyx/crm/contract';
+import type { RingOperations, StatusView, User } from '@nyx/contract';
 import { minuteMs } from '../live.ts';
 import { roundedUp } from '../model/timeline.ts';
 import { Card, CardRow } from '../parts/card.tsx';

@@ -1,5 +1,5 @@
 /** The History screen: the incidents, newest first, with a search and filters. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
 import { IncidentCard, useIncidents } from '../parts/incident-card.tsx';

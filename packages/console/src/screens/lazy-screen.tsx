@@ -1,5 +1,5 @@
 /** Loads a screen's code when the screen is first opened. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { texts } from '../texts/index.ts';

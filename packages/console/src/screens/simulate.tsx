@@ -1,5 +1,5 @@
 /** The Simulate screen: shows how the cluster would react to each single failure, without changing anything. */
-import type { StatusView, WhatIfAnswer } from '@nyx/crm/contract';
+import type { StatusView, WhatIfAnswer } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { assumedStatus } from '../model/assumed.ts';
 import { ClusterDiagram, fitsDiagram } from '../parts/cluster-diagram.tsx';

@@ -1,6 +1,7 @@
 /** Types for a call of a Pacemaker-compatible command and its result. The other files here implement the commands. */
+
+import type { ClusterCommand } from '@nyx/contract';
 import type { ClusterModel, Simulation } from '@nyx/scheduler';
-import type { ClusterCommand } from '../contract/commands.ts';
 import type { AttributeChange } from '../controller/messages.ts';
 import type { AttributeTable } from '../controller/state/agent-attributes.ts';
 

@@ -1,5 +1,5 @@
 /** `crm_ticket`, which booth and operators use to grant and revoke tickets. */
-import type { TicketState } from '../contract/commands.ts';
+import type { TicketState } from '@nyx/contract';
 import type { AttributeChange } from '../controller/messages.ts';
 import { findAttribute } from '../controller/state/agent-attributes.ts';
 import { ticketChanges } from '../controller/state/tickets.ts';

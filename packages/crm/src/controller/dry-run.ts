@@ -4,6 +4,8 @@
  * message.
  */
 
+import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
+import type { ClusterCommand, Requester, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
 import {
   type ClusterModel,
@@ -14,9 +16,6 @@ import {
   schedule,
   whyNot,
 } from '@nyx/scheduler';
-import { type ClusterConfiguration, placedPrimitives } from '../configuration/index.ts';
-import type { ClusterCommand, Requester } from '../contract/commands.ts';
-import type { Warning } from '../contract/status-view.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { frozenRefusal, isAllowedWhileFrozen } from './freeze.ts';
 import { gateReason } from './held-actions.ts';

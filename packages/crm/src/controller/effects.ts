@@ -1,6 +1,8 @@
 /** The options and inputs of the manager's core, and the effects that each step returns for the shell to carry out. */
 
 import type { AlertPayload, OperationStatus } from '@nyx/agents/contract';
+import type { DeviceUse, NeededSecret } from '@nyx/config';
+import type { ClusterCommand, CommandAcceptance, DeviceTest, JournalEntry, Requester } from '@nyx/contract';
 import type {
   GroupConfiguration,
   GroupMember,
@@ -9,11 +11,6 @@ import type {
   PeerSilence,
   RingStatus,
 } from '@nyx/membership/client';
-import type { DeviceUse } from '../configuration/index.ts';
-import type { NeededSecret } from '../configuration/needed-secrets.ts';
-import type { ClusterCommand, CommandAcceptance, Requester } from '../contract/commands.ts';
-import type { DeviceTest } from '../contract/equipment.ts';
-import type { JournalEntry } from '../contract/journal.ts';
 import type { AgentRecommendations, KernelAnswer, LocalNetworkFailure, ReplicatedCopy } from '../ports.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { Refusal } from '../reporting/refusals.ts';

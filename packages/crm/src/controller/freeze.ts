@@ -6,9 +6,8 @@
  * replicated, because it must work when replication does not.
  */
 
+import type { ClusterCommand, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
-import type { ClusterCommand } from '../contract/commands.ts';
-import type { Warning } from '../contract/status-view.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { warning } from '../reporting/warning.ts';

@@ -1,6 +1,7 @@
 /** Collects the status from the parts of the manager's core. */
+
+import type { StatusView } from '@nyx/contract';
 import type { ClusterModel } from '@nyx/scheduler';
-import type { StatusView } from '../contract/status-view.ts';
 import { statusView } from '../status/status-view.ts';
 import type { StatusInput } from '../status/view-input.ts';
 import { localWarnings } from '../status/warnings.ts';

@@ -3,7 +3,6 @@
  * metadata and attribute writes, and carries out a graceful shutdown.
  */
 
-import { assertNever, t } from '@nyx/foundation';
 import {
   type ClusterConfiguration,
   type FenceDevice,
@@ -11,7 +10,8 @@ import {
   splitSecrets,
   unfencingDevices,
   useOf,
-} from '../configuration/index.ts';
+} from '@nyx/config';
+import { assertNever, t } from '@nyx/foundation';
 import { AttributeHandler } from './attribute-handler.ts';
 import type { Effects, Input, InputOf } from './effects.ts';
 import { FenceAgentRuns } from './fencing/agent-runs.ts';

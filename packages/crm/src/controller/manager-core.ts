@@ -4,12 +4,10 @@
  * decisions) and the submissions (commands). It is synchronous and deterministic: equal inputs give equal effects.
  */
 
+import type { ClusterConfiguration } from '@nyx/config';
+import type { CommandOutcome, Recovery, StatusView } from '@nyx/contract';
 import { inEnglish } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
-import type { ClusterConfiguration } from '../configuration/index.ts';
-import type { CommandOutcome } from '../contract/commands.ts';
-import type { Recovery } from '../contract/recovery.ts';
-import type { StatusView } from '../contract/status-view.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { recoveryView } from '../status/recovery-view.ts';
 import type { StatusInput } from '../status/view-input.ts';

@@ -6,8 +6,8 @@
  * reported, and never reaches the core.
  */
 
+import { ClusterCommand, Requester } from '@nyx/contract';
 import { type Static, Type } from 'typebox';
-import { ClusterCommand, Requester } from '../contract/commands.ts';
 import { Phrase } from '../reporting/phrases.ts';
 import { ChangedAttributes, PlanAnnouncement } from '../reporting/plan-events.ts';
 import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, ReadonlyList, Text, Texts } from '../schema-parts.ts';

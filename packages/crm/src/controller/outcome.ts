@@ -3,9 +3,9 @@
  * all commands, by comparing the resource locations with those before the command.
  */
 
+import { placedPrimitives, primitiveOf, withoutNumber } from '@nyx/config';
+import type { CommandOutcome } from '@nyx/contract';
 import { listed } from '@nyx/foundation';
-import { placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
-import type { CommandOutcome } from '../contract/commands.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { removedFrom } from './instances/configuration-changes.ts';

@@ -3,7 +3,7 @@
  * member has acknowledged it, so one member that cannot read a new secret refuses the change for the whole cluster.
  */
 
-import { neededSecrets } from '../configuration/needed-secrets.ts';
+import { neededSecrets } from '@nyx/config';
 import { phraseText } from '../reporting/phrases.ts';
 import type { Effects } from './effects.ts';
 import type { ApplyContext } from './replica/context.ts';

@@ -3,11 +3,10 @@
  * tracked until its outcome is decided in the agreed order.
  */
 
+import { primitiveOf } from '@nyx/config';
+import type { ClusterCommand, CommandAcceptance, CommandOutcome, HealthProblem } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
-import { primitiveOf } from '../configuration/index.ts';
-import type { ClusterCommand, CommandAcceptance, CommandOutcome } from '../contract/commands.ts';
-import type { HealthProblem } from '../contract/verdict.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';

@@ -5,8 +5,8 @@
  * attribute write is refused. After any other message, the DC decides again, and every member shows a warning.
  */
 
+import type { Warning } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import type { Warning } from '../contract/status-view.ts';
 import { warning } from '../reporting/warning.ts';
 import type { Effects, InputOf } from './effects.ts';
 import type { Dispatch, MessageBody, MessageOf } from './messages.ts';

@@ -2,7 +2,7 @@
  * Defines the conditions that tie events together. A condition, such as "node a is away", begins with one event and ends
  * with another. The events about it in between belong to the same incident, however long it lasts.
  */
-import type { ClusterConfiguration } from '../configuration/index.ts';
+import type { ClusterConfiguration } from '@nyx/config';
 import { type ClusterState, findNode, isNodeOnline } from '../controller/state/cluster-state.ts';
 import { type Subject, WITNESS_SUBJECT } from '../controller/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';

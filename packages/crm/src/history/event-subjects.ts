@@ -1,8 +1,6 @@
 /** Determines which nodes and resources an event is about, and how important it is. */
-import { type ClusterConfiguration, placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
-import { topLevelOf } from '../configuration/service-layout.ts';
-import type { EventFilter, EventLevel } from '../contract/history.ts';
-import type { JournalKind } from '../contract/journal.ts';
+import { type ClusterConfiguration, placedPrimitives, primitiveOf, topLevelOf, withoutNumber } from '@nyx/config';
+import type { EventFilter, EventLevel, JournalKind } from '@nyx/contract';
 import type { StoredEntry } from '../reporting/catalog.ts';
 
 /** Remembers a result for each entry. Entries never change, and the whole log is grouped again after each new one. */

@@ -1,6 +1,7 @@
 /** Presents a group of events as an incident: its outage, its folded steps and its timeline. */
+
+import type { IncidentOutage, IncidentPhase, IncidentStep } from '@nyx/contract';
 import { assert } from '@nyx/foundation';
-import type { IncidentOutage, IncidentPhase, IncidentStep } from '../contract/history.ts';
 import { isoTime } from '../controller/state/journal.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { linkEnds } from './conditions.ts';

@@ -4,7 +4,7 @@
  * The event log holds a fixed number of entries, and a flapping link can fill it in a day. Operators may still need to
  * investigate an outage a week later, and a long outage must not lose its own cause.
  */
-import type { IncidentOutage } from '../contract/history.ts';
+import type { IncidentOutage } from '@nyx/contract';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { EventGroup } from './event-groups.ts';
 import { isRoutineEvent } from './event-subjects.ts';

@@ -1,10 +1,8 @@
 /** Adds a joining node to the running cluster and returns the files that it needs to start. */
 import { readFile } from 'node:fs/promises';
+import { type ClusterConfiguration, SECRETS_DIRECTORY } from '@nyx/config';
+import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Requester } from '@nyx/contract';
 import { type Log, NyxError } from '@nyx/foundation';
-import { type ClusterConfiguration, SECRETS_DIRECTORY } from '../configuration/index.ts';
-import type { ClusterService } from '../contract/cluster-service.ts';
-import type { Requester } from '../contract/commands.ts';
-import type { JoiningNode, JoinPreview, NodeFiles } from '../contract/joining.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';

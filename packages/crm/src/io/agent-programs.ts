@@ -1,5 +1,7 @@
 /** Connects the Pacemaker-compatible commands in `agent-programs/` to this manager. */
 
+import { pauseAllowanceMs } from '@nyx/config';
+import type { ClusterCommand, ClusterService, JournalEntry } from '@nyx/contract';
 import { isNyxError, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { withPresentSettings } from '@nyx/scheduler';
 import { answerProgram } from '../agent-programs/answer-program.ts';
@@ -10,10 +12,6 @@ import type {
   ProgramCall,
   ProgramCluster,
 } from '../agent-programs/program-call.ts';
-import { pauseAllowanceMs } from '../configuration/index.ts';
-import type { ClusterService } from '../contract/cluster-service.ts';
-import type { ClusterCommand } from '../contract/commands.ts';
-import type { JournalEntry } from '../contract/journal.ts';
 import type { Effects, InputBody } from '../controller/effects.ts';
 import type { ManagerCore } from '../controller/manager-core.ts';
 import type { AttributeChange } from '../controller/messages.ts';

@@ -3,8 +3,8 @@
  * Secrets are resolved just before use. The core gets a result for each request, even if an executor throws.
  */
 import type { FenceRequest } from '@nyx/agents/contract';
+import type { DeviceUse } from '@nyx/config';
 import type { Log } from '@nyx/foundation';
-import type { DeviceUse } from '../configuration/index.ts';
 import type { AgentWork, InputBody } from '../controller/effects.ts';
 import type { FenceExecutorPort, NetworkEvidencePort } from '../ports.ts';
 import { FenceRuns } from './fence-runs.ts';

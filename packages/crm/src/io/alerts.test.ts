@@ -1,6 +1,6 @@
+import { readConfiguration } from '@nyx/config';
 import { translated } from '@nyx/foundation';
 import { assert, expect, it } from 'vitest';
-import { readConfiguration } from '../configuration/index.ts';
 import type { AlertPort } from '../ports.ts';
 import { deliverAlert } from './alerts.ts';
 

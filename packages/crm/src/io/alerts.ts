@@ -3,9 +3,9 @@
  * this node.
  */
 import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
+import type { AlertConfiguration, ParameterValue } from '@nyx/config';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
-import type { AlertConfiguration, ParameterValue } from '../configuration/index.ts';
 import { AlertQueue, type QueuedAlert } from '../controller/alerts/alert-queue.ts';
 import type { AlertEffect } from '../controller/effects.ts';
 import type { AlertPort, ResolveSecret } from '../ports.ts';

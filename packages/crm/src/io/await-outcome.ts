@@ -1,6 +1,5 @@
 /** Waits for a command's outcome by watching the event log, which records everything that can complete a command. */
-import type { ClusterService } from '../contract/cluster-service.ts';
-import type { CommandOutcome } from '../contract/commands.ts';
+import type { ClusterService, CommandOutcome } from '@nyx/contract';
 
 /** Resolves to `now()` once that outcome is settled, the timeout expires, or the manager ends. */
 export function awaitOutcome(

@@ -1,6 +1,5 @@
 /** Exposes the cluster's users and grants to the authentication code, and notifies it of changes. */
-import type { AccessState, Grants, UserDirectory } from '../contract/grants.ts';
-import type { UserCredentials } from '../contract/users.ts';
+import type { AccessState, Grants, UserCredentials, UserDirectory } from '@nyx/contract';
 
 export class ClusterUsers implements UserDirectory {
   #users: readonly UserCredentials[];

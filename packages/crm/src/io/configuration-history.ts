@@ -1,7 +1,7 @@
 /** Looks up documents in the configuration history, which is ordered from newest to oldest. */
+
+import type { ClusterQueries, RevisionWithDocument } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
-import type { ClusterQueries } from '../contract/cluster-service.ts';
-import type { RevisionWithDocument } from '../contract/configuration-history.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
 /** Returns the configuration that was current at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION`. */

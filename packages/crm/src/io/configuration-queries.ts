@@ -1,8 +1,8 @@
 /** Checks, previews and edits configurations in the query worker, with this host's agents. */
 import { randomBytes } from 'node:crypto';
+import type { KnownAgents } from '@nyx/config';
+import type { ClusterService } from '@nyx/contract';
 import { selectedLanguage } from '@nyx/foundation';
-import type { KnownAgents } from '../configuration/index.ts';
-import type { ClusterService } from '../contract/cluster-service.ts';
 import type { DryRunBasis } from '../controller/dry-run.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
 import type { QueryWorker } from '../query-worker/index.ts';

@@ -1,9 +1,9 @@
 /** The pure functions that the manager core depends on: hashing, parsing a configuration, and scheduling. */
 import { createHash } from 'node:crypto';
+import { readConfiguration, toDocument } from '@nyx/config';
 import { inEnglish } from '@nyx/foundation';
 import { VERSION } from '@nyx/foundation/version';
 import { type Schedule, schedule } from '@nyx/scheduler';
-import { readConfiguration, toDocument } from '../configuration/index.ts';
 import type { DocumentReading, Environment } from '../controller/replica/context.ts';
 import { FEATURE_LEVEL } from '../controller/sync/feature-level.ts';
 import { readSnapshot } from './state-reader.ts';

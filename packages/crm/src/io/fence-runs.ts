@@ -1,7 +1,7 @@
 /** Carries out the fencing runs that the manager core requests on this node. Each run is answered by `fence-ended`. */
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
+import type { DeviceUse } from '@nyx/config';
 import { t } from '@nyx/foundation';
-import type { DeviceUse } from '../configuration/index.ts';
 import type { AgentWork, InputBody } from '../controller/effects.ts';
 import type { FenceExecutorPort } from '../ports.ts';
 

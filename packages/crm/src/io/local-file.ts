@@ -8,9 +8,9 @@
 
 import { type StatsListener, unwatchFile, watchFile } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
+import { splitVersionComment, withVersion } from '@nyx/config';
 import type { Log } from '@nyx/foundation';
 import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
-import { splitVersionComment, withVersion } from '../configuration/index.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
 /** How often the file's timestamps and size are polled. */

@@ -5,11 +5,16 @@
  * A file that an operator has edited is not overwritten. The ring is not reloaded if changing the links on all nodes at
  * once would disconnect them.
  */
+
+import {
+  type ClusterConfiguration,
+  floatingAddresses,
+  localDifferences,
+  mayFollow,
+  replicatedDisks,
+} from '@nyx/config';
 import { isNyxError, type Log } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
-import { floatingAddresses } from '../configuration/floating-addresses.ts';
-import { type ClusterConfiguration, localDifferences, mayFollow } from '../configuration/index.ts';
-import { replicatedDisks } from '../configuration/replicated-disks.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
 import type { ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import type { LocalFile } from './local-file.ts';

@@ -4,26 +4,36 @@
  */
 
 import { join } from 'node:path';
+import type { ClusterConfiguration, KnownAgents } from '@nyx/config';
+import type {
+  ClusterCommand,
+  ClusterService,
+  CommandAcceptance,
+  CommandOutcome,
+  CommandPlan,
+  ConfigurationRevision,
+  DeviceTest,
+  JoiningNode,
+  JournalEntry,
+  MonitoringView,
+  NodeFiles,
+  PlannedCommand,
+  Recovery,
+  Requester,
+  RevisionWithDocument,
+  RingOperations,
+  ServiceCheck,
+  Simulation,
+  SimulationRequest,
+  StatusView,
+  WhatIfAnswer,
+  WhyAnswer,
+  WhyNotAnswer,
+} from '@nyx/contract';
 import { inEnglish, type MonotonicClock, NyxError, t, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
-import type { ClusterConfiguration, KnownAgents } from '../configuration/index.ts';
-import type { ClusterService, ServiceCheck } from '../contract/cluster-service.ts';
-import type {
-  ClusterCommand,
-  CommandAcceptance,
-  CommandOutcome,
-  PlannedCommand,
-  Requester,
-} from '../contract/commands.ts';
-import type { ConfigurationRevision, RevisionWithDocument } from '../contract/configuration-history.ts';
-import type { CommandPlan } from '../contract/configuration-plan.ts';
-import type { DeviceTest } from '../contract/equipment.ts';
-import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '../contract/explanation.ts';
-import type { JoiningNode, JournalEntry, NodeFiles, Recovery, RingOperations, StatusView } from '../contract/index.ts';
-import type { MonitoringView } from '../contract/monitoring-view.ts';
-import type { Simulation, SimulationRequest } from '../contract/simulation.ts';
 import type { Effects, InputBody } from '../controller/effects.ts';
 import { ManagerCore } from '../controller/manager-core.ts';
 import { nameOfId } from '../controller/replica/names.ts';

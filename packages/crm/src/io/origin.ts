@@ -2,9 +2,9 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { type LocalSettings, settingsOfNode } from '@nyx/config';
 import { type Log, NyxError, type Random } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
-import { type LocalSettings, settingsOfNode } from '../configuration/index.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import { readDocument } from './environment.ts';
 import { StateStore } from './state-store.ts';

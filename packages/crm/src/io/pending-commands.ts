@@ -1,6 +1,7 @@
 /** The commands that this manager has submitted to its core and that have no reply yet. */
+
+import type { ClusterCommand, CommandAcceptance, Requester } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
-import type { ClusterCommand, CommandAcceptance, Requester } from '../contract/commands.ts';
 import type { InputBody, Reply } from '../controller/effects.ts';
 
 export class PendingCommands {

@@ -7,10 +7,10 @@
  * releases a claim once the peer has resynchronized. Only the claiming node releases a claim, so a stale release cannot
  * cancel a newer claim.
  */
+
+import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
+import type { ClusterCommand, JournalEntry } from '@nyx/contract';
 import type { Log } from '@nyx/foundation';
-import { type ReplicatedDisk, replicatedDisks } from '../configuration/replicated-disks.ts';
-import type { ClusterCommand } from '../contract/commands.ts';
-import type { JournalEntry } from '../contract/journal.ts';
 import { volumesOfDeadPeer } from '../controller/fencing/fenced-replicas.ts';
 import type { ManagerCore } from '../controller/manager-core.ts';
 import { hasLostDisk } from '../controller/replica/observations.ts';

@@ -1,7 +1,8 @@
 /** Reads a stored agent log. */
+
+import { ResourceLogLine } from '@nyx/contract';
 import { readRotatedJson } from '@nyx/foundation/files';
 import { Compile } from 'typebox/compile';
-import { ResourceLogLine } from '../contract/resource-log.ts';
 
 const validator = Compile(ResourceLogLine);
 

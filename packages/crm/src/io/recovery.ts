@@ -2,10 +2,9 @@
  * Probes absent nodes before an operator confirms that they are powered off. A host whose cluster daemon or heartbeat
  * links have failed still answers from its kernel, and may still be running resources.
  */
+
+import type { CommandRefusals, PlannedCommand, Recovery, UnconfirmedNode } from '@nyx/contract';
 import { joinClauses, NyxError, shared, t } from '@nyx/foundation';
-import type { PlannedCommand } from '../contract/commands.ts';
-import type { CommandRefusals } from '../contract/configuration-plan.ts';
-import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
 import type { NetworkEvidencePort } from '../ports.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 

@@ -1,6 +1,7 @@
 /** Ring commands that API callers send through the manager's own ring connection. */
+
+import type { RingOperations } from '@nyx/contract';
 import type { RingClient } from '@nyx/membership/client';
-import type { RingOperations } from '../contract/ring-operations.ts';
 
 /** Returns operations that forward to `ring`. */
 export function ringOperations(ring: RingClient): RingOperations {

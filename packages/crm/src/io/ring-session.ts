@@ -4,10 +4,10 @@
  * It makes no decisions. Messages that cannot be decoded are logged and dropped here.
  */
 
+import { detectionSkewMs } from '@nyx/config';
 import type { Log, NyxErrorCode } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStatus } from '@nyx/membership/client';
-import { detectionSkewMs } from '../configuration/index.ts';
 import type { InputBody } from '../controller/effects.ts';
 import type { MessageBody } from '../controller/messages.ts';
 import { isRingViewCurrent } from '../status/local-services.ts';

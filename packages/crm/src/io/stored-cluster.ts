@@ -1,8 +1,8 @@
 /** Reads a manager's state log from another process, whether or not the manager is running. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { JournalEntry } from '@nyx/contract';
 import type { ClusterModel } from '@nyx/scheduler';
-import type { JournalEntry } from '../contract/journal.ts';
 import { clusterModel } from '../controller/planning/cluster-model.ts';
 import { documentRevisions, type KeptDocument } from '../controller/state/document-revisions.ts';
 import { renderEntry } from '../reporting/catalog.ts';

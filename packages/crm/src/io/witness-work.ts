@@ -1,7 +1,8 @@
 /** Carries out the core's requests to the witness's store and to the watchdog, and answers each one exactly once. */
+
+import type { WitnessLocation } from '@nyx/config';
 import { isNyxError, joinSentences, withPeriod } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
-import type { WitnessLocation } from '../configuration/witness-settings.ts';
 import type { InputBody } from '../controller/effects.ts';
 import type { WitnessAnswer, WitnessWork } from '../controller/witness/work.ts';
 import type { OpenWitnessPort, ResolveSecret, WitnessPort } from '../ports.ts';

@@ -4,8 +4,6 @@
  * They all run in the query worker thread (`serve-queries.ts`), so their arguments and results are plain data.
  */
 
-import { NyxError } from '@nyx/foundation';
-import { type ClusterModel, inject, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import {
   agentsNamed,
   checkDocument,
@@ -13,20 +11,26 @@ import {
   mayFollow,
   secretsNamed,
   type ValidationEnvironment,
-} from '../configuration/index.ts';
-import { redactDocument } from '../configuration/redactor.ts';
-import type { CheckScope } from '../contract/cluster-service.ts';
-import type { ConfigurationChange, PlannedCommand } from '../contract/commands.ts';
-import type { ConfigurationCheck } from '../contract/configuration-check.ts';
-import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
-import type { SimulationRequest } from '../contract/simulation.ts';
+} from '@nyx/config';
+import { type DraftSource, draftEntryChange, editableEntries, entryDifferences } from '@nyx/config/editing';
+import { withJoiningNode } from '@nyx/config/joining';
+import { redactDocument } from '@nyx/config/redactor';
+import type {
+  CheckScope,
+  CommandPlan,
+  ConfigurationChange,
+  ConfigurationCheck,
+  ConfigurationPlan,
+  PlannedCommand,
+  SimulationRequest,
+} from '@nyx/contract';
+import { NyxError } from '@nyx/foundation';
+import { type ClusterModel, inject, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../controller/dry-run.ts';
 import { heldActionSentences } from '../controller/held-actions.ts';
 import { forecastGates } from '../controller/planning/forecast.ts';
 import { runGates } from '../controller/planning/gates.ts';
-import { type DraftSource, draftEntryChange, editableEntries, entryDifferences } from '../editing/index.ts';
 import { cachingEnvironment, readDocument } from '../io/environment.ts';
-import { withJoiningNode } from '../joining/index.ts';
 import { resourceDefinition } from './resource-definition.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */

@@ -1,7 +1,7 @@
 /** Validates a configuration before it is submitted to the cluster. */
+
+import type { ConfigurationChange, ConfigurationCheck } from '@nyx/contract';
 import { isNyxError, NyxError } from '@nyx/foundation';
-import type { ConfigurationChange } from '../contract/commands.ts';
-import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { QueryWorker } from './query-worker.ts';
 
 /**

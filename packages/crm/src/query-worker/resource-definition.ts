@@ -1,9 +1,8 @@
 /** Extracts one resource from a configuration file. */
-import { readValue } from '../configuration/index.ts';
-import { redactDocument } from '../configuration/redactor.ts';
-import type { ResourceDefinition } from '../contract/resource-details.ts';
-import { constraintWords } from '../editing/constraint-syntax.ts';
-import { constraintsAbout, documentEntry, isTree, writtenValue } from '../editing/document-entries.ts';
+import { readValue } from '@nyx/config';
+import { constraintsAbout, constraintWords, documentEntry, isTree, writtenValue } from '@nyx/config/editing';
+import { redactDocument } from '@nyx/config/redactor';
+import type { ResourceDefinition } from '@nyx/contract';
 
 /**
  * Returns the redacted settings of a resource, and the constraints on it, its group or its members. Throws

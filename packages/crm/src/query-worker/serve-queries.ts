@@ -1,9 +1,9 @@
 /** The code that runs inside the query worker thread. It answers one query at a time. */
 import { readlinkSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
+import type { ValidationEnvironment } from '@nyx/config';
 import { assert, isNyxError, type MessageLanguage, type NyxErrorCode, type NyxErrorData } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
-import type { ValidationEnvironment } from '../configuration/index.ts';
 import { type QueryName, queryHandlers } from './query-handlers.ts';
 
 /** The maximum size of a result, in characters of JSON. The main thread has to receive and serialize it. */

@@ -5,7 +5,7 @@
  * events outlive a release, so a code keeps the meaning of its parameters. To change them, add a new code.
  */
 
-import type { JournalEntry, JournalKind } from '../contract/journal.ts';
+import type { JournalEntry, JournalKind } from '@nyx/contract';
 import { COMMAND_EVENTS, PENDING_CHANGE_EVENTS } from './command-events.ts';
 import { FENCING_EVENTS } from './fencing-events.ts';
 import { NODE_EVENTS } from './node-events.ts';

@@ -1,7 +1,7 @@
 /** The summaries of accepted commands. A summary is both the reply to the client and, with its requester, an event. */
+
+import type { JournalKind, Requester, TicketState } from '@nyx/contract';
 import { durationInWords, joinClauses, listed, t } from '@nyx/foundation';
-import type { Requester, TicketState } from '../contract/commands.ts';
-import type { JournalKind } from '../contract/journal.ts';
 import { describeRequester, type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
 /** The parameters that the event of a command has in addition to those of its summary. */

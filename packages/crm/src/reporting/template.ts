@@ -1,8 +1,7 @@
 /** The form of a catalog entry, and the phrases that templates of several subjects share. */
 
+import type { JournalKind, Requester } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import type { Requester } from '../contract/commands.ts';
-import type { JournalKind } from '../contract/journal.ts';
 
 /** The kind of an event and its text. `Parameters` must survive a JSON round trip, because they are replicated. */
 export interface Template<Parameters> {

@@ -1,5 +1,5 @@
+import type { Warning } from '@nyx/contract';
 import { ERROR_CATALOGUE, type NyxErrorCode, translated } from '@nyx/foundation';
-import type { Warning } from '../contract/status-view.ts';
 
 /** Creates a warning. The remedy defaults to the one that the error catalog has for the code. */
 export const warning = (code: NyxErrorCode, message: string, remedy?: string): Warning => ({

@@ -1,8 +1,8 @@
 /** The status of fencing: the devices, the delay that would apply now, and the pending operations. */
 
+import { deviceDefects, devicesFor, type FenceDevice } from '@nyx/config';
+import type { FencingStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { deviceDefects, devicesFor, type FenceDevice } from '../configuration/index.ts';
-import type { FencingStatus } from '../contract/status-view.ts';
 import { fencingObstacle } from '../controller/alerts/readiness.ts';
 import { fencingDelay, fencingTimesOf, withDelayOfDevice, withGracePeriod } from '../controller/fencing/delay.ts';
 import { fenceRaceWeights } from '../controller/instances/queries.ts';

@@ -1,7 +1,7 @@
+import { readConfiguration } from '@nyx/config';
 import { nodeName } from '@nyx/foundation';
 import type { LinkView } from '@nyx/membership/client';
 import { describe, expect, test } from 'vitest';
-import { readConfiguration } from '../configuration/index.ts';
 import { peersOnOtherLinks } from './link-warnings.ts';
 
 const read = readConfiguration(

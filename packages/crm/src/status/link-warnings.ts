@@ -4,9 +4,9 @@
  * They can differ, because a node reads its links from its own file, at startup and on a reload.
  */
 
+import { type NodeConfiguration, parseAddress } from '@nyx/config';
+import type { Warning } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { type NodeConfiguration, parseAddress } from '../configuration/index.ts';
-import type { Warning } from '../contract/status-view.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 

@@ -1,6 +1,6 @@
+import { readConfiguration } from '@nyx/config';
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
-import { readConfiguration } from '../configuration/index.ts';
 import type { Ending } from '../controller/effects.ts';
 import type { OperationInFlight } from '../controller/instances/instance.ts';
 import { DETECTION_SUSPENDED } from '../controller/instances/instance.ts';

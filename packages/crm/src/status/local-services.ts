@@ -5,9 +5,9 @@
  * for a peer, and forgets healthy resources at every cleanup.
  */
 
+import { type ClusterConfiguration, namesInState, placedPrimitives } from '@nyx/config';
+import type { ServiceCheck } from '@nyx/contract';
 import type { RingStatus } from '@nyx/membership/client';
-import { type ClusterConfiguration, namesInState, placedPrimitives } from '../configuration/index.ts';
-import type { ServiceCheck } from '../contract/cluster-service.ts';
 import type { AgentWork, Ending, InputBody } from '../controller/effects.ts';
 import { DETECTION_SUSPENDED } from '../controller/instances/instance.ts';
 

@@ -1,7 +1,8 @@
 /** Builds the data that monitoring gets in addition to the status. A pure function of the same input. */
+
+import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
+import type { MonitoredLocation, MonitoredNode, MonitoringView } from '@nyx/contract';
 import { hasSecret, REDACTED } from '@nyx/foundation';
-import { type ClusterConfiguration, placedPrimitives } from '../configuration/index.ts';
-import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../contract/monitoring-view.ts';
 import { isLeaving } from '../controller/nodes/node-machine.ts';
 import { findNode } from '../controller/state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';

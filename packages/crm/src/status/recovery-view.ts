@@ -6,10 +6,9 @@
  * includes only the ring's view of a node. The shell checks whether the node responds on a network.
  */
 
+import { floatingAddresses, placedPrimitives } from '@nyx/config';
+import type { Recovery, UnconfirmedNode } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { floatingAddresses } from '../configuration/floating-addresses.ts';
-import { placedPrimitives } from '../configuration/index.ts';
-import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
 import { mayRunAt } from '../controller/instances/queries.ts';
 import type { Summary } from '../controller/messages.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';

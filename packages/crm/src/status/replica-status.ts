@@ -1,7 +1,8 @@
 /** The status of replicated disks: the state of each replica, and the problems that an operator must fix. */
+
+import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
+import type { ReplicaStatus, Warning } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { type ReplicatedDisk, replicatedDisks } from '../configuration/replicated-disks.ts';
-import type { ReplicaStatus, Warning } from '../contract/status-view.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';
 import { suspendedVolume } from '../controller/planning/unpromotable-volumes.ts';
 import { hasLostDisk } from '../controller/replica/observations.ts';

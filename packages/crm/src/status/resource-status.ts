@@ -6,8 +6,6 @@
  * shown as `unknown`, with the node on which the resource was last seen.
  */
 
-import { listed, t } from '@nyx/foundation';
-import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
 import {
   type CloneConfiguration,
   type ClusterConfiguration,
@@ -16,9 +14,10 @@ import {
   type PlacedPrimitive,
   placedPrimitives,
   weakRequirementOf,
-} from '../configuration/index.ts';
-import type { Override } from '../contract/overrides.ts';
-import type { InstanceStatus, ResourceState, ResourceStatus } from '../contract/status-view.ts';
+} from '@nyx/config';
+import type { InstanceStatus, Override, ResourceState, ResourceStatus } from '@nyx/contract';
+import { listed, t } from '@nyx/foundation';
+import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
 import { findInstance, type Instance, type OperationInFlight } from '../controller/instances/instance.ts';
 import { describeWaitForMember } from '../controller/instances/launch-reports.ts';
 import {

@@ -2,8 +2,8 @@
  * Finds the members that the scheduler has put in standby because an operation with `on-fail: standby` failed there.
  */
 
+import type { Warning } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import type { Warning } from '../contract/status-view.ts';
 import { isInStandby, isNodeOnline } from '../controller/state/cluster-state.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';

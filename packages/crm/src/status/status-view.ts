@@ -3,9 +3,8 @@
  * nodes with the same state differ only in their local observations.
  */
 
+import type { NodeState, NodeStatus, StatusView, WitnessStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import type { NodeState, NodeStatus, StatusView } from '../contract/status-view.ts';
-import type { WitnessStatus } from '../contract/witness-status.ts';
 import { isRuledOutWhenReady } from '../controller/alerts/readiness.ts';
 import { listFailures } from '../controller/instances/failures.ts';
 import { knownNodes } from '../controller/instances/queries.ts';

@@ -1,9 +1,9 @@
 /** The input from which the status is built. */
 
+import type { ClusterConfiguration } from '@nyx/config';
+import type { Warning } from '@nyx/contract';
 import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/client';
 import type { Schedule } from '@nyx/scheduler';
-import type { ClusterConfiguration } from '../configuration/index.ts';
-import type { Warning } from '../contract/status-view.ts';
 import type { LocalRoleState } from '../controller/local-role/local-role-machine.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import type { Agreement, PartitionRole } from '../controller/sync/primary-component.ts';

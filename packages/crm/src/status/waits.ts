@@ -6,9 +6,9 @@
  * all.
  */
 
+import { placedPrimitives } from '@nyx/config';
+import type { Warning } from '@nyx/contract';
 import { formatDuration, listed, t } from '@nyx/foundation';
-import { placedPrimitives } from '../configuration/index.ts';
-import type { Warning } from '../contract/status-view.ts';
 import { fencingObstacle } from '../controller/alerts/readiness.ts';
 import { describeAccessWait } from '../controller/fencing/access.ts';
 import { mayRunOn, operationsInFlight, stateOf } from '../controller/instances/queries.ts';

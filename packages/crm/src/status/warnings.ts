@@ -1,9 +1,10 @@
 /** The warnings of the status: problems that an operator should fix, each with its remedy. */
 
+import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '@nyx/config';
+import type { ResourceStatus, Warning } from '@nyx/contract';
+import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
 import { joinSentences, listed, t, translated } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
-import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '../configuration/index.ts';
-import type { ResourceStatus, Warning } from '../contract/status-view.ts';
 import { describeFailedStops, unfencingError } from '../controller/fencing/access.ts';
 import { describeLaunchFailure, reportedLaunchFailures } from '../controller/instances/launch-reports.ts';
 import { removedInstances } from '../controller/instances/queries.ts';
@@ -22,7 +23,6 @@ import { isChecked } from './fencing-status.ts';
 import { linkWarnings } from './link-warnings.ts';
 import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
-import { type DetailedWarning, nextStepOf } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
 import { recoveryRemedy, waitWarnings } from './waits.ts';
 import { awaitsWatchdogOf, witnessStatus } from './witness-status.ts';

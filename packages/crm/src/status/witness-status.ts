@@ -1,7 +1,7 @@
 /** The status of the witness: the replicated terms and reports, and what only this node knows while it is alone. */
 
+import type { WitnessStatus } from '@nyx/contract';
 import { formatDuration, t } from '@nyx/foundation';
-import type { WitnessStatus } from '../contract/witness-status.ts';
 import { witnessReadiness } from '../controller/alerts/readiness.ts';
 import { isSpared } from '../controller/fencing/targets.ts';
 import { findNode, isNodeOnline, type NodeRecord } from '../controller/state/cluster-state.ts';

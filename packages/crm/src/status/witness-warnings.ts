@@ -1,7 +1,7 @@
 /** The warnings about the witness and its watchdogs. `waits.ts` has the warning of a node that cannot continue alone. */
+
+import type { Warning, WitnessStatus } from '@nyx/contract';
 import { joinSentences, listed, t } from '@nyx/foundation';
-import type { Warning } from '../contract/status-view.ts';
-import type { WitnessStatus } from '../contract/witness-status.ts';
 import { withoutWitness } from '../controller/alerts/readiness.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';
 import { mayTakeOver } from '../controller/state/overrides.ts';

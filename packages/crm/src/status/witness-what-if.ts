@@ -1,8 +1,9 @@
 /** Adds votes and the witness to `what-if`. The scheduler counts no votes, and assumes that every lost node is fenced. */
+
+import { type ClusterConfiguration, devicesFor } from '@nyx/config';
+import type { WhatIfAnswer } from '@nyx/contract';
 import { durationInWords, NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
-import { type ClusterConfiguration, devicesFor } from '../configuration/index.ts';
-import type { WhatIfAnswer } from '../contract/explanation.ts';
 import { arbitrationObstacle, fencingObstacle } from '../controller/alerts/readiness.ts';
 import { wouldHaveQuorum } from '../controller/authority/authority.ts';
 import { type ClusterState, type ConfiguredState, onlineNames } from '../controller/state/cluster-state.ts';

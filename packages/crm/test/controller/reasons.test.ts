@@ -2,11 +2,12 @@
  * Tests `why` on a Nyx configuration: it names the user who set an override, and refers to constraints by their numbers
  * in the configuration.
  */
+
+import { placedPrimitives } from '@nyx/config';
+import type { ClusterCommand } from '@nyx/contract';
 import { assert } from '@nyx/foundation';
 import { type ClusterModel, placementWords, schedule, whatIf, why, whyNot } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
-import { placedPrimitives } from '../../src/configuration/index.ts';
-import type { ClusterCommand } from '../../src/contract/commands.ts';
 import { clusterModel, type ModelInput } from '../../src/controller/planning/cluster-model.ts';
 import { isOverrideCommand, overridesAfter } from '../../src/controller/replica/overrides.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';

@@ -1,7 +1,7 @@
 import type { AlertDelivery, AlertPayload } from '@nyx/agents/contract';
+import type { AlertConfiguration } from '@nyx/config';
 import { silentLog } from '@nyx/foundation';
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { AlertConfiguration } from '../../src/configuration/index.ts';
 import { Alerts, type AlertsOptions } from '../../src/io/alerts.ts';
 
 const NEWS: AlertPayload = {

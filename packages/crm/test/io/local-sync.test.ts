@@ -1,6 +1,6 @@
+import { readConfiguration } from '@nyx/config';
 import { assert, silentLog } from '@nyx/foundation';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { readConfiguration } from '../../src/configuration/index.ts';
 import { LocalSync } from '../../src/io/local-sync.ts';
 import { document } from '../controller/two-nodes.ts';
 

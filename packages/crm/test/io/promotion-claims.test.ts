@@ -2,10 +2,11 @@
  * Tests that a DRBD primary writes without its peer only after the cluster has restricted promotion to it, and that the
  * restriction lasts as long as the peer may be outdated.
  */
+
+import { readConfiguration } from '@nyx/config';
+import type { ClusterCommand } from '@nyx/contract';
 import { assert, silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { readConfiguration } from '../../src/configuration/index.ts';
-import type { ClusterCommand } from '../../src/contract/commands.ts';
 import { PromotionClaims } from '../../src/io/promotion-claims.ts';
 import type { ReplicatedCopy } from '../../src/ports.ts';
 import { document, settledState } from '../controller/two-nodes.ts';

@@ -1,6 +1,7 @@
 /** An operator cannot confirm a node as powered off while it responds on any network. */
+
+import type { Recovery, UnconfirmedNode } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
-import type { Recovery, UnconfirmedNode } from '../../src/contract/recovery.ts';
 import { refuseUnlessSilent, withAnswers } from '../../src/io/recovery.ts';
 
 const node = (name: string, answers: string | null = null): UnconfirmedNode => ({

@@ -1,5 +1,5 @@
 /** Parses DRBD volumes and their counters from the output of `drbdsetup events2 --now --statistics`. */
-import type { ReplicatedVolume, ReplicationCounters } from '@nyx/crm/contract';
+import type { ReplicatedVolume, ReplicationCounters } from '@nyx/contract';
 import { type DrbdObject, drbdObjects } from './drbd-state.ts';
 
 const counters = ({ words }: DrbdObject): ReplicationCounters =>

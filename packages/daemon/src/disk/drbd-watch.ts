@@ -5,8 +5,8 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
+import type { ReplicatedVolume } from '@nyx/contract';
 import type { ReplicatedCopy, ReplicationPort } from '@nyx/crm';
-import type { ReplicatedVolume } from '@nyx/crm/contract';
 import { drbdObjects, parseDrbdState } from './drbd-state.ts';
 import { parseDrbdVolumes } from './drbd-volumes.ts';
 

@@ -1,6 +1,7 @@
 /** Polls the cluster's services as a client would, to measure how long each outage lasts. */
+
+import type { ServiceAddress } from '@nyx/config';
 import type { ClientPort } from '@nyx/crm';
-import type { ServiceAddress } from '@nyx/crm/configuration';
 import { type ServiceWatch, serviceAddress, watchService } from '@nyx/foundation/service';
 
 const ASK_EVERY_MS = 500;

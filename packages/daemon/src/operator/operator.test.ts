@@ -2,7 +2,7 @@
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { LocalSettings } from '@nyx/crm/configuration';
+import type { LocalSettings } from '@nyx/config';
 import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import {
   generateKey,

@@ -6,7 +6,7 @@
  * applied.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { changedNodeIds, type LocalSettings, localDifferences } from '@nyx/crm/configuration';
+import { changedNodeIds, type LocalSettings, localDifferences } from '@nyx/config';
 import { NyxError } from '@nyx/foundation';
 import type { LinkedNode, RingQuorumOptions, RunningRing } from '@nyx/membership';
 

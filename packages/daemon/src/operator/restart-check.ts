@@ -4,7 +4,7 @@
  * A restart leaves the resources running, so a node that cannot rejoin is fenced. If the restart is refused, the systemd
  * unit shuts the node down gracefully instead.
  */
-import { localDifferences } from '@nyx/crm/configuration';
+import { localDifferences } from '@nyx/config';
 import { NyxError } from '@nyx/foundation';
 import { type LocalFiles, sharesKey } from './reload.ts';
 

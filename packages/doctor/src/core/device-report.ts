@@ -3,7 +3,7 @@
  * because the device is then unproven.
  */
 
-import type { DeviceTest, TestReport } from '@nyx/crm/contract';
+import type { DeviceTest, TestReport } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 

@@ -4,7 +4,7 @@
  * This file only defines the data; `findings.ts` interprets it. `null` means that the host could not determine a fact,
  * and produces no finding.
  */
-import { ConfigurationProblem } from '@nyx/crm/contract';
+import { ConfigurationProblem } from '@nyx/contract';
 import { type Static, type TSchema, Type } from 'typebox';
 
 const Nullable = <Schema extends TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);

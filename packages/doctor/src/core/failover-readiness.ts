@@ -4,7 +4,7 @@
  */
 
 import { exposingIpmiParameters } from '@nyx/agents/contract';
-import { deviceDefects, drbdHandlerRemedy, powerLevels, writeSecret } from '@nyx/crm/configuration';
+import { deviceDefects, drbdHandlerRemedy, powerLevels, writeSecret } from '@nyx/config';
 import { joinSentences, listed, t } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';

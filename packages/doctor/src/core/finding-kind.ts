@@ -1,7 +1,7 @@
 /** Defines a kind of finding: how it is detected in the host facts, its message, and the commands that fix it. */
 
-import type { ClusterConfiguration } from '@nyx/crm/configuration';
-import type { FailoverTestResult, HostFinding, WitnessStatus } from '@nyx/crm/contract';
+import type { ClusterConfiguration } from '@nyx/config';
+import type { FailoverTestResult, HostFinding, WitnessStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 

@@ -4,7 +4,7 @@
  * This is a pure function. The code that collects the facts is in `io/`.
  */
 
-import type { Examination, FailoverTestResult } from '@nyx/crm/contract';
+import type { Examination, FailoverTestResult } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import { FAILOVER_READINESS } from './failover-readiness.ts';

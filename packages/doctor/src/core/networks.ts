@@ -1,6 +1,6 @@
 /** Findings about the network links between the hosts. */
 
-import { isInNetwork, isListenAddress, parseNetwork } from '@nyx/crm/configuration';
+import { isInNetwork, isListenAddress, parseNetwork } from '@nyx/config';
 import { listed, t } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
 import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';

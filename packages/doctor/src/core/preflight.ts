@@ -1,6 +1,6 @@
 /** Decides which findings keep a host from becoming a node. */
-import { type ClusterConfiguration, floatingAddresses, parseAddress, placedPrimitives } from '@nyx/crm/configuration';
-import type { HostFinding } from '@nyx/crm/contract';
+import { type ClusterConfiguration, floatingAddresses, parseAddress, placedPrimitives } from '@nyx/config';
+import type { HostFinding } from '@nyx/contract';
 import type { NyxErrorCode } from '@nyx/foundation';
 import type { ExaminedHost } from './finding-kind.ts';
 import { judge } from './findings.ts';

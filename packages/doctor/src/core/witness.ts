@@ -1,7 +1,7 @@
 /** Findings about the witness, and about the watchdogs with which two nodes fence themselves. */
 
-import { floatingAddresses } from '@nyx/crm/configuration';
-import { isSoftdog } from '@nyx/crm/contract';
+import { floatingAddresses } from '@nyx/config';
+import { isSoftdog } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 import type { Examined, FindingKind } from './finding-kind.ts';

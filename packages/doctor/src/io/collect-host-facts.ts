@@ -16,8 +16,8 @@ import {
   nodeOfHost,
   secretsNamed,
   useOf,
-} from '@nyx/crm/configuration';
-import type { ConfigurationProblem } from '@nyx/crm/contract';
+} from '@nyx/config';
+import type { ConfigurationProblem } from '@nyx/contract';
 import { isNyxError, t, within } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';

@@ -1,7 +1,7 @@
 /** Finds Pacemaker's handlers and outdated host names in DRBD's configuration, whose syntax drbd.conf(5) describes. */
 import { glob, readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { PACEMAKER_DRBD_HANDLERS } from '@nyx/crm/configuration';
+import { PACEMAKER_DRBD_HANDLERS } from '@nyx/config';
 
 /** Returns each of Pacemaker's handlers once for each file that names it. */
 export const pacemakerHandlersIn = async (directory: string): Promise<{ path: string; handler: string }[]> =>

@@ -1,6 +1,6 @@
 /** Checks this host without a cluster, either before the cluster exists or while Nyx is not running. */
-import { nodeOfHost } from '@nyx/crm/configuration';
-import type { Examination } from '@nyx/crm/contract';
+import { nodeOfHost } from '@nyx/config';
+import type { Examination } from '@nyx/contract';
 import type { WallClock } from '@nyx/foundation';
 import { judge } from '../core/findings.ts';
 import { collectHostFacts, type HostCheckContext } from './collect-host-facts.ts';

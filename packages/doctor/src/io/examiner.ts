@@ -7,8 +7,8 @@
  * the same moment. That moment is used to compare their clocks.
  */
 
-import { type ClusterConfiguration, readConfiguration } from '@nyx/crm/configuration';
-import type { DeviceTest, Doctor, Examination, FailoverTestResult, TestReport, WitnessStatus } from '@nyx/crm/contract';
+import { type ClusterConfiguration, readConfiguration } from '@nyx/config';
+import type { DeviceTest, Doctor, Examination, FailoverTestResult, TestReport, WitnessStatus } from '@nyx/contract';
 import type { Log, WallClock } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupHandle, RingClient } from '@nyx/membership/client';

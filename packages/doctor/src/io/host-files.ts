@@ -1,6 +1,6 @@
 /** Inspects local files for configuration validation. */
 import { type Stats, statSync } from 'node:fs';
-import type { HostFiles } from '@nyx/crm/configuration';
+import type { HostFiles } from '@nyx/config';
 
 const PERMISSION_BITS = 0o7777;
 

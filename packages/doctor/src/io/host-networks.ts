@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { lookup } from 'node:dns/promises';
 import { readdirSync } from 'node:fs';
 import { connect, isIPv6 } from 'node:net';
-import { parseAddress } from '@nyx/crm/configuration';
+import { parseAddress } from '@nyx/config';
 import { within } from '@nyx/foundation';
 import type { LinkInterface, PeerAddress } from '../core/facts.ts';
 

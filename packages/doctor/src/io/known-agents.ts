@@ -1,6 +1,6 @@
 /** Provides the metadata of this host's agents for configuration validation. */
 import type { AgentCatalogue } from '@nyx/agents/contract';
-import type { AgentDescription, KnownAgents } from '@nyx/crm/configuration';
+import type { AgentDescription, KnownAgents } from '@nyx/config';
 import { isNyxError, listedAgents } from '@nyx/foundation';
 
 /**

@@ -4,7 +4,7 @@
  * The requests use their own process group, so the secret never enters the replicated state, and a node of an earlier
  * release does not receive them. The ring encrypts them. See decision 0080.
  */
-import type { Equipment } from '@nyx/crm/contract';
+import type { Equipment } from '@nyx/contract';
 import { type Log, NyxError, printable, t } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import { Type } from 'typebox';

@@ -3,7 +3,7 @@ import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { hostname, networkInterfaces } from 'node:os';
-import { type HostIdentity, isHostName, linkNames, parseAddress, withLinkAddresses } from '@nyx/crm/configuration';
+import { type HostIdentity, isHostName, linkNames, parseAddress, withLinkAddresses } from '@nyx/config';
 import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
 
 /** nyxd sets this environment variable to its node name, for its own reloads and for its child processes. */

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFile, realpath } from 'node:fs/promises';
 import { basename } from 'node:path';
-import type { ClusterConfiguration, WitnessLocation } from '@nyx/crm/configuration';
+import type { ClusterConfiguration, WitnessLocation } from '@nyx/config';
 import { isNyxError } from '@nyx/foundation';
 import type { HostFacts } from '../core/facts.ts';
 import { addressesNamed, printed } from './host-networks.ts';

@@ -5,7 +5,7 @@
  * only root on a node can join a group. See decision 0063.
  */
 import { randomUUID } from 'node:crypto';
-import { WITNESS_BACKENDS, type WitnessLocation } from '@nyx/crm/configuration';
+import { WITNESS_BACKENDS, type WitnessLocation } from '@nyx/config';
 import { isNyxError, type Log, NyxError, type NyxErrorCode, printable, within } from '@nyx/foundation';
 import type { GroupHandle, RingClient } from '@nyx/membership/client';
 import { type Static, Type } from 'typebox';

@@ -3,7 +3,7 @@
  * holds.
  */
 
-import type { TicketState } from '@nyx/crm/contract';
+import type { TicketState } from '@nyx/contract';
 import { findInstance } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';

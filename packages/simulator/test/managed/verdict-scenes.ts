@@ -1,5 +1,5 @@
 /** The clusters and faults of the tests of the verdict. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { inLanguage } from '@nyx/foundation/language';
 import { expect } from 'vitest';
 import { DATA } from '../../src/managed/world/documents.ts';

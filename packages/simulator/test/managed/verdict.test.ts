@@ -1,5 +1,5 @@
 /** Tests the verdict and the states of the services. The golden file holds the sentences of each situation. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import type { ClusterCommand } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';

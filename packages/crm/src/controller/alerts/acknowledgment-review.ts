@@ -1,5 +1,5 @@
 /** On the DC, compares the acknowledgments with the verdict (decision 0078). */
-import type { HealthProblem } from '../../contract/verdict.ts';
+import type { HealthProblem } from '@nyx/contract';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { isRestartedByHost } from '../instances/queries.ts';
 import type { ClusterState } from '../state/cluster-state.ts';

@@ -5,9 +5,9 @@
  * own clock once it has seen a timestamp, because the wall clocks of two nodes may differ.
  */
 
+import { placedPrimitives } from '@nyx/config';
+import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
-import { placedPrimitives } from '../../configuration/index.ts';
-import type { HealthProblem } from '../../contract/verdict.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';

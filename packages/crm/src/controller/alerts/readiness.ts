@@ -1,11 +1,5 @@
 /** Determines from the replicated state whether a node could continue without its peer, and could fence it. */
-import {
-  type ClusterConfiguration,
-  devicesFor,
-  fencingLevelOf,
-  levelDefect,
-  weakRequirementOf,
-} from '../../configuration/index.ts';
+import { type ClusterConfiguration, devicesFor, fencingLevelOf, levelDefect, weakRequirementOf } from '@nyx/config';
 import { hasPhraseCode, type Phrase, phrase } from '../../reporting/phrases.ts';
 import { instanceNames } from '../instances/queries.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';

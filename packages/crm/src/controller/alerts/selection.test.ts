@@ -1,6 +1,6 @@
+import type { AlertConfiguration, ClusterConfiguration } from '@nyx/config';
+import type { JournalEntry, JournalKind } from '@nyx/contract';
 import { expect, test } from 'vitest';
-import type { AlertConfiguration, ClusterConfiguration } from '../../configuration/index.ts';
-import type { JournalEntry, JournalKind } from '../../contract/journal.ts';
 import { emptyState } from '../state/cluster-state.ts';
 import { alertPayloadOf, alertsCausedBy } from './selection.ts';
 

@@ -6,8 +6,8 @@
  */
 
 import type { AlertPayload } from '@nyx/agents/contract';
+import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '@nyx/config';
 import { joinClauses, t } from '@nyx/foundation';
-import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '../../configuration/index.ts';
 import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { AlertKey, PendingAlert } from '../state/incidents.ts';

@@ -5,12 +5,18 @@
  * instance of a clone is enough; for a promotable clone, that instance must be promoted.
  */
 
+import {
+  floatingAddresses,
+  namesInState,
+  type PlacedPrimitive,
+  placedPrimitives,
+  serviceLayout,
+  topLevelOf,
+  withoutNumber,
+} from '@nyx/config';
+import type { Override } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
-import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import { namesInState, type PlacedPrimitive, placedPrimitives, withoutNumber } from '../../configuration/index.ts';
-import { serviceLayout, topLevelOf } from '../../configuration/service-layout.ts';
-import type { Override } from '../../contract/overrides.ts';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { OutageCause } from '../../reporting/service-events.ts';
 import { listFailures } from '../instances/failures.ts';

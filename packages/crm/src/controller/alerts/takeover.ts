@@ -5,11 +5,15 @@
  * test is refused if there is a gap.
  */
 
+import {
+  type ClusterConfiguration,
+  floatingAddresses,
+  isExcludedFrom,
+  primitiveOf,
+  topLevelOf,
+  withoutNumber,
+} from '@nyx/config';
 import { type ClusterModel, INFINITY, inject, noTakeoverWords, type Schedule } from '@nyx/scheduler';
-import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
-import { isExcludedFrom } from '../../configuration/node-exclusion.ts';
-import { topLevelOf } from '../../configuration/service-layout.ts';
 import { hasPhraseCode, type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { votesOf, wouldHaveQuorum } from '../authority/authority.ts';

@@ -4,9 +4,8 @@
  * sends the alert, once.
  */
 
+import { placedPrimitives, topLevelOf } from '@nyx/config';
 import { joinSentences, listed, t } from '@nyx/foundation';
-import { placedPrimitives } from '../../configuration/index.ts';
-import { topLevelOf } from '../../configuration/service-layout.ts';
 import type { AlertEffect, Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ServiceIncident } from '../state/incidents.ts';

@@ -3,8 +3,8 @@
  * from quorum or the partition role. Whether a change is safely stored is a separate question; see `durability.ts`.
  */
 
+import { type ClusterConfiguration, weakRequirementOf } from '@nyx/config';
 import { assertNever } from '@nyx/foundation';
-import { type ClusterConfiguration, weakRequirementOf } from '../../configuration/index.ts';
 import { isOwner } from '../instances/ownership.ts';
 import { isMember } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';

@@ -2,7 +2,7 @@
  * Decides whether a fact survives a power loss on all nodes: every later primary partition must have a member whose disk
  * holds it. This counts disks, not votes. Whether a partition may act is decided in `authority.ts`.
  */
-import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { ClusterConfiguration } from '@nyx/config';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { isMajority, votersOf } from '../sync/primary-component.ts';
 

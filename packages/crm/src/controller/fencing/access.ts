@@ -6,14 +6,14 @@
  * resources still running, it would flush pending writes over data that other nodes have written since.
  */
 
-import type { GraphAction } from '@nyx/scheduler';
 import {
   type ClusterConfiguration,
   placesOf,
   primitiveOf,
   unfencingDevices,
   withHonoredRequirements,
-} from '../../configuration/index.ts';
+} from '@nyx/config';
+import type { GraphAction } from '@nyx/scheduler';
 import { phraseText } from '../../reporting/phrases.ts';
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, mayRunOn, operationsInFlight } from '../instances/queries.ts';

@@ -3,7 +3,7 @@
  * and reports the result.
  */
 
-import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '../../configuration/index.ts';
+import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '@nyx/config';
 import type { Effects, InputOf } from '../effects.ts';
 import { isMember } from '../nodes/node-machine.ts';
 import type { Replica } from '../replica/replica.ts';

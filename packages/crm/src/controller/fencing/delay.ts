@@ -22,7 +22,7 @@ import {
   fencingLevelOf,
   levelDefect,
   suspicionTimeoutOf,
-} from '../../configuration/index.ts';
+} from '@nyx/config';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';

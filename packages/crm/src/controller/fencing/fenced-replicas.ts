@@ -1,7 +1,6 @@
 /** Decides which DRBD connections to reset after a fencing, so that DRBD need not time out (decision 0070). */
-import type { ClusterConfiguration } from '../../configuration/cluster-configuration.ts';
-import { placedPrimitives } from '../../configuration/effective-meta.ts';
-import { replicatedDisks } from '../../configuration/replicated-disks.ts';
+import type { ClusterConfiguration } from '@nyx/config';
+import { placedPrimitives, replicatedDisks } from '@nyx/config';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { unmanagedBy } from '../state/overrides.ts';

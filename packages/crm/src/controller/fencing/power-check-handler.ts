@@ -6,7 +6,7 @@
  * `replica/device-checks.ts` applies the results.
  */
 
-import { type ClusterConfiguration, type DeviceUse, powerLevels, useOf } from '../../configuration/index.ts';
+import { type ClusterConfiguration, type DeviceUse, powerLevels, useOf } from '@nyx/config';
 import type { Effects, InputOf } from '../effects.ts';
 import { needsStatusCheck } from '../replica/device-checks.ts';
 import { membersByRank } from '../replica/presence.ts';

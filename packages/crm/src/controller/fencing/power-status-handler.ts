@@ -12,7 +12,7 @@
  * A status of `on`, a missing reply and a late reply prove nothing.
  */
 
-import { levelDefect, powerLevels, useOf } from '../../configuration/index.ts';
+import { levelDefect, powerLevels, useOf } from '@nyx/config';
 import type { Effects, InputOf } from '../effects.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import { fencingOf, mayBePoweringOn } from '../state/fencing-operation.ts';

@@ -1,9 +1,8 @@
 /** Decides which nodes must be fenced, with which device, and which node runs the agent. */
 
+import type { FenceDevice } from '@nyx/config';
+import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect, weakRequirementOf } from '@nyx/config';
 import type { Schedule } from '@nyx/scheduler';
-import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../configuration/fence-devices.ts';
-import type { FenceDevice } from '../../configuration/index.ts';
-import { weakRequirementOf } from '../../configuration/index.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { fenceRaceWeights, knownNodes, makesRun, mayRunAt } from '../instances/queries.ts';
 import { hasDeadline, isOnline } from '../nodes/node-machine.ts';

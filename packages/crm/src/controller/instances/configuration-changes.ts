@@ -8,7 +8,7 @@ import {
   primitiveOf,
   stoppingBefore,
   withoutNumber,
-} from '../../configuration/index.ts';
+} from '@nyx/config';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import { type ClusterState, type CommittedState, withCommitted } from '../state/cluster-state.ts';

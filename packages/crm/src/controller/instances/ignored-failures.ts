@@ -7,8 +7,9 @@
  * shows that the operation had no effect and the operation then fails again, ignoring it would repeat both without end.
  * That second failure counts, and the policy gives way to one that ends the attempts.
  */
+
+import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import { OCF, type OnFail, type OperationModel, type OperationRecord } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import { type Instance, isVerifiedByProbe } from './instance.ts';
 

@@ -1,5 +1,5 @@
 /** Describes launch failures to the operator: in events, in warnings and as the reason for a resource's state. */
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
+import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import { type ClusterEvent, messageOf } from '../../reporting/catalog.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';

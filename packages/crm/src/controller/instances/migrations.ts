@@ -5,8 +5,9 @@
  * stop or probe on the target has reported it stopped. Such a result holds only if no node could be sending at the time.
  * Earlier results are discarded when a sender goes away, and the next plan probes the target again.
  */
+
+import { mayMigrate, namesInState, placedPrimitives, primitiveOf } from '@nyx/config';
 import { OCF } from '@nyx/scheduler';
-import { mayMigrate, namesInState, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
 import { phraseText } from '../../reporting/phrases.ts';
 import type { DispatchedOperation, Result } from '../messages.ts';
 import { isOnline } from '../nodes/node-machine.ts';

@@ -2,8 +2,9 @@
  * Detects that an exclusive resource is running, or promoted, on a second node. Operators are alerted even if that ends at
  * once, because the resource's data may be damaged. The scheduler recovers it according to `multiple-active`.
  */
+
+import { placesOf, primitiveOf, restartsIfTwice } from '@nyx/config';
 import { type EndedOperation, hasSurelyStopped, OCF } from '@nyx/scheduler';
-import { placesOf, primitiveOf, restartsIfTwice } from '../../configuration/index.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { isNodeFabricFenced } from '../replica/unfencing.ts';

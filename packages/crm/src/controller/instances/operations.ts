@@ -1,5 +1,6 @@
 /** Begins operations on instances, and records their results in the instance's state, history and failures. */
 
+import { primitiveOf } from '@nyx/config';
 import {
   changesResource,
   type EndedOperation,
@@ -10,7 +11,6 @@ import {
   plainExitCode,
   recordResult,
 } from '@nyx/scheduler';
-import { primitiveOf } from '../../configuration/index.ts';
 import type { OperationParameters } from '../../reporting/resource-events.ts';
 import type { Dispatch, DispatchedOperation, Result } from '../messages.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';

@@ -3,7 +3,7 @@
  * the recipient's manager. `planning/notifications.ts` sends them.
  */
 
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
+import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import type { DispatchedOperation, NotifiedOperation } from '../messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Instance } from './instance.ts';

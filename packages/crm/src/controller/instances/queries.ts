@@ -3,8 +3,8 @@
  * commands use the scheduler's view (`planning/activity.ts`).
  */
 
+import { type ClusterConfiguration, namesInState, placedPrimitives, primitiveOf } from '@nyx/config';
 import { type GraphAction, OCF, type OperationRecord } from '@nyx/scheduler';
-import { type ClusterConfiguration, namesInState, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
 import { isMember } from '../nodes/node-machine.ts';
 import { type ClusterState, isNodeOnline } from '../state/cluster-state.ts';
 import {

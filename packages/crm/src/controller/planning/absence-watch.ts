@@ -4,7 +4,7 @@
  * service forever.
  */
 
-import { type ClusterConfiguration, ringFormationExcessMs } from '../../configuration/index.ts';
+import { type ClusterConfiguration, ringFormationExcessMs } from '@nyx/config';
 import type { Effects } from '../effects.ts';
 import type { FencingView } from '../fencing/fencing-reconciler.ts';
 import { mayRunSomething } from '../instances/queries.ts';

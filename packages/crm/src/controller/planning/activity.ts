@@ -2,8 +2,9 @@
  * Determines where resources are active. It uses the scheduler's interpretation of the replicated state, so that
  * `status`, moves and commands agree with plans.
  */
+
+import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import { type ClusterModel, type ResourceActivity, resourceActivity } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { clusterModel } from './cluster-model.ts';
 

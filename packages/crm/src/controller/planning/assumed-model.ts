@@ -1,6 +1,7 @@
 /** Builds the scheduler's model from a configuration alone: all nodes are online and no resource is known to run. */
+
+import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterModel } from '@nyx/scheduler';
-import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { nodeRecord } from '../replica/presence.ts';
 import { emptyState } from '../state/cluster-state.ts';

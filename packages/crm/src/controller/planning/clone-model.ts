@@ -1,7 +1,7 @@
 /** Translates the settings of a clone into the scheduler's meta attributes. */
 
+import { type CloneConfiguration, instanceCount } from '@nyx/config';
 import type { MetaAttributes } from '@nyx/scheduler';
-import { type CloneConfiguration, instanceCount } from '../../configuration/index.ts';
 import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';
 
 /** Whether the clone gets notifications. Unless `notify` is set, it does if one of its agents advertises `notify`. */

@@ -3,6 +3,20 @@
  * `docs/internals/scheduler/model.md`. All translation between the two goes through here. It does not decide placement.
  */
 
+import {
+  type CloneConfiguration,
+  type ClusterConfiguration,
+  type ConfiguredParameters,
+  nodesNamed,
+  type PrimitiveConfiguration,
+  pauseAllowanceMs,
+  placedPrimitive,
+  primitiveOf,
+  type ResourceMeta,
+  type SettingsWhile,
+  type WrittenMeta,
+  withHonoredRequirements,
+} from '@nyx/config';
 import { assert } from '@nyx/foundation';
 import {
   type CloneModel,
@@ -14,20 +28,6 @@ import {
   type PrimitiveModel,
   type ResourceModel,
 } from '@nyx/scheduler';
-import {
-  type CloneConfiguration,
-  type ClusterConfiguration,
-  type ConfiguredParameters,
-  type PrimitiveConfiguration,
-  pauseAllowanceMs,
-  placedPrimitive,
-  primitiveOf,
-  type ResourceMeta,
-  type SettingsWhile,
-  type WrittenMeta,
-  withHonoredRequirements,
-} from '../../configuration/index.ts';
-import { nodesNamed } from '../../configuration/text-forms.ts';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../fencing/access.ts';
 import { withoutFutileIgnores } from '../instances/ignored-failures.ts';

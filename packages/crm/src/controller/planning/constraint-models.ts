@@ -1,6 +1,15 @@
 /** Translates configured constraints, operators' moves and agents' bans into the scheduler's constraints. */
 
 import {
+  type ClusterConfiguration,
+  type ConstraintConfiguration,
+  floatingAddresses,
+  isPromotable,
+  type OrderedStage,
+  placedPrimitives,
+  primitiveOf,
+} from '@nyx/config';
+import {
   type ClusterModel,
   type ColocationConstraint,
   type Condition,
@@ -10,15 +19,6 @@ import {
   type ResourceSet,
   type TicketConstraint,
 } from '@nyx/scheduler';
-import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import {
-  type ClusterConfiguration,
-  type ConstraintConfiguration,
-  isPromotable,
-  type OrderedStage,
-  placedPrimitives,
-  primitiveOf,
-} from '../../configuration/index.ts';
 import { phraseText, renderPhrase } from '../../reporting/phrases.ts';
 import type { InstanceKey } from '../instances/instance.ts';
 import { isOwner } from '../instances/ownership.ts';

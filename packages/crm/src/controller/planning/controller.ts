@@ -5,9 +5,9 @@
  * including this one, when it is delivered. So if the DC fails, the next DC finds all unfinished work in the state.
  */
 
+import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
+import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
-import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
-import type { HealthProblem } from '../../contract/verdict.ts';
 import { IncidentReconciler } from '../alerts/incident-reconciler.ts';
 import { ShutdownAlert } from '../alerts/shutdown-alert.ts';
 import { may } from '../authority/authority.ts';

@@ -3,9 +3,8 @@
  * there, so no action may wait for one. The scheduler decides which probes run.
  */
 
+import { type ClusterConfiguration, isExcludedFrom, primitiveOf } from '@nyx/config';
 import { type Condition, holds } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
-import { isExcludedFrom } from '../../configuration/node-exclusion.ts';
 import { findInstance } from '../instances/instance.ts';
 import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { plannedValues } from '../state/agent-attributes.ts';

@@ -1,7 +1,7 @@
 /** Builds the `dispatch` message that the DC multicasts for the ready actions of a plan. */
 
+import { type CloneConfiguration, type PrimitiveConfiguration, primitiveOf } from '@nyx/config';
 import type { GraphAction, Schedule } from '@nyx/scheduler';
-import { type CloneConfiguration, type PrimitiveConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
 import { findInstance, type InstanceKey } from '../instances/instance.ts';
 import { startParametersOf } from '../instances/queries.ts';

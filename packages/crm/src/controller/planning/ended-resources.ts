@@ -1,6 +1,7 @@
 /** Finds the resources that would stop without starting elsewhere, for the warnings about `standby` and failover. */
+
+import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import type { Schedule } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 
 /** The ids of the affected primitives. */
 export interface EndedResources {

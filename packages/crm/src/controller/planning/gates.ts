@@ -3,8 +3,8 @@
  * back, for a reason that the scheduler's model does not contain. Gates are pure, so `nyxctl simulate` runs them too.
  */
 
+import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
-import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Partition } from '../authority/authority.ts';
 import { awaitsAccess } from '../fencing/access.ts';
 import { type InstanceKey, instancesOn } from '../instances/instance.ts';

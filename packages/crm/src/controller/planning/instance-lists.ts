@@ -5,8 +5,8 @@
  * when the work on the clone began, so that an agent can see, for example, which instance a promotion replaces.
  */
 
+import { type CloneConfiguration, type ClusterConfiguration, instanceCount } from '@nyx/config';
 import type { ResourceAssignment, Schedule } from '@nyx/scheduler';
-import { type CloneConfiguration, type ClusterConfiguration, instanceCount } from '../../configuration/index.ts';
 import type { InstanceKey } from '../instances/instance.ts';
 import type { CloneFacts, InstanceLists, NotifiedOperation } from '../messages.ts';
 

@@ -1,8 +1,8 @@
 /** Translates the instance records into the scheduler's model. See `docs/internals/scheduler/model.md`. */
 
+import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
 import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { findInstance, type Instance, type InstanceKey, type OperationInFlight } from '../instances/instance.ts';
 import { PENDING_EXIT_CODE, readDigests } from '../instances/operations.ts';
 import { isSuspected, launchFailures, makesRun } from '../instances/queries.ts';

@@ -5,8 +5,8 @@
  * pseudo-actions precede it. This file does not decide placement.
  */
 
+import { type ClusterConfiguration, nameInState } from '@nyx/config';
 import type { GraphAction, Schedule, SummaryEntry } from '@nyx/scheduler';
-import { type ClusterConfiguration, nameInState } from '../../configuration/index.ts';
 import type { PlanAnnouncement } from '../../reporting/plan-events.ts';
 
 /** The actions that `isFor` selects need not wait for those that `skips` selects, although the plan orders them first. */

@@ -10,13 +10,8 @@
  * because the round's operations count as in flight until it ends (`cluster-model.ts`).
  */
 
+import { type CloneConfiguration, type ClusterConfiguration, namesInState, placedPrimitives } from '@nyx/config';
 import type { GraphAction, Schedule } from '@nyx/scheduler';
-import {
-  type CloneConfiguration,
-  type ClusterConfiguration,
-  namesInState,
-  placedPrimitives,
-} from '../../configuration/index.ts';
 import { findInstance, type Instance, type InstanceKey } from '../instances/instance.ts';
 import { isNotifiedOperation } from '../instances/post-notifications.ts';
 import { mayRun, operationsInFlight } from '../instances/queries.ts';

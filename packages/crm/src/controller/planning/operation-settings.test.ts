@@ -1,5 +1,5 @@
+import { placedPrimitives, readConfiguration } from '@nyx/config';
 import { expect, test } from 'vitest';
-import { placedPrimitives, readConfiguration } from '../../configuration/index.ts';
 import { operationModels } from './operation-settings.ts';
 
 const timeoutOf = (operation: string, settings: string): number | undefined => {

@@ -1,5 +1,5 @@
 /** Resolves the settings of a primitive's operations, such as timeouts and monitor intervals. */
-import type { OperationModel } from '@nyx/scheduler';
+
 import {
   type ClusterConfiguration,
   type MonitorSettings,
@@ -7,7 +7,8 @@ import {
   type OperationSettings,
   type PlacedPrimitive,
   pauseAllowanceMs,
-} from '../../configuration/index.ts';
+} from '@nyx/config';
+import type { OperationModel } from '@nyx/scheduler';
 import type { AgentRecommendations } from '../../ports.ts';
 
 /** The monitor interval if neither the configuration nor the agent's metadata gives one. */

@@ -5,14 +5,8 @@
  * standby would then demote DRBD under a mounted file system. That fails, and a failed stop gets the node fenced.
  */
 
+import { nameInState, type PlacedPrimitive, placedPrimitives, primitiveOf, stoppingBefore } from '@nyx/config';
 import { type ClusterModel, type SummaryEntry, schedule } from '@nyx/scheduler';
-import {
-  nameInState,
-  type PlacedPrimitive,
-  placedPrimitives,
-  primitiveOf,
-  stoppingBefore,
-} from '../../configuration/index.ts';
 import type { Instance } from '../instances/instance.ts';
 import { mayRun, mayRunOn } from '../instances/queries.ts';
 import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';

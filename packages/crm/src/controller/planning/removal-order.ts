@@ -6,8 +6,8 @@
  * An action waits only for operations that are ready or in flight, so every wait ends.
  */
 
+import { type ClusterConfiguration, primitiveOf, withoutNumber } from '@nyx/config';
 import type { ClusterModel, GraphAction } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
 import { findInstance } from '../instances/instance.ts';
 import { mayBePromotedAt, operationsOnOnlineNodes, removedInstances, startParametersOf } from '../instances/queries.ts';
 import type { ClusterState } from '../state/cluster-state.ts';

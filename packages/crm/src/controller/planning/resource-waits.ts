@@ -5,7 +5,6 @@
  * fencing, and dependents that are stopping. The scheduler explains placement (`placementWords`).
  */
 
-import { type ClusterModel, placementWords, type Schedule } from '@nyx/scheduler';
 import {
   type ClusterConfiguration,
   nameInState,
@@ -15,7 +14,8 @@ import {
   primitiveOf,
   stoppingBefore,
   withoutNumber,
-} from '../../configuration/index.ts';
+} from '@nyx/config';
+import { type ClusterModel, placementWords, type Schedule } from '@nyx/scheduler';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { fencingObstacle } from '../alerts/readiness.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';

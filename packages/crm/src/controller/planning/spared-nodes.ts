@@ -6,6 +6,7 @@
  * decides which of the two applies, by planning the cluster without the node.
  */
 
+import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import {
   type ClusterModel,
   inject,
@@ -14,7 +15,6 @@ import {
   type Schedule,
   schedule,
 } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { findInstance, type Instance } from '../instances/instance.ts';
 import { instanceHistory } from '../instances/queries.ts';

@@ -5,7 +5,7 @@
  * fails once the peer is lost, which is exactly when the volume is needed. A volume that is already promoted is left to
  * the agent's score: its service works, and may have no other node.
  */
-import { type ClusterConfiguration, replicatedDisks } from '../../configuration/index.ts';
+import { type ClusterConfiguration, replicatedDisks } from '@nyx/config';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isPromoted, stateOf } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';

@@ -1,7 +1,6 @@
 /** Applies the acknowledgments of problems (decision 0078). */
 
-import type { ClusterCommand, Requester } from '../../contract/commands.ts';
-import type { HealthProblem } from '../../contract/verdict.ts';
+import type { ClusterCommand, HealthProblem, Requester } from '@nyx/contract';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { isoTime, writeEntry } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';

@@ -5,7 +5,7 @@
  * produce the same new state and the same consequences on every member.
  */
 
-import type { ClusterCommand } from '../../contract/commands.ts';
+import type { ClusterCommand } from '@nyx/contract';
 import { applyLaunchable } from '../instances/launch-failures.ts';
 import { noteSent } from '../instances/migrations.ts';
 import { applyReport, applyResult } from '../instances/results.ts';

@@ -1,6 +1,7 @@
 /** Applies changes to the arbitration terms, and the results of using the witness. See `witness/terms.ts`. */
+
+import type { ClusterConfiguration } from '@nyx/config';
 import { assertNever } from '@nyx/foundation';
-import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { findNode, type Proposal } from '../state/cluster-state.ts';
 import { writeEntry, writeTrigger } from '../state/journal.ts';

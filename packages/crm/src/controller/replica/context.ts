@@ -3,8 +3,8 @@
  * message.
  */
 
+import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
-import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { CommandSummary } from '../../reporting/command-events.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import type { Refusal } from '../../reporting/refusals.ts';

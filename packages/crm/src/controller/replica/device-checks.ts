@@ -3,7 +3,7 @@
  * 0052).
  */
 
-import { type ClusterConfiguration, powerLevels } from '../../configuration/index.ts';
+import { type ClusterConfiguration, powerLevels } from '@nyx/config';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { MessageOf } from '../messages.ts';
 import { CHECK_DURATIONS_MAX, type ClusterState, type DeviceRecord, onlineNames } from '../state/cluster-state.ts';

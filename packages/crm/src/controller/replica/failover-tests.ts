@@ -3,8 +3,8 @@
  * is recorded in the replicated state.
  */
 
-import type { ClusterConfiguration } from '../../configuration/index.ts';
-import type { ClusterCommand } from '../../contract/commands.ts';
+import type { ClusterConfiguration } from '@nyx/config';
+import type { ClusterCommand } from '@nyx/contract';
 import { phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import { isMember } from '../nodes/node-machine.ts';

@@ -1,6 +1,6 @@
 /** Validates requests to fence a node, both from `nyxctl fence` and as the first step of a failover test. */
 
-import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { ClusterConfiguration } from '@nyx/config';
 import { phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import { isOnline } from '../nodes/node-machine.ts';

@@ -1,7 +1,8 @@
 /** Applies the commands for API tokens and invitations, and decides which of them end with a user or another token. */
+
+import type { AccessState, GrantCommand, Grants } from '@nyx/contract';
+import { hasRole, type UserCredentials } from '@nyx/contract';
 import { assertNever } from '@nyx/foundation';
-import type { AccessState, GrantCommand, Grants } from '../../contract/grants.ts';
-import { hasRole, type UserCredentials } from '../../contract/users.ts';
 import type { CommandSummary } from '../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 

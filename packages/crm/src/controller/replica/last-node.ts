@@ -4,7 +4,7 @@
  * only that no node, or too few votes, would remain.
  */
 
-import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { ClusterConfiguration } from '@nyx/config';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';

@@ -6,12 +6,7 @@
  * as running where it was started, because it has not been stopped.
  */
 
-import {
-  type ClusterConfiguration,
-  namesInState,
-  type PlacedPrimitive,
-  placedPrimitives,
-} from '../../configuration/index.ts';
+import { type ClusterConfiguration, namesInState, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
 import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { activityOf, type PrimitiveActivity } from '../planning/activity.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';

@@ -1,7 +1,7 @@
 /** Resolves the names in a command, and builds the refusals for unknown names. */
 
+import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
 import { nearestWord } from '@nyx/foundation';
-import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 
 /** Returns the primitives that the name of a primitive, group or clone refers to. */

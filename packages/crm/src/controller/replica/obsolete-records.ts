@@ -3,7 +3,7 @@
  * same name does not inherit them.
  */
 
-import { type ClusterConfiguration, fencingLevelOf, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
+import { type ClusterConfiguration, fencingLevelOf, placedPrimitives, primitiveOf } from '@nyx/config';
 import { removeBlankInstances } from '../instances/instance.ts';
 import { withoutUnconfigured } from '../state/agent-attributes.ts';
 import { type ClusterState, isGone } from '../state/cluster-state.ts';

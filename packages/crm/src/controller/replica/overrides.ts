@@ -3,14 +3,8 @@
  * uses `claim-promotion` and `release-promotion` to restrict the promotion of a resource to one node.
  */
 
-import {
-  type ClusterConfiguration,
-  isPromotable,
-  namesInState,
-  type PlacedPrimitive,
-} from '../../configuration/index.ts';
-import type { ClusterCommand, Requester } from '../../contract/commands.ts';
-import type { Override } from '../../contract/overrides.ts';
+import { type ClusterConfiguration, isPromotable, namesInState, type PlacedPrimitive } from '@nyx/config';
+import type { ClusterCommand, Override, Requester } from '@nyx/contract';
 import type { CommandSummary } from '../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { mayRunAt } from '../instances/queries.ts';

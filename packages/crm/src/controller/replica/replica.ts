@@ -7,8 +7,8 @@
  * the messages.
  */
 
+import type { ClusterConfiguration } from '@nyx/config';
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
-import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import { isMembershipDurable } from '../authority/durability.ts';
 import { probeAfterSenders, sendersIn } from '../instances/migrations.ts';

@@ -3,8 +3,8 @@
  * fence, recover, leave and failover tests.
  */
 
-import { type ClusterConfiguration, namesInState, placedPrimitives } from '../../configuration/index.ts';
-import type { Requester, TicketState } from '../../contract/commands.ts';
+import { type ClusterConfiguration, namesInState, placedPrimitives } from '@nyx/config';
+import type { Requester, TicketState } from '@nyx/contract';
 import { attributed } from '../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { may, wouldHaveQuorum } from '../authority/authority.ts';

@@ -3,7 +3,7 @@
  * requester disconnects in between. It starts on the same node again, if that node can run it.
  */
 
-import { type ClusterConfiguration, isPromotable, namesInState } from '../../configuration/index.ts';
+import { type ClusterConfiguration, isPromotable, namesInState } from '@nyx/config';
 import { refusalFor } from '../../reporting/refusals.ts';
 import { mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { activityOf } from '../planning/activity.ts';

@@ -2,10 +2,9 @@
  * Recognizes a command whose declared state already holds, and accepts it without a version or an event (decision 0076).
  */
 
+import { type ClusterConfiguration, splitVersionComment } from '@nyx/config';
+import type { AccessState, ClusterCommand, StoredToken } from '@nyx/contract';
 import { parseMoment } from '@nyx/scheduler';
-import { type ClusterConfiguration, splitVersionComment } from '../../configuration/index.ts';
-import type { ClusterCommand } from '../../contract/commands.ts';
-import type { AccessState, StoredToken } from '../../contract/grants.ts';
 import { may } from '../authority/authority.ts';
 import { activityOf } from '../planning/activity.ts';
 import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitted } from '../state/cluster-state.ts';

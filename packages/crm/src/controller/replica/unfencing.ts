@@ -3,7 +3,7 @@
  * control.
  */
 
-import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '../../configuration/index.ts';
+import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '@nyx/config';
 import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
 import type { Unfencing } from '../messages.ts';
 import { type AccessEvent, type AccessRecord, isUnfencing, NO_ACCESS } from '../nodes/access-region.ts';

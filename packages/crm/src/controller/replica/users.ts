@@ -1,8 +1,6 @@
 /** Applies the commands that change who has access, and ends sessions and invitations when a node is removed. */
 
-import type { ClusterCommand } from '../../contract/commands.ts';
-import type { AccessState } from '../../contract/grants.ts';
-import type { UserCredentials } from '../../contract/users.ts';
+import type { AccessState, ClusterCommand, UserCredentials } from '@nyx/contract';
 import { refusalFor } from '../../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Digest } from '../state/lineage.ts';

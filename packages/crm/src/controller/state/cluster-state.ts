@@ -6,12 +6,9 @@
  * snapshot and written to disk without conversion. Its schema validates both when they are read.
  */
 
+import type { ClusterConfiguration } from '@nyx/config';
+import { Grants, JournalKind, NO_GRANTS, Override, UserCredentials } from '@nyx/contract';
 import Type, { type Static } from 'typebox';
-import type { ClusterConfiguration } from '../../configuration/index.ts';
-import { Grants, NO_GRANTS } from '../../contract/grants.ts';
-import { JournalKind } from '../../contract/journal.ts';
-import { Override } from '../../contract/overrides.ts';
-import { UserCredentials } from '../../contract/users.ts';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { CommandSummary } from '../../reporting/command-events.ts';
 import { Phrase } from '../../reporting/phrases.ts';

@@ -2,8 +2,8 @@
  * Writes the event log. Entries are created while a message is applied, so every member gives an entry the same number.
  */
 
+import type { JournalEntry } from '@nyx/contract';
 import { calendarFields } from '@nyx/scheduler';
-import type { JournalEntry } from '../../contract/journal.ts';
 import { type ClusterEvent, kindOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
 

@@ -1,8 +1,8 @@
 /**
  * Finds the overrides that apply to a resource: those on the resource, its group or clone, its node, or the cluster.
  */
-import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
-import type { Override } from '../../contract/overrides.ts';
+import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
+import type { Override } from '@nyx/contract';
 import type { ClusterState } from './cluster-state.ts';
 
 type OverrideList = readonly Readonly<Override>[];

@@ -2,8 +2,9 @@
  * Ticket changes, and the scheduler's model of tickets. Tickets are stored as agent attributes, because booth writes
  * them.
  */
+
+import type { TicketState } from '@nyx/contract';
 import type { TicketModel } from '@nyx/scheduler';
-import type { TicketState } from '../../contract/commands.ts';
 import type { AttributeChange } from '../messages.ts';
 import { type AttributeTable, plannedValues } from './agent-attributes.ts';
 

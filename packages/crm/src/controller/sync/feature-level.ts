@@ -6,7 +6,7 @@
  * change that needs a higher one. See `docs/internals/crm/feature-levels.md`.
  */
 
-import type { ClusterCommand } from '../../contract/commands.ts';
+import type { ClusterCommand } from '@nyx/contract';
 import { phraseText } from '../../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { Environment } from '../replica/context.ts';

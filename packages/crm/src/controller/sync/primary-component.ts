@@ -11,7 +11,7 @@
  * The agreement is a pure function of the summaries, so all members reach the same result without further messages.
  */
 
-import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { ClusterConfiguration } from '@nyx/config';
 import { type Phrase, phrase, phraseText, renderPhrase } from '../../reporting/phrases.ts';
 import type { AbsentNode, ComponentRecord, Summary } from '../messages.ts';
 import { compareLineage, missingVersions } from '../state/lineage.ts';

@@ -1,6 +1,5 @@
 /** The procedures of a node whose peer is absent: it contends for the witness, and then waits out the peer's watchdog. */
-import { detectionExcessMs } from '../../configuration/ring-timing.ts';
-import { CONTEST_DELAY_MS } from '../../configuration/witness-settings.ts';
+import { CONTEST_DELAY_MS, detectionExcessMs } from '@nyx/config';
 import { phrase } from '../../reporting/phrases.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/overrides.ts';

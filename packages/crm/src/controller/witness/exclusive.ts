@@ -1,5 +1,5 @@
 /** Determines which resources a node must stop, or be reset for, before its peer may take over. */
-import { type ClusterConfiguration, placesOf, primitiveOf, weakRequirementOf } from '../../configuration/index.ts';
+import { type ClusterConfiguration, placesOf, primitiveOf, weakRequirementOf } from '@nyx/config';
 import { findInstance } from '../instances/instance.ts';
 import { instanceNames, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';

@@ -1,5 +1,5 @@
 /** This node, as the witness procedures see it, and the steps that they share. */
-import type { WitnessLocation } from '../../configuration/witness-settings.ts';
+import type { WitnessLocation } from '@nyx/config';
 import type { Phrase } from '../../reporting/phrases.ts';
 import type { Effects } from '../effects.ts';
 import type { PowerStatusHandler } from '../fencing/power-status-handler.ts';

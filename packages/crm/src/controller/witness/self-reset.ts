@@ -1,5 +1,5 @@
 /** Fences a member that has no fence device: it lets its own watchdog reset it, and its peer then takes over as usual. */
-import { type ClusterConfiguration, devicesFor } from '../../configuration/index.ts';
+import { type ClusterConfiguration, devicesFor } from '@nyx/config';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import { fencingOf } from '../state/fencing-operation.ts';
 import { couldContinue, reliablePromiseOf } from './terms.ts';

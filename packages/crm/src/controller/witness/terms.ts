@@ -2,8 +2,9 @@
  * The arbitration terms: what each of two nodes may do when it loses its peer. The rules that the comments in this
  * directory refer to are in `docs/internals/crm/witness.md`.
  */
+
+import { WITNESS_BACKENDS, type WitnessLocation } from '@nyx/config';
 import { type Static, Type } from 'typebox';
-import { WITNESS_BACKENDS, type WitnessLocation } from '../../configuration/witness-settings.ts';
 import { Phrase } from '../../reporting/phrases.ts';
 import {
   Count,

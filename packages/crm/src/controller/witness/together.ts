@@ -1,5 +1,5 @@
 /** The procedures of two nodes that are in contact: both check the witness, and the DC keeps the terms and the record current. */
-import { type ClusterConfiguration, devicesFor } from '../../configuration/index.ts';
+import { type ClusterConfiguration, devicesFor } from '@nyx/config';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { busiestNode, hasFailed, type Member, read, sendStep, swap, uniqueId } from './member.ts';

@@ -1,5 +1,5 @@
 /** The requests that the witness code makes to the shell. The shell answers each one exactly once, with its `id`. */
-import type { WitnessLocation } from '../../configuration/witness-settings.ts';
+import type { WitnessLocation } from '@nyx/config';
 import type { ArmedWatchdog } from './terms.ts';
 
 interface StoreRequest {

@@ -1,8 +1,9 @@
 /** The problems of the membership, the nodes and the links, and those that the warnings describe. */
+
+import type { NodeStatus } from '@nyx/contract';
+import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { type NyxErrorCode, t } from '@nyx/foundation';
-import type { NodeStatus } from '../../contract/status-view.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { nextStepOf, type ProblemDraft } from './problem.ts';
 
 /** The warnings whose problem is more than a plain warning. */
 const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {

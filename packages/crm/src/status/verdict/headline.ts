@@ -1,6 +1,7 @@
 /** The first sentences of the status: whether the services run, and what happens if a node fails. */
+
+import type { HealthProblem, ServiceStatus } from '@nyx/contract';
 import { joinSentences, t } from '@nyx/foundation';
-import type { HealthProblem, ServiceStatus } from '../../contract/verdict.ts';
 import { hasClusterMaintenance } from '../../controller/state/overrides.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { outageCondition } from './outage-problems.ts';

@@ -1,8 +1,9 @@
 /** The facts from which the verdict is computed, and their collection from the manager's state. */
+
+import { placedPrimitives, type ServiceDefinition, serviceLayout, topLevelOf } from '@nyx/config';
+import type { FailureStatus, StatusView } from '@nyx/contract';
+import type { DetailedWarning } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
-import { placedPrimitives } from '../../configuration/index.ts';
-import { type ServiceDefinition, serviceLayout, topLevelOf } from '../../configuration/service-layout.ts';
-import type { FailureStatus, StatusView } from '../../contract/status-view.ts';
 import { assessResources, type ResourceAssessment } from '../../controller/alerts/services.ts';
 import { currentTakeovers, type TakeoverOutlook } from '../../controller/alerts/takeover.ts';
 import { listFailures } from '../../controller/instances/failures.ts';
@@ -13,7 +14,6 @@ import { type LinkOutage, linkOutages } from '../../controller/state/link-outage
 import { namedIn } from '../../history/event-subjects.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
-import type { DetailedWarning } from './problem.ts';
 
 export interface HealthFacts {
   readonly status: Omit<StatusView, 'verdict' | 'services'>;

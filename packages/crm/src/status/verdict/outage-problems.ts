@@ -1,11 +1,12 @@
 /** The problems of resources that are down or could not fail over. Each is added to the problem that causes it, if any. */
+
+import type { NextStep } from '@nyx/contract';
+import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
 import { t } from '@nyx/foundation';
-import type { NextStep } from '../../contract/verdict.ts';
 import type { ResourceAssessment } from '../../controller/alerts/services.ts';
 import { hasPhraseCode, renderPhrase } from '../../reporting/phrases.ts';
 import { describeOutageCause, type OutageCause, type RecordedGap } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { nextStepOf, type ProblemDraft, worstState } from './problem.ts';
 import { listedBriefly, type StatedCondition, stateSentence } from './wording.ts';
 
 export const explainStep = (resource: string): NextStep =>

@@ -1,14 +1,13 @@
 /** The problems of resources, other than outages: overrides, remembered failures, and members that do not run. */
+
+import { SCORE_INFINITY, withoutNumber } from '@nyx/config';
+import type { Override, ResourceStatus } from '@nyx/contract';
+import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { t } from '@nyx/foundation';
-import { SCORE_INFINITY } from '../../configuration/cluster-configuration.ts';
-import { withoutNumber } from '../../configuration/index.ts';
-import type { Override } from '../../contract/overrides.ts';
-import type { ResourceStatus } from '../../contract/status-view.ts';
 import { BY_CONFIGURATION } from '../../controller/state/overrides.ts';
 import { describeOutageCause } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { cleanupStep, explainStep } from './outage-problems.ts';
-import { nextStepOf, type ProblemDraft } from './problem.ts';
 import { listedBriefly, stateSentence } from './wording.ts';
 
 export const resourceProblems = (facts: HealthFacts): readonly ProblemDraft[] =>

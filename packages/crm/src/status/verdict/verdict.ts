@@ -1,14 +1,14 @@
 /** Computes the verdict and the state of each service. See docs/reference/status.md. */
+
+import type { ServiceDefinition } from '@nyx/config';
+import type { HealthProblem, HealthState, ResourceStatus, ServiceStatus, StatusView } from '@nyx/contract';
+import { completeProblem, type ProblemDraft, rankProblems, worstSeverity, worstState } from '@nyx/contract/problems';
 import { joinSentences, t } from '@nyx/foundation';
-import type { ServiceDefinition } from '../../configuration/service-layout.ts';
-import type { ResourceStatus, StatusView } from '../../contract/status-view.ts';
-import type { HealthProblem, HealthState, ServiceStatus } from '../../contract/verdict.ts';
 import type { ResourceAssessment } from '../../controller/alerts/services.ts';
 import { clusterProblems } from './cluster-problems.ts';
 import { headlineOf, takeoverSentence } from './headline.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { outageCondition, withGaps, withOutages } from './outage-problems.ts';
-import { completeProblem, type ProblemDraft, rankProblems, worstSeverity, worstState } from './problem.ts';
 import { resourceProblems } from './resource-problems.ts';
 import { listedBriefly } from './wording.ts';
 

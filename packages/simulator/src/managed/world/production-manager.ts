@@ -1,5 +1,5 @@
 /** The inputs for building a manager's production state machine. The simulator builds it only in this file. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/contract';
 import { type ClusterState, type Effects, type Environment, ManagerCore, settingsOfNode } from '@nyx/crm/core';
 import type { ManagedHost } from './managed-host.ts';
 

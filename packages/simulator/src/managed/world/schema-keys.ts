@@ -2,7 +2,7 @@
  * The keys of the configuration schema and their enumerated values. Simulations draw values from here, and a test checks
  * that every key is drawn or is listed below with a reason.
  */
-import { DocumentSchema, type SchemaNode, schemaNode } from '@nyx/crm/configuration';
+import { DocumentSchema, type SchemaNode, schemaNode } from '@nyx/config';
 import { assert } from '@nyx/foundation';
 
 const IN_RING_SIMULATION = 'only the ring reads it, and the ring simulation varies the setting';

@@ -1,0 +1,108 @@
+/** Validates `alerts` (each alert has exactly the keys that its recipient type uses) and `clients`. */
+import { nearestWord, t } from '@nyx/foundation';
+import { listedNames, quoted } from '../document/text-forms.ts';
+import type { PartialDocument } from '../schema/document-schema.ts';
+import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
+
+type Alert = NonNullable<NonNullable<PartialDocument['alerts']>[string]>;
+type Kind = NonNullable<Alert['to']>;
+type AddressKey = 'webhook' | 'recipients' | 'program' | 'parameters' | 'user';
+
+/** The keys that each recipient type accepts. The first key is required. */
+const ADDRESSED_BY: Readonly<Record<Kind, readonly [AddressKey, ...AddressKey[]]>> = {
+  mattermost: ['webhook'],
+  webhook: ['webhook'],
+  mail: ['recipients'],
+  ocf: ['program', 'recipients', 'parameters', 'user'],
+};
+const ADDRESS_KEYS: readonly AddressKey[] = ['webhook', 'recipients', 'program', 'parameters', 'user'];
+
+const EXAMPLES: Readonly<Partial<Record<AddressKey, string>>> = {
+  webhook: 'webhook: { secret: NAME }',
+  recipients: 'recipients: [admin@example.org]',
+  program: 'program: /etc/nyx/alert.sh',
+};
+
+export function checkAlerts(context: CheckContext): void {
+  for (const [id, alert] of readEntriesOf(context.document.alerts)) {
+    if (alert.to !== undefined) checkKeys(context, id, alert.to);
+    checkAddresses(context, id, alert);
+    checkEvents(context, id, alert);
+  }
+}
+
+export function checkClients({ document, places, problems }: CheckContext): void {
+  const services = Object.keys(document.resources ?? {});
+  for (const [service] of readEntriesOf(document.clients)) {
+    if (services.includes(service)) continue;
+    const near = nearestWord(service, services);
+    problems.report(places.key(['clients', service]), {
+      code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
+      message: t`${quoted(service)} is not a top-level resource under \`resources\``,
+      allowed: services.length === 0 ? t`a resource ID (no resources are defined)` : listedNames(services),
+      remedy:
+        near === null ? t`Name the whole group or clone that clients connect to.` : t`Did you mean ${quoted(near)}?`,
+    });
+  }
+}
+
+function checkKeys({ places, problems }: CheckContext, id: string, to: Kind): void {
+  const path = ['alerts', id];
+  const known = ADDRESSED_BY[to];
+  const [needed] = known;
+  if (!places.has([...path, needed])) {
+    problems.report(places.value([...path, 'to']), {
+      code: 'NYX_CONFIG_MISSING_KEY',
+      message: t`${pathName(path)} is missing the key ${quoted(needed)}, which an alert of type ${quoted(to)} requires`,
+      remedy: t`Add ${quoted(EXAMPLES[needed] ?? needed)}.`,
+    });
+  }
+  for (const key of ADDRESS_KEYS.filter((each) => !known.includes(each) && places.has([...path, each]))) {
+    problems.report(places.key([...path, key]), {
+      code: 'NYX_CONFIG_UNKNOWN_KEY',
+      message: t`${pathName([...path, key])} does not apply to an alert of type ${quoted(to)}`,
+      allowed: known.join(', '),
+      remedy: t`Remove the key, or correct \`to\`.`,
+    });
+  }
+}
+
+function checkAddresses({ places, problems }: CheckContext, id: string, { to, webhook, recipients }: Alert): void {
+  const path = ['alerts', id, 'webhook'];
+  if (typeof webhook === 'string' && !/^https?:\/\/[^\s/]+/.test(webhook)) {
+    problems.report(places.value(path), {
+      code: 'NYX_CONFIG_WRONG_VALUE',
+      message: t`${pathName(path)} is not a URL`,
+      allowed: t`a URL that begins with https:// or http://, or { secret: NAME }`,
+      remedy: t`Enter the webhook's URL. Preferably store it in a secret, because anyone who knows the URL can post to it.`,
+    });
+  }
+  for (const [index, recipient] of to === 'mail' ? (recipients ?? []).entries() : []) {
+    // A name without a domain, such as `root`, is a local mailbox.
+    if (recipient === undefined || /^[^\s@<>,;-][^\s@<>,;]*(@[^\s@<>,;]+)?$/.test(recipient)) continue;
+    const place = ['alerts', id, 'recipients', index];
+    problems.report(places.value(place), {
+      code: 'NYX_CONFIG_WRONG_VALUE',
+      message: t`${pathName(place)} cannot be ${quoted(recipient)}`,
+      allowed: t`a plain email address, such as \`admin@example.org\`, or a local mailbox, such as \`root\``,
+      remedy: t`Write one address per entry, without a display name.`,
+    });
+  }
+}
+
+/**
+ * Checks the event categories that an alert selects. Alert agents receive only low-level node and resource events, not
+ * the summary events meant for operators.
+ */
+function checkEvents({ places, problems }: CheckContext, id: string, { to, events = [] }: Alert): void {
+  const index = events.findIndex((event) => event !== undefined && OPERATOR_EVENTS.includes(event));
+  if (to !== 'ocf' || index < 0) return;
+  problems.report(places.value(['alerts', id, 'events', index]), {
+    code: 'NYX_CONFIG_WRONG_VALUE',
+    message: t`an alert agent cannot receive ${quoted(events[index] ?? '')} events`,
+    allowed: 'fencing, failure, node, operation',
+    remedy: t`Use \`operation\`, which reports every start and stop.`,
+  });
+}
+
+const OPERATOR_EVENTS: readonly string[] = ['service', 'redundancy', 'failover'];

@@ -1,0 +1,113 @@
+/** Checks the files on this host that the configuration refers to: the cluster key and the secrets. */
+import { t } from '@nyx/foundation';
+import type { Path } from '../document/places.ts';
+import { quoted } from '../document/text-forms.ts';
+import { SECRETS_DIRECTORY, writeSecret } from '../document/validation-environment.ts';
+import { DEFAULT_KEY_FILE } from '../model/defaults.ts';
+import type { PartialDocument } from '../schema/document-schema.ts';
+import { type CheckContext, type LocalNeeds, readEntriesOf } from './check-context.ts';
+import { readPrimitives } from './found-resources.ts';
+
+/** The size of a raw cipher key. A file that stores the key as text is longer. */
+const KEY_BYTES_MIN = 32;
+const OTHERS = 0o077;
+
+export function checkHostFiles(context: CheckContext, needs: LocalNeeds): void {
+  if (!context.surroundings.files) return;
+  checkKey(context);
+  const seen = new Set<string>();
+  for (const [path, name] of secretUses(context.document)) {
+    if (!needs.secrets(path)) continue;
+    if (!seen.has(name)) checkSecret(context, path, name);
+    seen.add(name);
+  }
+}
+
+const showMode = (mode: number): string => (mode & 0o777).toString(8).padStart(4, '0');
+
+function checkKey({ document, places, problems, surroundings }: CheckContext): void {
+  const path = document.key ?? DEFAULT_KEY_FILE;
+  const facts = surroundings.files?.inspect(path) ?? null;
+  const place = places.value(['key']);
+  const remedy = t`Generate a key with \`nyxctl keygen\` on one node, and copy it to ${path} on the others.`;
+  if (facts === null || facts.kind !== 'file') {
+    problems.report(place, {
+      code: 'NYX_CONFIG_KEY_FILE_MISSING',
+      message:
+        facts === null ? t`the key file ${quoted(path)} does not exist` : t`the key file ${quoted(path)} is not a file`,
+      remedy,
+    });
+    return;
+  }
+  if ((facts.mode & OTHERS) !== 0) {
+    problems.report(place, {
+      code: 'NYX_CONFIG_KEY_FILE_EXPOSED',
+      message: t`the key file ${quoted(path)} is accessible to other users (mode ${showMode(facts.mode)})`,
+      allowed: t`mode 0600 or 0400`,
+      remedy: t`Run \`chmod 0600 ${path}\`, and generate a new key if other users may have read it.`,
+      command: `chmod 0600 ${path}`,
+    });
+  }
+  if (facts.sizeBytes < KEY_BYTES_MIN) {
+    problems.report(place, {
+      code: 'NYX_CONFIG_KEY_FILE_SHORT',
+      message: t`the key file ${quoted(path)} is too short (${facts.sizeBytes} bytes)`,
+      allowed: t`at least ${KEY_BYTES_MIN} bytes`,
+      remedy,
+    });
+  }
+}
+
+/** Returns every secret that the configuration refers to, with the path of the reference. */
+export function secretUses(document: PartialDocument): readonly (readonly [Path, string])[] {
+  const devices = document.fencing === 'unfenced' ? [] : readEntriesOf(document.fencing);
+  const values: (readonly [Path, unknown])[] = [
+    ...devices.flatMap(([id, device]) => parametersAt(['fencing', id], device.parameters)),
+    [['witness', 'credentials'], document.witness?.credentials],
+    ...readPrimitives(document).flatMap(({ path, primitive }) => [
+      ...parametersAt(path, primitive.parameters),
+      ...readEntriesOf(primitive['parameters-on']).flatMap(([node, parameters]) =>
+        parametersAt([...path, 'parameters-on', node], parameters, []),
+      ),
+    ]),
+    ...readEntriesOf(document.alerts).flatMap(([id, alert]) => [
+      [['alerts', id, 'webhook'], alert.webhook] as const,
+      ...parametersAt(['alerts', id], alert.parameters),
+    ]),
+  ];
+  return values.flatMap(([path, value]) => {
+    if (typeof value !== 'object' || value === null || !('secret' in value)) return [];
+    return typeof value.secret === 'string' ? [[[...path, 'secret'], value.secret] as const] : [];
+  });
+}
+
+const parametersAt = (
+  path: Path,
+  parameters: Readonly<Record<string, unknown>> = {},
+  key: Path = ['parameters'],
+): readonly (readonly [Path, unknown])[] =>
+  Object.entries(parameters).map(([name, value]) => [[...path, ...key, name], value] as const);
+
+function checkSecret({ places, problems, surroundings }: CheckContext, path: Path, name: string): void {
+  const file = `${SECRETS_DIRECTORY}/${name}`;
+  const facts = surroundings.files?.inspect(file) ?? null;
+  if (facts === null || facts.kind !== 'file') {
+    problems.report(places.value(path), {
+      code: 'NYX_CONFIG_SECRET_MISSING',
+      message:
+        facts === null
+          ? t`the secret ${quoted(name)} is missing: ${quoted(file)} does not exist`
+          : t`the secret ${quoted(name)} is missing: ${quoted(file)} is not a regular file`,
+      remedy: t`On every node, run this command, type the secret, and press Enter and Ctrl-D: ${writeSecret(name)}`,
+      command: writeSecret(name),
+    });
+  } else if ((facts.mode & OTHERS) !== 0) {
+    problems.report(places.value(path), {
+      code: 'NYX_CONFIG_SECRET_EXPOSED',
+      message: t`the file ${quoted(file)} of the secret ${quoted(name)} is accessible to other users (mode ${showMode(facts.mode)})`,
+      allowed: t`mode 0600 or 0400`,
+      remedy: t`Run \`chmod 0600 ${file}\`, and change the secret if other users may have read it.`,
+      command: `chmod 0600 ${file}`,
+    });
+  }
+}

@@ -1,0 +1,31 @@
+import { describe, expect, test } from 'vitest';
+import { readConfiguration } from '../read-configuration.ts';
+import { localPartOf } from './local-part.ts';
+
+const LOCAL = `cluster: nyx
+nodes:
+  alpha: { id: 1, links: [12.0.1.1, 10.77.1.1] }
+  beta:  { id: 2, links: [12.0.1.2, 10.77.1.2] }
+key: /etc/nyx/cluster.key
+`;
+
+describe('the node-local part of a configuration', () => {
+  test('is valid despite errors in other sections, and keeps its line numbers', () => {
+    const document = `resources:\n  web: { agnt: ocf:heartbeat:nginx }\n${LOCAL}fencing: nonsense\ntiming: fast\n`;
+    expect(readConfiguration(document, 'file').ok).toBe(false);
+    const part = localPartOf(document) ?? '';
+    const read = readConfiguration(part, 'file');
+    expect(read.ok && read.configuration.timing.profile).toBe('fast');
+    expect(part.split('\n').indexOf('cluster: nyx')).toBe(document.split('\n').indexOf('cluster: nyx'));
+  });
+
+  test('keeps the errors in node-local keys', () => {
+    const read = readConfiguration(localPartOf(`${LOCAL}timing: fsat\nfencing: unfenced\n`) ?? '', 'file');
+    expect(read.ok).toBe(false);
+  });
+
+  test('is null if the file is not a YAML mapping', () => {
+    expect(localPartOf('- a\n- b\n')).toBeNull();
+    expect(localPartOf('cluster: [')).toBeNull();
+  });
+});

@@ -1,0 +1,47 @@
+/** Determines from the configuration alone which secrets a node needs for its resources and fence devices. */
+
+import { t } from '@nyx/foundation';
+import type { ClusterConfiguration } from '../model/cluster-configuration.ts';
+import { placedPrimitives } from '../model/effective-meta.ts';
+import { splitSecrets } from '../model/fence-devices.ts';
+import { includesNode, isExcludedFrom } from '../model/node-exclusion.ts';
+import { nodesNamed } from './text-forms.ts';
+
+export interface NeededSecret {
+  /** The resource or fence device that uses the secret. */
+  readonly resource: string;
+  readonly secret: string;
+}
+
+/** Returns the secrets in the parameters of all resources and fence devices that the configuration could let `node` run. */
+export const neededSecrets = (configuration: ClusterConfiguration, node: string): readonly NeededSecret[] => [
+  ...resourceSecrets(configuration, node),
+  ...(configuration.fencing.enabled ? deviceSecrets(configuration, node) : []),
+  ...(configuration.witness?.location.secret
+    ? [{ resource: t`the witness`, secret: configuration.witness.location.secret }]
+    : []),
+];
+
+/** A node runs fence agents against other nodes, and unfences itself. */
+const deviceSecrets = ({ fencing }: ClusterConfiguration, node: string): readonly NeededSecret[] =>
+  fencing.devices
+    .filter(({ targets, unfence }) => unfence || targets.some((target) => target !== node))
+    .flatMap(({ id, parameters }) =>
+      Object.values(splitSecrets(parameters).secrets).map((secret) => ({ resource: id, secret })),
+    );
+
+const resourceSecrets = (configuration: ClusterConfiguration, node: string): readonly NeededSecret[] =>
+  placedPrimitives(configuration).flatMap((placed) => {
+    const { id: resource, parameters, parametersOn } = placed.primitive;
+    const effective = { ...parameters };
+    const possible: string[] = [];
+    for (const [written, overrides] of Object.entries(parametersOn)) {
+      const named = nodesNamed(written);
+      const applies = named && includesNode(configuration, 'node' in named ? named.node : named.condition, node);
+      if (applies === true) Object.assign(effective, overrides);
+      else if (applies === null) possible.push(...Object.values(splitSecrets(overrides).secrets));
+    }
+    const secrets = new Set([...Object.values(splitSecrets(effective).secrets), ...possible]);
+    if (secrets.size === 0 || isExcludedFrom(configuration, placed, node)) return [];
+    return [...secrets].map((secret) => ({ resource, secret }));
+  });

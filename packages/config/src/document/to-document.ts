@@ -1,0 +1,344 @@
+/**
+ * Converts a `ClusterConfiguration` back to the structure of the file. Parsing the result gives an equal configuration.
+ * Default values are omitted, except for a few that readers look for first.
+ */
+
+import { formatDuration } from '@nyx/foundation';
+import { conditionText } from '@nyx/scheduler/rules';
+import {
+  type AlertConfiguration,
+  type AlertRecipient,
+  type CloneConfiguration,
+  type ClusterConfiguration,
+  type ConstraintConfiguration,
+  type FencingConfiguration,
+  type InstanceRole,
+  type MonitorSettings,
+  type NodeConfiguration,
+  type OperationSettings,
+  type OrderedStage,
+  type PlacementConfiguration,
+  type PrimitiveConfiguration,
+  type ResourceConfiguration,
+  SCORE_INFINITY,
+  type TimingConfiguration,
+  type WatchdogConfiguration,
+  type WrittenMeta,
+} from '../model/cluster-configuration.ts';
+import {
+  ALERT_TIMEOUT_MS,
+  alertEvents,
+  DEFAULTS,
+  FENCE_TIMEOUT_MS,
+  MULTICAST_TTL,
+  PLACEMENT,
+  PORTS,
+  PREFERENCE_SCORE,
+  WATCHDOG_DEVICE,
+  WATCHDOG_TIMEOUT_MS,
+} from '../model/defaults.ts';
+import { TIMING_KEYS } from '../model/timing-keys.ts';
+import { witnessEntry } from '../schema/witness.ts';
+
+/** A YAML value: a mapping, list, string, number or boolean. */
+export type DocumentPart =
+  | string
+  | number
+  | boolean
+  | readonly DocumentPart[]
+  | { readonly [key: string]: DocumentPart };
+type DocumentMapping = { readonly [key: string]: DocumentPart };
+
+export function toDocument(configuration: ClusterConfiguration): DocumentMapping {
+  const { cluster, nodes, keyFile, linkPolicy, ports, listener, timing, quorum, maintenance } = configuration;
+  return entries({
+    cluster,
+    nodes: Object.fromEntries(nodes.map((node) => [node.name, nodeEntry(node)])),
+    key: keyFile,
+    'link-policy': unless('passive', linkPolicy),
+    transport: transportEntry(configuration.multicast),
+    ports: filled(entries({ ring: unless(PORTS.ring, ports.ring), api: unless(PORTS.api, ports.api) })),
+    listener: listener
+      ? filled(
+          entries({
+            addresses: listener.addresses === 'all' ? null : listener.addresses,
+            'exclude-floating': unless(false, listener.excludesFloating),
+          }),
+        )
+      : null,
+    timing: timingEntry(timing),
+    quorum: { 'two-node': quorum.twoNode, 'wait-for-all': quorum.waitForAll },
+    watchdog: watchdogEntry(configuration.watchdog),
+    witness: configuration.witness ? witnessEntry(configuration.witness) : null,
+    fencing: fencingEntry(configuration.fencing),
+    resources: filled(
+      Object.fromEntries(configuration.resources.map((resource) => [resource.id, resourceEntry(resource)])),
+    ),
+    constraints: configuration.constraints.length === 0 ? null : configuration.constraints.map(constraintEntry),
+    placement: placementEntry(configuration.placement),
+    maintenance: maintenance || null,
+    defaults: defaultsEntry(configuration.defaults),
+    alerts: filled(Object.fromEntries(configuration.alerts.map((alert) => [alert.id, alertEntry(alert)]))),
+    clients: filled(Object.fromEntries(configuration.clients.map(({ service, address }) => [service, address]))),
+  });
+}
+
+/** Drops the entries whose value is `null`. */
+const entries = (all: Readonly<Record<string, DocumentPart | null>>): DocumentMapping =>
+  Object.fromEntries(Object.entries(all).filter((entry): entry is [string, DocumentPart] => entry[1] !== null));
+
+/** Returns `null` for an empty mapping, so that it is omitted. */
+const filled = (mapping: DocumentMapping): DocumentMapping | null =>
+  Object.keys(mapping).length === 0 ? null : mapping;
+
+const unless = <Value>(standard: Value, value: Value): Value | null => (value === standard ? null : value);
+const duration = (value: number): string => formatDuration(value);
+const durationUnless = (standard: number | null, value: number | null): string | null =>
+  value === standard || value === null ? null : duration(value);
+
+const nodeEntry = ({ id, links, votes, attributes, capacity, maintenance }: NodeConfiguration): DocumentPart =>
+  entries({
+    id,
+    links,
+    votes: unless(1, votes),
+    attributes: filled(attributes),
+    capacity: filled(capacity),
+    maintenance: maintenance || null,
+  });
+
+function transportEntry(multicast: ClusterConfiguration['multicast']): DocumentPart | null {
+  if (multicast === null) return null;
+  const settings = filled(entries({ ...multicast, ttl: unless(MULTICAST_TTL, multicast.ttl) }));
+  return settings ? { multicast: settings } : 'multicast';
+}
+
+function timingEntry({ profile, values }: TimingConfiguration): DocumentPart {
+  const single = TIMING_KEYS.flatMap(([key, name]) => {
+    const value = values[name];
+    return value === undefined ? [] : [[key, duration(value)] as const];
+  });
+  return single.length === 0 ? profile : { profile, ...Object.fromEntries(single) };
+}
+
+const watchdogEntry = (watchdog: WatchdogConfiguration | null): DocumentPart | null =>
+  watchdog &&
+  entries({
+    device: unless(WATCHDOG_DEVICE, watchdog.device),
+    timeout: durationUnless(WATCHDOG_TIMEOUT_MS, watchdog.timeoutMs),
+    'self-fencing': watchdog.selfFencing || null,
+  });
+
+const fencingEntry = ({ enabled, devices }: FencingConfiguration): DocumentPart =>
+  enabled
+    ? Object.fromEntries(
+        devices.map((device) => [
+          device.id,
+          entries({
+            agent: device.agent,
+            targets: device.targets,
+            parameters: filled(device.parameters as DocumentMapping),
+            timeout: durationUnless(FENCE_TIMEOUT_MS, device.timeoutMs),
+            action: unless('off', device.action),
+            plugs: filled(device.plugs),
+            with: device.with.length === 0 ? null : device.with,
+            delay: durationUnless(0, device.delayMs),
+            unfence: device.unfence || null,
+          }),
+        ]),
+      )
+    : 'unfenced';
+
+function resourceEntry(resource: ResourceConfiguration): DocumentPart {
+  if (resource.kind === 'primitive') return primitiveEntry(resource);
+  const meta = metaEntries(resource.meta);
+  if (resource.kind === 'group') return { ...meta, group: members(resource.members) };
+  const { copied, promotion } = resource;
+  return {
+    ...meta,
+    [promotion ? 'promotable' : 'clone']: cloneEntry(resource),
+    ...(copied.kind === 'group' ? { group: members(copied.members) } : { primitive: primitiveEntry(copied) }),
+  };
+}
+
+const members = (primitives: readonly PrimitiveConfiguration[]): DocumentPart =>
+  Object.fromEntries(primitives.map((member) => [member.id, primitiveEntry(member)]));
+
+const cloneEntry = ({ promotion, ...clone }: CloneConfiguration): DocumentPart =>
+  entries({
+    promoted: promotion && unless(1, promotion.maximum),
+    'promoted-per-node': promotion && unless(1, promotion.perNode),
+    instances: clone.instances,
+    'per-node': unless(1, clone.perNode),
+    minimum: unless(0, clone.minimum),
+    unique: unless(clone.perNode > 1, clone.unique),
+    interleave: unless(true, clone.interleave),
+    ordered: clone.ordered || null,
+    notify: clone.notify,
+  });
+
+const primitiveEntry = (primitive: PrimitiveConfiguration): DocumentPart =>
+  entries({
+    agent: primitive.agent,
+    parameters: filled(primitive.parameters as DocumentMapping),
+    'parameters-on': filled(primitive.parametersOn as DocumentMapping),
+    utilization: filled(primitive.utilization),
+    operations: filled(operationEntries(primitive.operations)),
+    ...metaEntries(primitive.meta),
+  });
+
+function operationEntries({ monitors, ...single }: PrimitiveConfiguration['operations']): DocumentMapping {
+  const { start, stop, promote, demote, notify, migrateTo, migrateFrom } = single;
+  const [only, ...more] = monitors ?? [];
+  return entries({
+    start: filled(operationEntry(start)),
+    stop: filled(operationEntry(stop)),
+    promote: filled(operationEntry(promote)),
+    demote: filled(operationEntry(demote)),
+    notify: filled(operationEntry(notify)),
+    'migrate-to': filled(operationEntry(migrateTo)),
+    'migrate-from': filled(operationEntry(migrateFrom)),
+    monitor: monitors && (only && more.length === 0 ? monitorEntry(only) : monitors.map(monitorEntry)),
+  });
+}
+
+const operationEntry = ({ timeoutMs, onFail, options = {} }: OperationSettings): DocumentMapping =>
+  entries({
+    timeout: durationUnless(null, timeoutMs),
+    'on-fail': onFail,
+    'start-delay': durationUnless(null, options.startDelayMs ?? null),
+    'interval-origin': durationUnless(null, options.intervalOriginMs ?? null),
+    parameters: options.parameters ?? null,
+  });
+
+const monitorEntry = ({ intervalMs, role, checkLevel, ...operation }: MonitorSettings): DocumentPart => ({
+  interval: duration(intervalMs),
+  ...operationEntry(operation),
+  ...entries({ role: unless('Started', role), 'check-level': unless(0, checkLevel) }),
+});
+
+const score = (value: number): DocumentPart => (value >= SCORE_INFINITY ? 'must' : value);
+const orNever = (value: number | null | undefined): DocumentPart | null =>
+  value === undefined ? null : value === null ? 'never' : duration(value);
+
+const metaEntries = (meta: WrittenMeta): DocumentMapping =>
+  entries({
+    priority: meta.priority ?? null,
+    stickiness: meta.stickiness === undefined ? null : score(meta.stickiness),
+    'migration-threshold': meta.migrationThreshold === null ? 'never' : (meta.migrationThreshold ?? null),
+    'failure-timeout': orNever(meta.failureTimeoutMs),
+    'target-role': meta.targetRole ?? null,
+    'is-managed': meta.isManaged ?? null,
+    maintenance: meta.maintenance ?? null,
+    critical: meta.critical ?? null,
+    requires: meta.requires ?? null,
+    'multiple-active': meta.multipleActive ?? null,
+    'live-migration': meta.liveMigration ?? null,
+    'built-in': meta.builtIn ?? null,
+    when: meta.when
+      ? Object.fromEntries(
+          meta.when.map(({ condition, settings }) => [conditionText(condition), metaEntries(settings)] as const),
+        )
+      : null,
+  });
+
+/** Formats a resource reference with its optional role, such as `promoted data`. */
+const named = (resource: string, role: InstanceRole | null): string =>
+  role === null ? resource : `${role.toLowerCase()} ${resource}`;
+
+function constraintEntry(constraint: ConstraintConfiguration): DocumentPart {
+  switch (constraint.kind) {
+    case 'location': {
+      const { resource, role, nodes, score: value, scoreAttribute, discovery } = constraint;
+      return entries({
+        locate: named(resource, role),
+        [value < 0 ? 'avoid' : 'prefer']: typeof nodes === 'string' ? nodes : conditionText(nodes),
+        score: unless(PREFERENCE_SCORE, Math.abs(value)) === null ? null : score(Math.abs(value)),
+        'score-attribute': scoreAttribute,
+        discovery: unless('always', discovery),
+      });
+    }
+    case 'colocation': {
+      const { dependent, dependentRole, primary, primaryRole, score: value, by, influence } = constraint;
+      const strength = Math.abs(value) === SCORE_INFINITY ? null : Math.abs(value);
+      const [first, second] = value > 0 ? ['colocate', 'with'] : ['separate', 'from'];
+      return entries({
+        [first as string]: named(dependent, dependentRole),
+        [second as string]: named(primary, primaryRole),
+        score: strength,
+        by,
+        influence,
+      });
+    }
+    case 'order': {
+      const { stages, strictness, symmetrical } = constraint;
+      return entries({
+        order: stages.map(stageEntry),
+        kind: unless('mandatory', strictness),
+        symmetrical: unless(strictness !== 'serialize', symmetrical),
+      });
+    }
+    case 'ticket': {
+      const { ticket, resource, role, onLoss } = constraint;
+      return entries({ ticket, allows: named(resource, role), 'on-loss': unless('stop', onLoss) });
+    }
+  }
+}
+
+function stageEntry({ steps, isOneEnough }: OrderedStage): DocumentPart {
+  const texts = steps.map(({ action, resource }) => (action === 'start' ? resource : `${action} ${resource}`));
+  if (isOneEnough) return { any: texts };
+  return texts.length === 1 ? (texts[0] ?? '') : texts;
+}
+
+function placementEntry({ optIn, strategy, health }: PlacementConfiguration): DocumentPart | null {
+  const { health: standard } = PLACEMENT;
+  const colour = (value: number, usual: number): DocumentPart | null =>
+    value === usual ? null : value <= -SCORE_INFINITY ? 'never' : value;
+  const scores = entries({
+    base: colour(health.base, standard.base),
+    green: colour(health.green, standard.green),
+    yellow: colour(health.yellow, standard.yellow),
+    red: colour(health.red, standard.red),
+  });
+  const isPlain = health.strategy === standard.strategy && Object.keys(scores).length === 0;
+  return filled(
+    entries({
+      'opt-in': optIn || null,
+      strategy: unless(PLACEMENT.strategy, strategy),
+      health: isPlain ? null : { strategy: health.strategy, ...scores },
+    }),
+  );
+}
+
+function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart | null {
+  const { operationTimeoutMs, startFailureIsFatal, fencingGracePeriodMs, withoutQuorum, ...meta } = defaults;
+  const standard = metaEntries(DEFAULTS);
+  const written = Object.entries(metaEntries(meta)).filter(([key, value]) => standard[key] !== value);
+  return filled({
+    ...Object.fromEntries(written),
+    ...entries({
+      'operation-timeout': durationUnless(DEFAULTS.operationTimeoutMs, operationTimeoutMs),
+      'start-failure-is-fatal': startFailureIsFatal ? null : false,
+      'fencing-grace-period': durationUnless(DEFAULTS.fencingGracePeriodMs, fencingGracePeriodMs),
+      'without-quorum': unless(DEFAULTS.withoutQuorum, withoutQuorum),
+    }),
+  });
+}
+
+const receiverEntries = (receiver: AlertRecipient): Record<string, DocumentPart | null> => {
+  if (receiver.to !== 'ocf') return receiver as Record<string, DocumentPart>;
+  const { recipients, parameters, ...rest } = receiver;
+  return {
+    ...rest,
+    recipients: recipients.length === 0 ? null : recipients,
+    parameters: filled(parameters as Record<string, DocumentPart>),
+  };
+};
+
+const alertEntry = (alert: AlertConfiguration): DocumentPart =>
+  entries({
+    ...receiverEntries(alert.receiver),
+    events: alert.events.join() === alertEvents(alert.receiver.to).join() ? null : alert.events,
+    language: alert.language ?? null,
+    timeout: durationUnless(ALERT_TIMEOUT_MS, alert.timeoutMs),
+  });

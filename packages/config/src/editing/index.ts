@@ -1,0 +1,18 @@
+export { applyEntryChange } from './apply-change.ts';
+export { originOfChange } from './change-words.ts';
+export { constraintWords } from './constraint-syntax.ts';
+export {
+  constraintsAbout,
+  documentEntry,
+  entriesIn,
+  entryNames,
+  flowText,
+  isTree,
+  type Noun,
+  removal,
+  ticketNames,
+  unknownEntry,
+  writtenValue,
+} from './document-entries.ts';
+export { type DraftSource, draftEntryChange } from './draft-change.ts';
+export { editableEntries, entryDifferences } from './entry-views.ts';

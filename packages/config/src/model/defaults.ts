@@ -1,0 +1,88 @@
+/** The default configuration values, and the reasons for them. */
+import type { TimingProfile } from '@nyx/membership';
+import {
+  type AlertEvent,
+  type AlertRecipient,
+  type ConfigurationDefaults,
+  type PlacementConfiguration,
+  type PortConfiguration,
+  SCORE_INFINITY,
+} from './cluster-configuration.ts';
+
+export const DEFAULTS: ConfigurationDefaults = {
+  priority: 0,
+  // The default stickiness exceeds the default location preference (50), so that a preference alone never moves a
+  // running service and interrupts it.
+  stickiness: 100,
+  migrationThreshold: 3,
+  // Let failures expire: three failures in a year are no reason to move a resource.
+  failureTimeoutMs: 3_600_000,
+  targetRole: 'Started',
+  isManaged: true,
+  maintenance: false,
+  critical: true,
+  requires: null,
+  multipleActive: 'stop-start',
+  liveMigration: false,
+  builtIn: true,
+  operationTimeoutMs: 20_000,
+  // A failed start rarely succeeds on retry, so try another node right away.
+  startFailureIsFatal: true,
+  fencingGracePeriodMs: null,
+  withoutQuorum: 'stop',
+};
+
+export const PLACEMENT: PlacementConfiguration = {
+  optIn: false,
+  strategy: 'default',
+  health: { strategy: 'none', base: 0, green: 0, yellow: 0, red: -SCORE_INFINITY },
+};
+
+/**
+ * The default score of a location constraint. It decides where a resource starts, but is lower than the default
+ * stickiness.
+ */
+export const PREFERENCE_SCORE = 50;
+
+/**
+ * The default `fencing-grace-period` of each timing profile. It covers a switch rerouting after a link failure or a
+ * host stalled by swapping, which take about a second. `fast` assumes better hosts and networks.
+ */
+export const FENCING_GRACE_PERIOD_MS: Readonly<Record<TimingProfile, number>> = {
+  fast: 500,
+  default: 1500,
+  'wide-area': 8000,
+  vm: 35_000,
+};
+
+/** The default fence agent timeout. Most BMCs respond within seconds, but some need almost a minute. */
+export const FENCE_TIMEOUT_MS = 60_000;
+
+/** The default ports, the same as those of Corosync and pcsd. Nyx needs other ports to run alongside them. */
+export const PORTS: PortConfiguration = { ring: 5405, api: 2224 };
+
+export const MULTICAST_TTL = 1;
+
+export const WATCHDOG_DEVICE = '/dev/watchdog';
+/** The default watchdog timeout. It is long enough that a restart of the ring process does not reset the host. */
+export const WATCHDOG_TIMEOUT_MS = 10_000;
+
+export const ALERT_TIMEOUT_MS = 10_000;
+/** The default events for Mattermost, webhook and email alerts. */
+const OPERATOR_EVENTS: readonly AlertEvent[] = ['service', 'redundancy'];
+/** The default events for alert agents, which expect all of these and do their own filtering. */
+const EVENTS_FOR_PROGRAMS: readonly AlertEvent[] = ['fencing', 'node', 'operation'];
+
+export const alertEvents = (to: AlertRecipient['to']): readonly AlertEvent[] =>
+  to === 'ocf' ? EVENTS_FOR_PROGRAMS : OPERATOR_EVENTS;
+
+/** True if there are exactly two nodes with one vote each. Two-node mode is then enabled by default. */
+export function isTwoEqualNodes(
+  nodes: Readonly<Record<string, { readonly votes?: number | undefined } | undefined>>,
+): boolean {
+  const all = Object.values(nodes);
+  return all.length === 2 && all.every((node) => (node?.votes ?? 1) === 1);
+}
+
+/** The default path of the cluster key. */
+export const DEFAULT_KEY_FILE = '/etc/nyx/cluster.key';

@@ -1,0 +1,24 @@
+/** Finds the floating IP addresses that the IPaddr2 and IPaddr resources manage. */
+import type { ClusterConfiguration } from './cluster-configuration.ts';
+import { placedPrimitives } from './effective-meta.ts';
+
+const ADDRESS_AGENTS: readonly string[] = ['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr'];
+
+/** A floating IP address, and the interface configured for it, if any. */
+export interface FloatingAddress {
+  readonly address: string;
+  readonly interfaceName: string | null;
+}
+
+/** Returns the addresses in configuration order. A label (`eth0:web`) is stripped from the interface name. */
+export const floatingAddresses = (
+  configuration: ClusterConfiguration,
+  resources: readonly string[] | 'all' = 'all',
+): readonly (FloatingAddress & { readonly resource: string })[] =>
+  placedPrimitives(configuration).flatMap(({ primitive: { id, agent, parameters } }) => {
+    const { ip, nic } = parameters;
+    if (resources !== 'all' && !resources.includes(id)) return [];
+    if (!ADDRESS_AGENTS.includes(agent) || typeof ip !== 'string') return [];
+    const [interfaceName = ''] = typeof nic === 'string' ? nic.split(':', 1) : [];
+    return [{ resource: id, address: ip, interfaceName: interfaceName || null }];
+  });

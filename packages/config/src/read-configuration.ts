@@ -1,0 +1,161 @@
+/**
+ * Parses and validates a configuration file, and returns a {@link ClusterConfiguration} or a list of errors.
+ *
+ * There are four stages: decoding, YAML parsing, schema validation and semantic checks. A decoding or syntax error ends
+ * the process. Errors from the last two stages are reported together. `model/limits.ts` bounds the cost.
+ */
+import { agentUses, checkAgents } from './checks/agents.ts';
+import { checkAlerts, checkClients } from './checks/alerts.ts';
+import type { CheckContext } from './checks/check-context.ts';
+import { checkConstraints } from './checks/constraints.ts';
+import { checkDeviceDefects, checkFencing } from './checks/fencing.ts';
+import { checkHostFiles, secretUses } from './checks/host-files.ts';
+import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
+import { localNeeds } from './checks/local-node.ts';
+import { checkNodes } from './checks/nodes.ts';
+import { checkRequirements } from './checks/requirements.ts';
+import { checkResources } from './checks/resources.ts';
+import { checkRingTiming } from './checks/timing.ts';
+import { checkWitness } from './checks/witness.ts';
+import type { ConfigurationError } from './document/configuration-error.ts';
+import { decodeDocument } from './document/document-text.ts';
+import { indentationHints } from './document/indentation.ts';
+import { parseYaml } from './document/parse-yaml.ts';
+import { placesOf } from './document/places.ts';
+import { problemList, TooManyErrors } from './document/problem-list.ts';
+import { readShape } from './document/read-shape.ts';
+import { expandTemplates } from './document/templates.ts';
+import { toConfiguration } from './document/to-configuration.ts';
+import type { ValidationEnvironment } from './document/validation-environment.ts';
+import type { ClusterConfiguration } from './model/cluster-configuration.ts';
+import { DocumentSchema, type DocumentValue, type PartialDocument } from './schema/document-schema.ts';
+import { schemaNode } from './schema/schema-vocabulary.ts';
+
+export type ReadConfigurationResult =
+  | {
+      readonly ok: true;
+      readonly configuration: ClusterConfiguration;
+      /** The text without a byte order mark. This text is replicated, stored and displayed. */
+      readonly document: string;
+      /** The lowest feature level at which a node can read all keys and values in the document. */
+      readonly featureLevel: number;
+      readonly warnings: readonly ConfigurationError[];
+    }
+  | {
+      readonly ok: false;
+      /** Between 1 and 100 errors, together with the warnings, sorted by position. */
+      readonly errors: readonly ConfigurationError[];
+    };
+
+/**
+ * Parses and validates `document`. `origin` is its name in messages. Never throws, and stops after 100 errors. Checks
+ * that need a missing part of `surroundings` are skipped.
+ */
+export function readConfiguration(
+  document: string | Uint8Array,
+  origin: string,
+  surroundings: ValidationEnvironment = {},
+): ReadConfigurationResult {
+  return readWith([...CHECKS, checkOnThisHost], document, origin, surroundings);
+}
+
+/**
+ * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
+ * reports unsafe fence devices, unsafe `requires` values and redacted values. A committed
+ * configuration is never read this way, because a cluster must keep a configuration that an earlier release accepted.
+ */
+export function readNewConfiguration(
+  document: string | Uint8Array,
+  origin: string,
+  surroundings: ValidationEnvironment = {},
+): ReadConfigurationResult {
+  const checks = [checkPlaceholders, checkDeviceDefects, ...CHECKS, checkRequirements, checkOnThisHost];
+  return readWith(checks, document, origin, surroundings);
+}
+
+function readWith(
+  checks: typeof CHECKS,
+  document: string | Uint8Array,
+  origin: string,
+  surroundings: ValidationEnvironment,
+): ReadConfigurationResult {
+  const { text, problem } = decodeDocument(document);
+  const problems = problemList(origin, text);
+  if (problem) problems.report(problem.place, problem);
+  const context = problem
+    ? null
+    : untilEnough(() => {
+        const read = readDocument(text, problems, surroundings);
+        for (const check of read ? checks : []) if (read) check(read);
+        return read;
+      });
+  if (!context || problems.hasErrors()) return { ok: false, errors: problems.inOrder() };
+  // Schema validation found no errors, so no part of the document is missing.
+  const configuration = toConfiguration(context.document as DocumentValue);
+  const { featureLevel } = context;
+  return { ok: true, configuration, document: text, featureLevel, warnings: problems.inOrder() };
+}
+
+/** Returns the result of `read`, or `null` if validation stopped at the error limit. */
+function untilEnough<Outcome>(read: () => Outcome): Outcome | null {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof TooManyErrors) return null;
+    throw error;
+  }
+}
+
+const CHECKS: readonly ((context: CheckContext) => void)[] = [
+  checkNodes,
+  checkRingTiming,
+  checkFencing,
+  checkResources,
+  checkConstraints,
+  checkAlerts,
+  checkClients,
+  checkWitness,
+  checkInlineSecrets,
+];
+
+function checkOnThisHost(context: CheckContext): void {
+  const needs = localNeeds(context);
+  checkAgents(context, needs);
+  checkHostFiles(context, needs);
+}
+
+function readDocument(
+  text: string,
+  problems: ReturnType<typeof problemList>,
+  surroundings: ValidationEnvironment,
+): (CheckContext & { readonly featureLevel: number }) | null {
+  const parsed = parseYaml(text, problems);
+  if (!parsed) return null;
+  const root = expandTemplates(parsed, problems);
+  const places = placesOf();
+  const start = root.range?.[0] ?? 0;
+  places.record([], null, { start, end: start + 1 });
+  const reading = { places, problems, featureLevel: 1, misindented: indentationHints(text, parsed) };
+  const document = readShape(root, schemaNode(DocumentSchema), [], reading) as PartialDocument | undefined;
+  return document === undefined ? null : { ...reading, text, document, surroundings };
+}
+
+/**
+ * Returns the agents that a configuration uses, even if it has errors, so that their metadata can be loaded for
+ * validation.
+ */
+export const agentsNamed = (document: string | Uint8Array): readonly string[] =>
+  namedIn(document, (read) => agentUses(read).map(({ agent }) => agent));
+
+/** Returns the secrets that a configuration uses, even if it has errors. Every node needs these secrets. */
+export const secretsNamed = (document: string | Uint8Array): readonly string[] =>
+  namedIn(document, (read) => secretUses(read).map(([, name]) => name));
+
+function namedIn(
+  document: string | Uint8Array,
+  usesIn: (read: PartialDocument) => readonly string[],
+): readonly string[] {
+  const { text, problem } = decodeDocument(document);
+  const context = problem ? null : untilEnough(() => readDocument(text, problemList('', text), {}));
+  return context ? [...new Set(usesIn(context.document))] : [];
+}

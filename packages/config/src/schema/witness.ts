@@ -1,0 +1,123 @@
+/** The `witness` section of the configuration: its schema, and the conversions to and from its parsed form. */
+
+import { formatDuration, parseDurationMs, t } from '@nyx/foundation';
+import { type Static, Type } from 'typebox';
+import type { TimingConfiguration } from '../model/cluster-configuration.ts';
+import { WATCHDOG_DEVICE } from '../model/defaults.ts';
+import { detectionExcessMs, ringFormationExcessMs } from '../model/ring-timing.ts';
+import {
+  CONTEST_DELAY_MS,
+  WITNESS_BACKENDS,
+  type WitnessConfiguration,
+  type WitnessLocation,
+} from '../model/witness-settings.ts';
+import { Duration, Mapping, OneOf, Text } from './schema-vocabulary.ts';
+
+const REQUEST_TIMEOUT_MS = 1500;
+const WATCHDOG_TIMEOUT_MS = 3000;
+
+export const WitnessSchema = Mapping(
+  {
+    backend: OneOf(WITNESS_BACKENDS, 'The kind of store: a Nyx witness server, etcd, or an S3-compatible store.'),
+    url: Text('verbatim', 'The URL of the server. For S3, the URL of the bucket.'),
+    credentials: Type.Optional(
+      Mapping(
+        { secret: Text('secret-name', 'The name of a file in /etc/nyx/secrets on every node.') },
+        { description: 'The token for `nyx`, USER:PASSWORD for `etcd`, or ACCESS_KEY:SECRET_KEY for `s3`.' },
+      ),
+    ),
+    fingerprint: Type.Optional(Text('verbatim', 'Accept only the server certificate with this SHA-256 fingerprint.')),
+    'ca-file': Type.Optional(Text('path', "The CA certificate that verifies the server. Default: the system's CAs.")),
+    region: Type.Optional(Text('verbatim', 'The S3 region. Default: us-east-1.')),
+    timeout: Type.Optional(Duration('How long a node waits for the witness. Default: 1500ms.', 200, 60_000)),
+    watchdog: Type.Optional(
+      Mapping(
+        {
+          device: Type.Optional(Text('path', 'The watchdog device. Default: /dev/watchdog.')),
+          timeout: Type.Optional(Duration('The timeout of the device. Default: 3s.', 3000, 255_000)),
+        },
+        {
+          description: 'The watchdog that resets a node which has lost its peer and cannot win or stop its resources.',
+        },
+      ),
+    ),
+    disarmed: Type.Optional(
+      Type.Boolean({ description: 'Suspend the witness and its watchdogs, for planned network work. Default: false.' }),
+    ),
+  },
+  { description: 'The witness, which decides which of two nodes continues.' },
+);
+type WitnessValue = Static<typeof WitnessSchema>;
+
+export const toWitness = (value: WitnessValue): WitnessConfiguration => ({
+  location: {
+    backend: value.backend,
+    url: value.url,
+    secret: value.credentials?.secret ?? null,
+    fingerprint: value.fingerprint ?? null,
+    caFile: value['ca-file'] ?? null,
+    region: value.region ?? null,
+    timeoutMs: parseDurationMs(value.timeout ?? '') ?? REQUEST_TIMEOUT_MS,
+  },
+  watchdog: value.watchdog
+    ? {
+        device: value.watchdog.device ?? WATCHDOG_DEVICE,
+        timeoutMs: parseDurationMs(value.watchdog.timeout ?? '') ?? WATCHDOG_TIMEOUT_MS,
+      }
+    : null,
+  isDisarmed: value.disarmed ?? false,
+});
+
+/** The file form, without default values. */
+export const witnessEntry = ({ location, watchdog, isDisarmed }: WitnessConfiguration): WitnessValue => ({
+  backend: location.backend,
+  url: location.url,
+  ...(location.secret !== null && { credentials: { secret: location.secret } }),
+  ...(location.fingerprint !== null && { fingerprint: location.fingerprint }),
+  ...(location.caFile !== null && { 'ca-file': location.caFile }),
+  ...(location.region !== null && { region: location.region }),
+  ...(location.timeoutMs !== REQUEST_TIMEOUT_MS && { timeout: formatDuration(location.timeoutMs) }),
+  ...(watchdog && {
+    watchdog: {
+      ...(watchdog.device !== WATCHDOG_DEVICE && { device: watchdog.device }),
+      ...(watchdog.timeoutMs !== WATCHDOG_TIMEOUT_MS && { timeout: formatDuration(watchdog.timeoutMs) }),
+    },
+  }),
+  ...(isDisarmed && { disarmed: true }),
+});
+
+/**
+ * The shortest watchdog timeout, rounded up to whole seconds, in which a node that has lost its peer can form a ring, wait for
+ * its turn and hear from the witness. Detecting the loss adds nothing, because the ring feeds the watchdog meanwhile.
+ */
+export function shortestWatchdogMs(requestTimeoutMs: number, timing: TimingConfiguration): number {
+  const turnMs = CONTEST_DELAY_MS.networkFailure + detectionExcessMs(timing);
+  const neededMs = ringFormationExcessMs(timing) + turnMs + requestTimeoutMs;
+  return Math.max(WATCHDOG_TIMEOUT_MS, Math.ceil(neededMs / 1000) * 1000);
+}
+
+/** Returns the first reason why no client could use the location, or `null`. The message never repeats the URL. */
+export function locationProblem({ backend, url, fingerprint, caFile, region }: WitnessLocation) {
+  const problem = (key: keyof WitnessValue, message: string, remedy: string) => ({ key, message, remedy });
+  if (/^[^/]*\/\/[^/]*@|[?#]/.test(url))
+    return problem(
+      'url',
+      t`the URL of the witness contains credentials or a query`,
+      t`Remove them. Nyx reads the credentials from a secret.`,
+    );
+  if (!/^https?:\/\/\S+$/i.test(url) || !URL.canParse(url))
+    return problem('url', t`the URL of the witness is not valid`, t`Write it like https://witness.example.org:2225.`);
+  if (/^http:/i.test(url) && (backend === 'nyx' || fingerprint !== null || caFile !== null))
+    return problem('url', t`a Nyx witness server, a fingerprint and a CA file all need TLS`, t`Use an https:// URL.`);
+  if (fingerprint !== null && !/^(sha256:)?([0-9a-f]{2}:?){32}$/i.test(fingerprint))
+    return problem(
+      'fingerprint',
+      t`the fingerprint of the witness is not a SHA-256 fingerprint`,
+      t`Give all 64 hexadecimal digits.`,
+    );
+  if (fingerprint !== null && caFile !== null)
+    return problem('ca-file', t`the witness has both a fingerprint and a CA file`, t`Remove one of the two.`);
+  if (region !== null && backend !== 's3')
+    return problem('region', t`only an S3 witness has a region`, t`Remove the region, or choose the backend s3.`);
+  return null;
+}

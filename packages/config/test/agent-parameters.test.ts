@@ -1,0 +1,89 @@
+/** The checks against a host's agents refuse only what cannot work on that host. */
+import { expect, test } from 'vitest';
+import { readNewConfiguration } from '../src/index.ts';
+import { KNOWN_HOST } from './known-host.ts';
+
+const [AGENT, MISSING] = ['ocf:site:Disk', '{ agent: ocf:site:Missing }'];
+const plain = { type: 'string', required: false, options: [] } as const;
+const parameters = [
+  { ...plain, name: 'device', required: true },
+  { ...plain, name: 'mode', required: true, defaultValue: 'rw' },
+  { ...plain, name: 'count', type: 'integer', defaultValue: '5' },
+  { ...plain, name: 'dampen', type: 'integer', defaultValue: '5s' },
+  { ...plain, name: 'force', type: 'boolean', longDescription: '"true": kill. "safe": kill carefully.' },
+] as const;
+const agents = {
+  resourceAgents: [AGENT, 'systemd:store@', 'systemd:enabled'],
+  fenceAgents: [],
+  descriptions: new Map([
+    [AGENT, { parameters: [...parameters] }],
+    ['systemd:enabled', { parameters: [], disableCommand: 'systemctl disable enabled' }],
+  ]),
+};
+
+const read = (resources: string, constraints = '') =>
+  readNewConfiguration(
+    `cluster: nyx
+nodes: { nyx-primary: { id: 1, links: [12.0.1.1] }, big: { id: 2, links: [12.0.1.2], attributes: { size: big } } }
+fencing: unfenced
+resources: { ${resources} }
+constraints: [${constraints}]`,
+    'nyx.yaml',
+    { ...KNOWN_HOST, agents },
+  );
+
+function problemsOf(resources: string, constraints = ''): string {
+  const result = read(resources, constraints);
+  const problems = result.ok ? result.warnings : result.errors;
+  return problems.map(({ severity, code }) => `${severity} ${code.replace('NYX_CONFIG_', '')}`).join(', ');
+}
+
+test.each([
+  ['parameters: { device: a, dampen: 1s, force: safe, trace_ra: 1, count: "" }', ''],
+  ['parameters: { device: a, count: 1s }', 'warning PARAMETER_VALUE'],
+  ['parameters: { device: a, force: kill }', 'warning PARAMETER_VALUE'],
+  ['parameters: { device: a, clone-max: 2 }', 'warning UNKNOWN_PARAMETER'],
+  ['parameters: { devise: a }', 'error MISSING_PARAMETER, warning UNKNOWN_PARAMETER'],
+  ['parameters-on: { big: { device: a } }', 'warning MISSING_PARAMETER'],
+  ['parameters-on: { big: { device: a }, nyx-primary: { device: b } }', ''],
+])('`%s` is reported as "%s"', (settings, expected) => {
+  expect(problemsOf(`disk: { agent: ${AGENT}, ${settings} }`)).toBe(expected);
+});
+
+const ban = (id: string, nodes = 'nyx-primary'): string => `{ locate: ${id}, avoid: ${nodes}, score: must }`;
+
+test.each([
+  [ban('app'), false],
+  [ban('member'), false],
+  [ban('app', 'not defined size'), false],
+  ['{ locate: app, prefer: big, discovery: exclusive }', false],
+  [`${ban('disk')}, { colocate: app, with: disk }`, false],
+  [`${ban('disk')}, { colocate: app, with: disk, score: 10 }`, true],
+  [ban('app', 'big'), true],
+  [ban('app', 'not defined pingd'), true],
+  [ban('app', 'hours 9-17'), true],
+])('with the constraints %s, this node needs the agent: %s', (constraints, isNeeded) => {
+  const resources = `disk: { agent: systemd:store@a }, app: { group: { member: { agent: systemd:store@b }, last: ${MISSING} } }`;
+  expect(problemsOf(resources, constraints)).toBe(isNeeded ? 'error UNKNOWN_AGENT' : '');
+});
+
+test.each([
+  [ban('app'), 'warning STARTED_AT_BOOT'],
+  ['{ locate: app, avoid: nyx-primary, score: must, discovery: never }', ''],
+  ['{ locate: app, prefer: big, discovery: exclusive }', ''],
+])('with the constraint %s, a unit that starts at boot is reported as "%s"', (constraint, expected) => {
+  expect(problemsOf('app: { agent: systemd:enabled }', constraint)).toBe(expected);
+});
+
+test('a node needs no secret of a resource that is banned from it', () => {
+  const disk = `disk: { agent: ${AGENT}, parameters: { device: { secret: absent } } }`;
+  expect([problemsOf(disk), problemsOf(disk, ban('disk'))]).toEqual(['error SECRET_MISSING', '']);
+});
+
+test.each([
+  'agent: systemd:store@0x72:0x9',
+  'agent: systemd:store@a, operations: { start: { start-delay: 1s } }',
+  'agent: systemd:store@a, operations: { stop: { parameters: {} } }',
+])('`%s` is valid', (settings) => {
+  expect(read(`it: { ${settings} }`)).toMatchObject({ ok: true });
+});

@@ -1,0 +1,106 @@
+export type { Registry, RegistryEntry, RegistryType, RegistryWatch } from '@nyx/membership/client';
+export { AuditListing, AuditQuery, AuditRecord, LocalAction, NodeAuditRecords } from './audit.ts';
+export type { CheckScope, ClusterCommands, ClusterQueries, ClusterService, ServiceCheck } from './cluster-service.ts';
+export {
+  ClusterCommand,
+  CommandAcceptance,
+  CommandOutcome,
+  type ConfigurationChange,
+  PlannedCommand,
+  RESTART_WITHIN_MAX_MS,
+  RESTART_WITHIN_MIN_MS,
+  Requester,
+  TicketState,
+} from './commands.ts';
+export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
+export { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
+export { CommandPlan, CommandRefusals, ConfigurationPlan } from './configuration-plan.ts';
+export {
+  type ConfigurationEditor,
+  type ConstraintChange,
+  EditableEntries,
+  type EditableEntry,
+  type EntryChange,
+  EntryDifference,
+  EntryDraftAnswer,
+  EntryDraftRequest,
+  type FieldProblem,
+  type NamedEntryChange,
+} from './entry-change.ts';
+export {
+  AgentManual,
+  AlertRecipientSummary,
+  type DeviceTest,
+  type Equipment,
+  InstalledAgents,
+  StoredSecret,
+  TestReport,
+} from './equipment.ts';
+export { type Doctor, Examination, HostFinding } from './examination.ts';
+export {
+  BecauseSchema,
+  CandidateReasonsSchema,
+  type WhatIfAnswer,
+  WhatIfAnswerSchema,
+  type WhyAnswer,
+  WhyAnswerSchema,
+  type WhyNotAnswer,
+  WhyNotAnswerSchema,
+} from './explanation.ts';
+export type { AccessState, GrantCommand, UserDirectory } from './grants.ts';
+export { Grants, NO_GRANTS, type StoredInvitation, type StoredToken, TokenName } from './grants.ts';
+export type { EventLevel } from './history.ts';
+export {
+  type ClusterHistory,
+  EventFilter,
+  Incident,
+  IncidentDetail,
+  type IncidentOutage,
+  type IncidentPhase,
+  IncidentQuery,
+  type IncidentStep,
+} from './history.ts';
+export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
+export { JournalEntry, JournalKind } from './journal.ts';
+export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
+export { Override } from './overrides.ts';
+export { Recovery, UnconfirmedNode } from './recovery.ts';
+export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
+export { type ResourceArrival, type ResourceDefinition, ResourceDetails } from './resource-details.ts';
+export {
+  mergeLogParts,
+  ResourceLogLine,
+  ResourceLogListing,
+  ResourceLogPart,
+  ResourceLogQuery,
+  ResourceLogQuestion,
+} from './resource-log.ts';
+export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';
+export { RingView } from './ring-view.ts';
+export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
+export {
+  FailoverTestResult,
+  FailureStatus,
+  FencingStatus,
+  InstanceStatus,
+  LinkStatus,
+  NodeState,
+  NodeStatus,
+  ReplicaStatus,
+  ResourceState,
+  ResourceStatus,
+  StatusView,
+  TakeoverGap,
+  Warning,
+} from './status-view.ts';
+export { hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
+export {
+  ClusterVerdict,
+  HealthProblem,
+  HealthSeverity,
+  HealthState,
+  NextStep,
+  ServiceStatus,
+  StepAction,
+} from './verdict.ts';
+export { isSoftdog, WitnessStatus } from './witness-status.ts';

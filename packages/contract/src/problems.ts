@@ -1,0 +1,154 @@
+/**
+ * Identifies and ranks problems, and derives the state of the cluster from them.
+ *
+ * This module is also `@nyx/contract/problems`, for the programs that must add to a verdict or stand in for the manager. It
+ * imports no schemas, so that `nyxctl` starts quickly.
+ */
+import { joinSentences, t, translated, withPeriod } from '@nyx/foundation';
+import type { StatusView, Warning } from './status-view.ts';
+import type { ClusterVerdict, HealthProblem, HealthSeverity, HealthState, NextStep, StepAction } from './verdict.ts';
+
+/** The prefixes of problem ids. Among problems of equal severity and state, an earlier kind ranks first. */
+export const PROBLEM_KINDS = [
+  ...(['manager', 'quorum', 'fencing', 'outage', 'resource', 'maintenance', 'stop', 'node', 'standby'] as const),
+  ...(['unfenced', 'device', 'witness', 'data', 'link', 'warning', 'failure', 'failover', 'busy'] as const),
+];
+
+/** A problem before it has an id and an acknowledgment. The defaults describe a warning that degrades the cluster. */
+export interface ProblemDraft {
+  readonly kind: (typeof PROBLEM_KINDS)[number];
+  /** The values that identify the cause, in any language and on any node. A change ends an acknowledgment. */
+  readonly identity: readonly unknown[];
+  /** The event with which the same cause last ended. An earlier acknowledgment does not cover this recurrence. */
+  readonly lastEndedSeq?: number;
+  readonly state?: HealthState;
+  readonly severity?: HealthSeverity;
+  readonly code?: string;
+  readonly summary: string;
+  /** Sentences or complete clauses. */
+  readonly causes?: readonly (string | null | undefined)[];
+  /** The output of an agent, which is quoted as it is. */
+  readonly error?: string;
+  /** `null` only if Nyx is handling the problem. */
+  readonly nextStep: NextStep | null;
+  readonly services?: readonly string[];
+  readonly nodes?: readonly string[];
+  readonly failure?: NonNullable<HealthProblem['failure']>;
+  /** Only this node knows of the problem, so the DC could not end an acknowledgment. */
+  readonly isLocal?: boolean;
+}
+
+/** A warning, with the fields in which its problem differs from the default. */
+export type DetailedWarning = Warning & { readonly problem?: Partial<ProblemDraft> };
+
+export const nextStepOf = (text: string, action: StepAction | null = null): NextStep => ({ text, action });
+
+/** FNV-1a, as six characters. */
+function shortHash(text: string): string {
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
+  return (hash >>> 1).toString(36).padStart(6, '0');
+}
+
+/** Turns a clause into a sentence. A name at its beginning keeps its case. */
+function asSentence(text: string, names: ReadonlySet<string>): string {
+  const word = /^[a-z]+(?=[ :,])/.exec(text)?.[0];
+  const begun = word && !names.has(word) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+  return /[.。]$/.test(begun) ? begun : withPeriod(begun);
+}
+
+/** Completes a draft. `names` are the names of nodes, resources and devices. */
+export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>): HealthProblem {
+  const { kind, state = 'degraded', severity = 'warning', services = [], nodes = [], nextStep, failure } = draft;
+  const causes = new Set(draft.causes?.flatMap((cause) => (cause ? asSentence(translated(cause), names) : [])));
+  const isTolerable = severity === 'warning' && state !== 'down' && state !== 'unknown';
+  return {
+    id: `${kind}-${shortHash(JSON.stringify([draft.identity, state, services.toSorted(), nodes]))}`,
+    state,
+    severity,
+    ...(draft.code && { code: draft.code }),
+    summary: asSentence(translated(draft.summary), names),
+    cause: joinSentences([draft.error ? asSentence(t`Error: ${draft.error}`, names) : null, ...causes]) || null,
+    nextStep,
+    services: [...services],
+    nodes: [...nodes],
+    ...(failure && { failure: { resource: failure.resource, node: failure.node, operation: failure.operation } }),
+    acknowledgeable: isTolerable && nextStep !== null && !draft.isLocal,
+    acknowledgment: null,
+  };
+}
+
+const SEVERITIES: readonly HealthSeverity[] = ['critical', 'unknown', 'warning', 'ok'];
+const STATES: readonly HealthState[] = ['down', 'unknown', 'maintenance', 'stopped', 'no-redundancy', 'degraded'];
+
+export const worstState = (all: readonly { readonly state: HealthState }[]): HealthState =>
+  STATES.find((state) => all.some((each) => each.state === state)) ?? 'healthy';
+
+export const worstSeverity = (all: readonly { readonly severity: HealthSeverity }[]): HealthSeverity =>
+  SEVERITIES.find((severity) => all.some((each) => each.severity === severity)) ?? 'ok';
+
+const kindRank = ({ id }: HealthProblem): number => PROBLEM_KINDS.findIndex((kind) => id.startsWith(kind));
+
+/** Ranks the problems. `resting` is the state of the cluster if all of them are acknowledged. */
+export function rankProblems(
+  all: readonly HealthProblem[],
+  resting: HealthState,
+): Pick<ClusterVerdict, 'state' | 'severity' | 'problems'> {
+  const problems = all.toSorted(
+    (left, right) =>
+      Number(left.acknowledgment !== null) - Number(right.acknowledgment !== null) ||
+      SEVERITIES.indexOf(left.severity) - SEVERITIES.indexOf(right.severity) ||
+      // Lost quorum and failed fencing block the recovery from every outage, whatever state they cause themselves.
+      (left.severity === 'critical' ? 0 : STATES.indexOf(left.state) - STATES.indexOf(right.state)) ||
+      kindRank(left) - kindRank(right),
+  );
+  const open = problems.filter(({ acknowledgment }) => acknowledgment === null);
+  const decisive = open.filter(({ state }, index) => index === 0 || state === 'down' || state === 'unknown');
+  return { state: worstState([...decisive, { state: resting }]), severity: worstSeverity(open), problems };
+}
+
+/** Returns the status with warnings from outside the manager, which only this node knows about. */
+export function withLocalWarnings(status: StatusView, warnings: readonly Warning[]): StatusView {
+  if (warnings.length === 0) return status;
+  const { verdict, seenBy, nodes } = status;
+  const names = new Set(nodes.map(({ name }) => name));
+  const problems = warnings.map(({ code, message, remedy }, index) => {
+    const about = { code, identity: [code, index], nodes: [seenBy], isLocal: true };
+    return completeProblem({ kind: 'warning', ...about, summary: message, nextStep: nextStepOf(remedy) }, names);
+  });
+  return {
+    ...status,
+    warnings: [...status.warnings, ...warnings],
+    verdict: { ...verdict, ...rankProblems([...verdict.problems, ...problems], verdict.state) },
+  };
+}
+
+function describeAbsence(node: string, why: 'starting' | 'down'): Pick<ProblemDraft, 'summary' | 'nextStep'> {
+  if (why === 'starting') return { summary: t`The manager on ${node} is starting.`, nextStep: null };
+  return {
+    summary: t`The manager on ${node} is down.`,
+    nextStep: nextStepOf(t`Check the log on ${node}: journalctl -u nyxd -n 20`),
+  };
+}
+
+/** Completes a status for which no manager has computed a verdict. */
+export function withUnknownVerdict(
+  status: Omit<StatusView, 'verdict' | 'services'>,
+  why: 'starting' | 'down',
+): StatusView {
+  const { seenBy, manager, warnings } = status;
+  const problem = completeProblem(
+    {
+      kind: 'manager',
+      identity: [why],
+      state: 'unknown',
+      severity: why === 'down' ? 'critical' : 'unknown',
+      causes: why === 'down' ? [manager.reason] : [],
+      nodes: [seenBy],
+      ...describeAbsence(seenBy, why),
+    },
+    new Set([seenBy, 'nyxd']),
+  );
+  const verdict = { ...rankProblems([problem], 'unknown'), headline: problem.summary, takeover: null };
+  return withLocalWarnings({ ...status, warnings: [], verdict, services: [] }, warnings);
+}

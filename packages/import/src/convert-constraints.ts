@@ -1,0 +1,345 @@
+/** Converts Pacemaker constraints to Nyx constraints. Resource sets are expanded into pairs. */
+
+import type {
+  ConfiguredColocation,
+  ConfiguredLocation,
+  ConfiguredOrder,
+  ConstraintConfiguration,
+  InstanceRole,
+  OrderedStage,
+} from '@nyx/config';
+import { PREFERENCE_SCORE } from '@nyx/config';
+import { nodeName, resourceId } from '@nyx/foundation';
+import {
+  type ClusterModel,
+  type ColocationConstraint,
+  type ColocationSetConstraint,
+  type Condition,
+  type ConstraintRole,
+  conditionText,
+  INFINITY,
+  type LocationConstraint,
+  type OrderConstraint,
+  type OrderSetConstraint,
+  type ResourceSet,
+  readCondition,
+} from '@nyx/scheduler';
+import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
+
+export interface ConstraintConversion {
+  /** Returns the imported name of a resource and whether it is promotable, or `null` if it was not imported. */
+  readonly subject: (id: string) => { readonly name: string; readonly hasRoles: boolean } | null;
+  /** True if one of the two resources contains the other. */
+  readonly isWithin: (one: string, other: string) => boolean;
+  readonly nodeNameOf: (name: string) => string | null;
+  readonly decisions: Decisions;
+}
+
+const GONE = changed('the constraint is omitted because it refers to a resource or node that was not imported');
+const WITHIN = changed('the constraint is omitted because a group already colocates and orders its members');
+
+export function convertConstraints(
+  conversion: ConstraintConversion,
+  { locations, colocations, orders, tickets }: ClusterModel['constraints'],
+): readonly ConstraintConfiguration[] {
+  const converted: ConstraintConfiguration[] = [
+    ...locations.flatMap((each) => convertLocation(conversion, each)),
+    ...colocations.flatMap((each) => convertColocation(conversion, each)),
+    ...orders.flatMap((each) => convertOrder(conversion, each)),
+    ...tickets.flatMap((each): readonly ConstraintConfiguration[] => {
+      const subject = conversion.subject(each.resource);
+      const role = subject && roleOf(each.role, subject.hasRoles);
+      if (!subject || role === undefined) return decide(conversion, each.id, GONE);
+      return [
+        {
+          kind: 'ticket',
+          id: each.id,
+          ticket: each.ticket,
+          resource: resourceId(subject.name),
+          role,
+          onLoss: each.lossPolicy,
+        },
+      ];
+    }),
+  ];
+  return withoutRepetition(converted);
+}
+
+function decide(conversion: ConstraintConversion, id: string, judgement: Judgement): readonly [] {
+  if (!conversion.decisions.has(id)) conversion.decisions.set(id, judgement);
+  return [];
+}
+
+/**
+ * Returns the role that a constraint is limited to: `null` for no limit, `undefined` if the constraint can never apply.
+ */
+function roleOf(role: ConstraintRole | undefined, hasRoles: boolean): InstanceRole | null | undefined {
+  if (role !== 'Promoted') return null;
+  return hasRoles ? 'Promoted' : undefined;
+}
+
+/** Like `roleOf`, for colocations, which can also be limited to unpromoted instances. */
+function boundRole(role: ConstraintRole | undefined, hasRoles: boolean): InstanceRole | null | undefined {
+  if (role !== 'Unpromoted') return roleOf(role, hasRoles);
+  return hasRoles ? 'Unpromoted' : undefined;
+}
+
+function convertLocation(
+  conversion: ConstraintConversion,
+  constraint: LocationConstraint,
+): readonly ConfiguredLocation[] {
+  const { id, resource, discovery = 'always', rules } = constraint;
+  const subject = conversion.subject(resource);
+  if (!subject) return decide(conversion, id, GONE);
+  const located = (
+    role: ConstraintRole | undefined,
+    nodes: ConfiguredLocation['nodes'],
+    score: number,
+    scoreAttribute: string | null = null,
+  ): readonly ConfiguredLocation[] => {
+    const limited = roleOf(role, subject.hasRoles);
+    if (limited === undefined)
+      return decide(
+        conversion,
+        id,
+        changed('the constraint is omitted because it applies to a role that the resource never has'),
+      );
+    const located = { kind: 'location', id, resource: resourceId(subject.name), role: limited, nodes } as const;
+    return [{ ...located, score, scoreAttribute, discovery }];
+  };
+  if (!rules) {
+    const node = conversion.nodeNameOf(constraint.node ?? '');
+    return node === null
+      ? decide(conversion, id, GONE)
+      : located(constraint.role, nodeName(node), constraint.score ?? 0);
+  }
+  return rules.flatMap((rule) => {
+    // Drop a location rule with `role=Started`, which has no effect in Pacemaker: it matches only that exact role, and
+    // no resource has it during placement.
+    if (rule.role === 'Started')
+      return decide(
+        conversion,
+        id,
+        changed('the location rule is omitted because role=Started never matches during placement'),
+      );
+    const condition = writable(rule.condition, conversion.nodeNameOf);
+    // With `score-attribute`, the numeric score is ignored.
+    const score = rule.scoreAttribute === undefined ? rule.score : PREFERENCE_SCORE;
+    const named = condition && nodeIn(condition);
+    if (named !== null) {
+      const node = conversion.nodeNameOf(named);
+      return node === null
+        ? decide(conversion, id, GONE)
+        : located(rule.role ?? constraint.role, nodeName(node), score, rule.scoreAttribute);
+    }
+    if (condition === null)
+      return decide(
+        conversion,
+        id,
+        blocking('the rule of the location constraint cannot be expressed as a Nyx condition'),
+      );
+    return located(rule.role ?? constraint.role, condition, score, rule.scoreAttribute);
+  });
+}
+
+/** Returns the node name if the condition only tests for that one name, otherwise `null`. */
+export function nodeIn(condition: Condition): string | null {
+  if (condition.kind === 'and' || condition.kind === 'or') {
+    const [only, ...more] = condition.parts;
+    return only && more.length === 0 ? nodeIn(only) : null;
+  }
+  const isName = condition.kind === 'attribute' && condition.attribute === '#uname' && condition.comparison === 'eq';
+  return isName && condition.valueSource === undefined ? (condition.value ?? null) : null;
+}
+
+/** Formats the condition and parses it again. Returns `null` if the configuration syntax cannot express it. */
+export function writable(condition: Condition, nodeNameOf: (name: string) => string | null): Condition | null {
+  const simple = simplified(condition, nodeNameOf);
+  const read = readCondition(conditionText(simple));
+  return read.ok ? read.condition : null;
+}
+
+/** Removes redundant nesting and applies node renames. An empty condition matches every node. */
+function simplified(condition: Condition, nodeNameOf: (name: string) => string | null): Condition {
+  if (condition.kind === 'and' || condition.kind === 'or') {
+    const parts = condition.parts.map((part) => simplified(part, nodeNameOf));
+    const [only, ...more] = parts;
+    if (only === undefined) return { kind: 'attribute', attribute: '#uname', comparison: 'defined' };
+    return more.length === 0 ? only : { ...condition, parts };
+  }
+  const isName = condition.kind === 'attribute' && condition.attribute === '#uname' && condition.value !== undefined;
+  return isName ? { ...condition, value: nodeNameOf(condition.value) ?? condition.value } : condition;
+}
+
+interface Pair {
+  readonly dependent: string;
+  readonly dependentRole?: ConstraintRole | undefined;
+  readonly primary: string;
+  readonly primaryRole?: ConstraintRole | undefined;
+  readonly score: number;
+}
+
+function convertColocation(
+  conversion: ConstraintConversion,
+  constraint: ColocationConstraint | ColocationSetConstraint,
+): readonly ConfiguredColocation[] {
+  const { id, nodeAttribute = '#uname', influence = null } = constraint;
+  const pairs = 'sets' in constraint ? pairsOfSets(constraint) : [constraint];
+  return pairs.flatMap((pair): readonly ConfiguredColocation[] => {
+    const [dependent, primary] = [conversion.subject(pair.dependent), conversion.subject(pair.primary)];
+    if (!dependent || !primary) return decide(conversion, id, GONE);
+    if (pair.score === 0)
+      return decide(conversion, id, changed('the colocation is omitted because a score of 0 has no effect'));
+    if (conversion.isWithin(dependent.name, primary.name)) return decide(conversion, id, WITHIN);
+    const dependentRole = boundRole(pair.dependentRole, dependent.hasRoles);
+    const primaryRole = boundRole(pair.primaryRole, primary.hasRoles);
+    if (dependentRole === undefined || primaryRole === undefined)
+      return decide(
+        conversion,
+        id,
+        changed('the constraint is omitted because it applies to a role that the resource never has'),
+      );
+    return [
+      {
+        kind: 'colocation',
+        id,
+        dependent: resourceId(dependent.name),
+        dependentRole,
+        primary: resourceId(primary.name),
+        primaryRole,
+        score: pair.score,
+        by: nodeAttribute === '#uname' ? null : nodeAttribute,
+        influence,
+      },
+    ];
+  });
+}
+
+/** In a sequential set, each member is colocated with the previous one. Each set is colocated with the next set. */
+function pairsOfSets({ sets, score }: ColocationSetConstraint): readonly Pair[] {
+  return sets.flatMap((set, index) => {
+    const next = sets[index + 1];
+    return [...pairsWithin(set, set.score ?? score), ...(next ? pairsBetween(set, next, score) : [])];
+  });
+}
+
+function pairsWithin({ resources, sequential, ordering, role }: ResourceSet, score: number): readonly Pair[] {
+  if (!sequential) return [];
+  const pair = (dependent: string, primary: string): Pair => ({
+    dependent,
+    dependentRole: role,
+    primary,
+    primaryRole: role,
+    score,
+  });
+  return resources.flatMap((resource, index) => {
+    if (score < 0) return resources.slice(0, index).map((prior) => pair(resource, prior));
+    const previous = resources[index - 1];
+    if (previous === undefined) return [];
+    return [ordering === 'listed' ? pair(previous, resource) : pair(resource, previous)];
+  });
+}
+
+function pairsBetween(dependents: ResourceSet, primaries: ResourceSet, score: number): readonly Pair[] {
+  const from = dependents.sequential ? dependents.resources.slice(0, 1) : dependents.resources;
+  const to = primaries.sequential ? primaries.resources.slice(-1) : primaries.resources;
+  return from.flatMap((dependent) =>
+    to.map((primary) => ({ dependent, dependentRole: dependents.role, primary, primaryRole: primaries.role, score })),
+  );
+}
+
+function convertOrder(
+  conversion: ConstraintConversion,
+  constraint: OrderConstraint | OrderSetConstraint,
+): readonly ConfiguredOrder[] {
+  const { id, kind: strictness } = constraint;
+  const symmetrical = strictness !== 'serialize' && (constraint.symmetrical ?? true);
+  const chains = 'sets' in constraint ? chainsOfSets(constraint) : [chainOf(constraint)];
+  return chains.flatMap((chain): readonly ConfiguredOrder[] => {
+    const stages = chain.flatMap((stage): readonly OrderedStage[] => {
+      const steps = stage.steps.flatMap(({ action, resource }) => {
+        const subject = conversion.subject(resource);
+        const isPossible = subject?.hasRoles === true || action === 'start' || action === 'stop';
+        return subject && isPossible ? [{ action, resource: resourceId(subject.name) }] : [];
+      });
+      return steps.length === 0 ? [] : [{ ...stage, steps }];
+    });
+    if (stages.length < 2) return decide(conversion, id, GONE);
+    const isNested = stages.some((stage, index) =>
+      (stages[index - 1]?.steps ?? []).some((earlier) =>
+        stage.steps.some((later) => conversion.isWithin(earlier.resource, later.resource)),
+      ),
+    );
+    return isNested ? decide(conversion, id, WITHIN) : [{ kind: 'order', id, stages, strictness, symmetrical }];
+  });
+}
+
+type Chain = readonly {
+  readonly steps: readonly { readonly action: OrderConstraint['firstAction']; readonly resource: string }[];
+  readonly isOneEnough: boolean;
+}[];
+
+const chainOf = ({ first, firstAction, then, thenAction, requireAll = true }: OrderConstraint): Chain => [
+  { steps: [{ action: firstAction, resource: first }], isOneEnough: !requireAll },
+  { steps: [{ action: thenAction, resource: then }], isOneEnough: false },
+];
+
+function chainsOfSets({ sets, kind }: OrderSetConstraint): readonly Chain[] {
+  const single = ({ resources, action = 'start' }: ResourceSet): Chain =>
+    resources.map((resource) => ({ steps: [{ action, resource }], isOneEnough: false }));
+  const whole = ({ resources, action = 'start', requireAll }: ResourceSet): Chain[number] => ({
+    steps: resources.map((resource) => ({ action, resource })),
+    isOneEnough: !requireAll,
+  });
+  const within = sets.filter((set) => (set.sequential || kind === 'serialize') && set.resources.length > 1).map(single);
+  const between = sets.slice(1).map((set, index): Chain => {
+    const before = sets[index] ?? set;
+    const [first, then] = [whole(before), whole(set)];
+    return [
+      before.orderedMembers === 'outermost' && before.requireAll ? { ...first, steps: first.steps.slice(-1) } : first,
+      set.orderedMembers === 'outermost' && before.requireAll ? { ...then, steps: then.steps.slice(0, 1) } : then,
+    ];
+  });
+  return [...within, ...between];
+}
+
+/**
+ * Merges duplicate constraints, which Nyx's validation would reject. The scores of duplicate location constraints are
+ * added; of other duplicates, the first is kept.
+ */
+function withoutRepetition(constraints: readonly ConstraintConfiguration[]): readonly ConstraintConfiguration[] {
+  const known = new Map<string, ConstraintConfiguration>();
+  for (const constraint of constraints) {
+    const key = subjectOf(constraint);
+    const before = known.get(key);
+    if (!before) known.set(key, constraint);
+    else if (before.kind === 'location' && constraint.kind === 'location') {
+      known.set(key, { ...before, score: sumOf(before.score, constraint.score) });
+    }
+  }
+  return [...known.values()];
+}
+
+const sumOf = (one: number, other: number): number => {
+  if (Math.min(one, other) <= -INFINITY) return -INFINITY;
+  return Math.max(-INFINITY, Math.min(INFINITY, one + other));
+};
+
+function subjectOf(constraint: ConstraintConfiguration): string {
+  const { id: _, ...rest } = constraint;
+  if (constraint.kind === 'location') {
+    const { resource, role, nodes, scoreAttribute, discovery } = constraint;
+    const written = typeof nodes === 'string' ? nodes : conditionText(nodes);
+    return JSON.stringify([resource, role, written, scoreAttribute, discovery]);
+  }
+  if (constraint.kind !== 'colocation') return JSON.stringify(rest);
+  const { dependent, dependentRole, primary, primaryRole } = constraint;
+  return JSON.stringify(
+    [
+      [dependent, dependentRole],
+      [primary, primaryRole],
+    ]
+      .map((end) => JSON.stringify(end))
+      .sort(),
+  );
+}

@@ -1,0 +1,377 @@
+/** Converts Pacemaker resources to Nyx resources. */
+import { basename } from 'node:path';
+import type {
+  CloneConfiguration,
+  ConfiguredParameters,
+  MonitorSettings,
+  OperationOptions,
+  OperationSettings,
+  PrimitiveConfiguration,
+  ResourceConfiguration,
+  ResourceMeta,
+  ResourceOperations,
+  WrittenMeta,
+} from '@nyx/config';
+import { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS } from '@nyx/config';
+import { hasSecret, resourceId } from '@nyx/foundation';
+import {
+  type CloneModel,
+  type ConditionalMeta,
+  conditionText,
+  INFINITY,
+  type MetaAttributes,
+  type OperationModel,
+  type PrimitiveModel,
+  parseIntervalMs,
+  parseScore,
+  type ResourceAgent,
+  type ResourceModel,
+} from '@nyx/scheduler';
+import { nodeIn, writable } from './convert-constraints.ts';
+import { corosyncDependency } from './corosync-dependents.ts';
+import { blocking, changed, type Decisions } from './findings.ts';
+
+export interface ResourceConversion {
+  readonly nameOf: (id: string) => string;
+  readonly nodeNameOf: (name: string) => string;
+  readonly decisions: Decisions;
+  /** Converts a parameter value. Passwords and similar values become secret references. */
+  readonly parameter: (resource: string, name: string, value: string) => ConfiguredParameters[string];
+}
+
+const DRBD_HANDLERS = changed(
+  `DRBD's handlers ${PACEMAKER_DRBD_HANDLERS.join(', ')} call Pacemaker and must be replaced. ${drbdHandlerRemedy()} nyxctl doctor finds them`,
+);
+
+const SECOND = 1000;
+const DAY = 86_400_000;
+const TIMEOUT_MIN_MS = 100;
+const bounded = (value: number, minimum: number, maximum = DAY): number => Math.min(maximum, Math.max(minimum, value));
+
+export function flagOf(text: string | undefined, fallback: boolean): boolean {
+  const word = text?.trim().toLowerCase() ?? '';
+  if (['true', 'on', 'yes', 'y', '1'].includes(word)) return true;
+  return ['false', 'off', 'no', 'n', '0'].includes(word) ? false : fallback;
+}
+
+/** Converts a resource. If Nyx cannot run it, records the reason in `decisions` and returns `null`. */
+export function convertResource(conversion: ResourceConversion, model: ResourceModel): ResourceConfiguration | null {
+  switch (model.kind) {
+    case 'primitive':
+      return convertPrimitive(conversion, model, null);
+    case 'group':
+      return convertGroup(conversion, model, null);
+    case 'clone':
+      return convertClone(conversion, model);
+    case 'bundle':
+      conversion.decisions.set(model.id, blocking('Nyx does not support bundles yet'));
+      return null;
+  }
+}
+
+function convertClone(conversion: ResourceConversion, model: CloneModel): CloneConfiguration | null {
+  const { meta, child } = model;
+  const isPromotable = flagOf(meta.promotable, false);
+  const copied =
+    child.kind === 'group'
+      ? convertGroup(conversion, child, { isPromotable })
+      : convertPrimitive(conversion, child, { isPromotable });
+  if (!copied) return null;
+  const count = (name: string, fallback: number, minimum: number): number => {
+    const value = Number.parseInt(meta[name] ?? '', 10);
+    return Number.isNaN(value) ? fallback : bounded(value, minimum, 1000);
+  };
+  const unique = flagOf(meta['globally-unique'], false);
+  const perNode = unique ? count('clone-node-max', 1, 1) : 1;
+  const instances = meta['clone-max'] === undefined ? null : count('clone-max', 1, 1);
+  const most = instances ?? 1000;
+  return {
+    kind: 'clone',
+    id: copied.id,
+    copied: { ...copied, meta: {} },
+    instances,
+    perNode,
+    minimum: Math.min(most, count('clone-min', 0, 0)),
+    unique,
+    interleave: flagOf(meta.interleave, false),
+    ordered: flagOf(meta.ordered, false),
+    notify: flagOf(meta.notify, false),
+    promotion: isPromotable
+      ? {
+          maximum: Math.min(most, count('promoted-max', 1, 1)),
+          perNode: Math.min(perNode, count('promoted-node-max', 1, 1)),
+        }
+      : null,
+    // The meta attributes of the wrapped resource take precedence over those of the clone.
+    meta: { ...convertMeta(meta), ...convertWhen(conversion, model.id, model.conditionalMeta), ...copied.meta },
+  };
+}
+
+interface Instances {
+  readonly isPromotable: boolean;
+}
+
+function convertGroup(
+  conversion: ResourceConversion,
+  model: Extract<ResourceModel, { kind: 'group' }>,
+  clone: Instances | null,
+) {
+  const members = model.members.flatMap((member) => convertPrimitive(conversion, member, clone) ?? []);
+  if (members.length === 0) return null;
+  for (const name of ['ordered', 'collocated']) {
+    if (flagOf(model.meta[name], true)) continue;
+    conversion.decisions.set(
+      model.id,
+      changed(`Nyx always colocates and orders group members, so "${name}=false" is ignored`),
+    );
+  }
+  return {
+    kind: 'group' as const,
+    id: resourceId(conversion.nameOf(model.id)),
+    members,
+    meta: { ...convertMeta(model.meta), ...convertWhen(conversion, model.id, model.conditionalMeta) },
+  };
+}
+
+function convertPrimitive(
+  conversion: ResourceConversion,
+  model: PrimitiveModel,
+  clone: Instances | null,
+): PrimitiveConfiguration | null {
+  const { agent, meta } = model;
+  const obstacle = obstacleOf(model);
+  if (obstacle !== null) {
+    conversion.decisions.set(model.id, blocking(obstacle));
+    return null;
+  }
+  if (withoutAgentPath(agent) !== agent) conversion.decisions.set(model.id, changed(elsewhere(agent)));
+  if (withoutAgentPath(agent).type === 'drbd') conversion.decisions.set(model.id, DRBD_HANDLERS);
+  const parameters = (values: Readonly<Record<string, string>>): ConfiguredParameters =>
+    Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [name, conversion.parameter(model.id, name, value)]),
+    );
+  const parametersOn: Record<string, ConfiguredParameters> = {};
+  // In Pacemaker the first matching block wins, and in Nyx the last, so reverse the order.
+  for (const block of (model.conditionalParameters ?? []).toReversed()) {
+    const condition = writable(block.condition, conversion.nodeNameOf);
+    if (condition === null) {
+      conversion.decisions.set(
+        model.id,
+        blocking("a rule on the resource's parameters cannot be expressed as a Nyx condition"),
+      );
+      continue;
+    }
+    const name = nodeIn(condition) ?? conditionText(condition);
+    const { [name]: weaker } = parametersOn;
+    delete parametersOn[name];
+    parametersOn[name] = { ...weaker, ...parameters(block.parameters) };
+  }
+  return {
+    kind: 'primitive',
+    id: resourceId(conversion.nameOf(model.id)),
+    agent: agentName(agent),
+    parameters: parameters(model.parameters),
+    parametersOn,
+    utilization: Object.fromEntries(
+      Object.entries(model.utilization ?? {}).map(([name, value]) => [name, Math.max(0, value)]),
+    ),
+    operations: convertOperations(conversion.decisions, model.operations, clone),
+    meta: {
+      ...(clone === null ? withoutRoles(convertMeta(meta)) : convertMeta(meta)),
+      ...convertWhen(conversion, model.id, model.conditionalMeta),
+    },
+  };
+}
+
+const agentName = (agent: ResourceAgent): string => {
+  const { class: agentClass, provider, type } = withoutAgentPath(agent);
+  return [agentClass, provider, type].filter((part) => part !== undefined).join(':');
+};
+
+/** If the agent type is a path, as Pacemaker allows, reduces it to the file name. */
+export const withoutAgentPath = (agent: ResourceAgent): ResourceAgent =>
+  agent.type.startsWith('/') ? { ...agent, type: basename(agent.type) } : agent;
+
+const elsewhere = ({ class: agentClass, provider = '', type }: ResourceAgent): string =>
+  `Nyx loads agents only from the standard directory. Create a link to ${type} in ${agentClass === 'ocf' ? `/usr/lib/ocf/resource.d/${provider}` : '/etc/init.d'}`;
+
+/** For a resource that is not promotable, the target role `Unpromoted` is the same as `Started`. */
+const withoutRoles = (meta: WrittenMeta): WrittenMeta =>
+  meta.targetRole === 'Unpromoted' ? { ...meta, targetRole: 'Started' } : meta;
+
+function obstacleOf(model: PrimitiveModel): string | null {
+  const { agent, meta } = model;
+  if (agent.class === 'ocf' && agent.provider === 'pacemaker' && agent.type === 'remote')
+    return 'Nyx does not support remote nodes yet. Install Nyx on that host and add it as a node';
+  if (meta['remote-node'] !== undefined)
+    return 'Nyx does not support guest nodes yet. Install Nyx in the guest and add it as a node';
+  if (meta.container !== undefined) return 'Nyx does not support the `container` meta attribute yet';
+  return corosyncDependency(model);
+}
+
+const ONE_INTERVAL =
+  'the monitor is omitted because Pacemaker does not run monitors that share an interval. Use different intervals to enable them';
+
+function convertOperations(
+  decisions: Decisions,
+  operations: readonly OperationModel[],
+  clone: Instances | null,
+): ResourceOperations {
+  const single = (name: string): OperationSettings => {
+    const found = operations.find((each) => each.name === name && each.intervalMs === 0 && each.enabled !== false);
+    return { timeoutMs: timeoutOf(found), onFail: onFailOf(found), ...(found && optionsOf(decisions, found)) };
+  };
+  const migration = (name: string): OperationSettings => {
+    const { onFail, ...settings } = single(name);
+    const id = operations.find((each) => each.name === name)?.id ?? '';
+    if (onFail !== null && onFail !== 'restart')
+      decisions.set(id, changed('Nyx always restarts a resource after a failed migration'));
+    return { ...settings, onFail: null };
+  };
+  const stop = single('stop');
+  const hasRoles = clone?.isPromotable === true;
+  const none: OperationSettings = { timeoutMs: null, onFail: null };
+  const monitors: MonitorSettings[] = [];
+  for (const operation of operations) {
+    const role = monitorRole(operation, hasRoles);
+    const omission = omissionOf(operation);
+    if (omission !== null) decisions.set(operation.id ?? '', changed(omission));
+    if (operation.name !== 'monitor' || operation.intervalMs === 0 || operation.enabled === false || !role) continue;
+    const intervalMs = bounded(operation.intervalMs, TIMEOUT_MIN_MS);
+    const alike = operations.filter((each) => each.name === 'monitor' && each.intervalMs === operation.intervalMs);
+    if (alike.length > 1) {
+      decisions.set(operation.id ?? '', changed(ONE_INTERVAL));
+      continue;
+    }
+    const level = Number.parseInt(operation.parameters?.OCF_CHECK_LEVEL ?? '0', 10);
+    monitors.push({
+      intervalMs,
+      role,
+      timeoutMs: timeoutOf(operation),
+      onFail: onFailOf(operation),
+      checkLevel: Number.isNaN(level) ? 0 : bounded(level, 0, 1000),
+      ...optionsOf(decisions, operation),
+    });
+  }
+  return {
+    start: single('start'),
+    stop: { ...stop, onFail: STOP_FAILURES.find((each) => each === stop.onFail) ?? null },
+    promote: hasRoles ? single('promote') : none,
+    demote: hasRoles ? single('demote') : none,
+    notify: clone ? { ...single('notify'), onFail: null } : none,
+    migrateTo: migration('migrate_to'),
+    migrateFrom: migration('migrate_from'),
+    monitors,
+  };
+}
+
+function omissionOf({ name, intervalMs, enabled, parameters, startDelayMs }: OperationModel): string | null {
+  if (enabled === false) return 'the operation is disabled, so it is left out';
+  if (name !== 'monitor')
+    return intervalMs > 0 ? 'the operation is left out, because only monitors recur in Nyx' : null;
+  return intervalMs === 0 && (parameters || startDelayMs)
+    ? "a monitor without an interval is a probe, which Nyx runs at once and with the resource's parameters"
+    : null;
+}
+
+function optionsOf(decisions: Decisions, operation: OperationModel): Pick<OperationSettings, 'options'> {
+  const { id = '', name, intervalMs, startDelayMs = 0, intervalOriginMs } = operation;
+  const isMonitor = name === 'monitor';
+  const entries = Object.entries(operation.parameters ?? {}).filter(
+    ([key, value]) => !(isMonitor && key === 'OCF_CHECK_LEVEL') && !(key === 'depth' && value === '0'),
+  );
+  if (entries.some(([key, value]) => hasSecret(key, value))) {
+    decisions.set(id, blocking("a parameter of an operation cannot be a secret. Move it to the resource's parameters"));
+    return {};
+  }
+  const mayWait = ['monitor', 'start', 'promote'].includes(name);
+  if (startDelayMs > 0 && !mayWait)
+    decisions.set(id, changed('start-delay is left out, because Nyx delays only start, promote and monitor'));
+  const periodMs = bounded(intervalMs, TIMEOUT_MIN_MS);
+  const options: OperationOptions = {
+    ...(entries.length > 0 && { parameters: Object.fromEntries(entries) }),
+    ...(startDelayMs > 0 && mayWait && { startDelayMs: bounded(startDelayMs, 0) }),
+    ...(isMonitor &&
+      intervalOriginMs !== undefined && { intervalOriginMs: ((intervalOriginMs % periodMs) + periodMs) % periodMs }),
+  };
+  return Object.keys(options).length > 0 ? { options } : {};
+}
+
+const STOP_FAILURES = ['ignore', 'block', 'fence'] as const;
+
+function timeoutOf(operation: OperationModel | undefined): number | null {
+  const { timeoutMs = 0 } = operation ?? {};
+  return timeoutMs === 0 ? null : bounded(timeoutMs, TIMEOUT_MIN_MS);
+}
+
+const onFailOf = ({ onFail }: Partial<OperationModel> = {}): OperationSettings['onFail'] =>
+  onFail === 'restart-container' ? 'restart' : (onFail ?? null);
+
+/**
+ * Returns the role that a monitor applies to, or `null` if it never runs. On a promotable clone, a monitor without a
+ * role applies to the unpromoted instances.
+ */
+function monitorRole({ role = 'Started' }: OperationModel, hasRoles: boolean): MonitorSettings['role'] | null {
+  if (role === 'Stopped') return role;
+  if (!hasRoles) return role === 'Promoted' ? null : 'Started';
+  return role === 'Promoted' ? 'Promoted' : 'Unpromoted';
+}
+
+/** Converts time-dependent meta attributes. `id` is the CIB element that they belong to. */
+export function convertWhen(
+  { decisions, nodeNameOf }: Pick<ResourceConversion, 'decisions' | 'nodeNameOf'>,
+  id: string,
+  conditional: readonly ConditionalMeta[] = [],
+): Pick<WrittenMeta, 'when'> {
+  const when = conditional.toReversed().flatMap(({ meta, condition }) => {
+    const settings = convertMeta(meta);
+    const written = writable(condition, nodeNameOf);
+    if (written === null)
+      decisions.set(
+        id,
+        changed('a rule on meta attributes cannot be expressed as a Nyx condition, so those attributes are omitted'),
+      );
+    return written === null || Object.keys(settings).length === 0 ? [] : [{ condition: written, settings }];
+  });
+  return when.length === 0 ? {} : { when };
+}
+
+const MULTIPLE_ACTIVE: Readonly<Record<string, ResourceMeta['multipleActive']>> = {
+  stop_start: 'stop-start',
+  stop_unexpected: 'stop-unexpected',
+  stop_only: 'stop-only',
+  block: 'block',
+};
+const REQUIREMENTS = ['nothing', 'quorum', 'fencing', 'unfencing'] as const;
+
+/** Converts the common meta attributes. Options specific to clones and groups are handled elsewhere. */
+export function convertMeta(meta: MetaAttributes): WrittenMeta {
+  const written: { -readonly [Name in keyof ResourceMeta]?: ResourceMeta[Name] } = {};
+  const score = (name: string): number | null => (meta[name] === undefined ? null : parseScore(meta[name]));
+  const flag = (name: string): boolean | null => (meta[name] === undefined ? null : flagOf(meta[name], false));
+  const priority = score('priority');
+  if (priority !== null) written.priority = priority;
+  const stickiness = score('resource-stickiness');
+  if (stickiness !== null) written.stickiness = Math.max(0, stickiness);
+  const threshold = score('migration-threshold');
+  if (threshold !== null) written.migrationThreshold = threshold <= 0 || threshold >= INFINITY ? null : threshold;
+  const forgetting = meta['failure-timeout'] === undefined ? null : parseIntervalMs(meta['failure-timeout']);
+  if (forgetting !== null) written.failureTimeoutMs = forgetting === 0 ? null : bounded(forgetting, SECOND, 49 * DAY);
+  const role = meta['target-role']?.toLowerCase();
+  if (role !== undefined) {
+    written.targetRole =
+      role === 'stopped' ? 'Stopped' : ['slave', 'unpromoted'].includes(role) ? 'Unpromoted' : 'Started';
+  }
+  if (meta['is-managed'] !== undefined) written.isManaged = flagOf(meta['is-managed'], true);
+  const maintenance = flag('maintenance');
+  if (maintenance !== null) written.maintenance = maintenance;
+  if (meta.critical !== undefined) written.critical = flagOf(meta.critical, true);
+  const requirement = REQUIREMENTS.find((each) => each === meta.requires?.toLowerCase());
+  if (requirement !== undefined) written.requires = requirement;
+  const active = MULTIPLE_ACTIVE[meta['multiple-active'] ?? ''];
+  if (active !== undefined) written.multipleActive = active;
+  const live = flag('allow-migrate');
+  if (live !== null) written.liveMigration = live;
+  if (meta['built-in'] !== undefined) written.builtIn = flagOf(meta['built-in'], true);
+  return written;
+}

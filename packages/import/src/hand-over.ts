@@ -1,0 +1,134 @@
+/**
+ * Checks whether running resources can be handed over between Pacemaker and Nyx without interruption. Both must see the
+ * same state, and the new manager must not want to stop or move anything.
+ */
+
+import { managesSomething, readConfiguration } from '@nyx/config';
+import type { StatusView } from '@nyx/contract';
+import { assumedModel } from '@nyx/crm/planning';
+import { type ClusterModel, readCib, type SummaryEntry, schedule } from '@nyx/scheduler';
+import { convertCluster } from './convert-cluster.ts';
+import { readCorosyncConf } from './corosync-conf.ts';
+import { bothModels, importCluster } from './import-cluster.ts';
+
+export interface HandOverInput {
+  /** The cluster manager that takes over. */
+  readonly to: 'Nyx' | 'Pacemaker';
+  /** The CIB, including its status section. */
+  readonly cib: string;
+  /** The Nyx configuration in its managing (not observing) form. */
+  readonly document: string;
+  /** The cluster status according to Nyx. */
+  readonly status: Pick<StatusView, 'nodes' | 'resources'>;
+  readonly nowMs: number;
+}
+
+/** Returns one sentence per obstacle, or none if the handover is safe. Throws `NYX_SCHEDULER_INVALID_CIB`. */
+export function handOverObstacles({ to, cib, document, status, nowMs }: HandOverInput): readonly string[] {
+  const written = readCib(cib, { nowMs });
+  const read = readConfiguration(document, 'the current configuration');
+  if (!read.ok) return read.errors.map(({ message }) => message);
+  if (!managesSomething(read.configuration)) return ['The Nyx configuration leaves all resources unmanaged'];
+  const converted = convertCluster(written, readCorosyncConf(''));
+  const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
+  const differences = [
+    ...nodeDifferences(written, converted.nodeNameOf, status),
+    ...placeDifferences(before, converted.nameOf, status),
+  ];
+  if (differences.length > 0) return differences;
+  const model =
+    to === 'Nyx'
+      ? asFound(after, converted.nameOf)
+      : { ...written, options: { ...written.options, maintenanceMode: false } };
+  // A planned start is no obstacle to the handover, because starting a stopped resource interrupts no service.
+  return schedule(model).summary.flatMap((entry) =>
+    entry.verb === 'Start' ? [] : [`${to} would ${describeAction(entry)}`],
+  );
+}
+
+/**
+ * Returns one sentence for each reason that blocks the import of the running cluster. Nyx must not adopt such a
+ * cluster, because its own configuration would lack those settings. Throws `NYX_SCHEDULER_INVALID_CIB`.
+ */
+export function importObstacles(
+  cib: string,
+  corosync: string,
+  nowMs: number,
+  addresses: ReadonlyMap<string, string> = new Map(),
+): readonly string[] {
+  const { findings } = importCluster({ cib, corosync, addresses, beside: true, nowMs }).account;
+  const blockers = findings.filter(({ verdict }) => verdict === 'blocking');
+  return [...Map.groupBy(blockers, ({ reason }) => reason)].map(
+    ([reason, all]) => `The import is blocked by ${all.map(({ what }) => what).join(', ')}: ${reason}`,
+  );
+}
+
+/** True if the CIB has `maintenance-mode` enabled. */
+export const isInMaintenance = (cib: string, nowMs: number): boolean => readCib(cib, { nowMs }).options.maintenanceMode;
+
+function nodeDifferences(
+  { nodes }: ClusterModel,
+  nameOf: (name: string) => string,
+  status: HandOverInput['status'],
+): readonly string[] {
+  const members = nodes.filter(({ kind }) => kind === 'member');
+  const names = new Set(members.map(({ name }) => nameOf(name)));
+  return [
+    ...members.flatMap(({ name, presence, standby }) => {
+      const seen = status.nodes.find((node) => node.name === nameOf(name));
+      if (!seen) return [`${name} is a Pacemaker node but not a Nyx node`];
+      if (presence !== 'member') return [`Pacemaker is not running on ${name}`];
+      if (seen.state !== 'online' && seen.state !== 'standby') return [`Nyx is not ready on ${seen.name}`];
+      if (standby === seen.standby) return [];
+      return [`${name} is in standby in ${standby ? 'Pacemaker but not in Nyx' : 'Nyx but not in Pacemaker'}`];
+    }),
+    ...status.nodes.flatMap(({ name }) => (names.has(name) ? [] : [`${name} is a Nyx node but not a Pacemaker node`])),
+  ];
+}
+
+const withoutInstance = (id: string): string => id.replace(/:\d+$/, '');
+const listed = (nodes: readonly string[]): string => nodes.join(' and ') || 'nowhere';
+
+function placeDifferences(
+  model: ClusterModel,
+  nameOf: (id: string) => string,
+  { resources }: HandOverInput['status'],
+): readonly string[] {
+  const instances = Map.groupBy(schedule(model).assignment.resources, ({ resource }) => withoutInstance(resource));
+  return [...instances].flatMap(([id, all]) => {
+    const running = listed(all.flatMap(({ currentNodes }) => currentNodes).sort());
+    const seen = resources.filter((resource) => withoutInstance(resource.id) === nameOf(id));
+    if (seen.length === 0) {
+      return running === 'nowhere' ? [] : [`Pacemaker runs ${id} on ${running}, but Nyx has no such resource`];
+    }
+    const other = listed(seen.flatMap(({ activeOn }) => activeOn).sort());
+    return running === other
+      ? []
+      : [`${id} runs ${placed(running)} according to Pacemaker, but ${placed(other)} according to Nyx`];
+  });
+}
+
+const placed = (nodes: string): string => (nodes === 'nowhere' ? nodes : `on ${nodes}`);
+
+/**
+ * Converts Pacemaker's state to what Nyx would see after probing: Nyx's resource names, no failures, and no parameter
+ * digests, so that the scheduler does not restart running resources for changed parameters.
+ */
+function asFound(model: ClusterModel, nameOf: (id: string) => string): ClusterModel {
+  const history = model.history.map(({ operations, resource, ...each }) => {
+    const own = withoutInstance(resource);
+    return {
+      ...each,
+      resource: `${nameOf(own)}${resource.slice(own.length)}`,
+      operations: operations.map(({ digests: _, ...operation }) => operation),
+    };
+  });
+  return { ...model, history, failCounts: [] };
+}
+
+function describeAction({ verb, resource, node, fromNode, toNode, reason }: SummaryEntry): string {
+  const from = fromNode ?? node;
+  const where =
+    from === null ? '' : verb === 'Move' || verb === 'Migrate' ? ` from ${from} to ${toNode}` : ` on ${from}`;
+  return `${verb.toLowerCase()} ${resource ?? ''}${where}${reason === null ? '' : ` (${reason})`}`;
+}

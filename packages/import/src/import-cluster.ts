@@ -1,0 +1,168 @@
+/**
+ * Imports a Pacemaker cluster. The result has the Nyx configuration with comments, a report on every original setting,
+ * and a comparison of resource placement after simulated node failures.
+ */
+
+import type { Path } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  type ConfigurationError,
+  type DocumentComment,
+  placedPrimitives,
+  readConfiguration,
+  readNewConfiguration,
+  toDocument,
+  writeDocument,
+} from '@nyx/config';
+import { assumedModel, MONITOR_TIMING_PARAMETER } from '@nyx/crm/planning';
+import { type ClusterModel, parseXml, readCib, withSharedNames } from '@nyx/scheduler';
+import { type Account, accountFor } from './account.ts';
+import { besidePacemaker, withManagement } from './beside.ts';
+import { compareFailures, type FailureComparison } from './compare-failures.ts';
+import { type ConvertedCluster, convertCluster } from './convert-cluster.ts';
+import { listedNode } from './convert-corosync.ts';
+import { fenceDevicesIn, withoutFenceDevices } from './convert-fencing.ts';
+import { withoutAgentPath } from './convert-resources.ts';
+import { readCorosyncConf } from './corosync-conf.ts';
+
+export interface ImportInput {
+  /** The CIB as XML. */
+  readonly cib: string;
+  /** The content of corosync.conf, which has the node addresses, or `null` if it is not available. */
+  readonly corosync: string | null;
+  /** The addresses of those {@link hostNamesToImport} that could be resolved. */
+  readonly addresses?: ReadonlyMap<string, string>;
+  /** True if Nyx should first run as an observer while Pacemaker keeps managing the resources. */
+  readonly beside: boolean;
+  readonly nowMs: number;
+}
+
+export interface ImportedCluster {
+  /** True if nothing blocks the import, `corosync.conf` was supplied, and the result passes validation. */
+  readonly isComplete: boolean;
+  /** The content of the generated nyx.yaml. */
+  readonly document: string;
+  /** The validation errors that the operator must fix by hand, such as unknown addresses. */
+  readonly validationErrors: readonly ConfigurationError[];
+  /** No corosync.conf was given, so addresses, quorum and timing are unknown. */
+  readonly lacksCorosync: boolean;
+  /** Secret values by name. Each must be stored in /etc/nyx/secrets on every node. */
+  readonly secrets: ReadonlyMap<string, string>;
+  readonly account: Account;
+  /** The placement comparison, or `null` if the generated configuration is invalid. */
+  readonly failures: FailureComparison | null;
+}
+
+/** Returns the host names whose addresses the import can use. Throws like {@link importCluster}. */
+export function hostNamesToImport({ cib, corosync }: Pick<ImportInput, 'cib' | 'corosync'>): readonly string[] {
+  if (corosync === null) return [];
+  const conf = readCorosyncConf(corosync);
+  const unlisted = readCib(cib, { nowMs: 0 }).nodes.filter((node) => !listedNode(conf, node));
+  return [...conf.nodes.flatMap(({ links }) => links), ...unlisted.map(({ name }) => name)];
+}
+
+/** Imports the cluster. Throws `NYX_SCHEDULER_INVALID_CIB` if the CIB cannot be parsed. */
+export function importCluster({ cib, corosync, addresses, beside, nowMs }: ImportInput): ImportedCluster {
+  const model = readCib(cib, { nowMs });
+  const configuration = parseXml(cib).children.find(({ name }) => name === 'configuration');
+  const conf = readCorosyncConf(corosync ?? '');
+  const converted = convertCluster(model, conf, { written: configuration, beside, addresses });
+  const account = accountFor(configuration, conf, converted.decisions);
+  const lacksCorosync = conf.entries.length === 0;
+  const heading = account.counts.blocking > 0 ? `${HEADING}\n${BLOCKED}` : HEADING;
+  const notes = [...commentsOf(converted), ...(lacksCorosync ? [UNKNOWN_QUORUM] : [])];
+  const write = (written: ClusterConfiguration, comments: readonly DocumentComment[] = []): string =>
+    writeDocument(toDocument(written), { heading, comments: [...notes, ...comments] });
+  const document = beside
+    ? write(besidePacemaker(converted.configuration), BESIDE_COMMENTS)
+    : write(converted.configuration);
+  const read = readNewConfiguration(document, 'nyx.yaml');
+  const managing = beside ? readConfiguration(withManagement(document, true), 'nyx.yaml') : read;
+  return {
+    isComplete: read.ok && account.counts.blocking === 0 && !lacksCorosync,
+    document,
+    validationErrors: read.ok ? [] : read.errors.filter(({ severity }) => severity === 'error'),
+    lacksCorosync,
+    secrets: converted.secrets,
+    account,
+    failures: managing.ok
+      ? compareFailures(...bothModels(model, converted, assumedModel(managing.configuration, nowMs)))
+      : null,
+  };
+}
+
+const HEADING = `Cluster configuration imported from Pacemaker by "nyxctl import".
+Read the import report, then check this file on every node: nyxctl config check nyx.yaml`;
+
+const BLOCKED = 'INCOMPLETE: everything that the report lists under "Blocking" is missing from this file.';
+
+const UNKNOWN_QUORUM: DocumentComment = {
+  path: ['quorum'],
+  text: 'Without corosync.conf the quorum settings are unknown. The values below require a majority of the nodes online.',
+};
+
+const BESIDE_COMMENTS: readonly DocumentComment[] = [
+  { path: ['ports'], text: 'The default ports, 5405 and 2224, are in use by Corosync and pcsd.' },
+  {
+    path: ['defaults'],
+    text: 'Pacemaker manages the resources, and Nyx only observes them, until you run: nyxctl adopt',
+  },
+];
+
+/** Returns scheduler models of the original and the imported cluster, with the same nodes, names and history. */
+export function bothModels(
+  written: ClusterModel,
+  { secrets }: Pick<ConvertedCluster, 'secrets'>,
+  imported: ClusterModel,
+): readonly [before: ClusterModel, after: ClusterModel] {
+  const devices = new Set(written.resources.flatMap(fenceDevicesIn).map(({ id }) => id));
+  const { nowMs, quorate, failCounts, tickets, dc } = written;
+  const history = written.history.filter(({ resource }) => !devices.has(resource.replace(/:\d+$/, '')));
+  const past = { nowMs, quorate, history, failCounts, tickets, ...(dc === undefined ? {} : { dc }) };
+  const shared = withSharedNames(written);
+  const before: ClusterModel = {
+    ...shared,
+    ...past,
+    resources: withoutFenceDevices(shared.resources),
+    fenceDevices: imported.fenceDevices,
+    fencingLevels: [],
+  };
+  const revealed = JSON.parse(
+    JSON.stringify(imported, (key, value: unknown) => {
+      // The digests in Pacemaker's history do not cover a monitor's timing.
+      if (key === MONITOR_TIMING_PARAMETER) return undefined;
+      return typeof value === 'string' && value.startsWith('secret:') ? (secrets.get(value.slice(7)) ?? value) : value;
+    }),
+  ) as ClusterModel;
+  const nodes = written.nodes.map((node) => {
+    const { attributes, utilization, maintenance } = revealed.nodes.find(({ name }) => name === node.name) ?? node;
+    return { ...node, attributes, ...(utilization ? { utilization } : {}), maintenance: maintenance ?? false };
+  });
+  const renamed = history.map((entry) => (entry.agent ? { ...entry, agent: withoutAgentPath(entry.agent) } : entry));
+  return [before, { ...revealed, ...past, history: renamed, nodes }];
+}
+
+const UNWATCHED = "Not monitored, as in Pacemaker. Remove `monitor: []` to use the agent's recommended monitors.";
+
+/** Returns the paths of a resource and its group members in the generated file. */
+function placesIn(resource: ClusterConfiguration['resources'][number]): readonly (readonly [string, Path])[] {
+  const content = resource.kind === 'clone' ? resource.copied : resource;
+  const members = content.kind === 'group' ? content.members : [];
+  const own: Path = ['resources', resource.id];
+  return [[resource.id, own], ...members.map(({ id }) => [id, [...own, 'group', id]] as const)];
+}
+
+function commentsOf({ decisions, configuration, withoutLinks }: ConvertedCluster): readonly DocumentComment[] {
+  const places = new Map(configuration.resources.flatMap(placesIn));
+  const unknown = withoutLinks.map((node) => ({
+    path: ['nodes', node],
+    text: "Copy this node's addresses, one per link, from corosync.conf.",
+  }));
+  const said = [...decisions].flatMap(([id, { reason }]) =>
+    places.has(id) && reason !== '' ? [{ path: places.get(id) ?? [], text: `${reason}.` }] : [],
+  );
+  const unwatched = placedPrimitives(configuration).flatMap(({ primitive: { id, operations } }) =>
+    operations.monitors?.length === 0 ? [{ path: places.get(id) ?? [], text: UNWATCHED }] : [],
+  );
+  return [...unknown, ...said, ...unwatched];
+}
