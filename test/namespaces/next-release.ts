@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { BUILD_DEADLINE_MS } from './nyx-package.ts';
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');
-const LEVEL_FILE = 'packages/crm/src/controller/sync/feature-level.ts';
+const LEVEL_FILE = 'packages/crm/src/replicated/apply/feature-level.ts';
 
 /** A top-level Boolean configuration key that only the next release can read. */
 export const NEXT_KEY = 'test-only';

@@ -7,7 +7,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { pageAt } from '../documentation/command-lines.ts';
 
 const { version } = JSON.parse(pageAt('package.json'));
-const level = Number(/FEATURE_LEVEL = (\d+)/.exec(pageAt('packages/crm/src/controller/sync/feature-level.ts'))?.[1]);
+const level = Number(/FEATURE_LEVEL = (\d+)/.exec(pageAt('packages/crm/src/replicated/apply/feature-level.ts'))?.[1]);
 const hasDpkg = spawnSync('dpkg', ['--version']).status === 0;
 
 let directory: string;

@@ -4,9 +4,9 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fencingMachine } from '../../packages/crm/src/controller/fencing/fencing-machine.ts';
-import { instanceMachine } from '../../packages/crm/src/controller/instances/instance-machine.ts';
-import { nodeMachine } from '../../packages/crm/src/controller/nodes/node-machine.ts';
+import { fencingMachine } from '../../packages/crm/src/dc/fencing/fencing-machine.ts';
+import { instanceMachine } from '../../packages/crm/src/replicated/machines/instance-machine.ts';
+import { nodeMachine } from '../../packages/crm/src/replicated/machines/node-machine.ts';
 
 /** The parts of an xstate state node that a diagram needs. */
 interface StateNode {
@@ -34,7 +34,7 @@ interface Section {
 const SECTIONS: readonly Section[] = [
   {
     title: 'Resource instance',
-    source: 'instances/instance-machine.ts',
+    source: 'machines/instance-machine.ts',
     root: instanceMachine.root,
     introduction: `There is one machine for each resource on each node. When a node's manager restarts, its resources keep running. Once
 the new manager has caught up, \`NODE_JOINED\` makes every instance on that node \`unknown\`, and the DC probes it. An
@@ -44,7 +44,7 @@ previous state.`,
   },
   {
     title: 'Node',
-    source: 'nodes/node-machine.ts',
+    source: 'machines/node-machine.ts',
     root: nodeMachine.root,
     introduction: `Every member keeps this machine for each node. Only a \`lost\` node is fenced for being unreachable, and only by a
 partition that has the [authority](control.md#authority) to fence. A member is fenced only on an operator's request, or
@@ -57,7 +57,7 @@ unless the node is \`fabric-fenced\` or its access is \`unknown\`.`,
   },
   {
     title: 'Fencing',
-    source: 'fencing/fencing-machine.ts',
+    source: 'dc/fencing/fencing-machine.ts',
     root: fencingMachine.root,
     introduction: `The DC keeps this machine for each target. Its two parts run in parallel: \`operation\` times the attempts, and \`order\`
 times an order whose outcome is unknown. \`OBSERVED\` is a change of the operation's replicated record, so a new DC resumes

@@ -37,10 +37,10 @@ import type {
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
-import { accessAfter, isAccessCommand } from '../../crm/src/controller/replica/users.ts';
-import { emptyState } from '../../crm/src/controller/state/cluster-state.ts';
 import { clusterHistory } from '../../crm/src/history/cluster-history.ts';
 import { ClusterUsers } from '../../crm/src/io/cluster-users.ts';
+import { accessAfter, isAccessCommand } from '../../crm/src/replicated/apply/commands/users.ts';
+import { emptyState } from '../../crm/src/replicated/state/cluster-state.ts';
 import { monitoringOf } from './monitoring.ts';
 import { nothingPending } from './recoveries.ts';
 import { ringStatus } from './ring-status.ts';

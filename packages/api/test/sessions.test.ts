@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { afterEach, describe, expect, it } from 'vitest';
-import { document } from '../../crm/test/controller/two-nodes.ts';
+import { document } from '../../crm/test/core/two-nodes.ts';
 import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
 import { type ApiClient, createApiClient } from '../src/client/index.ts';
 import { type StartedApi, startApi } from '../src/index.ts';

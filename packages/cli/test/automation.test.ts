@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { createCertificate } from '../../api/test/openssl.ts';
-import { document } from '../../crm/test/controller/two-nodes.ts';
+import { document } from '../../crm/test/core/two-nodes.ts';
 import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
 import { findCommand } from '../src/command-line.ts';
 import { ENTRIES } from '../src/command-table.ts';

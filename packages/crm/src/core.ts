@@ -9,8 +9,6 @@ export {
   stoppingBefore,
 } from '@nyx/config';
 export type { ClusterCommand, JournalEntry, StatusView, TicketState } from '@nyx/contract';
-export { AlertQueue } from './controller/alerts/alert-queue.ts';
-export { dryRunCommand, predictRefusal } from './controller/dry-run.ts';
 export type {
   AgentWork,
   AlertEffect,
@@ -20,27 +18,29 @@ export type {
   Reply,
   ResourceAgentWork,
   Write,
-} from './controller/effects.ts';
-export { listFailures } from './controller/instances/failures.ts';
-export { DETECTION_SUSPENDED, findInstance, type OperationInFlight } from './controller/instances/instance.ts';
-export { instanceHistory, operationsInFlight } from './controller/instances/queries.ts';
-export { ManagerCore } from './controller/manager-core.ts';
-export type { AttributeChange, MessageBody } from './controller/messages.ts';
-export { isMember, isOnline } from './controller/nodes/node-machine.ts';
-export type { Environment } from './controller/replica/context.ts';
-export { findAttribute } from './controller/state/agent-attributes.ts';
-export type { ClusterState } from './controller/state/cluster-state.ts';
-export { documentRevisions } from './controller/state/document-revisions.ts';
-export { fencingOperations, isFencingRequested, pendingFencing } from './controller/state/fencing-operation.ts';
-export { mayTakeOver, unmanagedBy } from './controller/state/overrides.ts';
-export { ticketChanges } from './controller/state/tickets.ts';
-export type { WitnessAnswer, WitnessWork } from './controller/witness/work.ts';
+} from './effects.ts';
+export { cachingEnvironment } from './environment.ts';
 export { clusterHistory } from './history/cluster-history.ts';
 export { decodeMessage, encodeManagerMessage, sendingError } from './io/codec.ts';
-export { cachingEnvironment } from './io/environment.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';
-export { type LogWrite, StateLog } from './io/state-log.ts';
+export { ManagerCore } from './manager-core.ts';
+export { AlertQueue } from './member/alerts/alert-queue.ts';
+export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
+export type { Environment } from './replicated/apply/context.ts';
+export { isMember, isOnline } from './replicated/machines/node-machine.ts';
+export type { AttributeChange, MessageBody } from './replicated/messages/messages.ts';
+export { findAttribute } from './replicated/state/agent-attributes.ts';
+export type { ClusterState } from './replicated/state/cluster-state.ts';
+export { documentRevisions } from './replicated/state/document-revisions.ts';
+export { listFailures } from './replicated/state/failures.ts';
+export { fencingOperations, isFencingRequested, pendingFencing } from './replicated/state/fencing-operation.ts';
+export { DETECTION_SUSPENDED, findInstance, type OperationInFlight } from './replicated/state/instance.ts';
+export { instanceHistory, operationsInFlight } from './replicated/state/instance-queries.ts';
+export { mayTakeOver, unmanagedBy } from './replicated/state/overrides.ts';
+export { ticketChanges } from './replicated/state/tickets.ts';
 export { messageOf, type StoredEntry } from './reporting/catalog.ts';
 export { renderPhrase } from './reporting/phrases.ts';
 export { withVerdict } from './status/verdict/verdict.ts';
 export { whatIfQuestion } from './status/witness-what-if.ts';
+export { type LogWrite, StateLog } from './storage/state-log.ts';
+export type { WitnessAnswer, WitnessWork } from './witness-work.ts';

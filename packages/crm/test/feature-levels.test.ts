@@ -9,7 +9,7 @@ import { readShape } from '../../config/src/document/read-shape.ts';
 import { variantsOf } from '../../config/src/document/schema-words.ts';
 import { DocumentSchema } from '../../config/src/schema/document-schema.ts';
 import { Mapping, type SchemaNode, schemaNode } from '../../config/src/schema/schema-vocabulary.ts';
-import { FEATURE_LEVEL } from '../src/controller/sync/feature-level.ts';
+import { FEATURE_LEVEL } from '../src/replicated/apply/feature-level.ts';
 
 /** Lists everything that `schema` accepts, as `LEVEL PATH VALUE`. Limits are included: an older node enforces its own. */
 function featuresOf(schema: SchemaNode, path = '', outerLevel = 1): readonly string[] {

@@ -1,7 +1,7 @@
 description: An acknowledged but uncommitted change must be confirmed again by members that joined later.
 caught-by: --script packages/simulator/test/clusters/acknowledged-change-survives-full-peer-disk.txt
 edits:
-  - file: packages/crm/src/controller/replica/enter-partition.ts
+  - file: packages/crm/src/replicated/enter-partition.ts
     find: |
       if (!agreement.live) commitProposals(context);
     replace: ''

@@ -1,7 +1,7 @@
 description: When two nodes are partitioned, neither delays its fencing.
 caught-by: --script packages/simulator/test/clusters/device-slower-than-another.txt
 edits:
-  - file: packages/crm/src/controller/fencing/delay.ts
+  - file: packages/crm/src/dc/fencing/delay.ts
     find: |
       !node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)
     replace: |

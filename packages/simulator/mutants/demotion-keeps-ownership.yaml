@@ -1,7 +1,7 @@
 description: A node promotes a resource in place although its lost peer saw the demotion.
 caught-by: --systematic --scenario promotion-2 --from 93
 edits:
-  - file: packages/crm/src/controller/instances/ownership.ts
+  - file: packages/crm/src/replicated/rules/ownership.ts
     find: |
       ownership.promote === 'active' && isConfirmedUnpromoted
     replace: |

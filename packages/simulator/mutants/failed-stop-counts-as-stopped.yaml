@@ -1,7 +1,7 @@
 description: An instance whose operation has failed counts as stopped.
 caught-by: --matrix failures --cell primitive/stuck-stop/always/ignore/2-nodes-dc-1
 edits:
-  - file: packages/crm/src/controller/instances/instance-machine.ts
+  - file: packages/crm/src/replicated/machines/instance-machine.ts
     find: |
       on: { FAILED: '#failed'
     replace: |

@@ -1,7 +1,7 @@
 description: A promoted instance gives its node no advantage in the two-node fence race.
 caught-by: --script packages/simulator/test/clusters/promoted-on-the-higher-id.txt
 edits:
-  - file: packages/crm/src/controller/instances/queries.ts
+  - file: packages/crm/src/replicated/state/instance-queries.ts
     find: |
       isPromoted(instance.state) ?
     replace: |

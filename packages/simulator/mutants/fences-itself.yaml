@@ -1,7 +1,7 @@
 description: A node with a failed stop runs the fence agent against itself.
 caught-by: --matrix failures --cell group-last/stop/always/default/3-nodes-dc-1
 edits:
-  - file: packages/crm/src/controller/fencing/targets.ts
+  - file: packages/crm/src/dc/fencing/targets.ts
     find: |
       [self, ...state.nodes.filter(isOnline)].map(({ name }) => name).filter((name) => name !== target)
     replace: |

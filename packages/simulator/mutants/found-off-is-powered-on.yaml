@@ -1,7 +1,7 @@
 description: A host that was already off is powered on.
 caught-by: --script packages/simulator/test/clusters/found-off-stays-off.txt
 edits:
-  - file: packages/crm/src/controller/fencing/agent-runs.ts
+  - file: packages/crm/src/member/fencing/agent-runs.ts
     find: |
       query === 'off' ? 'off' : order.action
     replace: |

@@ -1,7 +1,7 @@
 description: After a boot, the last survivor of two nodes resumes whatever power state its peer's fence device reports.
 caught-by: --script packages/simulator/test/clusters/last-survivor-overridden-by-recover.txt
 edits:
-  - file: packages/crm/src/controller/local-role/local-role.ts
+  - file: packages/crm/src/member/local-role.ts
     find: |
       this.#power.take(answer, nowMs) && this.#power.proofOf(replica.state, answer.target)
     replace: |

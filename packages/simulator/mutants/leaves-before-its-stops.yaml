@@ -1,7 +1,7 @@
 description: A node shuts down before its resources have stopped.
 caught-by: --matrix interruptions --cell group/start/shutdown-1/2-nodes-dc-1
 edits:
-  - file: packages/crm/src/controller/planning/next-steps.ts
+  - file: packages/crm/src/dc/planning/next-steps.ts
     find: |
       !waits.has(action.id)
     replace: |

@@ -3,7 +3,7 @@ description: >-
   with.
 caught-by: --script packages/simulator/test/clusters/fabric-fenced-node-keeps-old-address.txt
 edits:
-  - file: packages/crm/src/controller/instances/node-events.ts
+  - file: packages/crm/src/replicated/apply/instances/node-events.ts
     find: |
       maySurvive ?
     replace: |

@@ -1,7 +1,7 @@
 description: A host that was fenced with the action reboot stays off.
 caught-by: --script packages/simulator/test/clusters/powered-on-into-partition.txt
 edits:
-  - file: packages/crm/src/controller/fencing/fencing-reconciler.ts
+  - file: packages/crm/src/dc/fencing/fencing-reconciler.ts
     find: |
       isSettled: view.state.settled
     replace: |

@@ -1,7 +1,7 @@
 description: The final safety check before a start is skipped.
 caught-by: --script packages/simulator/test/clusters/final-check-before-start.txt
 edits:
-  - file: packages/crm/src/controller/planning/safety.ts
+  - file: packages/crm/src/replicated/rules/safety.ts
     find: |
       elsewhere.length < maxNodesFor(configuration, activation)
     replace: |

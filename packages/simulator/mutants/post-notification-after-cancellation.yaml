@@ -1,7 +1,7 @@
 description: An announced operation that is canceled still gets its post-notification.
 caught-by: --cluster --scenario shapes --seeds 200 --from 17
 edits:
-  - file: packages/crm/src/controller/planning/notifications.ts
+  - file: packages/crm/src/dc/planning/notifications.ts
     find: |
       carryOut(known, operation, actions) : null
     replace: |

@@ -1,7 +1,7 @@
 description: A change that failed on a disk write remains part of the change proposed on top of it.
 caught-by: --script packages/simulator/test/clusters/two-changes-and-one-is-refused.txt
 edits:
-  - file: packages/crm/src/controller/replica/changes.ts
+  - file: packages/crm/src/replicated/apply/commands/changes.ts
     find: |
       proposals.indexOf(proposal)
     replace: |

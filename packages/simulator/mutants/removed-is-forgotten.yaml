@@ -1,7 +1,7 @@
 description: A resource that was removed from the configuration but still runs is forgotten when all managers restart.
 caught-by: --script packages/simulator/test/clusters/removed-resource-and-manager-restart.txt
 edits:
-  - file: packages/crm/src/controller/planning/instance-model.ts
+  - file: packages/crm/src/replicated/model/instance-model.ts
     find: |
       primitive === undefined && startedWith !== null
     replace: |

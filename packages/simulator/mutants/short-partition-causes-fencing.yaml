@@ -1,7 +1,7 @@
 description: In a two-node partition, the active node fences its peer without waiting for the grace period.
 caught-by: --script packages/simulator/test/clusters/short-partitions-cause-no-fencing.txt
 edits:
-  - file: packages/crm/src/controller/fencing/delay.ts
+  - file: packages/crm/src/dc/fencing/delay.ts
     find: |
       defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile]
     replace: |

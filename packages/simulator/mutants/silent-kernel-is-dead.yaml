@@ -1,7 +1,7 @@
 description: A member whose kernel does not answer is evicted without checking its power state.
 caught-by: --script packages/simulator/test/clusters/brief-partition-keeps-membership.txt
 edits:
-  - file: packages/crm/src/controller/fencing/missed-heartbeat-handler.ts
+  - file: packages/crm/src/dc/fencing/missed-heartbeat-handler.ts
     find: |
       this.#power.ask(view, target, effects)
     replace: |

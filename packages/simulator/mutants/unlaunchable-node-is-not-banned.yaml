@@ -1,7 +1,7 @@
 description: A resource waits for a node that cannot launch its agent, although another node could run it.
 caught-by: --script packages/simulator/test/clusters/start-not-launched.txt
 edits:
-  - file: packages/crm/src/controller/planning/constraint-models.ts
+  - file: packages/crm/src/replicated/model/constraint-models.ts
     find: |
       if (!placed) return [];
     replace: |

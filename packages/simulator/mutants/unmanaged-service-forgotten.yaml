@@ -1,7 +1,7 @@
 description: Resources that a node left running at its graceful shutdown are forgotten.
 caught-by: --script packages/simulator/test/clusters/left-with-an-unmanaged-service.txt
 edits:
-  - file: packages/crm/src/controller/instances/node-events.ts
+  - file: packages/crm/src/replicated/apply/instances/node-events.ts
     find: |
       if (!mayRun(instance)) endOnFailPolicies(instance);
     replace: |

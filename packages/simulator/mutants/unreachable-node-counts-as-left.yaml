@@ -1,7 +1,7 @@
 description: An unreachable node counts as shut down, so it is not fenced.
 caught-by: --script packages/simulator/test/clusters/final-check-before-start.txt
 edits:
-  - file: packages/crm/src/controller/nodes/node-machine.ts
+  - file: packages/crm/src/replicated/machines/node-machine.ts
     find: |
       UNREACHABLE: '#lost'
     replace: |

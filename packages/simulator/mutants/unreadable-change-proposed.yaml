@@ -1,7 +1,7 @@
 description: A configuration is proposed although a member runs a release that cannot read it.
 caught-by: --script packages/simulator/test/clusters/new-value-during-upgrade.txt
 edits:
-  - file: packages/crm/src/controller/replica/changes.ts
+  - file: packages/crm/src/replicated/apply/commands/changes.ts
     find: |
       featureLevelRefusal(state, reading.featureLevel) ?? nodeIdRefusal
     replace: |

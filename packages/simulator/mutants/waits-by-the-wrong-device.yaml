@@ -1,7 +1,7 @@
 description: In a two-node fence race, a node bases its delay on the device that fences its peer instead of its own.
 caught-by: --script packages/simulator/test/clusters/device-slower-than-another.txt
 edits:
-  - file: packages/crm/src/controller/fencing/delay.ts
+  - file: packages/crm/src/dc/fencing/delay.ts
     find: |
       { self: self.name, peer: target }
     replace: |

@@ -1,7 +1,7 @@
 description: A node uses the witness although its peer has the casting vote.
 caught-by: --script packages/simulator/test/clusters/witness-casting-vote.txt
 edits:
-  - file: packages/crm/src/controller/witness/terms.ts
+  - file: packages/crm/src/replicated/state/witness-terms.ts
     find: |
       && (castingVote ?? node) === node
     replace: ''

@@ -1,7 +1,7 @@
 description: The record of another cluster is overwritten.
 caught-by: --script packages/simulator/test/clusters/witness-damaged-record.txt
 edits:
-  - file: packages/crm/src/controller/witness/member.ts
+  - file: packages/crm/src/member/witness/member.ts
     find: |
       reading.isForeign ? null : reading
     replace: |

@@ -1,7 +1,7 @@
 description: The winner assumes that the peer never feeds its watchdog after its last heartbeat.
 caught-by: --script packages/simulator/test/clusters/witness-slow-demotion.txt
 edits:
-  - file: packages/crm/src/controller/witness/terms.ts
+  - file: packages/crm/src/replicated/state/witness-terms.ts
     find: |
       lastFeedWithinMs +
     replace: ''

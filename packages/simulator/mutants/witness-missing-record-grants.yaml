@@ -1,7 +1,7 @@
 description: A missing or corrupt record lets a node win.
 caught-by: --script packages/simulator/test/clusters/witness-damaged-record.txt
 edits:
-  - file: packages/crm/src/controller/witness/record.ts
+  - file: packages/crm/src/member/witness/record.ts
     find: |
       if (!record) return { ...unusable,
     replace: |

@@ -1,7 +1,7 @@
 description: A manager that has only the state on its disk counts its node as idle.
 caught-by: --script packages/simulator/test/clusters/witness-manager-restarts-alone.txt
 edits:
-  - file: packages/crm/src/controller/witness/watchdog.ts
+  - file: packages/crm/src/member/witness/watchdog.ts
     find: |
       !isNodeOnline(state, self.name)) return false;
     replace: |

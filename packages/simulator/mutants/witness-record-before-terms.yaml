@@ -1,7 +1,7 @@
 description: The DC names both nodes in the record before the new terms take effect.
 caught-by: --script packages/simulator/test/clusters/witness-record-follows-terms.txt
 edits:
-  - file: packages/crm/src/controller/witness/together.ts
+  - file: packages/crm/src/member/witness/together.ts
     find: |
       yield until(() => arbitration.terms.id === id);
     replace: |

@@ -1,7 +1,7 @@
 description: A recovered node does not overwrite the record.
 caught-by: --script packages/simulator/test/clusters/witness-recovered-peer.txt
 edits:
-  - file: packages/crm/src/controller/witness/witness-handler.ts
+  - file: packages/crm/src/member/witness/witness-handler.ts
     find: |
       recordSurvivor(member),
     replace: ''

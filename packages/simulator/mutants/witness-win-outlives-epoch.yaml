@@ -1,7 +1,7 @@
 description: A procedure with a pending request continues in the next epoch.
 caught-by: --script packages/simulator/test/clusters/witness-late-reply.txt
 edits:
-  - file: packages/crm/src/controller/witness/procedure.ts
+  - file: packages/crm/src/member/witness/procedure.ts
     find: |
       this.#steps = steps;
     replace: |

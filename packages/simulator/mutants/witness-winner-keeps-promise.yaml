@@ -1,7 +1,7 @@
 description: The winner keeps its watchdog promise.
 caught-by: --script packages/simulator/test/clusters/witness-links-cut.txt
 edits:
-  - file: packages/crm/src/controller/replica/arbitration.ts
+  - file: packages/crm/src/replicated/apply/nodes/arbitration.ts
     find: |
       castingVote: survivor, watchdogs }
     replace: |

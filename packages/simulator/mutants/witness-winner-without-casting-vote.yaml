@@ -1,7 +1,7 @@
 description: The winner does not get the casting vote.
 caught-by: --script packages/simulator/test/clusters/witness-recovered-peer.txt
 edits:
-  - file: packages/crm/src/controller/replica/arbitration.ts
+  - file: packages/crm/src/replicated/apply/nodes/arbitration.ts
     find: |
       castingVote: survivor,
     replace: ''

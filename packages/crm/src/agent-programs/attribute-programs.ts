@@ -5,8 +5,8 @@
  * A read returns the most recently written value, even if the scheduler does not use that value yet.
  */
 import { parseDurationMs } from '@nyx/foundation';
-import type { AttributeChange } from '../controller/messages.ts';
-import { type AgentAttribute, findAttribute } from '../controller/state/agent-attributes.ts';
+import type { AttributeChange } from '../replicated/messages/messages.ts';
+import { type AgentAttribute, findAttribute } from '../replicated/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, nodeNamed, primitiveNamed } from './known-names.ts';
 import { type OptionSpec, type Options, parseProgramOptions, unsupported, unsupportedCall } from './option-words.ts';

@@ -3,7 +3,7 @@
  * agents read: nodes with their attributes, resources, and operation results.
  */
 import type { ClusterModel, OperationRecord, ResourceModel } from '@nyx/scheduler';
-import type { AttributeTable } from '../controller/state/agent-attributes.ts';
+import type { AttributeTable } from '../replicated/state/agent-attributes.ts';
 import { elementsAt } from './element-path.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, primitivesIn } from './known-names.ts';

@@ -2,8 +2,8 @@
 
 import type { ClusterCommand } from '@nyx/contract';
 import type { ClusterModel, Simulation } from '@nyx/scheduler';
-import type { AttributeChange } from '../controller/messages.ts';
-import type { AttributeTable } from '../controller/state/agent-attributes.ts';
+import type { AttributeChange } from '../replicated/messages/messages.ts';
+import type { AttributeTable } from '../replicated/state/agent-attributes.ts';
 
 export interface ProgramCall {
   /** The command name, such as `crm_attribute`. */

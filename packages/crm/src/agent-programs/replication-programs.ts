@@ -6,7 +6,7 @@
  * lifts that restriction once the peer has resynchronized. `drbd-unfence-peer` lifts it immediately.
  */
 import type { ResourceModel } from '@nyx/scheduler';
-import { promotionRestrictionId } from '../controller/planning/constraint-models.ts';
+import { promotionRestrictionId } from '../replicated/model/constraint-models.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { primitivesIn } from './known-names.ts';
 import { type AgentProgram, type KnownCluster, type ProgramCall, ProgramFailure } from './program-call.ts';

@@ -1,6 +1,6 @@
 /** `crm_resource` and `crm_simulate`: resource locations, bans, utilization, operations and the next transition. */
 import { type OperationRecord, resourceActivity } from '@nyx/scheduler';
-import { findAttribute } from '../controller/state/agent-attributes.ts';
+import { findAttribute } from '../replicated/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, nodeNamed, primitiveNamed, primitivesIn } from './known-names.ts';
 import { type OptionSpec, type Options, parseProgramOptions, unsupportedCall } from './option-words.ts';

@@ -1,8 +1,8 @@
 /** `crm_ticket`, which booth and operators use to grant and revoke tickets. */
 import type { TicketState } from '@nyx/contract';
-import type { AttributeChange } from '../controller/messages.ts';
-import { findAttribute } from '../controller/state/agent-attributes.ts';
-import { ticketChanges } from '../controller/state/tickets.ts';
+import type { AttributeChange } from '../replicated/messages/messages.ts';
+import { findAttribute } from '../replicated/state/agent-attributes.ts';
+import { ticketChanges } from '../replicated/state/tickets.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { type OptionSpec, type Options, parseProgramOptions } from './option-words.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';

@@ -1,8 +1,8 @@
 /** Answers queries about the history of the cluster from the replicated state and the outages that this node saved. */
 import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterHistory, EventLevel, Incident, IncidentOutage, IncidentQuery } from '@nyx/contract';
-import type { ClusterState } from '../controller/state/cluster-state.ts';
-import { isoTime } from '../controller/state/journal.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { isoTime } from '../replicated/state/journal.ts';
 import { messageOf, renderEntry, type StoredEntry, withActualTime } from '../reporting/catalog.ts';
 import { conditionHolds } from './conditions.ts';
 import { type EventGroup, groupEvents } from './event-groups.ts';

@@ -3,8 +3,8 @@
  * with another. The events about it in between belong to the same incident, however long it lasts.
  */
 import type { ClusterConfiguration } from '@nyx/config';
-import { type ClusterState, findNode, isNodeOnline } from '../controller/state/cluster-state.ts';
-import { type Subject, WITNESS_SUBJECT } from '../controller/state/incidents.ts';
+import { type ClusterState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { type Subject, WITNESS_SUBJECT } from '../replicated/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { isClusterRestart, namedIn } from './event-subjects.ts';
 

@@ -4,7 +4,7 @@
  * `service-down` and `service-back` are logged late and for several services at once, because they are alerts. The
  * periods come from their parameters and, until they are logged, from the open incidents of the alerting state.
  */
-import { isService, outagePeriodOf, type ServiceIncident } from '../controller/state/incidents.ts';
+import { isService, outagePeriodOf, type ServiceIncident } from '../replicated/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutagePeriod } from '../reporting/service-events.ts';
 import { eventMs, isClusterRestart, namedIn } from './event-subjects.ts';

@@ -3,11 +3,11 @@ import { readFile } from 'node:fs/promises';
 import { type ClusterConfiguration, SECRETS_DIRECTORY } from '@nyx/config';
 import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Requester } from '@nyx/contract';
 import { type Log, NyxError } from '@nyx/foundation';
-import { isOnline } from '../controller/nodes/node-machine.ts';
-import type { ClusterState } from '../controller/state/cluster-state.ts';
-import type { KeptDocument } from '../controller/state/document-revisions.ts';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 
 export interface AdmissionHost {
   readonly service: Pick<ClusterService, 'submit'>;

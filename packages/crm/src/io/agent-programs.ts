@@ -12,10 +12,10 @@ import type {
   ProgramCall,
   ProgramCluster,
 } from '../agent-programs/program-call.ts';
-import type { Effects, InputBody } from '../controller/effects.ts';
-import type { ManagerCore } from '../controller/manager-core.ts';
-import type { AttributeChange } from '../controller/messages.ts';
-import { pendingFencing } from '../controller/state/fencing-operation.ts';
+import type { Effects, InputBody } from '../effects.ts';
+import type { ManagerCore } from '../manager-core.ts';
+import type { AttributeChange } from '../replicated/messages/messages.ts';
+import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import type { PromotionClaims } from './promotion-claims.ts';
 
 type Written = Effects['attributesWritten'][number];

@@ -5,7 +5,7 @@
 import type { FenceRequest } from '@nyx/agents/contract';
 import type { DeviceUse } from '@nyx/config';
 import type { Log } from '@nyx/foundation';
-import type { AgentWork, InputBody } from '../controller/effects.ts';
+import type { AgentWork, InputBody } from '../effects.ts';
 import type { FenceExecutorPort, NetworkEvidencePort } from '../ports.ts';
 import { FenceRuns } from './fence-runs.ts';
 import {

@@ -6,8 +6,8 @@ import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, ParameterValue } from '@nyx/config';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
-import { AlertQueue, type QueuedAlert } from '../controller/alerts/alert-queue.ts';
-import type { AlertEffect } from '../controller/effects.ts';
+import type { AlertEffect } from '../effects.ts';
+import { AlertQueue, type QueuedAlert } from '../member/alerts/alert-queue.ts';
 import type { AlertPort, ResolveSecret } from '../ports.ts';
 
 export interface AlertsOptions {

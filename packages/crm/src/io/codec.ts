@@ -5,7 +5,7 @@
 import { bytes, double, message, string, uint32 } from '@nyx/foundation/protobuf';
 import { MESSAGE_BYTES_MAX } from '@nyx/membership/client';
 import { Compile, type Validator } from 'typebox/compile';
-import { MESSAGE_SCHEMAS, type MessageBody, type MessageType } from '../controller/messages.ts';
+import { MESSAGE_SCHEMAS, type MessageBody, type MessageType } from '../replicated/messages/messages.ts';
 
 /**
  * The message format version that this release writes, and the only one that it reads. Releases that can share a

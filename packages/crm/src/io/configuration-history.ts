@@ -2,7 +2,7 @@
 
 import type { ClusterQueries, RevisionWithDocument } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
-import type { KeptDocument } from '../controller/state/document-revisions.ts';
+import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 
 /** Returns the configuration that was current at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION`. */
 export function revisionAt(history: readonly KeptDocument[], version: number, current: number): RevisionWithDocument {

@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import type { KnownAgents } from '@nyx/config';
 import type { ClusterService } from '@nyx/contract';
 import { selectedLanguage } from '@nyx/foundation';
-import type { DryRunBasis } from '../controller/dry-run.ts';
-import type { KeptDocument } from '../controller/state/document-revisions.ts';
+import type { DryRunBasis } from '../member/dry-run.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
+import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 import { revisionAt } from './configuration-history.ts';
 
 interface QuerySources {

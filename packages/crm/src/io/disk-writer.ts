@@ -3,7 +3,7 @@
  * reported, and the next write tries the disk again. Writes never block the manager.
  */
 import type { Log } from '@nyx/foundation';
-import type { InputBody, Write } from '../controller/effects.ts';
+import type { InputBody, Write } from '../effects.ts';
 import type { StateStore } from './state-store.ts';
 
 export class DiskWriter {

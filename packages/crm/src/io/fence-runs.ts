@@ -2,7 +2,7 @@
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
 import type { DeviceUse } from '@nyx/config';
 import { t } from '@nyx/foundation';
-import type { AgentWork, InputBody } from '../controller/effects.ts';
+import type { AgentWork, InputBody } from '../effects.ts';
 import type { FenceExecutorPort } from '../ports.ts';
 
 type Work = Extract<AgentWork, { type: 'fence' }>;

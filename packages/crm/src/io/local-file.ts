@@ -11,7 +11,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { splitVersionComment, withVersion } from '@nyx/config';
 import type { Log } from '@nyx/foundation';
 import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
-import type { KeptDocument } from '../controller/state/document-revisions.ts';
+import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 
 /** How often the file's timestamps and size are polled. */
 const LOOK_EVERY_MS = 2000;

@@ -15,8 +15,8 @@ import {
 } from '@nyx/config';
 import { isNyxError, type Log } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
-import type { KeptDocument } from '../controller/state/document-revisions.ts';
 import type { ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
+import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 import type { LocalFile } from './local-file.ts';
 
 export interface LocalSyncOptions {

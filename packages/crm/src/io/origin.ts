@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { type LocalSettings, settingsOfNode } from '@nyx/config';
 import { type Log, NyxError, type Random } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
-import type { ClusterState } from '../controller/state/cluster-state.ts';
-import { readDocument } from './environment.ts';
+import { readDocument } from '../environment.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { StateStore } from './state-store.ts';
 
 export interface OriginOptions {

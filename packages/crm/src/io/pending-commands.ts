@@ -2,7 +2,7 @@
 
 import type { ClusterCommand, CommandAcceptance, Requester } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
-import type { InputBody, Reply } from '../controller/effects.ts';
+import type { InputBody, Reply } from '../effects.ts';
 
 export class PendingCommands {
   readonly #startId: string;

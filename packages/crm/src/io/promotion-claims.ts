@@ -11,10 +11,10 @@
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ClusterCommand, JournalEntry } from '@nyx/contract';
 import type { Log } from '@nyx/foundation';
-import { volumesOfDeadPeer } from '../controller/fencing/fenced-replicas.ts';
-import type { ManagerCore } from '../controller/manager-core.ts';
-import { hasLostDisk } from '../controller/replica/observations.ts';
+import type { ManagerCore } from '../manager-core.ts';
+import { volumesOfDeadPeer } from '../member/fencing/fenced-replicas.ts';
 import type { ReplicatedCopy, ReplicationPort } from '../ports.ts';
+import { hasLostDisk } from '../replicated/apply/nodes/observations.ts';
 
 export interface PromotionClaimsParts {
   readonly self: string;

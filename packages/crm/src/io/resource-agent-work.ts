@@ -5,10 +5,10 @@
 
 import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
 import { type Log, t } from '@nyx/foundation';
-import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../controller/effects.ts';
-import type { OperationInFlight } from '../controller/instances/instance.ts';
-import { DETECTION_SUSPENDED } from '../controller/instances/instance.ts';
+import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../effects.ts';
 import type { AgentRecommendations, DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
+import type { OperationInFlight } from '../replicated/state/instance.ts';
+import { DETECTION_SUSPENDED } from '../replicated/state/instance.ts';
 
 export interface ResourceAgentPorts {
   readonly executor: OperationExecutorPort;

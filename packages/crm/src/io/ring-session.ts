@@ -8,8 +8,8 @@ import { detectionSkewMs } from '@nyx/config';
 import type { Log, NyxErrorCode } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStatus } from '@nyx/membership/client';
-import type { InputBody } from '../controller/effects.ts';
-import type { MessageBody } from '../controller/messages.ts';
+import type { InputBody } from '../effects.ts';
+import type { MessageBody } from '../replicated/messages/messages.ts';
 import { isRingViewCurrent } from '../status/local-services.ts';
 import { decodeMessage, encodeManagerMessage, sendingError } from './codec.ts';
 

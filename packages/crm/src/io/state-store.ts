@@ -1,5 +1,5 @@
 /**
- * Stores the cluster state in an append-only log (format: `state-log.ts`) and compacts the log when it grows. An
+ * Stores the cluster state in an append-only log (format: `storage/state-log.ts`) and compacts the log when it grows. An
  * acknowledged write is never lost: a record counts only once it is fully flushed, and an incomplete last record is
  * truncated.
  */
@@ -8,7 +8,7 @@ import { type FileHandle, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ensureOwnDirectory, openForUpdate, replaceFile } from '@nyx/foundation/files';
 import type { StoredEntry } from '../reporting/catalog.ts';
-import { type LogWrite, type Recovered, StateLog, unreadable } from './state-log.ts';
+import { type LogWrite, type Recovered, StateLog, unreadable } from '../storage/state-log.ts';
 
 export class StateStore {
   readonly #directory: string;

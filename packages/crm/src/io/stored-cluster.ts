@@ -3,11 +3,11 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalEntry } from '@nyx/contract';
 import type { ClusterModel } from '@nyx/scheduler';
-import { clusterModel } from '../controller/planning/cluster-model.ts';
-import { documentRevisions, type KeptDocument } from '../controller/state/document-revisions.ts';
+import { readDocument } from '../environment.ts';
+import { clusterModel } from '../replicated/model/cluster-model.ts';
+import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
 import { renderEntry } from '../reporting/catalog.ts';
-import { readDocument } from './environment.ts';
-import { StateLog, unreadable } from './state-log.ts';
+import { StateLog, unreadable } from '../storage/state-log.ts';
 
 export interface StoredCluster {
   readonly events: readonly JournalEntry[];

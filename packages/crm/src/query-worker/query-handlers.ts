@@ -26,11 +26,11 @@ import type {
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { type ClusterModel, inject, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
-import { type DryRunBasis, dryRunCommand, predictRefusal } from '../controller/dry-run.ts';
-import { heldActionSentences } from '../controller/held-actions.ts';
-import { forecastGates } from '../controller/planning/forecast.ts';
-import { runGates } from '../controller/planning/gates.ts';
-import { cachingEnvironment, readDocument } from '../io/environment.ts';
+import { forecastGates } from '../dc/planning/forecast.ts';
+import { runGates } from '../dc/planning/gates.ts';
+import { heldActionSentences } from '../dc/planning/held-actions.ts';
+import { cachingEnvironment, readDocument } from '../environment.ts';
+import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
 import { resourceDefinition } from './resource-definition.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, it } from 'vitest';
-import { emptyState } from '../controller/state/cluster-state.ts';
-import { writeEntry } from '../controller/state/journal.ts';
+import { emptyState } from '../replicated/state/cluster-state.ts';
+import { writeEntry } from '../replicated/state/journal.ts';
 import { CATALOG_PARTS, type ClusterEvent, messageOf, renderEntry } from './catalog.ts';
 import { attributed } from './command-events.ts';
 import { type Phrase, phrase } from './phrases.ts';

@@ -1,8 +1,8 @@
 /** Determines since when a resource has been running on a node. */
 
-import { findInstance } from '../controller/instances/instance.ts';
-import type { ClusterState } from '../controller/state/cluster-state.ts';
-import { isoTime } from '../controller/state/journal.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { findInstance } from '../replicated/state/instance.ts';
+import { isoTime } from '../replicated/state/journal.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 
 const BEGINS: readonly unknown[] = ['start', 'promote', 'migrate_from'];

@@ -1,9 +1,9 @@
 import { readConfiguration } from '@nyx/config';
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
-import type { Ending } from '../controller/effects.ts';
-import type { OperationInFlight } from '../controller/instances/instance.ts';
-import { DETECTION_SUSPENDED } from '../controller/instances/instance.ts';
+import type { Ending } from '../effects.ts';
+import type { OperationInFlight } from '../replicated/state/instance.ts';
+import { DETECTION_SUSPENDED } from '../replicated/state/instance.ts';
 import { LocalServices } from './local-services.ts';
 
 const read = readConfiguration(

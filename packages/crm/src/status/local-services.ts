@@ -8,8 +8,8 @@
 import { type ClusterConfiguration, namesInState, placedPrimitives } from '@nyx/config';
 import type { ServiceCheck } from '@nyx/contract';
 import type { RingStatus } from '@nyx/membership/client';
-import type { AgentWork, Ending, InputBody } from '../controller/effects.ts';
-import { DETECTION_SUSPENDED } from '../controller/instances/instance.ts';
+import type { AgentWork, Ending, InputBody } from '../effects.ts';
+import { DETECTION_SUSPENDED } from '../replicated/state/instance.ts';
 
 type Role = NonNullable<ServiceCheck['role']>;
 

@@ -3,8 +3,8 @@
 import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
 import type { MonitoredLocation, MonitoredNode, MonitoringView } from '@nyx/contract';
 import { hasSecret, REDACTED } from '@nyx/foundation';
-import { isLeaving } from '../controller/nodes/node-machine.ts';
-import { findNode } from '../controller/state/cluster-state.ts';
+import { isLeaving } from '../replicated/machines/node-machine.ts';
+import { findNode } from '../replicated/state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 
 export function monitoringView(input: StatusInput): MonitoringView {

@@ -2,19 +2,19 @@
  * The facts that an operator needs before confirming that absent nodes are off: what the cluster is waiting for, what
  * is known about each node, and the risk.
  *
- * This file makes no decision: a confirmation is accepted or refused in the agreed order (`replica/requests.ts`). It
+ * This file makes no decision: a confirmation is accepted or refused in the agreed order (`apply/commands/requests.ts`). It
  * includes only the ring's view of a node. The shell checks whether the node responds on a network.
  */
 
 import { floatingAddresses, placedPrimitives } from '@nyx/config';
 import type { Recovery, UnconfirmedNode } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { mayRunAt } from '../controller/instances/queries.ts';
-import type { Summary } from '../controller/messages.ts';
-import { isOnline } from '../controller/nodes/node-machine.ts';
-import { pendingAbsentNodes } from '../controller/replica/presence.ts';
-import { isNodeOnline, type NodeRecord, versionOf } from '../controller/state/cluster-state.ts';
-import { isoTime } from '../controller/state/journal.ts';
+import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import type { Summary } from '../replicated/messages/messages.ts';
+import { isNodeOnline, type NodeRecord, versionOf } from '../replicated/state/cluster-state.ts';
+import { mayRunAt } from '../replicated/state/instance-queries.ts';
+import { isoTime } from '../replicated/state/journal.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeClusterWait, describeRecoveryRisk, resourcesAtRiskOn } from './waits.ts';

@@ -3,9 +3,9 @@
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ReplicaStatus, Warning } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { isOnline } from '../controller/nodes/node-machine.ts';
-import { suspendedVolume } from '../controller/planning/unpromotable-volumes.ts';
-import { hasLostDisk } from '../controller/replica/observations.ts';
+import { hasLostDisk } from '../replicated/apply/nodes/observations.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import { suspendedVolume } from '../replicated/rules/unpromotable-volumes.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';

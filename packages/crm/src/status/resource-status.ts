@@ -18,20 +18,20 @@ import {
 import type { InstanceStatus, Override, ResourceState, ResourceStatus } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
-import { findInstance, type Instance, type OperationInFlight } from '../controller/instances/instance.ts';
-import { describeWaitForMember } from '../controller/instances/launch-reports.ts';
+import { describeResourceWait } from '../health/resource-waits.ts';
+import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
+import { clusterModel } from '../replicated/model/cluster-model.ts';
+import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
+import { isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { pendingFencing } from '../replicated/state/fencing-operation.ts';
+import { findInstance, type Instance, type OperationInFlight } from '../replicated/state/instance.ts';
 import {
   hasLaunchFailure,
   instanceHistory,
   isRestartedByHost,
   operationsInFlight,
-} from '../controller/instances/queries.ts';
-import { activityIn, type PrimitiveActivity } from '../controller/planning/activity.ts';
-import { clusterModel } from '../controller/planning/cluster-model.ts';
-import { describeResourceWait } from '../controller/planning/resource-waits.ts';
-import { isNodeOnline } from '../controller/state/cluster-state.ts';
-import { pendingFencing } from '../controller/state/fencing-operation.ts';
-import { effectiveOverrides, maintenanceOf, stopOf } from '../controller/state/overrides.ts';
+} from '../replicated/state/instance-queries.ts';
+import { effectiveOverrides, maintenanceOf, stopOf } from '../replicated/state/overrides.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';
 import { activeSince } from './active-since.ts';

@@ -4,7 +4,7 @@
 
 import type { Warning } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { isInStandby, isNodeOnline } from '../controller/state/cluster-state.ts';
+import { isInStandby, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 

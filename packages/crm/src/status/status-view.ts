@@ -5,15 +5,15 @@
 
 import type { NodeState, NodeStatus, StatusView, WitnessStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { isRuledOutWhenReady } from '../controller/alerts/readiness.ts';
-import { listFailures } from '../controller/instances/failures.ts';
-import { knownNodes } from '../controller/instances/queries.ts';
-import { findNode, isInStandby, type NodeRecord, versionOf } from '../controller/state/cluster-state.ts';
-import { isoTime } from '../controller/state/journal.ts';
-import { linkOutages } from '../controller/state/link-outages.ts';
-import { effectiveOverrides } from '../controller/state/overrides.ts';
-import { ticketModels } from '../controller/state/tickets.ts';
-import { usesWitness } from '../controller/witness/terms.ts';
+import { isRuledOutWhenReady } from '../health/readiness.ts';
+import { findNode, isInStandby, type NodeRecord, versionOf } from '../replicated/state/cluster-state.ts';
+import { listFailures } from '../replicated/state/failures.ts';
+import { knownNodes } from '../replicated/state/instance-queries.ts';
+import { isoTime } from '../replicated/state/journal.ts';
+import { linkOutages } from '../replicated/state/link-outages.ts';
+import { effectiveOverrides } from '../replicated/state/overrides.ts';
+import { ticketModels } from '../replicated/state/tickets.ts';
+import { usesWitness } from '../replicated/state/witness-terms.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { replicaStatuses } from './replica-status.ts';

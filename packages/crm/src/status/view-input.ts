@@ -4,10 +4,10 @@ import type { ClusterConfiguration } from '@nyx/config';
 import type { Warning } from '@nyx/contract';
 import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/client';
 import type { Schedule } from '@nyx/scheduler';
-import type { LocalRoleState } from '../controller/local-role/local-role-machine.ts';
-import type { ClusterState } from '../controller/state/cluster-state.ts';
-import type { Agreement, PartitionRole } from '../controller/sync/primary-component.ts';
-import type { LocalWitnessView } from '../controller/witness/witness-handler.ts';
+import type { LocalRoleState } from '../member/local-role-machine.ts';
+import type { LocalWitnessView } from '../member/witness/witness-handler.ts';
+import type { Agreement, PartitionRole } from '../replicated/agreement/primary-component.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
 
 export interface StatusInput {
   readonly self: { readonly name: string; readonly id: number };

@@ -9,22 +9,22 @@
 import { placedPrimitives } from '@nyx/config';
 import type { Warning } from '@nyx/contract';
 import { formatDuration, listed, t } from '@nyx/foundation';
-import { fencingObstacle } from '../controller/alerts/readiness.ts';
-import { describeAccessWait } from '../controller/fencing/access.ts';
-import { mayRunOn, operationsInFlight, stateOf } from '../controller/instances/queries.ts';
-import { isLeaving, isMember, isOnline } from '../controller/nodes/node-machine.ts';
-import { absenceTimeoutMs } from '../controller/planning/absence-watch.ts';
-import { pendingAbsentNodes } from '../controller/replica/presence.ts';
-import type { NodeRecord } from '../controller/state/cluster-state.ts';
+import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
+import { fencingObstacle } from '../health/readiness.ts';
+import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
+import { isLeaving, isMember, isOnline } from '../replicated/machines/node-machine.ts';
+import { describeAccessWait } from '../replicated/rules/access.ts';
+import type { NodeRecord } from '../replicated/state/cluster-state.ts';
 import {
   type FencingOperation,
   fencingOf,
   isUnderFencingOrder,
   mayFenceNow,
   pendingFencing,
-} from '../controller/state/fencing-operation.ts';
-import { mayTakeOver } from '../controller/state/overrides.ts';
-import { witnessFor } from '../controller/witness/terms.ts';
+} from '../replicated/state/fencing-operation.ts';
+import { mayRunOn, operationsInFlight, stateOf } from '../replicated/state/instance-queries.ts';
+import { mayTakeOver } from '../replicated/state/overrides.ts';
+import { witnessFor } from '../replicated/state/witness-terms.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { isOrAre } from '../reporting/template.ts';
 import { warning } from '../reporting/warning.ts';

@@ -2,12 +2,12 @@
 
 import type { WitnessStatus } from '@nyx/contract';
 import { formatDuration, t } from '@nyx/foundation';
-import { witnessReadiness } from '../controller/alerts/readiness.ts';
-import { isSpared } from '../controller/fencing/targets.ts';
-import { findNode, isNodeOnline, type NodeRecord } from '../controller/state/cluster-state.ts';
-import { pendingFencing } from '../controller/state/fencing-operation.ts';
-import { peerWaitOf } from '../controller/witness/peer-wait.ts';
-import { type Arbitration, isSame, promiseOf, selfFencingMs, usesWitness } from '../controller/witness/terms.ts';
+import { isSpared } from '../dc/fencing/targets.ts';
+import { witnessReadiness } from '../health/readiness.ts';
+import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
+import { findNode, isNodeOnline, type NodeRecord } from '../replicated/state/cluster-state.ts';
+import { pendingFencing } from '../replicated/state/fencing-operation.ts';
+import { type Arbitration, isSame, promiseOf, selfFencingMs, usesWitness } from '../replicated/state/witness-terms.ts';
 import { phraseText, renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
 

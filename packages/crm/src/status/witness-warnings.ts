@@ -2,9 +2,9 @@
 
 import type { Warning, WitnessStatus } from '@nyx/contract';
 import { joinSentences, listed, t } from '@nyx/foundation';
-import { withoutWitness } from '../controller/alerts/readiness.ts';
-import { isOnline } from '../controller/nodes/node-machine.ts';
-import { mayTakeOver } from '../controller/state/overrides.ts';
+import { withoutWitness } from '../health/readiness.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import { mayTakeOver } from '../replicated/state/overrides.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';

@@ -4,13 +4,13 @@ import { type ClusterConfiguration, devicesFor } from '@nyx/config';
 import type { WhatIfAnswer } from '@nyx/contract';
 import { durationInWords, NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
-import { arbitrationObstacle, fencingObstacle } from '../controller/alerts/readiness.ts';
-import { wouldHaveQuorum } from '../controller/authority/authority.ts';
-import { type ClusterState, type ConfiguredState, onlineNames } from '../controller/state/cluster-state.ts';
-import { mayRunExclusive, stopsWithoutWin } from '../controller/witness/exclusive.ts';
-import { busiestNode } from '../controller/witness/member.ts';
-import { hasCastingVote, selfFencingMs, usesWitness } from '../controller/witness/terms.ts';
-import { canFenceEachOther } from '../controller/witness/together.ts';
+import { mayRunExclusive, stopsWithoutWin } from '../health/exclusive.ts';
+import { arbitrationObstacle, fencingObstacle } from '../health/readiness.ts';
+import { busiestNode } from '../member/witness/member.ts';
+import { canFenceEachOther } from '../member/witness/together.ts';
+import { wouldHaveQuorum } from '../replicated/rules/authority.ts';
+import { type ClusterState, type ConfiguredState, onlineNames } from '../replicated/state/cluster-state.ts';
+import { hasCastingVote, selfFencingMs, usesWitness } from '../replicated/state/witness-terms.ts';
 import { phraseText, renderPhrase } from '../reporting/phrases.ts';
 
 /** The question for the scheduler, and the function that completes its answer. */

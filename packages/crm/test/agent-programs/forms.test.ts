@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FEATURE_SET } from '../../../agents/src/core/ocf-environment.ts';
-import { document, GROUP } from '../controller/two-nodes.ts';
+import { document, GROUP } from '../core/two-nodes.ts';
 import { reached } from '../io/managers-on-rings.ts';
 import { ProgramBed } from './program-bed.ts';
 

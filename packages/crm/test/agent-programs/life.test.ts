@@ -2,7 +2,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { document, GROUP } from '../controller/two-nodes.ts';
+import { document, GROUP } from '../core/two-nodes.ts';
 import { reached } from '../io/managers-on-rings.ts';
 import { ProgramBed } from './program-bed.ts';
 

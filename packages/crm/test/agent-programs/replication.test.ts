@@ -2,7 +2,7 @@
  * DRBD's handlers: after a node writes without its peer, only that node can be promoted until the peer has resynced.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { document } from '../controller/two-nodes.ts';
+import { document } from '../core/two-nodes.ts';
 import { reached } from '../io/managers-on-rings.ts';
 import { ProgramBed } from './program-bed.ts';
 

@@ -2,10 +2,10 @@
 import type { OperationRequest, OperationResult } from '@nyx/agents/contract';
 import { silentLog } from '@nyx/foundation';
 import { expect, test } from 'vitest';
-import type { AgentWork, InputBody } from '../../src/controller/effects.ts';
-import type { OperationInFlight } from '../../src/controller/instances/instance.ts';
+import type { AgentWork, InputBody } from '../../src/effects.ts';
 import { AgentRunner, type AgentRunnerPorts } from '../../src/io/agent-work.ts';
 import type { AgentRecommendations } from '../../src/ports.ts';
+import type { OperationInFlight } from '../../src/replicated/state/instance.ts';
 
 const AGENT = 'ocf:site:Web';
 

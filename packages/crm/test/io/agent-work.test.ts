@@ -1,7 +1,7 @@
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
 import { silentLog } from '@nyx/foundation';
 import { expect, test } from 'vitest';
-import type { AgentWork, InputBody } from '../../src/controller/effects.ts';
+import type { AgentWork, InputBody } from '../../src/effects.ts';
 import { AgentRunner } from '../../src/io/agent-work.ts';
 import type { KernelAnswer, OperationExecutorPort } from '../../src/ports.ts';
 

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectAsInFile } from '../../../foundation/test/proto-file.ts';
-import type { MessageBody } from '../../src/controller/messages.ts';
 import { decodeMessage, encodeManagerMessage, ManagerFrame, MESSAGE_FORMAT } from '../../src/io/codec.ts';
+import type { MessageBody } from '../../src/replicated/messages/messages.ts';
 
 const messages: readonly MessageBody[] = [
   { type: 'caught-up', epoch: '7.1/1:2:3', revision: 9, diskError: null },

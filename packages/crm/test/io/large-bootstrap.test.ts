@@ -1,10 +1,10 @@
 import { incarnation, nodeId } from '@nyx/foundation';
 import { expect, test } from 'vitest';
-import { Bootstrapper } from '../../src/controller/bootstrapper.ts';
-import { noEffects } from '../../src/controller/effects.ts';
-import { emptyState } from '../../src/controller/state/cluster-state.ts';
-import { epochOf } from '../../src/controller/sync/epoch.ts';
+import { noEffects } from '../../src/effects.ts';
 import { decodeMessage, encodeManagerMessage } from '../../src/io/codec.ts';
+import { Bootstrapper } from '../../src/member/bootstrapper.ts';
+import { epochOf } from '../../src/replicated/messages/epoch.ts';
+import { emptyState } from '../../src/replicated/state/cluster-state.ts';
 
 test.each([2, 16, 64])('the DC of %i nodes sends one valid bootstrap message in each epoch', (count) => {
   const members = Array.from({ length: count }, (_, index) => ({

@@ -2,7 +2,7 @@ import { readConfiguration } from '@nyx/config';
 import { assert, silentLog } from '@nyx/foundation';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LocalSync } from '../../src/io/local-sync.ts';
-import { document } from '../controller/two-nodes.ts';
+import { document } from '../core/two-nodes.ts';
 
 test('retries a failed update of the local file until it succeeds', async () => {
   vi.useFakeTimers();

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { GROUP, document as twoNodes } from '../controller/two-nodes.ts';
+import { GROUP, document as twoNodes } from '../core/two-nodes.ts';
 import { ManagerBed, reached } from './managers-on-rings.ts';
 
 /** The simulated fence devices act at once. Without `power_timeout`, the first failover would wait 20 s for them. */

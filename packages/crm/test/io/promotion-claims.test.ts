@@ -9,7 +9,7 @@ import { assert, silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PromotionClaims } from '../../src/io/promotion-claims.ts';
 import type { ReplicatedCopy } from '../../src/ports.ts';
-import { document, settledState } from '../controller/two-nodes.ts';
+import { document, settledState } from '../core/two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
 const FABRIC = '  scsi: { agent: fence_scsi, targets: [alpha, beta], unfence: true }\n';

@@ -2,15 +2,15 @@
 
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
-import { mayRunSomething } from '../../src/controller/instances/queries.ts';
-import { invariantViolation } from '../../src/controller/invariants.ts';
-import { conditionAfter, nodeRecord } from '../../src/controller/replica/presence.ts';
-import type { RequestedFencing } from '../../src/controller/state/fencing-operation.ts';
-import { writeEntry } from '../../src/controller/state/journal.ts';
-import { stateDigest } from '../../src/controller/sync/state-digest.ts';
-import { readDocument, sha256 } from '../../src/io/environment.ts';
-import { StateLog } from '../../src/io/state-log.ts';
-import { applyRuns, document, settledState } from '../controller/two-nodes.ts';
+import { readDocument, sha256 } from '../../src/environment.ts';
+import { conditionAfter, nodeRecord } from '../../src/replicated/apply/nodes/presence.ts';
+import type { RequestedFencing } from '../../src/replicated/state/fencing-operation.ts';
+import { mayRunSomething } from '../../src/replicated/state/instance-queries.ts';
+import { invariantViolation } from '../../src/replicated/state/invariants.ts';
+import { writeEntry } from '../../src/replicated/state/journal.ts';
+import { stateDigest } from '../../src/replicated/state/state-digest.ts';
+import { StateLog } from '../../src/storage/state-log.ts';
+import { applyRuns, document, settledState } from '../core/two-nodes.ts';
 
 /** Alpha runs a resource, beta is fabric-fenced, and gamma has left. */
 const STORED = settledState();

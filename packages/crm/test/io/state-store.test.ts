@@ -2,11 +2,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFile
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type ClusterState, emptyState } from '../../src/controller/state/cluster-state.ts';
-import { reusableSeq } from '../../src/controller/state/journal.ts';
-import { type Recovered, STATE_FORMAT, StateLog } from '../../src/io/state-log.ts';
 import { StateStore } from '../../src/io/state-store.ts';
+import { type ClusterState, emptyState } from '../../src/replicated/state/cluster-state.ts';
+import { reusableSeq } from '../../src/replicated/state/journal.ts';
 import type { StoredEntry } from '../../src/reporting/catalog.ts';
+import { type Recovered, STATE_FORMAT, StateLog } from '../../src/storage/state-log.ts';
 
 let directory = '';
 

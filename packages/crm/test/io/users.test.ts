@@ -1,6 +1,6 @@
 /** Users are replicated to every member and persist like the configuration. Their credentials are never exposed. */
 import { afterEach, expect, it } from 'vitest';
-import { document } from '../controller/two-nodes.ts';
+import { document } from '../core/two-nodes.ts';
 import { ManagerBed, reached } from './managers-on-rings.ts';
 
 const bed = new ManagerBed(['alpha', 'beta'], document());

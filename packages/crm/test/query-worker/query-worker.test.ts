@@ -2,10 +2,10 @@
 import { once } from 'node:events';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
-import { emptyState, withCommitted } from '../../src/controller/state/cluster-state.ts';
 import { QueryWorker, type QueryWorkerLimits } from '../../src/query-worker/query-worker.ts';
 import { rejectIfInvalid } from '../../src/query-worker/reject-if-invalid.ts';
 import { RoundRobinQueue } from '../../src/query-worker/round-robin-queue.ts';
+import { emptyState, withCommitted } from '../../src/replicated/state/cluster-state.ts';
 
 const PROGRAM = new URL('./worker-program.ts', import.meta.url);
 const queryWorkers: QueryWorker[] = [];

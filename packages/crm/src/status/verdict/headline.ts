@@ -2,7 +2,7 @@
 
 import type { HealthProblem, ServiceStatus } from '@nyx/contract';
 import { joinSentences, t } from '@nyx/foundation';
-import { hasClusterMaintenance } from '../../controller/state/overrides.ts';
+import { hasClusterMaintenance } from '../../replicated/state/overrides.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { outageCondition } from './outage-problems.ts';
 import { listedBriefly, type StatedCondition, stateSentence } from './wording.ts';

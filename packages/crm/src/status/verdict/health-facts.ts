@@ -4,14 +4,14 @@ import { placedPrimitives, type ServiceDefinition, serviceLayout, topLevelOf } f
 import type { FailureStatus, StatusView } from '@nyx/contract';
 import type { DetailedWarning } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
-import { assessResources, type ResourceAssessment } from '../../controller/alerts/services.ts';
-import { currentTakeovers, type TakeoverOutlook } from '../../controller/alerts/takeover.ts';
-import { listFailures } from '../../controller/instances/failures.ts';
-import { clusterModel } from '../../controller/planning/cluster-model.ts';
-import { findNode } from '../../controller/state/cluster-state.ts';
-import type { StoredAcknowledgment } from '../../controller/state/incidents.ts';
-import { type LinkOutage, linkOutages } from '../../controller/state/link-outages.ts';
+import { assessResources, type ResourceAssessment } from '../../health/services.ts';
+import { currentTakeovers, type TakeoverOutlook } from '../../health/takeover.ts';
 import { namedIn } from '../../history/event-subjects.ts';
+import { clusterModel } from '../../replicated/model/cluster-model.ts';
+import { findNode } from '../../replicated/state/cluster-state.ts';
+import { listFailures } from '../../replicated/state/failures.ts';
+import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
+import { type LinkOutage, linkOutages } from '../../replicated/state/link-outages.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 

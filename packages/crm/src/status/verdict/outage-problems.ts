@@ -3,7 +3,7 @@
 import type { NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
 import { t } from '@nyx/foundation';
-import type { ResourceAssessment } from '../../controller/alerts/services.ts';
+import type { ResourceAssessment } from '../../health/services.ts';
 import { hasPhraseCode, renderPhrase } from '../../reporting/phrases.ts';
 import { describeOutageCause, type OutageCause, type RecordedGap } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';

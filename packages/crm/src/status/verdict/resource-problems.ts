@@ -4,7 +4,7 @@ import { SCORE_INFINITY, withoutNumber } from '@nyx/config';
 import type { Override, ResourceStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { t } from '@nyx/foundation';
-import { BY_CONFIGURATION } from '../../controller/state/overrides.ts';
+import { BY_CONFIGURATION } from '../../replicated/state/overrides.ts';
 import { describeOutageCause } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { cleanupStep, explainStep } from './outage-problems.ts';

@@ -4,7 +4,7 @@ import type { ServiceDefinition } from '@nyx/config';
 import type { HealthProblem, HealthState, ResourceStatus, ServiceStatus, StatusView } from '@nyx/contract';
 import { completeProblem, type ProblemDraft, rankProblems, worstSeverity, worstState } from '@nyx/contract/problems';
 import { joinSentences, t } from '@nyx/foundation';
-import type { ResourceAssessment } from '../../controller/alerts/services.ts';
+import type { ResourceAssessment } from '../../health/services.ts';
 import { clusterProblems } from './cluster-problems.ts';
 import { headlineOf, takeoverSentence } from './headline.ts';
 import type { HealthFacts } from './health-facts.ts';

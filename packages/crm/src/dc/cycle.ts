@@ -1,0 +1,324 @@
+/**
+ * The work of the DC: it plans, dispatches, fences, times out operations, and reports when the cluster has settled.
+ *
+ * The controller never changes the state directly. Each decision is a message, which takes effect on every member,
+ * including this one, when it is delivered. So if the DC fails, the next DC finds all unfinished work in the state.
+ */
+
+import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
+import type { HealthProblem } from '@nyx/contract';
+import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
+import type { Effects } from '../effects.ts';
+import { blockedResources } from '../health/resource-waits.ts';
+import { mayRunWhileFrozen } from '../member/freeze.ts';
+import type { PartitionRole } from '../replicated/agreement/primary-component.ts';
+import type { Environment } from '../replicated/apply/context.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import { isFencingDecision } from '../replicated/messages/fencing-messages.ts';
+import type { Dispatch, MessageBody } from '../replicated/messages/messages.ts';
+import { clusterModel, wholeModel } from '../replicated/model/cluster-model.ts';
+import { drainingNodes, drainModel } from '../replicated/model/draining.ts';
+import { isBeingUnfenced } from '../replicated/rules/access.ts';
+import { may } from '../replicated/rules/authority.ts';
+import { isMembershipDurableFor } from '../replicated/rules/durability.ts';
+import { isCatchingUpUncertain, isProbed, maySafelyBegin } from '../replicated/rules/safety.ts';
+import type { AttributeTable } from '../replicated/state/agent-attributes.ts';
+import { type ClusterState, plannedRevision } from '../replicated/state/cluster-state.ts';
+import { pendingFencing } from '../replicated/state/fencing-operation.ts';
+import { operationsInFlight, operationsOnOnlineNodes } from '../replicated/state/instance-queries.ts';
+import { awaitsWatchdog } from '../replicated/state/witness-terms.ts';
+import { IncidentReconciler } from './alerts/incident-reconciler.ts';
+import { ShutdownAlert } from './alerts/shutdown-alert.ts';
+import { AbsenceWatch } from './fencing/absence-watch.ts';
+import { FencingReconciler, type FencingView } from './fencing/fencing-reconciler.ts';
+import { MissedHeartbeatHandler, type MissedHeartbeatView } from './fencing/missed-heartbeat-handler.ts';
+import { PowerStatusHandler, type PowerStatusReply } from './fencing/power-status-handler.ts';
+import { UnfencingReconciler } from './fencing/unfencing-reconciler.ts';
+import { placementAttributeChanges } from './planning/attribute-changes.ts';
+import { type DispatchInput, dispatchOf } from './planning/dispatch.ts';
+import { hasStoppedAll, runGates } from './planning/gates.ts';
+import { TargetStops } from './planning/migration-stops.ts';
+import { readyActions } from './planning/next-steps.ts';
+import { stepNotifications } from './planning/notifications.ts';
+import { OperationWatch } from './planning/operation-watch.ts';
+import { PlanPause } from './planning/plan-pause.ts';
+import { nextPlanningState, type PlanningEvent, type PlanningState } from './planning-machine.ts';
+
+export interface ControllerView extends FencingView {
+  /** The role of this partition, which determines what it may do. */
+  readonly partitionRole: PartitionRole;
+  readonly epochMs: number;
+  readonly quorate: boolean;
+  /** Whether a member's state is inconsistent. See `member/freeze.ts`. */
+  readonly isFrozen: boolean;
+  /** The prefix of operation ids. Unique in the cluster, and different for each run of the manager. */
+  readonly idPrefix: string;
+  readonly schedule: Environment['schedule'];
+  /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
+  readonly problems: () => readonly HealthProblem[];
+}
+
+type DispatchWork = Omit<DispatchInput, keyof ControllerView | 'nextOperationId'>;
+
+const RECHECK_TIMER = 'controller/recheck';
+
+export class Controller {
+  #planning: PlanningState = 'idle';
+  /** One per manager, so that the numbers of its power status queries are unique. */
+  readonly power = new PowerStatusHandler();
+  // Every member feeds these four, because any member may become the DC.
+  readonly absences = new AbsenceWatch();
+  readonly alerts = new IncidentReconciler();
+  readonly fencing = new FencingReconciler(this.power);
+  readonly silence = new MissedHeartbeatHandler(this.power);
+  readonly #unfencing = new UnfencingReconciler();
+  readonly #watch = new OperationWatch();
+  readonly #shutdownAlerts = new ShutdownAlert();
+  readonly #pause = new PlanPause();
+  readonly #targetStops = new TargetStops();
+  #inTransit = 0;
+  #operationCount = 0;
+  #shutdownsSent: readonly string[] = [];
+  /** The attributes when the cluster was last idle, or when a plan was last announced. */
+  #knownAttributes: AttributeTable | null = null;
+
+  /** Requests a new plan after a change to its input. */
+  noteChange(view: ControllerView | null, effects: Effects): void {
+    this.#take('CHANGED', effects);
+    const before = effects.send.length;
+    if (view && may(view, 'fence')) this.fencing.follow(view, effects);
+    this.#noteSent(before, effects);
+  }
+
+  /** Counts decisions that were sent outside `plan`. The next plan waits until they are delivered. */
+  #noteSent(before: number, effects: Effects): void {
+    const sent = effects.send.slice(before).filter(isDecision).length;
+    if (sent === 0) return;
+    this.#inTransit += sent;
+    this.#take('CHANGED', effects);
+    this.#take('DISPATCHED', effects);
+  }
+
+  /** Handles the delivery of a message that this DC sent. */
+  noteDelivery(body: MessageBody, effects: Effects): void {
+    // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
+    if (body.type === 'incidents' && this.alerts.noteDelivery()) this.#take('CHANGED', effects);
+    if (!isDecision(body) || this.#inTransit === 0) return;
+    this.#inTransit -= 1;
+    if (this.#inTransit === 0) this.#take('DELIVERED', effects);
+  }
+
+  /** Sends `parts` in place of one dispatch that could not be sent. */
+  sendInParts(parts: readonly Dispatch[], effects: Effects): void {
+    this.#inTransit += parts.length - 1;
+    effects.send.push(...parts);
+  }
+
+  /** Stops waiting for a message that could not be sent. The next plan makes its decision again. */
+  noteUnsent(body: MessageBody, effects: Effects): void {
+    if (body.type === 'fencing') this.fencing.reset(effects);
+    if (body.type === 'dispatch')
+      this.#shutdownsSent = this.#shutdownsSent.filter((node) => !body.shutdowns.includes(node));
+    if (body.type === 'incidents') this.#take('CHANGED', effects);
+    this.noteDelivery(body, effects);
+  }
+
+  /** Handles a group change, which invalidates undelivered decisions and may change the DC. */
+  noteEpoch(effects: Effects): void {
+    this.#inTransit = 0;
+    this.#shutdownsSent = [];
+    this.fencing.reset(effects);
+    this.#unfencing.reset(effects);
+    this.#watch.reset(effects);
+    this.alerts.reset(effects);
+    this.#pause.end(effects);
+    this.#take('EPOCH', effects);
+  }
+
+  #take(event: PlanningEvent, effects: Effects): void {
+    const next = nextPlanningState(this.#planning, event);
+    if (next === 'due' && this.#planning !== 'due') effects.planWanted = true;
+    this.#planning = next;
+  }
+
+  /** Plans if a plan is due. `view` is `null` if this member is not the DC or has no state to plan from yet. */
+  plan(view: ControllerView | null, effects: Effects): void {
+    if (this.#planning !== 'due') return;
+    if (!view) return this.#take('NOTHING_READY', effects);
+    const before = effects.send.length;
+    if (view.isFrozen) this.#decideWhileFrozen(view, effects);
+    else if (!this.#pause.holdsPlan(view.state, effects) && agentsAreDescribed(view.state, view.configuration))
+      this.#decide(view, effects);
+    this.#watch.reconcile(view.state, effects);
+    this.#inTransit = effects.send.slice(before).filter(isDecision).length;
+    this.#take(this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY', effects);
+  }
+
+  #decide(view: ControllerView, effects: Effects): void {
+    const { state, configuration, epochMs } = view;
+    const model = clusterModel(view);
+    const plan = view.schedule(model);
+    if (may(view, 'fence')) this.fencing.reconcile(view, plan, effects);
+    if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
+    const drainPlans = drainingNodes(state).map((node) => this.#drain(view, node, effects));
+    const { passed, unconfirmed } = runGates({ ...view, model, plan });
+    const due = passed.filter(
+      ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
+    );
+    const ready = this.#targetStops.paced(state, due, effects);
+    const dispatch = this.#dispatch(view, effects, {
+      plan,
+      step: stepNotifications({ state, configuration, plan, ready }),
+      // An operation in flight may make another probe unnecessary.
+      unconfirmed: unconfirmed.filter(
+        ({ resource, node }) =>
+          !operationsInFlight(state).some(
+            (each) => each.resource === resource && [each.node, each.migration?.target].includes(node),
+          ),
+      ),
+      attributeChanges: placementAttributeChanges(this.#knownAttributes, state.agentAttributes, model),
+    });
+    if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
+    if (dispatch) this.#pause.begin(state, dispatch, effects);
+    else if (
+      isQuiet(state) &&
+      !isBeingRecorded(state, configuration) &&
+      !(
+        view.partitionRole === 'primary' &&
+        state.nodes.some((node) => isOnline(node) && awaitsWatchdog(state, node.name))
+      ) &&
+      !state.settled &&
+      effects.send.length === 0
+    ) {
+      const blocked = blockedResources(state, configuration, model, plan);
+      effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
+    }
+    // The review would delay the next step of a transition. The plan at the end of the pause does it instead.
+    if (!(dispatch?.announce === null && this.#pause.isActive)) this.alerts.reviewServices(view, model, plan, effects);
+    armRecheck([plan, ...drainPlans], epochMs, effects);
+  }
+
+  /** Dispatches only the part of the plan that a frozen cluster may carry out. */
+  #decideWhileFrozen(view: ControllerView, effects: Effects): void {
+    const plan = view.schedule(clusterModel(view));
+    if (may(view, 'fence')) this.fencing.reconcile(view, plan, effects);
+    const mayShutDown = (node: string | null): boolean =>
+      node !== null && !this.#shutdownsSent.includes(node) && hasStoppedAll(view, node, []);
+    const ready = readyActions(plan).filter(
+      ({ kind, node }) => mayRunWhileFrozen(view, kind, node) && (kind !== 'shutdown' || mayShutDown(node)),
+    );
+    this.#dispatchOnly(view, plan, ready, effects);
+  }
+
+  /** A shutdown is dispatched once. The DC's own waits until its alerts are sent. */
+  #isShutdownDue(view: ControllerView, model: ClusterModel, node: string | null, effects: Effects): boolean {
+    if (node === view.state.dc && this.#shutdownAlerts.delaysShutdown(view, model, effects)) return false;
+    return node !== null && !this.#shutdownsSent.includes(node);
+  }
+
+  /** Sends the dispatch for `work` and returns it, or returns `null` if there is nothing to send. */
+  #dispatch(view: ControllerView, effects: Effects, work: DispatchWork): Dispatch | null {
+    const { state, configuration, epoch, idPrefix } = view;
+    const nextOperationId = (): string => `${idPrefix}-${++this.#operationCount}`;
+    const dispatch = dispatchOf({ state, configuration, epoch, nextOperationId, ...work });
+    if (!dispatch) return null;
+    this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
+    effects.send.push(dispatch);
+    return dispatch;
+  }
+
+  /** Dispatches the probes and stops that drain a fabric-fenced node, and returns their plan. */
+  #drain(view: ControllerView, node: string, effects: Effects): Schedule {
+    const plan = view.schedule(drainModel(wholeModel(view), node));
+    const ready = readyActions(plan).filter(
+      (action) => action.node === node && mayBeginWhileFenced(view, node, action),
+    );
+    this.#dispatchOnly(view, plan, ready, effects);
+    return plan;
+  }
+
+  /** Dispatches `ready` without notifications. */
+  #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
+    const step = { ready, notifications: view.state.transition.notifications, toSend: [] };
+    this.#dispatch(view, effects, { plan, step, unconfirmed: [], attributeChanges: null });
+  }
+
+  takeTimer(view: ControllerView | null, id: string, effects: Effects): void {
+    const waiting = [this.#unfencing, this.alerts, this.#pause, this.#targetStops];
+    if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) return this.noteChange(view, effects);
+    const before = effects.send.length;
+    const fencingView = view && may(view, 'fence') ? view : null;
+    this.fencing.takeTimer(fencingView, id, effects);
+    this.#watch.takeTimer(view?.isFrozen === false, id, effects);
+    this.absences.takeTimer(id, fencingView, effects);
+    this.#noteSent(before, effects);
+  }
+
+  /** A node responds to heartbeats again. `view` is `null` if this member is not the DC. */
+  noteHeard(view: ControllerView | null, name: string, effects: Effects): void {
+    const before = effects.send.length;
+    if (view && may(view, 'fence')) this.fencing.noteHeard(view, name, effects);
+    this.#noteSent(before, effects);
+  }
+
+  /**
+   * Handles the power status that the fence devices report for an unreachable node. `member` is `null` if this
+   * member may not make decisions, and `view` is `null` if it is not the DC.
+   */
+  notePower(
+    member: MissedHeartbeatView | null,
+    view: ControllerView | null,
+    answer: PowerStatusReply,
+    effects: Effects,
+  ): void {
+    // The query has ended even if its answer cannot be used. Otherwise the target would never be queried again.
+    if (!member) return this.power.forget(answer.target);
+    if (!this.power.take(answer, member.nowMs)) return;
+    this.silence.notePower(member, answer.target, effects);
+    if (!view || !may(view, 'fence')) return;
+    const before = effects.send.length;
+    this.fencing.notePower(view, answer.target, effects);
+    this.#noteSent(before, effects);
+  }
+}
+
+/** A fabric-fenced node is treated like one without quorum, and shuts down only after all its probes. */
+const mayBeginWhileFenced = ({ state, configuration }: ControllerView, node: string, action: GraphAction): boolean =>
+  action.kind === 'shutdown'
+    ? isProbed(state, configuration, node)
+    : maySafelyBegin({ state, configuration, partitionRole: 'non-primary' }, action);
+
+/** Whether the message is sent only by the DC and changes the input of the next plan. */
+const isDecision = (body: MessageBody): boolean =>
+  body.type === 'dispatch' ||
+  body.type === 'settled' ||
+  (body.type === 'unfencing' && body.step === 'started') ||
+  (body.type === 'fencing' && isFencingDecision(body));
+
+/** Agent metadata provides timeouts and monitors. A plan made without it would be outdated immediately. */
+const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
+  placedPrimitives(configuration).every(({ primitive }) => state.agents[primitive.agent] !== undefined);
+
+/** Whether starts are waiting for writable disks to record the current membership. */
+const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
+  state.nodes.some((node) => isOnline(node) && !isMembershipDurableFor(state, configuration, node.name)) &&
+  state.nodes.some(
+    (node) => isOnline(node) && node.diskError === null && !state.primary.recordedOn.includes(node.name),
+  );
+
+/** Whether no work is in flight, and no pending fencing can proceed automatically. */
+function isQuiet(state: ClusterState): boolean {
+  return (
+    operationsOnOnlineNodes(state).length === 0 &&
+    state.transition.notifications.every(({ round }) => round === null) &&
+    !state.nodes.some(({ name }) => isBeingUnfenced(state, name)) &&
+    !state.nodes.some(isCatchingUpUncertain) &&
+    pendingFencing(state).every((operation) => operation.phase === 'no-device')
+  );
+}
+
+function armRecheck(plans: readonly Schedule[], epochMs: number, effects: Effects): void {
+  const times = plans.flatMap(({ recheckAtMs }) => recheckAtMs ?? []);
+  if (times.length === 0) effects.timers.push({ type: 'cancel', id: RECHECK_TIMER });
+  else effects.timers.push({ type: 'arm', id: RECHECK_TIMER, delayMs: Math.max(100, Math.min(...times) - epochMs) });
+}

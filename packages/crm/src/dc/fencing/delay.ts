@@ -1,0 +1,291 @@
+/**
+ * Computes the fencing delay, which decides the fence race when two nodes lose contact.
+ *
+ * The holder (the node that runs more services) goes first, so that the services continue without interruption. The
+ * lower ID breaks ties. A node with a network failure cannot serve clients, so it goes after a node without one. That
+ * gives four turns, and the two nodes never have the same turn: 0 for the holder, 1 for the other node, 2 for the
+ * holder with a network failure, and 3 for the other node with a network failure. Each turn begins when the previous
+ * one would have fenced this node. The turns then repeat: see `turns.ts`.
+ *
+ * No turn begins before the grace period has passed, so that a brief outage causes no fencing. Both nodes count from
+ * the last response that they received from each other, so the grace period shifts their turns equally.
+ *
+ * Safety does not depend on these delays, because no resource is taken over until fencing has been verified. A delay
+ * that is too short can power off the wrong node, or both nodes.
+ */
+
+import {
+  type ClusterConfiguration,
+  devicesFor,
+  FENCING_GRACE_PERIOD_MS,
+  type FenceDevice,
+  fencingLevelOf,
+  levelDefect,
+  suspicionTimeoutOf,
+} from '@nyx/config';
+import { isFabricDevice } from '../../replicated/apply/nodes/unfencing.ts';
+import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
+import type { UnsettledOrder } from '../../replicated/state/fencing-operation.ts';
+import { usesWitness } from '../../replicated/state/witness-terms.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import { isFencedOnlyForLoss } from './targets.ts';
+import { nextAttemptMs, type Turns } from './turns.ts';
+
+/** The inputs of the tie-break. */
+export interface TieBreak {
+  readonly twoNode: boolean;
+  readonly selfId: number;
+  readonly peerId: number;
+  /** How many resources were running or promoted only on each node when they lost contact. */
+  readonly selfHeld: number;
+  readonly peerHeld: number;
+  /**
+   * This node's network failure, or `null`. A node with a network failure takes a later turn even if it is the holder.
+   */
+  readonly ownNetworkFailure: string | null;
+  /** True if the peer may have a different holder: see `member/fencing/holder-watch.ts`. The last two turns then go by node ID. */
+  readonly isHolderInDoubt?: boolean;
+}
+
+export interface FencingDelay {
+  readonly ms: number;
+  readonly origin: Phrase;
+}
+
+/** The assumed duration of a device check if none has been measured. */
+const UNMEASURED_CHECK_MS = 500;
+/**
+ * An `off` is assumed to take as long as this many checks, because the agent also queries the status before and after
+ * it.
+ */
+const OFF_PER_CHECK = 2;
+/**
+ * How long a pending status query may delay an attempt. A device that has two requests to answer takes longer for both,
+ * and a late `off` hits the next boot of a host that was off already.
+ */
+export const QUERY_WAIT_MAX_MS = 3000;
+/**
+ * The assumed time from an order to the loss of power. Neither a check nor an `off` of a powered-off host measures it.
+ */
+const POWER_OFF_LATENCY_MS = 2000;
+/** The next `off` is assumed to take at most this multiple of the slowest recent one. */
+const OFF_MARGIN = 1.5;
+/** The default of the fence agents' parameter `power_timeout`: how long they wait for the power to change. */
+const POWER_TIMEOUT_DEFAULT_S = 20;
+/** The window for orders at the beginning of a turn, in addition to the time for a pending query and a new one. */
+const WINDOW_MS = 2500;
+/** The time in that window that is reserved for a status query, in addition to its usual duration. */
+const RESPONSE_MS = 500;
+
+const holdsMore = (tie: TieBreak): boolean =>
+  tie.selfHeld === tie.peerHeld ? tie.selfId < tie.peerId : tie.selfHeld > tie.peerHeld;
+
+/** This node's turn, as numbered at the top of this file. Always 0 without `two-node`. */
+function turnOf(tie: TieBreak): 0 | 1 | 2 | 3 {
+  if (!tie.twoNode) return 0;
+  if (tie.isHolderInDoubt) return tie.selfId < tie.peerId ? 2 : 3;
+  const isHolder = holdsMore(tie);
+  if (tie.ownNetworkFailure === null) return isHolder ? 0 : 1;
+  return isHolder ? 2 : 3;
+}
+
+/** The longest time needed to fence this node (`ofSelf`) and to fence its peer (`ofPeer`). */
+export interface FencingTimes {
+  readonly ofSelf: FencingDelay;
+  readonly ofPeer: FencingDelay;
+}
+
+export const fencingTimesOf = (
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  { self, peer }: { readonly self: string; readonly peer: string },
+  detectionSkewMs: number,
+): FencingTimes => ({
+  ofSelf: fencingTimeOf(state, configuration, self, detectionSkewMs),
+  ofPeer: fencingTimeOf(state, configuration, peer, detectionSkewMs),
+});
+
+/** Estimates use the median, because a check that was slowed by a busy host says nothing about the device. */
+function medianOf(durationsMs: readonly number[]): number | null {
+  const sorted = [...durationsMs].sort((left, right) => left - right);
+  return sorted[Math.floor((sorted.length - 1) / 2)] ?? null;
+}
+
+const checkMsOf = (state: ClusterState, { id }: FenceDevice): number =>
+  medianOf(state.devices[id]?.checkDurationsMs ?? []) ?? UNMEASURED_CHECK_MS;
+
+/** The longest time from an order to its effect that the agent accepts. A slower device counts as broken. */
+function powerTimeoutMs({ parameters, timeoutMs }: FenceDevice): number {
+  const limitMs = 1000 * Number(parameters.power_timeout ?? POWER_TIMEOUT_DEFAULT_S);
+  return limitMs > 0 ? Math.min(timeoutMs, limitMs) : timeoutMs;
+}
+
+const levelTotal = (configuration: ClusterConfiguration, device: FenceDevice, msOf: (each: FenceDevice) => number) =>
+  fencingLevelOf(configuration, device).reduce((sum, each) => sum + msOf(each), 0);
+
+/** For how long an order with an unknown outcome can still take effect, in milliseconds. */
+export function settlingMs(
+  configuration: ClusterConfiguration,
+  order: Pick<UnsettledOrder, 'device' | 'hasAgentEnded'>,
+): number {
+  const device = configuration.fencing.devices.find(({ id }) => id === order.device);
+  if (!device) return POWER_TIMEOUT_DEFAULT_S * 1000;
+  return levelTotal(configuration, device, (each) => powerTimeoutMs(each) + (order.hasAgentEnded ? 0 : each.timeoutMs));
+}
+
+/** The window for orders against `target`, or `null` if no device switches its power. */
+function orderWindow(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  target: string,
+): Pick<Turns, 'windowMs' | 'responseMs'> | null {
+  const devices = devicesFor(configuration, target).filter(({ id }) => !isFabricDevice(configuration, id));
+  if (devices.length === 0) return null;
+  const checkMs = Math.round(Math.max(...devices.map((device) => checkMsOf(state, device))));
+  return { windowMs: WINDOW_MS + Math.min(checkMs, QUERY_WAIT_MAX_MS) + checkMs, responseMs: RESPONSE_MS + checkMs };
+}
+
+/** How long the level that begins with `device` may take from the start of its `off` until the target is fenced. */
+function offTime(state: ClusterState, configuration: ClusterConfiguration, device: FenceDevice): FencingDelay {
+  const { offDurationsMs = [] } = state.devices[device.id] ?? {};
+  const checkMs = checkMsOf(state, device);
+  // A status check does not show how long the power stays on after an order. A guess that is too short costs both nodes.
+  if (offDurationsMs.length === 0 && !isFabricDevice(configuration, device.id)) {
+    const ms = checkMs + levelTotal(configuration, device, powerTimeoutMs);
+    return { ms, origin: phrase('time-unmeasured', { device: device.id }) };
+  }
+  const estimate = OFF_PER_CHECK * checkMs + POWER_OFF_LATENCY_MS;
+  const measured = OFF_MARGIN * Math.max(0, ...offDurationsMs);
+  return measured > estimate
+    ? { ms: measured, origin: phrase('time-measured', { device: device.id }) }
+    : { ms: estimate, origin: phrase('time-estimated', { device: device.id }) };
+}
+
+/** The length of a turn against `target`: the window for orders, the slowest device's `off`, and the skew. */
+function fencingTimeOf(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  target: string,
+  detectionSkewMs: number,
+): FencingDelay {
+  const [slowest] = devicesFor(configuration, target)
+    .filter((device) => !levelDefect(configuration, device))
+    .map((device) => {
+      const { ms, origin } = offTime(state, configuration, device);
+      return { ms: ms + device.delayMs, origin };
+    })
+    .sort((left, right) => right.ms - left.ms);
+  if (!slowest) return { ms: 0, origin: phrase('time-without-device', { target }) };
+  const windowMs = orderWindow(state, configuration, target)?.windowMs ?? 0;
+  return { ms: windowMs + Math.round(slowest.ms) + detectionSkewMs, origin: slowest.origin };
+}
+
+/** Adds the configured delay of the first device that can fence `target`. */
+export function withDelayOfDevice(
+  { ms, origin }: FencingDelay,
+  configuration: ClusterConfiguration,
+  target: string,
+): FencingDelay {
+  const [device] = devicesFor(configuration, target);
+  if (!device || device.delayMs === 0) return { ms, origin };
+  return {
+    ms: ms + device.delayMs,
+    origin: phrase('with-device-delay', { origin, device: device.id, ms: device.delayMs }),
+  };
+}
+
+/**
+ * How long a node must be unreachable before it is fenced, unless its device reports it as off. It is at least the
+ * suspicion timeout, because the first turn could otherwise be over before the loss is detected.
+ */
+export const fencingGracePeriodOf = ({ defaults, timing }: ClusterConfiguration): number =>
+  Math.max(defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile], suspicionTimeoutOf(timing));
+
+/** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the target last responded. */
+export function withGracePeriod(
+  { ms, origin }: FencingDelay,
+  configuration: ClusterConfiguration,
+  silentMs: number,
+): FencingDelay {
+  const gracePeriodMs = fencingGracePeriodOf(configuration);
+  const leftMs = Math.max(0, Math.round(gracePeriodMs - silentMs));
+  if (leftMs === 0) return { ms, origin };
+  return {
+    ms: ms + leftMs,
+    origin: phrase('with-grace-period', { origin, ms: gracePeriodMs }),
+  };
+}
+
+/** The delay before this node fences its peer, with the explanation that the status and the event log show. */
+export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): FencingDelay {
+  if (!tie.twoNode) return { ms: 0, origin: phrase('no-fence-race') };
+  const basis = ofSelf.origin;
+  const yielding = (ms: number): FencingDelay => ({
+    ms,
+    origin: tie.isHolderInDoubt
+      ? phrase('yields-in-doubt', { ms, basis })
+      : phrase('yields-impaired', { ms, basis, failure: tie.ownNetworkFailure }),
+  });
+  switch (turnOf(tie)) {
+    case 0:
+      return { ms: 0, origin: phrase(tie.selfHeld > tie.peerHeld ? 'first-by-services' : 'first-by-id') };
+    case 1: {
+      const code = tie.peerHeld > tie.selfHeld ? 'yields-by-services' : 'yields-by-id';
+      return { ms: ofSelf.ms, origin: phrase(code, { ms: ofSelf.ms, basis }) };
+    }
+    case 2:
+      return yielding(ofPeer.ms + ofSelf.ms);
+    case 3:
+      return yielding(ofSelf.ms + ofPeer.ms + ofSelf.ms);
+  }
+}
+
+/** What the delay of a fencing operation depends on. */
+export interface DelayView extends ConfiguredState {
+  readonly self: { readonly name: string; readonly id: number };
+  readonly nowMs: number;
+  /** The maximum difference between the times at which two nodes detect that they lost each other. */
+  readonly detectionSkewMs: number;
+  /** How long ago a lost node last responded, or 0 if that is unknown. */
+  readonly silentMs: (name: string) => number;
+  readonly agreedHolder: string | null;
+  readonly ownNetworkFailure: string | null;
+}
+
+/**
+ * The delay from now until the first attempt to fence `target`, and this node's turns if there is a fence race.
+ * `restartLeftMs`: how much longer a restart that the target announced may take.
+ */
+export function firstAttempt(
+  view: DelayView,
+  target: string,
+  restartLeftMs: number,
+): FencingDelay & { readonly turns: Turns | null } {
+  const { self, state, configuration, nowMs } = view;
+  const node = findNode(state, target);
+  if (!node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)) return { ms: 0, origin: '', turns: null };
+  const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
+  // Without a usable device this node cannot race, and the operator should learn that without waiting for a turn.
+  const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0 && !usesWitness(state);
+  const tie = {
+    twoNode,
+    selfId: self.id,
+    peerId: node.id,
+    ownNetworkFailure: view.ownNetworkFailure,
+    ...node.heldAtLoss,
+  };
+  const isHolderInDoubt = view.agreedHolder !== (holdsMore(tie) ? self.name : target);
+  const ofTurn = withDelayOfDevice(fencingDelay({ ...tie, isHolderInDoubt }, times), configuration, target);
+  const silentMs = view.silentMs(target);
+  const window = twoNode ? orderWindow(state, configuration, target) : null;
+  const firstMs = nowMs - silentMs + fencingGracePeriodOf(configuration) + ofTurn.ms;
+  const turns = window && { ...window, firstMs, roundMs: times.ofSelf.ms + times.ofPeer.ms };
+  const tieBreak = withGracePeriod(ofTurn, configuration, silentMs);
+  const ms = turns ? Math.round(nextAttemptMs(turns, nowMs) - nowMs) : tieBreak.ms;
+  const returnMs = Math.max(node.lateFencingMs, restartLeftMs);
+  if (returnMs <= ms) return { ms, origin: tieBreak.origin, turns };
+  const origin =
+    returnMs === restartLeftMs ? phrase('restart-announced', { target }) : phrase('may-rejoin-soon', { target });
+  // A node that has restarted does not race, so the attempt need not wait for a later turn.
+  return { ms: returnMs, origin, turns: turns && { ...turns, firstMs: nowMs + returnMs } };
+}

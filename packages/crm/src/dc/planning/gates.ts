@@ -1,0 +1,150 @@
+/**
+ * The gates between a plan and its dispatch. The scheduler says which actions are ready; each gate can hold some of them
+ * back, for a reason that the scheduler's model does not contain. Gates are pure, so `nyxctl simulate` runs them too.
+ */
+
+import type { ClusterConfiguration } from '@nyx/config';
+import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
+import { isBusy } from '../../replicated/machines/instance-machine.ts';
+import { drainingNodes } from '../../replicated/model/draining.ts';
+import { assumingUnchanged } from '../../replicated/model/instance-model.ts';
+import { awaitsAccess } from '../../replicated/rules/access.ts';
+import type { Partition } from '../../replicated/rules/authority.ts';
+import {
+  awaitsFirstProbes,
+  expiredStops,
+  hasNoProbeToRun,
+  isExclusive,
+  isWithheld,
+  restartsInPlace,
+  startDenialOf,
+  unconfirmedInstances,
+} from '../../replicated/rules/safety.ts';
+import { type ConfiguredState, onlineNames } from '../../replicated/state/cluster-state.ts';
+import { type InstanceKey, instancesOn } from '../../replicated/state/instance.ts';
+import { makesRun, mayRunAt, mayRunOn, stateOf } from '../../replicated/state/instance-queries.ts';
+import { readyActions, type Shortcut } from './next-steps.ts';
+import { inOrderOfRemoval } from './removal-order.ts';
+import { awaitsReprobe } from './reprobe-waits.ts';
+
+export interface GateInput extends Partition {
+  readonly configuration: ClusterConfiguration;
+  readonly model: ClusterModel;
+  /** The plan for `model`. */
+  readonly plan: Schedule;
+  readonly schedule: (model: ClusterModel) => Schedule;
+}
+
+/** `unconfirmed` are the instances whose state does not prove the role that the plan assumes. */
+type Gate = (
+  actions: readonly GraphAction[],
+  input: GateInput,
+  unconfirmed: readonly InstanceKey[],
+) => readonly GraphAction[];
+
+/** Each gate returns the actions that may pass. They run in this order. */
+export const GATES = {
+  authority: (actions, input) => actions.filter((action) => startDenialOf(input, action) === null),
+  launch: (actions, { state }) => actions.filter((action) => !isWithheld(state, action)),
+  'first-probes': (actions, { state, plan }) =>
+    awaitsFirstProbes(state, plan) ? actions.filter(({ kind }) => !makesRun(kind) && kind !== 'migrateTo') : actions,
+  exclusivity: (actions, input) => actions.filter((action) => isExclusive(input, action)),
+  unfencing: (actions, { state, configuration }) =>
+    actions.filter((action) => !awaitsAccess(state, configuration, action)),
+  reprobe: (actions, { state, configuration, model, plan, schedule }) => {
+    // This dispatch requests the probes. The next plan then orders the dependent resources after them.
+    if (expiredStops(state, configuration, plan).length > 0)
+      return actions.filter(({ kind }) => kind === 'clearFailCount');
+    const waits = awaitsReprobe(state, model, plan, schedule);
+    return actions.filter((action) => !waits(action));
+  },
+  shutdown: (actions, input, unconfirmed) =>
+    actions.filter(
+      ({ kind, node }) => kind !== 'shutdown' || (node !== null && hasStoppedAll(input, node, unconfirmed)),
+    ),
+  'removal-order': (actions, { state, configuration, model }) => inOrderOfRemoval(state, configuration, model, actions),
+} as const satisfies Readonly<Record<string, Gate>>;
+
+export type GateName = keyof typeof GATES;
+
+/** Whether the plan's stops are all that the node needs before it shuts down. */
+export function hasStoppedAll(
+  { state, configuration }: ConfiguredState,
+  node: string,
+  unconfirmed: readonly InstanceKey[],
+): boolean {
+  // The plan does not contain the resources that a fabric-fenced node still runs.
+  if (drainingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
+  // The plan orders a shutdown after its own stops, but not after an operation in flight that it would not have chosen.
+  if (instancesOn(state, node).some((instance) => isBusy(instance.state))) return false;
+  return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
+}
+
+export interface GateResult {
+  /** The actions that may begin now, in the order of the plan. */
+  readonly passed: readonly GraphAction[];
+  /** The other ready actions, each with the first gate that held it back. */
+  readonly held: readonly { readonly action: GraphAction; readonly gate: GateName }[];
+  /** The instances that must be probed again before the plan can rely on their state. */
+  readonly unconfirmed: readonly InstanceKey[];
+}
+
+/** Returns the waits of the plan that do not apply, because safety or availability outranks the order. */
+function shortcutsOf({ state, configuration, model }: GateInput): readonly Shortcut[] {
+  const restartInPlace: Shortcut = {
+    isFor: (action) => restartsInPlace(state, configuration, action),
+    skips: ({ kind, operation }) => kind === 'fence' && operation !== 'on',
+  };
+  // Another partition may take over at any time, so a node without quorum never delays its stops for another node.
+  const stopsWithoutQuorum = (mustStopWithoutQuorum(model) ? onlineNames(state) : []).map(
+    (name): Shortcut => ({
+      isFor: ({ kind, node }) => (kind === 'stop' || kind === 'demote') && node === name,
+      skips: ({ node }) => node !== name,
+    }),
+  );
+  return [restartInPlace, ...stopsWithoutQuorum];
+}
+
+const mustStopWithoutQuorum = ({ quorate, options: { noQuorumPolicy } }: ClusterModel): boolean =>
+  !quorate && (noQuorumPolicy === 'stop' || noQuorumPolicy === 'demote');
+
+/** Runs the ready actions of a plan through all gates. */
+export function runGates(input: GateInput): GateResult {
+  const { state, configuration, plan } = input;
+  const unconfirmed = [
+    ...unconfirmedInstances(state, configuration, plan),
+    ...expiredStops(state, configuration, plan),
+  ];
+  const held: GateResult['held'][number][] = [];
+  let passed = readyActions(plan, shortcutsOf(input));
+  for (const gate of Object.keys(GATES) as GateName[]) {
+    const before = passed;
+    passed = GATES[gate](before, input, unconfirmed);
+    if (passed.length === before.length) continue;
+    for (const action of before) if (!passed.includes(action)) held.push({ action, gate });
+  }
+  return { passed: [...passed, ...monitorsBehindWithheldProbes(input, held, passed)], held, unconfirmed };
+}
+
+/**
+ * Returns the recurring monitors of running instances that the plan orders after a probe that cannot be launched. That
+ * probe may never run, and a crash of those instances must still be noticed.
+ */
+function monitorsBehindWithheldProbes(
+  { state, model, schedule }: GateInput,
+  held: GateResult['held'],
+  passed: readonly GraphAction[],
+): readonly GraphAction[] {
+  const probes = held.flatMap(({ gate, action: { kind, recordedAs: resource, node } }) =>
+    gate === 'launch' && kind === 'probe' && resource !== null && node !== null && mayRunAt(state, resource, node)
+      ? [{ resource, node }]
+      : [],
+  );
+  if (probes.length === 0) return [];
+  return readyActions(schedule(assumingUnchanged(model, state, probes))).filter((action) => {
+    const { kind, recordedAs, node } = action;
+    if (kind !== 'monitor' || recordedAs === null || node === null || isWithheld(state, action)) return false;
+    const isRunning = ['started', 'promoted'].includes(stateOf(state, recordedAs, node));
+    return isRunning && !passed.some((other) => other.recordedAs === recordedAs && other.node === node);
+  });
+}

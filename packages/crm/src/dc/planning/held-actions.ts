@@ -1,0 +1,38 @@
+/** Explains which actions of a plan the DC holds back, and why. */
+
+import { t } from '@nyx/foundation';
+import type { GraphAction } from '@nyx/scheduler';
+import { denialReason } from '../../replicated/rules/denials.ts';
+import { startDenialOf } from '../../replicated/rules/safety.ts';
+import { describeOperation } from '../../reporting/resource-events.ts';
+import type { GateInput, GateName, GateResult } from './gates.ts';
+
+const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>> => ({
+  launch: t`the node cannot launch the agent`,
+  'first-probes': t`the first probes of all resources have not finished`,
+  exclusivity: t`the resource may still be running or promoted on another node`,
+  unfencing: t`the node has not been unfenced`,
+  reprobe: t`resources that were running have not been probed again yet`,
+  shutdown: t`the node may still be running resources`,
+  'removal-order': t`a resource that was removed from the configuration has to stop first`,
+});
+
+export function gateReason(input: GateInput, gate: GateName, action: GraphAction): string {
+  return gate === 'authority' ? denialReason(input, startDenialOf(input, action) ?? 'no-quorum') : gateReasons()[gate];
+}
+
+function describeNodeAction({ kind, node }: GraphAction): string {
+  if (kind === 'shutdown') return t`shutdown of ${node}`;
+  return kind === 'fence' ? t`fence of ${node}` : t`${kind} action of ${node}`;
+}
+
+/** Returns one sentence for each held action. */
+export const heldActionSentences = (input: GateInput, held: GateResult['held']): readonly string[] =>
+  held.map(({ action, gate }) => {
+    const { kind, operation, recordedAs, node } = action;
+    const subject =
+      recordedAs === null
+        ? describeNodeAction(action)
+        : describeOperation(kind === 'probe' ? kind : operation, recordedAs, node);
+    return t`The ${subject} is held back by the ${gate} gate: ${gateReason(input, gate, action)}.`;
+  });

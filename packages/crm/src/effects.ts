@@ -1,0 +1,294 @@
+/** The options and inputs of the manager's core, and the effects that each step returns for the shell to carry out. */
+
+import type { AlertPayload, OperationStatus } from '@nyx/agents/contract';
+import type { DeviceUse, NeededSecret } from '@nyx/config';
+import type { ClusterCommand, CommandAcceptance, DeviceTest, JournalEntry, Requester } from '@nyx/contract';
+import type {
+  GroupConfiguration,
+  GroupMember,
+  LinkView,
+  MembershipView,
+  PeerSilence,
+  RingStatus,
+} from '@nyx/membership/client';
+import type { AgentRecommendations, KernelAnswer, LocalNetworkFailure, ReplicatedCopy } from './ports.ts';
+import type { ConsequenceOf, Environment } from './replicated/apply/context.ts';
+import type { TimerEffect } from './replicated/machines/machine.ts';
+import type { AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
+import type { Membership } from './replicated/replica.ts';
+import type { ClusterState } from './replicated/state/cluster-state.ts';
+import type { OperationInFlight } from './replicated/state/instance.ts';
+import type { StoredEntry } from './reporting/catalog.ts';
+import type { Refusal } from './reporting/refusals.ts';
+import type { WitnessAnswer, WitnessWork } from './witness-work.ts';
+
+export interface ManagerCoreOptions {
+  readonly self: Membership;
+  readonly cluster: string;
+  /** Unique to this run of the manager. Part of the ids of the operations that it dispatches. */
+  readonly startId: string;
+  readonly environment: Environment;
+  /** The state that was read from disk, or `null` if there is none. */
+  readonly recovered: ClusterState | null;
+  /** The directory in which diverged configuration histories are saved for the operator. */
+  readonly divergedDirectory: string;
+}
+
+/** One event for the core. `nowMs` is monotonic time; `epochMs` is wall-clock time. */
+export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;
+
+export type InputBody =
+  /** The ring's view changed. */
+  | {
+      readonly type: 'membership';
+      readonly view: MembershipView;
+      /** Milliseconds since the last response of each newly lost node, if the shell knows it. */
+      readonly silentMs: Readonly<Record<string, number>>;
+    }
+  /** The group's membership changed at this position in the agreed order. */
+  | {
+      readonly type: 'group';
+      readonly configuration: GroupConfiguration;
+      /** Milliseconds since the last response of each newly lost node, if the shell knows it. */
+      readonly silentMs: Readonly<Record<string, number>>;
+    }
+  /** The next message in the agreed order. `sentEpochMs` is the sender's wall-clock time. */
+  | { readonly type: 'message'; readonly sender: GroupMember; readonly sentEpochMs: number; readonly body: MessageBody }
+  /** A member sent a message that this release cannot decode. */
+  | { readonly type: 'unreadable-message'; readonly node: number; readonly reason: string }
+  /** A message of the step that has just ended is invalid or too large, and was not sent. */
+  | { readonly type: 'unsent'; readonly body: MessageBody; readonly reason: string }
+  /** The write with this token is on disk. */
+  | { readonly type: 'persisted'; readonly token: string }
+  | { readonly type: 'persist-failed'; readonly token: string | null; readonly reason: string }
+  | { readonly type: 'timer'; readonly id: string }
+  /** The core may plan now, as `planWanted` requested. The events that were queued have been handled. */
+  | { readonly type: 'plan' }
+  | {
+      readonly type: 'submit';
+      readonly commandId: string;
+      readonly command: ClusterCommand;
+      readonly requester: Requester;
+    }
+  | ({ readonly type: 'operation-ended'; readonly operationId: string; readonly detection: string | null } & Ending)
+  | (Ending & { readonly type: 'recurring-report' } & Omit<MessageOf<'report'>, 'type' | 'digest' | keyof Ending>)
+  | {
+      readonly type: 'fence-ended';
+      readonly run: number;
+      readonly target: string;
+      readonly succeeded: boolean;
+      readonly reason: string;
+      readonly durationMs: number;
+      /** The result of the status query before the order, if it had one. After `late` and `failed`, no order was sent. */
+      readonly query?: 'on' | 'off' | 'late' | 'failed';
+      /** With a success: the part of `durationMs` that passed before the order, if a query preceded it. */
+      readonly queryMs?: number;
+    }
+  /** A member has missed a heartbeat, or responds again. */
+  | ({ readonly type: 'silence' } & PeerSilence)
+  /** Whether an unreachable member's kernel responds. It is `unknown` if a missing reply would prove nothing. */
+  | { readonly type: 'kernel-known'; readonly target: string; readonly kernel: KernelAnswer }
+  /**
+   * `offBy` is the first device of a fencing level whose devices all report the target as off, or `null`. `aliveMsAgo`
+   * is the time since the target's last sign of life, checked after the devices replied, or `null` if unknown.
+   */
+  | {
+      readonly type: 'power-known';
+      readonly question: number;
+      readonly target: string;
+      readonly offBy: string | null;
+      readonly aliveMsAgo: number | null;
+    }
+  | { readonly type: 'witness-answer'; readonly id: number; readonly answer: WitnessAnswer }
+  | MessageOf<'device-checked'>
+  | ({ readonly type: 'device-tested' } & DeviceTest)
+  /**
+   * `off`: all devices of the level report the host as off. `on`: all replied, and at least one reports it as on.
+   * Otherwise `null`.
+   */
+  | { readonly type: 'power-checked'; readonly powerStatus: 'on' | 'off' | null }
+  | {
+      readonly type: 'links';
+      readonly links: readonly LinkView[];
+      /** Peers that the ring rejects, for example because their key or settings differ. */
+      readonly refusedPeers: RingStatus['refusedPeers'];
+      readonly conflictingPeers: RingStatus['conflictingPeers'];
+      /** The maximum difference between the times at which two nodes detect that they have lost contact. */
+      readonly detectionSkewMs: number;
+    }
+  /** This node has detected a local network failure, or (with null) the failure has ended. */
+  | { readonly type: 'network-failure'; readonly failure: LocalNetworkFailure | null }
+  /** An alert was delivered to its recipient. */
+  | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
+  /** Describes the alerts that this node could not deliver. `null` once all have been delivered. */
+  | { readonly type: 'alert-error'; readonly reason: string | null }
+  /** A service responds to its clients again, after an outage of `silentMs`. */
+  | { readonly type: 'clients-answered'; readonly service: string; readonly silentMs: number }
+  | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
+  /** This node's configuration file was written. The digest is empty if the file is not a valid configuration. */
+  | { readonly type: 'file-written'; readonly digest: string }
+  | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentRecommendations | null>> }
+  | { readonly type: 'launch-checked'; readonly resource: string; readonly status: OperationStatus }
+  /** The result of `check-secrets`: the first secret that cannot be read, or `null` if all can. */
+  | {
+      readonly type: 'secrets-checked';
+      readonly commandId: string;
+      readonly unreadable: (NeededSecret & { readonly reason: string }) | null;
+    }
+  /** The agent processes that a previous manager left running have ended. */
+  | { readonly type: 'swept' }
+  /**
+   * A local agent writes attributes. Answered by {@link Effects.attributesWritten}, unless the cluster is partitioned
+   * meanwhile.
+   */
+  | { readonly type: 'write-attributes'; readonly writeId: string; readonly changes: readonly AttributeChange[] };
+
+export type InputOf<Type extends InputBody['type']> = Extract<InputBody, { readonly type: Type }>;
+
+export interface Ending {
+  readonly status: OperationStatus;
+  readonly exitCode: number;
+  readonly exitReason: string;
+  readonly durationMs: number;
+  /** For an agent that has two implementations, the one that runs the resource. */
+  readonly implementation?: string;
+}
+
+/** A disk write. Writes are made in order. One with a token is answered by `persisted` or `persist-failed`. */
+export type Write =
+  | { readonly type: 'state'; readonly text: string; readonly token: string | null }
+  | { readonly type: 'journal'; readonly entries: readonly StoredEntry[] }
+  /** Saves a diverged history, both its state and its document, in the directory for diverged histories. */
+  | { readonly type: 'diverged'; readonly file: string; readonly text: string; readonly document: string };
+
+/** Work for the resource agents of this node. */
+export type ResourceAgentWork =
+  | { readonly type: 'execute'; readonly operation: OperationInFlight }
+  | { readonly type: 'schedule'; readonly operation: OperationInFlight }
+  /** Cancels the operation. Its result is reported as usual, with the status `cancelled`. */
+  | { readonly type: 'cancel'; readonly operationId: string }
+  | Omit<ConsequenceOf<'cancel-recurring'>, 'node'>
+  /** Cancels all recurring operations, because every resource on this node will be probed again. */
+  | { readonly type: 'cancel-all-recurring' }
+  /** Finds out whether the operation would reach its agent now, without running it. Answered by `launch-checked`. */
+  | { readonly type: 'check-launch'; readonly operation: OperationInFlight }
+  /** Tries to read the secrets that a proposed configuration needs. Answered by `secrets-checked`. */
+  | { readonly type: 'check-secrets'; readonly commandId: string; readonly secrets: readonly NeededSecret[] }
+  | { readonly type: 'describe'; readonly agents: readonly string[] };
+
+/** A request to run or cancel agents on this node. */
+export type AgentWork =
+  | ResourceAgentWork
+  | {
+      readonly type: 'fence';
+      /** Identifies this run of fence agents. Unique within one manager process. */
+      readonly run: number;
+      readonly target: string;
+      /** `on` unfences this node, or powers another node on. */
+      readonly action: 'off' | 'on';
+      /** Run `action` first, to see that the devices respond. If that takes longer than `respondWithinMs`, send no order. */
+      readonly query?: { readonly action: 'status' | 'monitor'; readonly respondWithinMs: number | null };
+      /**
+       * All of these devices must succeed. Empty for an unfencing whose devices have been removed from the
+       * configuration.
+       */
+      readonly devices: readonly DeviceUse[];
+      /** Queried first about this node. If one reports it as fabric-fenced, the run fails without sending an order. */
+      readonly ownAccess?: readonly DeviceUse[];
+    }
+  /** Cancels the run if it is still in progress. It is then reported as failed. */
+  | { readonly type: 'cancel-fence'; readonly run: number }
+  | ({ readonly type: 'check-device' } & Pick<DeviceUse, 'device' | 'agent' | 'parameters' | 'secrets' | 'timeoutMs'>)
+  /**
+   * Queries the target's power status. Answered by `power-known` as soon as all devices of one level report *off*, or
+   * when all queries have ended.
+   */
+  | {
+      readonly type: 'ask-power';
+      readonly question: number;
+      readonly target: string;
+      /** The addresses at which the target's kernel would respond if it were running. */
+      readonly addresses: readonly string[];
+      readonly levels: readonly { readonly device: string; readonly uses: readonly DeviceUse[] }[];
+    }
+  /**
+   * Queries one fencing level for the power status of a running member. Only one check runs at a time, and `ask-power`
+   * and `fence` take precedence. Answered by `power-checked`.
+   */
+  | { readonly type: 'check-power'; readonly target: string; readonly uses: readonly DeviceUse[] }
+  /** Cancels the `check-power` query, if it is still running. */
+  | { readonly type: 'cancel-power-check' }
+  /** Checks whether the target's kernel responds. Answered by `kernel-known`. */
+  | { readonly type: 'ask-kernel'; readonly target: string; readonly addresses: readonly string[] };
+
+export type Reply =
+  | { readonly commandId: string; readonly acceptance: CommandAcceptance }
+  | { readonly commandId: string; readonly refusal: Refusal };
+
+/** An alert to deliver. */
+export interface AlertEffect {
+  /** The alert's id in the configuration. The recipient is looked up when the alert is sent. */
+  readonly alert: string;
+  /** The wall-clock time of the event. */
+  readonly atMs: number;
+  readonly payload: AlertPayload;
+}
+
+/**
+ * The work that results from one step. The shell carries it out in the order of the fields: `writes` must be handed to
+ * the disk before any message in `send` leaves. If other members rely on a write, an input reports its completion, and
+ * only then does the core send the confirming message.
+ */
+export interface Effects {
+  readonly writes: Write[];
+  readonly send: MessageBody[];
+  readonly timers: TimerEffect[];
+  readonly agents: AgentWork[];
+  readonly witness: WitnessWork[];
+  /** Incarnations to report to the ring as fenced. */
+  readonly fenced: { readonly id: number; readonly incarnation: number }[];
+  /** Incarnations that are known to be dead. The ring removes them immediately. */
+  readonly evicted: { readonly id: number; readonly incarnation: number }[];
+  readonly replies: Reply[];
+  /** The attribute writes of local agents that are now readable on this node, or were refused. */
+  readonly attributesWritten: { readonly writeId: string; readonly refusal: Refusal | null }[];
+  /**
+   * All alerts that this node must deliver now, in order, or null if the list is unchanged. This node is no longer
+   * responsible for an alert that has left the list.
+   */
+  alerts: readonly AlertEffect[] | null;
+  /** New entries of the event log, in order. */
+  readonly journal: JournalEntry[];
+  /** Bugs in Nyx that the step has survived. The shell logs them, and the simulator fails. */
+  readonly bugs: string[];
+  /** The cluster status may have changed. */
+  statusChanged: boolean;
+  /** Requests a `plan` input after the currently queued events have been handled. */
+  planWanted: boolean;
+  /** The graceful shutdown is complete: leave the ring and exit. */
+  leave: boolean;
+  /** The reason why this manager must restart, for example because its node was fenced but is still running. */
+  restart: string | null;
+  /** This node may continue without having seen all other nodes since its boot, so the ring can end `wait-for-all`. */
+  endWaitForAll: boolean;
+}
+
+export const noEffects = (): Effects => ({
+  writes: [],
+  send: [],
+  timers: [],
+  agents: [],
+  witness: [],
+  fenced: [],
+  evicted: [],
+  replies: [],
+  attributesWritten: [],
+  alerts: null,
+  journal: [],
+  bugs: [],
+  statusChanged: false,
+  planWanted: false,
+  leave: false,
+  restart: null,
+  endWaitForAll: false,
+});

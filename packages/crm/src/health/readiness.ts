@@ -1,0 +1,115 @@
+/** Determines from the replicated state whether a node could continue without its peer, and could fence it. */
+import { type ClusterConfiguration, devicesFor, fencingLevelOf, levelDefect, weakRequirementOf } from '@nyx/config';
+import { type ClusterState, type ConfiguredState, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { instanceNames } from '../replicated/state/instance-queries.ts';
+import { mayTakeOver } from '../replicated/state/overrides.ts';
+import {
+  type Arbitration,
+  couldContinue,
+  hasCastingVote,
+  isSame,
+  reliablePromiseOf,
+  selfFencingMs,
+  usesWitness,
+} from '../replicated/state/witness-terms.ts';
+import { hasPhraseCode, type Phrase, phrase } from '../reporting/phrases.ts';
+
+/** Whether the resource may be taken over only from a node that has been fenced. */
+export const needsFencing = (configuration: ClusterConfiguration, resource: string): boolean =>
+  weakRequirementOf(configuration, resource) === null;
+
+/** Returns why the node could not be fenced if it failed now, by a device or by its watchdog, or `null`. */
+export function fencingObstacle({ state, configuration }: ConfiguredState, node: string): Phrase | null {
+  if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
+  if (selfFencingMs(state, node) !== null) return null;
+  const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
+  if (devices.length === 0)
+    return phrase(configuration.witness ? 'no-device-or-watchdog' : 'no-usable-device', { node });
+  const isBroken = (id: string): boolean =>
+    state.devices[id]?.state === 'failing' || state.devices[id]?.distrustReason != null;
+  // Every device of a fencing level must work, for example both outlets of a host with two power supplies.
+  const broken = devices.map((device) => fencingLevelOf(configuration, device).find(({ id }) => isBroken(id))?.id);
+  return broken.every((id) => id !== undefined)
+    ? phrase('devices-broken', { devices: [...new Set(broken)], node })
+    : null;
+}
+
+/** Returns why the arbitration terms would not let `survivor` continue if its peer failed now, or `null`. */
+export function arbitrationObstacle(state: ClusterState, survivor: string): Phrase | null {
+  if (!state.arbitration || !usesWitness(state) || hasCastingVote(state, survivor)) return null;
+  const { terms, reports } = state.arbitration;
+  if (terms.castingVote !== null && terms.castingVote !== survivor)
+    return phrase('only-casting-vote', { node: terms.castingVote });
+  const problem = reports[survivor]?.witness?.problem;
+  if (problem) return phrase('witness-problem', { nodes: [survivor], problem });
+  return couldContinue(state, survivor) ? null : phrase('witness-not-recorded');
+}
+
+const OBSTACLES = [
+  'no-device-or-watchdog',
+  'no-usable-device',
+  'devices-broken',
+  'only-casting-vote',
+  'witness-problem',
+  'witness-not-recorded',
+] as const;
+
+/** Whether the reason comes from {@link fencingObstacle} or {@link arbitrationObstacle}. A ready witness has neither. */
+export const isRuledOutWhenReady = (reason: Phrase): boolean => OBSTACLES.some((code) => hasPhraseCode(reason, code));
+
+export interface WitnessReadiness {
+  readonly state: 'ready' | 'changing' | 'degraded' | 'unusable' | 'disarmed';
+  readonly reason: Phrase;
+}
+
+const changing = (reason: Phrase): WitnessReadiness => ({ state: 'changing', reason });
+
+/** Returns the state of the witness for two nodes that are in contact. */
+export function witnessReadiness(view: ConfiguredState, arbitration: Arbitration): WitnessReadiness {
+  const { witness, nodes } = view.configuration;
+  const { terms, change, reports, recorded } = arbitration;
+  if (!witness) return changing(phrase('witness-being-removed'));
+  const names = nodes.map(({ name }) => name as string);
+  if (change)
+    return changing(phrase('terms-not-stored', { nodes: names.filter((name) => !change.storedOn.includes(name)) }));
+  if (witness.isDisarmed) {
+    if (terms.castingVote === null || Object.keys(terms.watchdogs).length > 0)
+      return changing(phrase('witness-being-disarmed'));
+    return { state: 'disarmed', reason: phrase('only-casting-vote', { node: terms.castingVote }) };
+  }
+  const checked = names.filter(
+    (name) => isNodeOnline(view.state, name) && isSame(reports[name]?.witness?.location, witness.location),
+  );
+  const [problem] = checked.flatMap((name) => reports[name]?.witness?.problem ?? []);
+  if (problem) {
+    const failing = checked.filter((name) => reports[name]?.witness?.problem);
+    return { state: 'unusable', reason: phrase('witness-problem', { nodes: failing, problem }) };
+  }
+  if (checked.length < names.length)
+    return changing(phrase('witness-unchecked', { nodes: names.filter((name) => !checked.includes(name)) }));
+  if (!isSame(terms.witness, witness.location) || terms.castingVote !== null || recorded.length < names.length)
+    return changing(phrase('witness-not-recorded'));
+  const [unready] = names.flatMap((name) => fencingReadiness(view, name) ?? []);
+  return unready ?? { state: 'ready', reason: phrase('witness-decides') };
+}
+
+/** Returns `null` if the winner could take over from the node in the configured way. */
+function fencingReadiness(view: ConfiguredState, node: string): WitnessReadiness | null {
+  const { state, configuration } = view;
+  const error = state.arbitration?.reports[node]?.watchdogError;
+  if (error) return { state: 'degraded', reason: phrase('watchdog-failed', { node, error }) };
+  const isNeeded = instanceNames(configuration).some((resource) => needsFencing(configuration, resource));
+  const settings = configuration.witness?.watchdog;
+  if (settings && !isSame(reliablePromiseOf(state, node)?.settings, settings)) {
+    if (mayTakeOver(state, configuration)) return changing(phrase('watchdog-pending', { node }));
+    if (isNeeded) return { state: 'degraded', reason: phrase('watchdogs-suspended') };
+  }
+  const obstacle = isNeeded ? fencingObstacle(view, node) : null;
+  return obstacle === null ? null : { state: 'degraded', reason: obstacle };
+}
+
+/** Describes what happens under the current terms if a node fails while the witness is unusable. */
+export function withoutWitness({ terms }: Arbitration): Phrase {
+  if (terms.castingVote !== null) return phrase('only-casting-vote', { node: terms.castingVote });
+  return phrase(terms.witness ? 'witness-still-needed' : 'fencing-decides');
+}

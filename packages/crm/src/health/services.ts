@@ -1,0 +1,411 @@
+/**
+ * Determines whether each top-level resource is available. The verdict, alerts and metrics all use this assessment.
+ *
+ * A resource is up if its members and the resources that they need run on online nodes, and none has failed. One
+ * instance of a clone is enough; for a promotable clone, that instance must be promoted.
+ */
+
+import {
+  floatingAddresses,
+  namesInState,
+  type PlacedPrimitive,
+  placedPrimitives,
+  serviceLayout,
+  topLevelOf,
+  withoutNumber,
+} from '@nyx/config';
+import type { Override } from '@nyx/contract';
+import { t } from '@nyx/foundation';
+import type { ClusterModel } from '@nyx/scheduler';
+import type { PartitionRole } from '../replicated/agreement/primary-component.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
+import { awaitsProbe } from '../replicated/rules/discovery.ts';
+import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
+import { isCatchingUpUncertain } from '../replicated/rules/safety.ts';
+import { suspendedVolume } from '../replicated/rules/unpromotable-volumes.ts';
+import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
+import {
+  type ClusterState,
+  type ConfiguredState,
+  findNode,
+  isNodeOnline,
+  type NodeRecord,
+} from '../replicated/state/cluster-state.ts';
+import { listFailures } from '../replicated/state/failures.ts';
+import type { ServiceIncident } from '../replicated/state/incidents.ts';
+import { findInstance } from '../replicated/state/instance.ts';
+import {
+  hasLaunchFailure,
+  isRestartedByHost,
+  makesRun,
+  mayRunAt,
+  operationsInFlight,
+} from '../replicated/state/instance-queries.ts';
+import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../replicated/state/overrides.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
+import type { OutageCause } from '../reporting/service-events.ts';
+import { describeResourceWait } from './resource-waits.ts';
+import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
+
+/** The health of a service. */
+export type ServiceHealth =
+  /** Only alerts get `stoppedMembers`, the members that are stopped on purpose. */
+  | { readonly is: 'up'; readonly node: string | null; readonly stoppedMembers?: readonly string[] }
+  /** `stopped`: the service need not run. `unknown`: its state cannot be checked now. */
+  | { readonly is: 'stopped' | 'unknown' }
+  | { readonly is: 'maintenance'; readonly lastSeenOn?: readonly string[] }
+  | (Pick<ServiceIncident, 'node' | 'causeSeq' | 'isSudden' | 'isUncertain'> & {
+      readonly is: 'down';
+      /** How long ago the service was last known to be up, or `null` if that is unknown. */
+      readonly lastUpAgoMs: number | null;
+      /** `null` for lost redundancy, whose event lists the takeover gaps instead. */
+      readonly cause: OutageCause | null;
+    });
+
+/** An unplanned outage that is certain and began just now. Other outages override these fields. */
+export const OUTAGE = { is: 'down', causeSeq: null, isSudden: true, isUncertain: false, lastUpAgoMs: 0 } as const;
+
+export interface ServiceView extends ConfiguredState {
+  readonly epochMs: number;
+  readonly partitionRole: PartitionRole;
+}
+
+/** Why a primitive is stopped on purpose. */
+interface Stop {
+  /** The primitive that is kept stopped: itself, or one that it needs. */
+  readonly origin: string;
+  /** By its target role, and not by an operator. */
+  readonly isConfigured: boolean;
+}
+
+export interface ResourceAssessment {
+  readonly health: ServiceHealth;
+  /** False if it may be stopped in favor of other resources. */
+  readonly isCritical: boolean;
+  /** It is down only because of a start, restart or move that is in progress. */
+  readonly isPlanned: boolean;
+  /** Where it runs or is promoted, or was last seen if that is not known. */
+  readonly nodes: readonly string[];
+  /** The members that are stopped on purpose. */
+  readonly stopped: ReadonlyMap<string, Stop>;
+  /** The outage of a member that failed or was lost with its node, even if it is now stopped on purpose. */
+  readonly unplannedOutage?: ServiceHealth | undefined;
+  /** The members with `is-managed: false`. */
+  readonly unmanaged: readonly string[];
+}
+
+/**
+ * Returns the health of each top-level resource for alerts. A non-critical resource causes no outage. An unplanned
+ * outage goes on when an operator stops the service, so that its cause and the result of fencing are still reported.
+ */
+export function assessServices(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ServiceHealth> {
+  const ongoing = view.state.alerting.incidents.filter(({ isSudden, endedMs }) => isSudden && endedMs === null);
+  const healthOf = (
+    id: string,
+    { health, isCritical, stopped, unplannedOutage }: ResourceAssessment,
+  ): ServiceHealth => {
+    if (health.is === 'up') return { ...health, stoppedMembers: [...stopped.keys()] };
+    if (health.is === 'stopped' && ongoing.some(({ subject }) => subject === id)) return unplannedOutage ?? health;
+    return health.is === 'down' && !isCritical ? { is: 'stopped' } : health;
+  };
+  return new Map([...assessResources(view, model)].map(([id, assessment]) => [id, healthOf(id, assessment)]));
+}
+
+/** Assesses each top-level resource, by id in configuration order. `model` is the scheduler's current input. */
+export function assessResources(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ResourceAssessment> {
+  const { state, configuration } = view;
+  const activities = activityIn(model, configuration);
+  const healths = assessMembers(view, activities);
+  const stops = intendedStops(view, healths);
+  inheritOutages(view, healths, stops);
+  const unplanned = new Set(
+    state.alerting.incidents.filter(({ isSudden, isAlerted }) => isSudden || isAlerted).map(({ subject }) => subject),
+  );
+  const assess = (id: string, members: readonly PlacedPrimitive[]): ResourceAssessment => {
+    const wanted = members.filter(({ primitive }) => !stops.has(primitive.id));
+    const critical = wanted.filter(({ meta }) => meta.critical);
+    const all = (critical.length > 0 ? critical : wanted).flatMap(({ primitive }) => healths.get(primitive.id) ?? []);
+    const absent = all.filter(({ is }) => is === 'down' || is === 'unknown');
+    const health = absent.find((each) => !isHostRestart(each)) ??
+      absent[0] ??
+      all.find(({ is }) => is !== 'up') ??
+      all.at(-1) ?? { is: 'stopped' };
+    const orderly = health.is === 'down' && !health.isSudden && health.cause?.type;
+    const isInProgress = orderly === 'restarting' || (orderly === 'stopped' && !state.settled);
+    return {
+      health,
+      isCritical: critical.length > 0,
+      isPlanned: isInProgress && !unplanned.has(id),
+      nodes: nodesOf(state, health, activities.get(members[0]?.primitive.id ?? '')),
+      stopped: new Map(
+        members.flatMap(({ primitive }) => {
+          const stop = stops.get(primitive.id);
+          return stop ? [[primitive.id, stop]] : [];
+        }),
+      ),
+      unplannedOutage: members
+        .map(({ primitive }) => healths.get(primitive.id))
+        .find((each) => each?.is === 'down' && (each.isSudden || each.cause?.type === 'failed')),
+      unmanaged: members.filter(({ meta }) => !meta.isManaged).map(({ primitive }) => primitive.id),
+    };
+  };
+  return new Map([...serviceLayout(configuration).members].map(([id, members]) => [id, assess(id, members)]));
+}
+
+/** A restart by the host ends by itself, so it must not hide another outage of the same service. */
+const isHostRestart = (health: ServiceHealth): boolean => health.is === 'down' && health.cause?.type === 'restarting';
+
+function nodesOf(state: ClusterState, health: ServiceHealth, activity?: PrimitiveActivity): readonly string[] {
+  if (health.is === 'down') return health.isUncertain && health.node !== null ? [health.node] : [];
+  const { promotedOn = [], activeOn = [] } = activity ?? {};
+  const nodes = promotedOn.length > 0 ? promotedOn : activeOn;
+  return health.is === 'up' ? nodes.filter((node) => isNodeOnline(state, node)) : nodes;
+}
+
+/** Assesses each primitive by itself. */
+function assessMembers(view: ServiceView, activities: ReadonlyMap<string, PrimitiveActivity>) {
+  const { state, configuration } = view;
+  const overrides = effectiveOverrides(state, configuration);
+  // The queries search these lists. Giving each primitive only its own records keeps the total cost linear.
+  const instances = Map.groupBy(state.instances, ({ resource }) => withoutNumber(resource));
+  const blocked = Map.groupBy(state.blocked, ({ resource }) => resource);
+  return new Map<string, ServiceHealth>(
+    placedPrimitives(configuration).map((placed) => {
+      const { id } = placed.primitive;
+      const own = { ...state, instances: instances.get(id) ?? [], blocked: blocked.get(id) ?? [] };
+      return [id, assessMember({ ...view, state: own }, placed, activities.get(id), overrides)];
+    }),
+  );
+}
+
+/** Returns the primitives that are kept stopped, and those that are not running because they need one of them. */
+function intendedStops({ state, configuration }: ServiceView, healths: ReadonlyMap<string, ServiceHealth>) {
+  const stops = new Map<string, Stop>();
+  for (const placed of placedPrimitives(configuration)) {
+    const { id } = placed.primitive;
+    if (isKeptStopped(state, placed)) stops.set(id, { origin: id, isConfigured: placed.meta.targetRole === 'Stopped' });
+  }
+  const { neededBy } = serviceLayout(configuration);
+  for (const [id, stop] of stops)
+    for (const { dependent } of neededBy.get(id) ?? []) {
+      // Dependents stop first, so one that is still up is about to stop, unless the cluster has settled.
+      const keepsRunning = state.settled && healths.get(dependent)?.is === 'up';
+      if (!stops.has(dependent) && !keepsRunning) stops.set(dependent, stop);
+    }
+  return stops;
+}
+
+/** Passes each outage on to the primitives that need the resource, unless they are down for a reason of their own. */
+function inheritOutages(
+  view: ServiceView,
+  healths: Map<string, ServiceHealth>,
+  stops: ReadonlyMap<string, Stop>,
+): void {
+  const { neededBy } = serviceLayout(view.configuration);
+  const specific: string[] = [];
+  // A resource that waits for its start after a fencing has no cause that would explain the outage of another.
+  const waiting: string[] = [];
+  const restarting: string[] = [];
+  for (const [id, health] of healths) {
+    if (health.is !== 'down' || stops.has(id)) continue;
+    if (isHostRestart(health)) restarting.push(id);
+    else if (health.cause?.type !== 'stopped') specific.push(id);
+    else if (health.isSudden) waiting.push(id);
+  }
+  for (const sources of [new Set(specific), new Set(waiting), new Set(restarting)])
+    for (const id of sources)
+      for (const { dependent, acceptsUnpromoted } of neededBy.get(id) ?? []) {
+        const [outage, own] = [healths.get(id), healths.get(dependent)];
+        if (!outage || !own || acceptsUnpromoted || sources.has(dependent)) continue;
+        healths.set(dependent, inheritedHealth(own, id, outage));
+        sources.add(dependent);
+      }
+}
+
+function inheritedHealth(own: ServiceHealth, needed: string, outage: ServiceHealth): ServiceHealth {
+  if (outage.is !== 'down') return own;
+  if (isHostRestart(outage)) return own.is === 'up' ? { ...outage, node: own.node } : own;
+  const isWaiting = outage.cause?.type === 'stopped';
+  if (own.is === 'down' && own.cause?.type === 'stopped' && !isWaiting)
+    return { ...outage, node: own.node, isUncertain: own.isUncertain };
+  if (!('node' in own) || (own.is === 'down' && !isHostRestart(own))) return own;
+  if (!isWaiting) return { ...outage, node: own.node };
+  const blockedBy = t`the required resource ${needed} is down`;
+  const cause = { type: 'stopped', lastNode: own.node, lastNodeState: null, startingOn: null, blockedBy } as const;
+  return { ...outage, node: own.node, cause };
+}
+
+function assessMember(
+  view: ServiceView,
+  placed: PlacedPrimitive,
+  activity: PrimitiveActivity | undefined,
+  overrides: readonly Override[],
+): ServiceHealth {
+  const { state, configuration } = view;
+  const mustBePromoted = placed.clone?.promotion != null && placed.meta.targetRole === 'Started';
+  const isHealthy = ({ role, failure }: PrimitiveActivity['instances'][number]): boolean =>
+    (failure === null || failure.ignored) && (!mustBePromoted || role === 'Promoted');
+  const frozen = placed.clone && suspendedVolume(state, configuration, topLevelOf(placed));
+  // Every loss of a peer briefly freezes the disk by design, so the outage gets the longer grace period of a planned
+  // one.
+  if (frozen) {
+    const cause: OutageCause = { type: 'replica-frozen', reason: frozen.why, remedy: frozen.remedy };
+    return { ...OUTAGE, node: frozen.node, isSudden: false, cause };
+  }
+  const running = (activity?.instances ?? [])
+    .flatMap((each) => (isHealthy(each) ? each.activeOn : []))
+    .filter((name) => isNodeOnline(state, name) && !maintenanceOf(overrides, placed, name));
+  const names = namesInState(configuration, placed);
+  // An instance whose agent cannot be launched is not monitored, and may have died.
+  const monitored = running.filter((name) => !names.some((each) => hasLaunchFailure(state, each, name)));
+  const node = monitored.find((name) => !names.some((each) => isRestartedByHost(findInstance(state, each, name))));
+  if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
+  if (monitored.length < running.length) return { is: 'unknown' };
+  if (monitored[0] !== undefined) {
+    const cause: OutageCause = { type: 'restarting', resource: placed.primitive.id, node: monitored[0] };
+    return { ...OUTAGE, node: cause.node, isSudden: false, cause };
+  }
+  const places = (mustBePromoted ? activity?.promotedOn : activity?.activeOn) ?? [];
+  // Maintenance mode pauses monitors, but the loss of a node is still detected.
+  const lost = state.nodes.filter(({ condition, backByMs }) => condition === 'lost' && backByMs <= view.epochMs);
+  const isLost = places.length > 0 && places.every((place) => lost.some(({ name }) => name === place));
+  if (!isLost && [null, ...places].some((place) => maintenanceOf(overrides, placed, place)))
+    return { is: 'maintenance', lastSeenOn: places };
+  return assessDownMember(view, placed, activity, mustBePromoted);
+}
+
+/** Returns an outage if the primitive is a floating address on a node that clients cannot reach, or else `null`. */
+function unreachableAddressOutage(
+  { state, configuration, epochMs }: ServiceView,
+  { primitive }: PlacedPrimitive,
+  node: string,
+): ServiceHealth | null {
+  const networkFailure = findNode(state, node)?.networkFailure;
+  if (!networkFailure || !isUnreachableForClients(state.agentAttributes, node)) return null;
+  if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
+  const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
+  const cause: OutageCause = { type: 'unreachable', node, reason: networkFailure.reason };
+  return { ...OUTAGE, node, causeSeq, lastUpAgoMs: epochMs - networkFailure.sinceMs, cause };
+}
+
+/** Returns the health of a member that has failed or is not running on any online node. */
+function assessDownMember(
+  view: ServiceView,
+  placed: PlacedPrimitive,
+  activity: PrimitiveActivity | undefined,
+  mustBePromoted: boolean,
+): ServiceHealth {
+  const { state, configuration, epochMs } = view;
+  const names = namesInState(configuration, placed);
+  const mayRunThere = ({ name }: NodeRecord): boolean => names.some((each) => mayRunAt(state, each, name));
+  const mayHaveWon = (node: NodeRecord): boolean => node.condition === 'lost' && peerWaitOf(view, node) === 'witness';
+  const silent = state.nodes.filter((node) => !isOnline(node) && (mayRunThere(node) || mayHaveWon(node)));
+  const lost = silent.find(({ condition }) => condition === 'lost');
+  // Resources keep running during an announced restart, and while a node's manager is briefly down.
+  if (silent.some((node) => node !== lost || node.backByMs > epochMs)) return { is: 'unknown' };
+  const isFailed = activity?.instances.some(({ failure }) => failure !== null && !failure.ignored) ?? false;
+  const isUnprobed = state.nodes.some(
+    (node) => isOnline(node) && names.every((name) => awaitsProbe(state, configuration, name, node.name)),
+  );
+  if (!lost && !isFailed && (isUnprobed || state.nodes.some(isCatchingUpUncertain))) return { is: 'unknown' };
+  const places = mustBePromoted ? state.lastPromoted : state.lastNode;
+  const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
+  const record = node === null ? undefined : findNode(state, node);
+  const isLostOrFenced = record !== undefined && wasLostWithNode(state, names, record);
+  const ranBefore = names.some((name) => state.transition.ranBefore.includes(name));
+  const failure = isFailed ? lastFailure(state, names) : undefined;
+  const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(failure);
+  // The primary partition may have started the resource after this one stopped it.
+  const mayRunElsewhere =
+    view.partitionRole === 'non-primary' && state.nodes.some(({ condition }) => condition === 'lost');
+  return {
+    is: 'down',
+    node,
+    causeSeq: isLostOrFenced ? record.conditionSeq : (failure?.seq ?? null),
+    isSudden: isFailed || isLostOrFenced || ranBefore,
+    isUncertain: mayRunElsewhere || (lost !== undefined && configuration.fencing.enabled),
+    lastUpAgoMs: isLostOrFenced ? silenceOf(state, record) : sinceStopMs,
+    cause: outageCause(view, { placed, names, lost, record, isFailed }),
+  };
+}
+
+/** False if the resource had been stopped before its last node was fenced. */
+function wasLostWithNode(
+  { journal }: ClusterState,
+  names: readonly string[],
+  { name, condition }: NodeRecord,
+): boolean {
+  if (condition !== 'fenced') return condition === 'lost';
+  const last = journal.findLast(
+    ({ kind, node, resource }) => kind.startsWith('operation-') && node === name && names.includes(resource ?? ''),
+  );
+  return last?.kind !== 'operation-finished' || last.data.operation !== 'stop';
+}
+
+/** Returns how long a node had been unreachable when it was declared lost. */
+function silenceOf({ journal }: ClusterState, { conditionSeq }: NodeRecord): number | null {
+  const silentMs = journal.findLast(({ seq }) => seq === conditionSeq)?.data.silentMs;
+  return typeof silentMs === 'number' ? silentMs : null;
+}
+
+const lastFailure = ({ journal }: ClusterState, names: readonly string[]): StoredEntry | undefined =>
+  journal.findLast(({ kind, resource }) => kind === 'failure' && names.includes(resource ?? ''));
+
+/**
+ * A failed resource was last known to be healthy one monitor interval ago, unless a kernel event reported the failure.
+ */
+function msSinceLastHealthy(failure: StoredEntry | undefined): number {
+  const { trigger, intervalMs } = failure?.data ?? {};
+  return trigger === 'interval' && typeof intervalMs === 'number' ? intervalMs : 0;
+}
+
+interface Absence {
+  readonly placed: PlacedPrimitive;
+  readonly names: readonly string[];
+  readonly isFailed: boolean;
+  readonly lost: NodeRecord | undefined;
+  /** The node on which the resource last ran. */
+  readonly record: NodeRecord | undefined;
+}
+
+/** Returns the latest failure, unless the resource has recovered from it. `state` has only its records. */
+function unrecoveredFailure(state: ClusterState, { isFailed, placed, names }: Absence) {
+  const failure = listFailures(state).at(-1);
+  if (!failure || isFailed) return failure;
+  const recovery = placed.clone?.promotion ? 'promote' : 'start';
+  // Fencing and probes discard the history that shows a recovery, but keep the failure.
+  const last = state.journal.findLast(
+    ({ kind, resource, node, data }) =>
+      names.includes(resource ?? '') &&
+      (kind === 'failure' ? node === failure.node : kind === 'operation-finished' && data.operation === recovery),
+  );
+  return last?.kind === 'failure' ? failure : undefined;
+}
+
+function outageCause({ state, configuration }: ServiceView, absence: Absence): OutageCause {
+  const { placed, names, lost, record } = absence;
+  for (const peer of state.nodes) {
+    const wait = peerWaitOf({ state, configuration }, peer);
+    if (wait === 'witness' || (wait && peer === lost)) return { type: `awaits-${wait}`, node: peer.name };
+  }
+  if (lost) return { type: 'node-lost', node: lost.name, awaitsFencing: configuration.fencing.enabled };
+  const failure = unrecoveredFailure(state, absence);
+  if (failure) {
+    const { node, operation, reason } = failure;
+    return { type: 'failed', resource: placed.primitive.id, node, operation, reason };
+  }
+  const nodes = unavailableNodes(state, state.nodes);
+  if (nodes.length === state.nodes.length) return { type: 'no-node', nodes };
+  const start = operationsInFlight(state).find(({ resource, kind }) => names.includes(resource) && makesRun(kind));
+  return {
+    type: 'stopped',
+    lastNode: record?.name ?? null,
+    lastNodeState: record ? unavailability(state, record) : null,
+    startingOn: start?.node ?? null,
+    // The recorded reason is from the last time that the cluster settled, and may have ended since.
+    blockedBy: state.settled
+      ? (state.blocked.find(({ resource }) => resource === placed.primitive.id)?.why ?? null)
+      : describeResourceWait(state, configuration, placed.primitive.id),
+  };
+}

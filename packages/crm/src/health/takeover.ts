@@ -1,0 +1,202 @@
+/**
+ * Determines whether failover is possible now, by asking the scheduler which resources would stop if a node failed.
+ *
+ * This is the only implementation of that check. The status shows the result, a change causes an alert, and a failover
+ * test is refused if there is a gap.
+ */
+
+import {
+  type ClusterConfiguration,
+  floatingAddresses,
+  isExcludedFrom,
+  primitiveOf,
+  topLevelOf,
+  withoutNumber,
+} from '@nyx/config';
+import { type ClusterModel, INFINITY, inject, noTakeoverWords, type Schedule } from '@nyx/scheduler';
+import type { Environment } from '../replicated/apply/context.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import { endedResources } from '../replicated/model/ended-resources.ts';
+import { votesOf, wouldHaveQuorum } from '../replicated/rules/authority.ts';
+import { unpromotableVolumes } from '../replicated/rules/unpromotable-volumes.ts';
+import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
+import { type ConfiguredState, onlineNames } from '../replicated/state/cluster-state.ts';
+import type { Successor } from '../replicated/state/incidents.ts';
+import { effectiveOverrides } from '../replicated/state/overrides.ts';
+import { usesWitness } from '../replicated/state/witness-terms.ts';
+import { hasPhraseCode, type Phrase, phrase } from '../reporting/phrases.ts';
+import type { RecordedGap } from '../reporting/service-events.ts';
+import { arbitrationObstacle, fencingObstacle, isRuledOutWhenReady, needsFencing } from './readiness.ts';
+import type { ResourceAssessment } from './services.ts';
+import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
+
+export interface TakeoverView extends ConfiguredState {
+  readonly schedule: Environment['schedule'];
+}
+
+/** Returns the online nodes that are the only node to run a resource, or to have it promoted. */
+export const holdersIn = ({ state, configuration }: TakeoverView, plan: Schedule): readonly string[] =>
+  onlineNames(state).filter((name) => heldBy(configuration, plan, name).length > 0);
+
+/**
+ * Returns the services that no node would take over if `node` failed now, and the reason. Returns `null` if there are
+ * none. `model` and `plan` must belong to the current state.
+ */
+export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): RecordedGap | null {
+  const { configuration } = view;
+  const gap = (ids: readonly string[], why: Phrase): RecordedGap => ({
+    node,
+    resources: [...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(topLevelOf))],
+    why,
+  });
+  const obstacle = obstacleTo(view, node);
+  if (obstacle !== null) return gap(heldBy(configuration, plan, node), obstacle);
+  const unfenceable = fencingObstacle(view, node);
+  const waiting = heldBy(configuration, plan, node).filter(
+    (id) => !usesWitness(view.state) || needsFencing(configuration, id),
+  );
+  if (unfenceable !== null && (waiting.length > 0 || !usesWitness(view.state))) return gap(waiting, unfenceable);
+  const without = withoutNode(model, node);
+  const then = view.schedule(without);
+  const { stopped, demoted } = endedResources(plan, then, new Set([node]), configuration);
+  const ended = [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
+  if (ended.length === 0) {
+    const hidden = unreachableAddresses(view, heldBy(configuration, plan, node), then);
+    const [ids, successors] = [hidden.map(({ id }) => id), new Set(hidden.map(({ successor }) => successor))];
+    return ids.length === 0 ? null : gap(ids, phrase('successors-unreachable', { nodes: [...successors] }));
+  }
+  const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
+  if (unfit) return gap(ended, unfit.why);
+  const why = placementObstacle(view, then, node, ended) ?? noTakeoverWords(without, then, ended[0] ?? '', node);
+  return gap(ended, why);
+}
+
+const withoutNode = (model: ClusterModel, node: string): ClusterModel =>
+  inject(model, [{ kind: 'node', node, state: 'down' }]);
+
+/** Returns why the plan `then` has no node for the primitives `ended`, if that reason has a specific next step. */
+function placementObstacle(
+  view: ConfiguredState,
+  then: Schedule,
+  node: string,
+  ended: readonly string[],
+): Phrase | null {
+  const { state, configuration } = view;
+  const others = state.nodes.filter(({ name }) => name !== node);
+  const all = ended.flatMap((id) => primitiveOf(configuration, id) ?? []);
+  for (const placed of all) {
+    const allowed = others.filter(({ name }) => !isExcludedFrom(configuration, placed, name));
+    if (allowed.length === 0) return phrase('pinned-to-node', { resource: topLevelOf(placed), node });
+  }
+  const ids = new Set(ended);
+  for (const { resource, candidates } of then.assignment.resources) {
+    if (!ids.has(withoutNumber(resource))) continue;
+    const nodes = candidates
+      .filter(({ contributions }) => contributions.some(({ kind, score }) => kind === 'failures' && score <= -INFINITY))
+      .flatMap((candidate) => (candidate.available ? candidate.node : []));
+    if (nodes.length > 0) return phrase('failed-on-successors', { resource: withoutNumber(resource), nodes });
+  }
+  return null;
+}
+
+/** Whether the DC replicates the successors. Of two nodes, the successor is always the other one. */
+export const recordsSuccessors = ({ configuration }: ConfiguredState): boolean => configuration.nodes.length > 2;
+
+/** Returns where the top-level resources of `node` would run, or be promoted, if it failed now. */
+export function successorsOf(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): Successor[] {
+  const held = new Set(heldBy(view.configuration, plan, node));
+  const found = new Map<string, Successor>();
+  for (const { resource: name, nextNode, nextRole } of view.schedule(withoutNode(model, node)).assignment.resources) {
+    const placed = primitiveOf(view.configuration, name);
+    if (!placed || !held.has(placed.primitive.id) || nextNode === null || nextRole === 'Unpromoted') continue;
+    const resource = topLevelOf(placed);
+    found.set(resource, { resource, from: node, to: nextNode });
+  }
+  return [...found.values()];
+}
+
+export interface TakeoverOutlook {
+  /** They name only resources that are running. */
+  readonly gaps: readonly RecordedGap[];
+  /** The node that would take over, by top-level resource. */
+  readonly successors: ReadonlyMap<string, string>;
+}
+
+/**
+ * Returns the DC's last result, corrected by the checks that need no scheduler run, because that result is a second or
+ * more behind the state. Without `isChecked`, only those checks apply and no takeover is promised.
+ */
+export function currentTakeovers(
+  view: ConfiguredState,
+  assessments: ReadonlyMap<string, ResourceAssessment>,
+  isChecked: boolean,
+): TakeoverOutlook {
+  const { state, configuration } = view;
+  const overrides = effectiveOverrides(state, configuration);
+  const available = state.nodes
+    .filter((node) => unavailability(state, node) === null)
+    .map(({ name }) => name)
+    .filter((name) => !overrides.some(({ kind, node }) => kind === 'maintenance' && node === name));
+  const recorded = new Map(state.alerting.successors.map((each) => [`${each.resource} ${each.from}`, each.to]));
+  const running = [...assessments].filter(([, { health, nodes }]) => health.is === 'up' && nodes.length === 1);
+  const isRechecked = (why: Phrase): boolean =>
+    hasPhraseCode(why, 'nodes-unavailable') ||
+    hasPhraseCode(why, 'successors-inquorate') ||
+    (!usesWitness(state) && isRuledOutWhenReady(why));
+  const gaps: RecordedGap[] = [];
+  const successors = new Map<string, string>();
+  for (const [node, entries] of Map.groupBy(running, ([, { nodes }]) => nodes[0] ?? '')) {
+    const held = entries.map(([id]) => id);
+    const why = obstacleTo(view, node) ?? (usesWitness(state) ? null : fencingObstacle(view, node));
+    if (why) gaps.push({ node, resources: held, why });
+    if (why || !isChecked) continue;
+    const gap = state.alerting.takeoverGaps?.find((each) => each.node === node);
+    const stranded = new Set(gap?.resources);
+    const resources = held.filter((id) => stranded.has(id));
+    if (gap && resources.length > 0 && !isRechecked(gap.why)) gaps.push({ ...gap, resources });
+    const others = available.filter((name) => name !== node);
+    for (const id of held) {
+      const to = recordsSuccessors(view) ? recorded.get(`${id} ${node}`) : others.length === 1 && others[0];
+      if (to && others.includes(to) && !stranded.has(id)) successors.set(id, to);
+    }
+  }
+  return { gaps, successors };
+}
+
+/** Returns the floating addresses in `held` that the plan `then` moves to a node that clients cannot reach. */
+function unreachableAddresses({ state, configuration }: TakeoverView, held: readonly string[], then: Schedule) {
+  return floatingAddresses(configuration, held).flatMap(({ resource: id }) => {
+    const successor = then.assignment.resources.find(({ resource }) => resource === id)?.nextNode ?? null;
+    return successor !== null && isUnreachableForClients(state.agentAttributes, successor) ? [{ id, successor }] : [];
+  });
+}
+
+/** Returns the primitives that run only on the node, or are promoted only there. */
+function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, node: string): readonly string[] {
+  const instances = Map.groupBy(
+    assignment.resources,
+    ({ resource }) => primitiveOf(configuration, resource)?.primitive.id,
+  );
+  return [...instances].flatMap(([id, all]) => {
+    const running = all.filter(({ currentNodes }) => currentNodes.length > 0);
+    const promoted = running.filter(({ currentRole }) => currentRole === 'Promoted');
+    const places = (promoted.length > 0 ? promoted : running).flatMap(({ currentNodes }) => currentNodes);
+    return id !== undefined && places.length > 0 && places.every((place) => place === node) ? [id] : [];
+  });
+}
+
+/** Returns the reason why no resource at all can fail over from the node, or `null`. */
+function obstacleTo({ state, configuration }: ConfiguredState, node: string): Phrase | null {
+  const others = state.nodes.filter(({ name }) => name !== node);
+  const nodes = unavailableNodes(state, others);
+  if (nodes.length === others.length)
+    return nodes.length === 0 ? phrase('no-other-node') : phrase('nodes-unavailable', { nodes });
+  const present = others.filter(isOnline).map(({ name }) => name);
+  if (!wouldHaveQuorum(configuration, { voters: present })) return phrase('successors-inquorate', { nodes: present });
+  if (configuration.quorum.twoNode && state.primary.survivorOnDisk === node)
+    return phrase('join-not-written', { node });
+  const votes = votesOf(configuration, present);
+  const outdated = others.filter(isOnline).find(({ ringVotes }) => ringVotes !== null && 2 * votes <= ringVotes);
+  if (outdated) return phrase('ring-outdated', { node: outdated.name });
+  return arbitrationObstacle(state, present[0] ?? '');
+}

@@ -1,0 +1,490 @@
+/**
+ * The resource manager's core: one member of the manager's process group.
+ * It connects the replica (the cluster state), the local role (what this member may do), the controller (the DC's
+ * decisions) and the submissions (commands). It is synchronous and deterministic: equal inputs give equal effects.
+ */
+
+import type { ClusterConfiguration } from '@nyx/config';
+import type { CommandOutcome, Recovery, StatusView } from '@nyx/contract';
+import { inEnglish } from '@nyx/foundation';
+import type { ClusterModel } from '@nyx/scheduler';
+import { Controller, type ControllerView } from './dc/cycle.ts';
+import type { MissedHeartbeatView } from './dc/fencing/missed-heartbeat-handler.ts';
+import { warmUpPlanner } from './dc/warm-up.ts';
+import { type Effects, type Input, type InputOf, type ManagerCoreOptions, noEffects } from './effects.ts';
+import { Alerting } from './member/alerts/alerting.ts';
+import { Bootstrapper } from './member/bootstrapper.ts';
+import { DiskHandler } from './member/disk-handler.ts';
+import { type DryRunBasis, dryRunBasisOf } from './member/dry-run.ts';
+import { Freeze } from './member/freeze.ts';
+import { LocalRole } from './member/local-role.ts';
+import { LocalWorkHandler } from './member/local-work-handler.ts';
+import { MemberReports } from './member/member-reports.ts';
+import { RingWatch } from './member/ring-watch.ts';
+import { requestSecretCheck } from './member/secret-check.ts';
+import { refusalBeforeSending, Submissions, type SubmissionView } from './member/submissions.ts';
+import { UnsentMessages } from './member/unsent-messages.ts';
+import { WitnessHandler } from './member/witness/witness-handler.ts';
+import { recoveryRefusal } from './replicated/apply/commands/requests.ts';
+import type { ApplyContext, Consequence, ConsequenceOf } from './replicated/apply/context.ts';
+import { reportingUnexpectedEvents } from './replicated/machines/machine.ts';
+import type { Envelope } from './replicated/messages/messages.ts';
+import { clusterModel } from './replicated/model/cluster-model.ts';
+import { Replica } from './replicated/replica.ts';
+import { may } from './replicated/rules/authority.ts';
+import { isMembershipDurableFor } from './replicated/rules/durability.ts';
+import { type ClusterState, isNodeOnline, plannedRevision } from './replicated/state/cluster-state.ts';
+import { mayRunSomething } from './replicated/state/instance-queries.ts';
+import { entriesAfter } from './replicated/state/journal.ts';
+import { renderEntry } from './reporting/catalog.ts';
+import { localStatus, type StatusSources, statusInputOf } from './status/local-status.ts';
+import { recoveryView } from './status/recovery-view.ts';
+import type { StatusInput } from './status/view-input.ts';
+
+export class ManagerCore {
+  readonly #options: ManagerCoreOptions;
+  readonly #replica: Replica;
+  readonly #controller = new Controller();
+  readonly #submissions = new Submissions();
+  readonly #unsent = new UnsentMessages(this.#controller, this.#submissions);
+  readonly #alerting = new Alerting();
+  readonly #localWork: LocalWorkHandler;
+  readonly #disk: DiskHandler;
+  readonly #localRole = new LocalRole(this.#controller.power);
+  readonly #bootstrapper = new Bootstrapper();
+  readonly #ring = new RingWatch();
+  readonly #reports: MemberReports;
+  readonly #freeze: Freeze;
+  readonly #witness: WitnessHandler;
+  #reportedSeq: number;
+  #nowMs = 0;
+  #epochMs = 0;
+  #effects: Effects = noEffects();
+
+  constructor(options: ManagerCoreOptions) {
+    this.#options = options;
+    this.#replica = new Replica(options.self, options.environment, options.recovered);
+    this.#localWork = new LocalWorkHandler(options.self.name);
+    this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state);
+    this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
+    this.#freeze = new Freeze(this.#replica);
+    this.#witness = new WitnessHandler({
+      ...options,
+      replica: this.#replica,
+      power: this.#controller.power,
+      hasNetworkFailure: () => this.#reports.conditions.networkFailure !== null,
+      step: () => ({ nowMs: this.#nowMs, epochMs: this.#epochMs, effects: this.#effects }),
+    });
+    this.#reportedSeq = this.#replica.state.lastSeq;
+  }
+
+  /** Takes one input and returns the work that it leads to. An exception freezes the cluster instead of ending the manager. */
+  step(input: Input): Effects {
+    this.#nowMs = input.nowMs;
+    this.#epochMs = input.epochMs;
+    this.#effects = noEffects();
+    reportingUnexpectedEvents(this.#effects.bugs, () => {
+      this.#replica.integrity.guard(`handling the input "${input.type}"`, () => this.#step(input));
+      // The watchdog rules apply even if the step has failed.
+      this.#replica.integrity.guard('using the witness', () => {
+        if (this.#witness.take(input, this.#effects)) this.#noteChange();
+      });
+    });
+    this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
+    return this.#effects;
+  }
+
+  #step(input: Input): void {
+    const { state } = this.#replica;
+    const [revision, planned] = [state.revision, plannedRevision(state)];
+    this.#take(input);
+    this.#followReplica();
+    if (this.#replica.state !== state || plannedRevision(state) !== planned) this.#noteChange();
+    else if (state.revision !== revision) this.#disk.noteChange(state, this.#effects);
+    this.#publishJournal();
+    this.#alerting.follow(this.#replica, this.#isDc(), this.#epochMs, this.#effects);
+    this.#reports.reportRingVotes(this.#effects);
+    this.#reports.failWithheldWrites(this.#effects);
+  }
+
+  #take(input: Input): void {
+    switch (input.type) {
+      case 'membership':
+        return this.#takeMembership(input);
+      case 'group':
+        return this.#takeGroup(input);
+      case 'message':
+        return this.#takeMessage({ sender: input.sender, epochMs: input.sentEpochMs, body: input.body });
+      case 'persisted':
+        return this.#reports.takeWritten(input.token, null, this.#effects);
+      case 'persist-failed':
+        return this.#reports.takeWritten(input.token, input.reason, this.#effects);
+      case 'secrets-checked':
+        return this.#disk.takeSecretCheck(input, this.#replica, this.#effects);
+      case 'timer':
+        return this.#takeTimer(input.id);
+      case 'plan':
+        return this.#controller.plan(this.#controllerView(), this.#effects);
+      case 'submit':
+        return this.#submit(input);
+      case 'links':
+        return this.#takeLinks(input);
+      case 'alert-delivered':
+        return this.#alerting.noteDelivered(input);
+      case 'file-written':
+        this.#replica.fileDigest = input.digest;
+        return this.#reports.noteConditions({ fileDigest: input.digest }, this.#effects);
+      case 'network-failure':
+        return this.#reports.noteNetwork(input, this.#effects);
+      case 'alert-error':
+        return this.#reports.noteConditions({ alertError: input.reason }, this.#effects);
+      case 'copies':
+        return this.#reports.noteConditions({ copies: [...input.copies] }, this.#effects);
+      case 'clients-answered':
+        return this.#controller.alerts.noteClients(input, this.#epochMs);
+      case 'swept':
+        return this.#reports.noteSwept(this.#effects);
+      case 'unreadable-message':
+        return this.#ring.noteUnreadable(this.#replica.nameOf(input.node), input.reason, this.#effects);
+      case 'unsent':
+        return this.#unsent.take(input, this.#effects);
+      case 'witness-answer':
+        return;
+      case 'silence':
+        return this.#takeSilence(input);
+      case 'kernel-known':
+        return this.#controller.silence.takeKernel(this.#silenceView(), input, this.#effects);
+      case 'power-known':
+        if (this.#localRole.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
+        return this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
+      default:
+        return this.#localWork.report(input, this.#replica, this.#controller, this.#effects);
+    }
+  }
+
+  #takeMembership(input: InputOf<'membership'>): void {
+    const quorum = this.#ring.takeView(input.view);
+    this.#ring.noteSilence(input.silentMs, this.#nowMs);
+    this.#localWork.fenceAgents.noteRing(input.view, this.#effects);
+    this.#effects.statusChanged = true;
+    if (quorum && this.#isDc()) this.#reports.observe({ quorum }, this.#effects);
+    if (this.#isDc()) this.#reports.reportAbsent(this.#effects);
+  }
+
+  #takeSilence(silence: InputOf<'silence'>): void {
+    const name = this.#replica.nameOf(silence.node);
+    if (!silence.isSilent) this.#ring.noteHeard(name, this.#nowMs);
+    if (!silence.isSilent) this.#localWork.fenceAgents.noteHeard(name, this.#effects);
+    this.#controller.silence.take(this.#silenceView(), name, silence, this.#effects);
+    if (!silence.isSilent) this.#controller.noteHeard(this.#controllerView(), name, this.#effects);
+  }
+
+  /** The view for checking unreachable peers, on any member. `null` unless it is in sync and may fence. */
+  #silenceView(): MissedHeartbeatView | null {
+    const { configuration, state, partitionRole, inSync } = this.#replica;
+    if (
+      !inSync ||
+      !configuration ||
+      !may({ state, configuration, partitionRole, quorate: this.quorate }, 'query-power')
+    )
+      return null;
+    return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
+  }
+
+  #takeGroup({ configuration, silentMs }: InputOf<'group'>): void {
+    this.#ring.noteSilence(silentMs, this.#nowMs);
+    this.#replica.noteConfiguration(configuration);
+    if (configuration.left.length > 0) this.#submissions.noteMemberLost(this.#effects);
+    this.#effects.statusChanged = true;
+    // A transitional configuration is always followed by a regular one, which defines the new membership.
+    if (configuration.kind === 'transitional') return;
+    const self = configuration.members.find((member) => member.node === this.#options.self.id);
+    this.#ring.formerNodes.listen(this.#replica);
+    this.#replica.takeMembers(configuration, {
+      incarnation: self?.incarnation ?? 0,
+      absent: this.#ring.absent(this.#replica.roster, configuration, this.#replica.departures),
+      silentMs: this.#ring.silence(),
+    });
+    this.#freeze.noteEpoch();
+    this.#unsent.noteEpoch();
+    this.#ring.unreadablePeers.clear();
+    this.#controller.noteEpoch(this.#effects);
+  }
+
+  #takeMessage(envelope: Envelope): void {
+    const { sender, body } = envelope;
+    if (body.type === 'unsent') return this.#unsent.takeReport(this.#replica.nameOf(sender.node), body, this.#effects);
+    this.#freeze.takeMessage(envelope, this.#effects);
+    if (this.#localWork.holder.take(envelope, this.#options.self.id)) return;
+    this.#replica.takeMessage(envelope);
+    // This message can change the failover readiness in the status, although it causes no new plan.
+    this.#effects.statusChanged ||= body.type === 'incidents';
+    this.#followReplica();
+    if (sender.node === this.#options.self.id) this.#controller.noteDelivery(body, this.#effects);
+  }
+
+  /** Carries out the consequences of the applied messages, in order. */
+  #followReplica(): void {
+    const view = this.#memberView();
+    for (const consequence of this.#replica.consequences.splice(0)) this.#follow(consequence, view);
+    if (this.#replica.isPrimary) this.#submissions.review(view, this.#effects);
+  }
+
+  #follow(consequence: Consequence, view: SubmissionView): void {
+    switch (consequence.type) {
+      case 'send':
+        this.#effects.send.push(consequence.body);
+        return;
+      case 'agreement':
+        return this.#takeAgreement(consequence);
+      case 'adopted':
+        this.#effects.agents.push({ type: 'cancel-all-recurring' });
+        return;
+      case 'in-sync':
+        this.#disk.storeTerms(this.#replica, this.#effects);
+        return this.#reports.catchUp(this.#effects);
+      case 'wait-ended':
+        this.#effects.endWaitForAll = true;
+        return;
+      case 'restart-announced':
+        return this.#controller.fencing.noteRestart(consequence, this.#nowMs);
+      case 'refused':
+        this.#bootstrapper.noteRefused(consequence.commandId, this.#effects);
+        return this.#submissions.take(consequence, view, this.#effects);
+      case 'accepted':
+      case 'written':
+      case 'state-written':
+        return this.#submissions.take(consequence, view, this.#effects);
+      case 'ticket-written':
+        if (consequence.node === this.#options.self.name) this.#submissions.take(consequence, view, this.#effects);
+        return;
+      case 'component-changed':
+        this.#submissions.take(consequence, view, this.#effects);
+        return this.#disk.take(consequence, this.#replica, this.#effects);
+      case 'write':
+        if (requestSecretCheck(this.#ownContext(), consequence.commandId, this.#effects)) return;
+        return this.#disk.take(consequence, this.#replica, this.#effects);
+      case 'snapshot':
+      case 'diverged':
+      case 'terms-changed':
+      case 'configuration-changed':
+        return this.#disk.take(consequence, this.#replica, this.#effects);
+      default:
+        return this.#localWork.take(consequence, this.#replica, this.#nowMs, this.#effects);
+    }
+  }
+
+  #takeAgreement({ agreement, commandId }: ConsequenceOf<'agreement'>): void {
+    const { name } = this.#options.self;
+    const isExcluded =
+      agreement.kind !== 'waiting' && (agreement.partitionRole === 'non-primary' || !agreement.inSync.includes(name));
+    const isRefused = agreement.refused.some((entry) => entry.name === name);
+    if (isExcluded && !isRefused) this.#submissions.abandon(commandId, this.#effects);
+    this.#localRole.takeAgreement(agreement, this.#replica.state, name, this.#effects);
+  }
+
+  /** Every component sees every timer, and ignores those that it has not armed. */
+  #takeTimer(id: string): void {
+    this.#freeze.takeTimer(id, this.#isDc(), this.#effects);
+    this.#localRole.takeTimer(id, this.#replica, this.#nowMs, this.#effects);
+    this.#disk.takeTimer(id, this.#replica, this.#effects);
+    this.#localWork.takeTimer(id, this.#replica, this.#effects);
+    this.#submissions.takeTimer(id, this.#effects);
+    this.#unsent.takeTimer(id, this.#effects);
+    if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
+    this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
+  }
+
+  /** Reacts to a change of the replicated state. */
+  #noteChange(): void {
+    this.#effects.statusChanged = true;
+    this.#disk.noteChange(this.#replica.state, this.#effects);
+    if (this.#replica.inSync) this.#localRole.follow(this.#replica.state, this.#options.self.name, this.#effects);
+    this.#localWork.follow(this.#replica, this.#effects);
+    this.#controller.absences.reconcile(this.#replica.state, this.#replica.configuration, this.#nowMs, this.#effects);
+    if (!this.#isDc()) return;
+    this.#reports.reportAbsent(this.#effects);
+    this.#bootstrap();
+    this.#controller.noteChange(this.#controllerView(), this.#effects);
+  }
+
+  #bootstrap(): void {
+    if (this.#isDc()) this.#bootstrapper.propose(this.#replica, this.#options.self.file, this.#effects);
+  }
+
+  #isDc(): boolean {
+    return this.#localRole.state === 'dc' && this.#replica.inSync;
+  }
+
+  /** Whether the members have quorum, or an operator has forced them to continue without it. */
+  get quorate(): boolean {
+    return (this.#ring.quorate && !this.#witness.hasLostQuorum) || this.#isRecovered;
+  }
+
+  get #isRecovered(): boolean {
+    return this.#replica.isRecovered && this.#replica.isPrimary;
+  }
+
+  /** The context in which a message from this member would be applied now. */
+  #ownContext(): ApplyContext {
+    return this.#replica.context({ name: this.#options.self.name, epochMs: this.#epochMs });
+  }
+
+  #controllerView(): ControllerView | null {
+    return this.#isDc() ? this.#planningView() : null;
+  }
+
+  #planningView(): ControllerView | null {
+    const { configuration, epoch, inSync } = this.#replica;
+    if (!inSync || !configuration) return null;
+    return {
+      ...this.#memberView(),
+      self: this.#options.self,
+      epoch,
+      configuration,
+      nowMs: this.#nowMs,
+      detectionSkewMs: this.#ring.detectionSkewMs,
+      agreedHolder: this.#localWork.holder.agreed,
+      silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
+      ownNetworkFailure: this.#reports.conditions.networkFailure,
+      isFrozen: this.#freeze.isFrozen,
+      idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
+    };
+  }
+
+  /** Runs the planner and discards the result; see `dc/warm-up.ts`. */
+  warmUpPlanner(): void {
+    const view = this.#planningView();
+    if (view) warmUpPlanner(view);
+  }
+
+  #memberView(): SubmissionView {
+    const { state, configuration, partitionRole, inSync } = this.#replica;
+    return {
+      state,
+      configuration,
+      partitionRole,
+      epochMs: this.#epochMs,
+      quorate: this.quorate,
+      isRecovered: this.#isRecovered,
+      ready: inSync && isNodeOnline(state, this.#options.self.name),
+      reason: this.#localRole.reason(inSync),
+      schedule: this.#options.environment.schedule,
+      problems: () => this.status().verdict.problems,
+    };
+  }
+
+  get #isWaiting(): boolean {
+    return this.#replica.round?.agreement?.kind === 'waiting' && this.state.committed.bootstrap !== null;
+  }
+
+  #submit({ commandId, command, requester }: InputOf<'submit'>): void {
+    if (this.#freeze.takeCommand(commandId, command, this.#effects)) return;
+    const { epoch } = this.#replica;
+    // Waiting members apply no commands, so `recover` is sent as the message that ends the wait.
+    const endsWait = command.type === 'recover' && this.#isWaiting;
+    const refusal = endsWait
+      ? recoveryRefusal(this.#ownContext(), command.confirm)
+      : refusalBeforeSending(this.#memberView(), command, this.#options.self.name);
+    if (refusal) {
+      this.#effects.replies.push({ commandId, refusal });
+      return;
+    }
+    this.#submissions.begin(commandId);
+    this.#effects.send.push(
+      endsWait
+        ? { type: 'continue', epoch, recovery: { commandId } }
+        : { type: 'command', commandId, command, requester },
+    );
+  }
+
+  #takeLinks(input: InputOf<'links'>): void {
+    if (this.#ring.takeLinks(input)) this.#effects.statusChanged = true;
+    this.#ring.formerNodes.take(input.conflictingPeers, this.#replica, this.#effects);
+    this.#reports.reportLinks(this.#effects);
+  }
+
+  #publishJournal(): void {
+    const fresh = entriesAfter(this.#replica.state, this.#reportedSeq);
+    if (fresh.length === 0) return;
+    this.#reportedSeq = this.#replica.state.lastSeq;
+    this.#effects.journal.push(...fresh.map(renderEntry));
+  }
+
+  /** The status as this node sees it, at the time of the last input. */
+  status(): StatusView {
+    return localStatus(this.#statusSources());
+  }
+
+  /** What an operator must know before confirming that absent nodes are off. The shell adds their reachability. */
+  recovery(): Recovery {
+    return recoveryView(this.statusInput(), [...(this.#replica.round?.summaries.values() ?? [])]);
+  }
+
+  /** The data from which every status view is built. */
+  statusInput(): StatusInput {
+    return statusInputOf(this.#statusSources());
+  }
+
+  #statusSources(): StatusSources {
+    return {
+      ...{ ...this.#options, epochMs: this.#epochMs, model: () => this.schedulerModel() },
+      ...{ replica: this.#replica, localRole: this.#localRole, ring: this.#ring, disk: this.#disk },
+      ...{ reports: this.#reports, freeze: this.#freeze, witness: this.#witness, unsent: this.#unsent },
+    };
+  }
+
+  /** The scheduler's model of the cluster, or `null` while this member does not have the current state. */
+  schedulerModel(): ClusterModel | null {
+    const { state, configuration, inSync } = this.#replica;
+    if (configuration === null || !inSync) return null;
+    return inEnglish(() => clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.quorate }));
+  }
+
+  /** The input for a dry run of a command. */
+  dryRunBasis(): DryRunBasis {
+    const frozenBy = this.#freeze.isFrozen ? this.#freeze.warnings() : null;
+    return dryRunBasisOf(this.#ownContext(), { ...this.#memberView(), isWaiting: this.#isWaiting, frozenBy });
+  }
+
+  /** Whether a resource may be running on this node. True if this member cannot know. */
+  mayRunSomething(): boolean {
+    const { state, configuration, inSync } = this.#replica;
+    const { name } = this.#options.self;
+    if (this.fault !== null) return true;
+    return !inSync || !isNodeOnline(state, name) || mayRunSomething(state, configuration, name);
+  }
+
+  configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string } {
+    const { version, document } = this.#replica.state.committed;
+    return { version: version?.sequence ?? 0, digest: version?.digest ?? '', document };
+  }
+
+  /** The outcome of the command whose event log entry is `seq`. */
+  outcomeOf(seq: number, isUnchanged = false): CommandOutcome {
+    return this.#submissions.outcomeOf(seq, this.#memberView(), isUnchanged);
+  }
+
+  /** The current configuration, or `null` while this member does not know it. */
+  get configuration(): ClusterConfiguration | null {
+    return this.#replica.configuration;
+  }
+
+  /** Whether it may start resources that did not run here, as a durable, online member of the primary partition. */
+  get mayStartNewResources(): boolean {
+    const { isPrimary, state, configuration } = this.#replica;
+    const { name } = this.#options.self;
+    const isCaughtUp = isNodeOnline(state, name);
+    return isPrimary && isCaughtUp && configuration !== null && isMembershipDurableFor(state, configuration, name);
+  }
+
+  /** Why this member cannot trust its replica, or `null`. */
+  get fault(): Replica['integrity']['fault'] {
+    return this.#replica.integrity.fault;
+  }
+
+  /** The replicated state. Callers must not modify it. */
+  get state(): Readonly<ClusterState> {
+    return this.#replica.state;
+  }
+}

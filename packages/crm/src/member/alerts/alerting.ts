@@ -1,0 +1,60 @@
+/**
+ * Passes pending alerts to the shell while this member is the DC, and reports deliveries to the other members.
+ *
+ * Pending alerts are replicated (`apply/incident-alerts.ts`), so each is sent once even if the DC changes. An alert is sent
+ * twice only if the DC fails between delivering it and reporting the delivery.
+ */
+
+import type { Effects } from '../../effects.ts';
+import { alertPayloadOf } from '../../replicated/apply/alert-selection.ts';
+import type { Replica } from '../../replicated/replica.ts';
+import type { ClusterState } from '../../replicated/state/cluster-state.ts';
+import { ALERT_MAX_AGE_MS, type AlertKey, hasAlert, type PendingAlert } from '../../replicated/state/incidents.ts';
+import { WaitingAlert } from './waiting-alert.ts';
+
+const NOTHING: readonly PendingAlert[] = [];
+
+export class Alerting {
+  /** The alerts that this node has delivered, but that the replicated state still lists as pending. */
+  #delivered: readonly AlertKey[] = [];
+  /** The epoch in which all of `#delivered` was reported to the other members. */
+  #reportedInEpoch: string | null = null;
+  readonly #waiting = new WaitingAlert();
+  #handedOver: readonly PendingAlert[] | null = NOTHING;
+
+  noteDelivered(delivery: AlertKey): void {
+    this.#delivered = [...this.#delivered, delivery];
+    this.#reportedInEpoch = null;
+  }
+
+  /** Follows the replicated state after each step. `epochMs` is wall-clock time. */
+  follow(replica: Replica, isDc: boolean, epochMs: number, effects: Effects): void {
+    const { state, configuration, inSync, epoch } = replica;
+    this.#waiting.follow(replica, epochMs, effects);
+    // If a waiting member could not deliver its alert, withdraw the alert when the wait ends. Otherwise it could arrive
+    // after the recovery alert.
+    if (effects.alerts !== null) this.#handedOver = null;
+    if (!inSync) return;
+    if (this.#reportedInEpoch !== epoch) this.#reportDeliveries(state, epoch, effects);
+    const pending = isDc ? state.alerting.pendingAlerts : NOTHING;
+    if (pending === this.#handedOver || configuration === null) return;
+    this.#handedOver = pending;
+    effects.alerts = pending
+      .filter((each) => epochMs - each.atMs <= ALERT_MAX_AGE_MS && !hasAlert(this.#delivered, each))
+      .flatMap(({ alert, seq, atMs }) => {
+        const payload = alertPayloadOf(state, configuration, { seq });
+        return payload === null ? [] : [{ alert, atMs, payload }];
+      });
+  }
+
+  /**
+   * Reports the deliveries again in each epoch, because the previous epoch may have ended before the report arrived.
+   */
+  #reportDeliveries({ alerting: { pendingAlerts } }: ClusterState, epoch: string, effects: Effects): void {
+    this.#delivered = this.#delivered.filter((each) => hasAlert(pendingAlerts, each));
+    this.#reportedInEpoch = epoch;
+    if (this.#delivered.length === 0) return;
+    const deliveries = this.#delivered.map(({ alert, seq }) => ({ alert, seq }));
+    effects.send.push({ type: 'alerts-delivered', deliveries });
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * Sends an alert from members that are waiting for other nodes, and so cannot even write to the event log. For example,
+ * only one host returns after a power failure, and all services stay down until an operator acts. The first member
+ * sends the alert, once.
+ */
+
+import { placedPrimitives, topLevelOf } from '@nyx/config';
+import { joinSentences, listed, t } from '@nyx/foundation';
+import type { AlertEffect, Effects } from '../../effects.ts';
+import type { Replica } from '../../replicated/replica.ts';
+import type { ServiceIncident } from '../../replicated/state/incidents.ts';
+import { isoTime } from '../../replicated/state/journal.ts';
+import { isKeptStopped } from '../../replicated/state/overrides.ts';
+import { usesWitness } from '../../replicated/state/witness-terms.ts';
+
+const TIMER = 'alerts/waiting';
+/** After a power failure, the boot times of the hosts can differ by more than half a minute. */
+const GRACE_PERIOD_MS = 60_000;
+
+export class WaitingAlert {
+  #sinceMs: number | null = null;
+  #isAlerted = false;
+
+  /** Call after each step. `epochMs` is wall-clock time. */
+  follow(replica: Replica, epochMs: number, effects: Effects): void {
+    const { state, configuration, round } = replica;
+    const isWaiting =
+      round?.agreement?.kind === 'waiting' && state.committed.bootstrap !== null && configuration !== null;
+    if (!isWaiting) {
+      this.#sinceMs = null;
+      return;
+    }
+    if (this.#sinceMs === null) {
+      this.#sinceMs = epochMs;
+      effects.timers.push({ type: 'arm', id: TIMER, delayMs: GRACE_PERIOD_MS });
+    }
+    if (this.#isAlerted || epochMs - this.#sinceMs < GRACE_PERIOD_MS) return;
+    this.#isAlerted = true;
+    const present = replica.memberNames;
+    const absent = configuration.nodes.map(({ name }) => name as string).filter((name) => !present.includes(name));
+    const wanted = placedPrimitives(configuration).filter((placed) => !isKeptStopped(state, placed));
+    const services = [...new Set(wanted.map(topLevelOf))];
+    if (!replica.isLowestMember || services.length === 0 || absent.length === 0) return;
+    // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
+    state.alerting.incidents = services.map((subject): ServiceIncident => {
+      const rest = { lastHealthyMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, endedMs: null };
+      return { subject, ...rest, isUncertain: false, isAlerted: true, isAlertedOutsidePrimary: true };
+    });
+    const [here, away] = [listed(present), listed(absent)];
+    const wait = present.length === 1 ? t`${here} is waiting for ${away}.` : t`${here} are waiting for ${away}.`;
+    const text = joinSentences([
+      t`${listed(services)} may be down.`,
+      usesWitness(state)
+        ? t`${here} is waiting for ${away}, because the witness has not allowed it to continue alone.`
+        : wait,
+      absent.length === 1
+        ? t`If ${away} is powered off, run: nyxctl recover.`
+        : t`If ${away} are powered off, run: nyxctl recover.`,
+    ]);
+    effects.alerts = configuration.alerts
+      .filter(({ events }) => events.includes('service'))
+      .map(
+        ({ id }): AlertEffect => ({
+          alert: id,
+          atMs: epochMs,
+          payload: {
+            cluster: configuration.cluster,
+            kind: 'service',
+            event: 'service-down',
+            seq: state.lastSeq + 1,
+            at: isoTime(epochMs),
+            text,
+            node: null,
+            nodeId: null,
+            resource: services[0] ?? null,
+            data: { services: services.join(', '), certain: false },
+          },
+        }),
+      );
+  }
+}

@@ -1,0 +1,206 @@
+/**
+ * Decides when this member writes the state and the event log to disk, and what happens when a write finishes.
+ *
+ * Only the primary partition writes. So a disk never contains changes that a minority made alone, and its record of the
+ * last primary partition is accurate.
+ */
+
+import { t } from '@nyx/foundation';
+import type { Effects, InputOf } from '../effects.ts';
+import type { ConsequenceOf } from '../replicated/apply/context.ts';
+import type { Snapshot } from '../replicated/messages/messages.ts';
+import type { Replica } from '../replicated/replica.ts';
+import { type ClusterState, versionOf } from '../replicated/state/cluster-state.ts';
+import { entriesAfter, reusableSeq } from '../replicated/state/journal.ts';
+import type { Phrase } from '../reporting/phrases.ts';
+
+const WRITE_TIMER = 'disk/write';
+const SNAPSHOT_TIMER = 'disk/snapshot';
+const TERMS_TIMER = 'disk/terms';
+const COMPONENT_TIMER = 'disk/component';
+/** The pause before a failed write is retried, when other members are waiting for it. */
+const RETRY_MS = 1000;
+/** How long a status change may stay unwritten. Configuration changes are written immediately. */
+const WRITE_DELAY_MS = 500;
+/** The same limit for transient and private attributes, which agents rewrite many times a minute. */
+const LIGHT_WRITE_DELAY_MS = 60_000;
+/** How long the source delays a snapshot for a joining member while its own write is pending. */
+const SNAPSHOT_TIMEOUT_MS = 10_000;
+
+type DiskConsequence = ConsequenceOf<
+  'write' | 'snapshot' | 'diverged' | 'component-changed' | 'terms-changed' | 'configuration-changed'
+>;
+
+/** The reason for a write, which determines what happens when it finishes. */
+type Purpose =
+  | { readonly type: 'command'; readonly commandId: string }
+  | { readonly type: 'terms'; readonly epoch: string; readonly id: string }
+  | { readonly type: 'catch-up'; readonly epoch: string; readonly revision: number }
+  | { readonly type: 'component'; readonly epoch: string; readonly revision: number; readonly isRetry: boolean }
+  | { readonly type: 'snapshot'; readonly epoch: string; readonly parts: readonly Snapshot[] };
+
+export class DiskHandler {
+  /** The error of the last write, or `null` if the disk is writable. */
+  diskError: string | null = null;
+  /** A diverged history that was saved to a file and still has to be reported to the other members. */
+  savedDivergence: { readonly versions: Phrase; readonly file: string } | null = null;
+  /** The tokens of writes that were not made because the replica has a fault. The disk keeps the last good state. */
+  readonly withheld: string[] = [];
+  readonly #divergedDirectory: string;
+  readonly #purposes = new Map<string, Purpose>();
+  #tokens = 0;
+  /** When the pending write is due, or `null` if there is none. */
+  #pending: 'soon' | 'later' | null = null;
+  /** The state's revision, not counting changes to transient and private attributes. */
+  #urgentRevision = 0;
+  /** The state object whose event log is on disk up to `#writtenSeq`. */
+  #state: ClusterState;
+  #writtenSeq: number;
+
+  /** `recovered` is the state that was read from disk. */
+  constructor(divergedDirectory: string, recovered: ClusterState) {
+    this.#divergedDirectory = divergedDirectory;
+    this.#state = recovered;
+    this.#writtenSeq = recovered.lastSeq;
+  }
+
+  take(consequence: DiskConsequence, replica: Replica, effects: Effects): void {
+    switch (consequence.type) {
+      case 'write':
+        return this.#write(replica, effects, { type: 'command', commandId: consequence.commandId });
+      case 'component-changed':
+        return this.#record(replica, effects, false);
+      case 'terms-changed':
+        if (!replica.state.arbitration?.change) this.#write(replica, effects, null);
+        return this.storeTerms(replica, effects);
+      case 'configuration-changed':
+        return this.#write(replica, effects, null);
+      case 'snapshot': {
+        const { epoch, parts } = consequence;
+        if (!consequence.afterWrite) effects.send.push(...parts);
+        else {
+          this.#write(replica, effects, { type: 'snapshot', epoch, parts });
+          effects.timers.push({ type: 'arm', id: SNAPSHOT_TIMER, delayMs: SNAPSHOT_TIMEOUT_MS });
+        }
+        return;
+      }
+      case 'diverged': {
+        const { state, versions } = consequence;
+        const file = `${versionOf(state)}-${(state.committed.version?.digest ?? '').slice(0, 12)}.yaml`;
+        effects.writes.push({
+          type: 'diverged',
+          file,
+          text: JSON.stringify(state),
+          document: state.committed.document,
+        });
+        this.savedDivergence = { versions, file: `${this.#divergedDirectory}/${file}` };
+        return;
+      }
+    }
+  }
+
+  /** Writes and acknowledges a proposal whose secrets are readable on this node, and refuses any other. */
+  takeSecretCheck({ commandId, unreadable }: InputOf<'secrets-checked'>, replica: Replica, effects: Effects): void {
+    if (unreadable === null) this.#write(replica, effects, { type: 'command', commandId });
+    else effects.send.push({ type: 'secret-unreadable', commandId, ...unreadable });
+  }
+
+  #record(replica: Replica, effects: Effects, isRetry: boolean): void {
+    const { epoch, state } = replica;
+    this.#write(replica, effects, { type: 'component', epoch, revision: state.revision, isRetry });
+  }
+
+  /** Writes the proposed arbitration terms, if there are any, and confirms them to the peer. */
+  storeTerms(replica: Replica, effects: Effects): void {
+    const id = replica.state.arbitration?.change?.terms.id;
+    if (id !== undefined) this.#write(replica, effects, { type: 'terms', epoch: replica.epoch, id });
+  }
+
+  writeForCatchingUp(replica: Replica, effects: Effects): void {
+    this.#write(replica, effects, { type: 'catch-up', epoch: replica.epoch, revision: replica.state.revision });
+  }
+
+  #write(replica: Replica, effects: Effects, purpose: Purpose | null): void {
+    if (!replica.isPrimary) return;
+    let token: string | null = null;
+    if (purpose) {
+      this.#tokens += 1;
+      token = String(this.#tokens);
+      this.#purposes.set(token, purpose);
+    }
+    if (replica.integrity.fault !== null) {
+      if (token !== null) this.withheld.push(token);
+      return;
+    }
+    this.#writeJournal(replica, effects);
+    effects.writes.push({ type: 'state', text: JSON.stringify({ ...replica.state, journal: [] }), token });
+  }
+
+  #writeJournal({ state }: Replica, effects: Effects): void {
+    // After another member's state was adopted, the same numbers may refer to different entries.
+    if (this.#state !== state)
+      this.#writtenSeq = Math.min(this.#writtenSeq, reusableSeq(this.#state.journal, state.journal));
+    const entries = entriesAfter(state, this.#writtenSeq);
+    if (entries.length > 0) effects.writes.push({ type: 'journal', entries });
+    this.#state = state;
+    this.#writtenSeq = state.lastSeq;
+  }
+
+  /** Schedules a delayed write after a state change, so that one write also covers the changes that follow. */
+  noteChange({ revision, minorRevisions }: ClusterState, effects: Effects): void {
+    const urgentRevision = revision - minorRevisions.private - minorRevisions.transient;
+    const when = urgentRevision === this.#urgentRevision ? 'later' : 'soon';
+    this.#urgentRevision = urgentRevision;
+    if (this.#pending === 'soon' || this.#pending === when) return;
+    this.#pending = when;
+    const delayMs = when === 'soon' ? WRITE_DELAY_MS : LIGHT_WRITE_DELAY_MS;
+    effects.timers.push({ type: 'arm', id: WRITE_TIMER, delayMs });
+  }
+
+  takeTimer(id: string, replica: Replica, effects: Effects): void {
+    if (id === WRITE_TIMER) {
+      this.#pending = null;
+      this.#write(replica, effects, null);
+    }
+    if (id === COMPONENT_TIMER) this.#record(replica, effects, true);
+    if (id === TERMS_TIMER) this.storeTerms(replica, effects);
+    if (id !== SNAPSHOT_TIMER) return;
+    for (const [token, purpose] of this.#purposes) {
+      if (purpose.type === 'snapshot') this.takeWritten(token, t`the write timed out`, replica, effects);
+    }
+  }
+
+  /** Handles a finished or failed write. Returns the revision to report as caught up, or `null` for other writes. */
+  takeWritten(token: string | null, diskError: string | null, replica: Replica, effects: Effects): number | null {
+    const purpose = token === null ? undefined : this.#purposes.get(token);
+    if (!purpose || token === null) return null;
+    this.#purposes.delete(token);
+    switch (purpose.type) {
+      case 'command': {
+        const { commandId } = purpose;
+        const failed = { type: 'not-durable', commandId, reason: diskError ?? '' } as const;
+        effects.send.push(diskError === null ? { type: 'durable', commandId } : failed);
+        return null;
+      }
+      case 'snapshot':
+        effects.timers.push({ type: 'cancel', id: SNAPSHOT_TIMER });
+        if (purpose.epoch === replica.epoch) effects.send.push(...purpose.parts);
+        return null;
+      case 'terms':
+        if (diskError !== null) effects.timers.push({ type: 'arm', id: TERMS_TIMER, delayMs: RETRY_MS });
+        else effects.send.push({ type: 'witness', epoch: purpose.epoch, step: { kind: 'stored', id: purpose.id } });
+        return null;
+      case 'component':
+        if (purpose.epoch !== replica.epoch) return null;
+        if (diskError !== null) effects.timers.push({ type: 'arm', id: COMPONENT_TIMER, delayMs: RETRY_MS });
+        if (diskError === null || !purpose.isRetry) {
+          effects.send.push({ type: 'recorded', epoch: purpose.epoch, revision: purpose.revision, diskError });
+        }
+        return null;
+      case 'catch-up':
+        if (purpose.epoch !== replica.epoch) return null;
+        if (diskError !== null) effects.timers.push({ type: 'arm', id: COMPONENT_TIMER, delayMs: RETRY_MS });
+        return purpose.revision;
+    }
+  }
+}

@@ -1,0 +1,186 @@
+/**
+ * The dry run of a command. The real apply functions run the command on a copy of the state, and the scheduler's
+ * results before and after are compared. So a command that the manager would refuse is refused here with the same
+ * message.
+ */
+
+import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
+import type { ClusterCommand, Requester, Warning } from '@nyx/contract';
+import { joinClauses, t } from '@nyx/foundation';
+import {
+  type ClusterModel,
+  type Consequences,
+  consequences,
+  type GraphAction,
+  inject,
+  schedule,
+  whyNot,
+} from '@nyx/scheduler';
+import { forecastGates } from '../dc/planning/forecast.ts';
+import type { GateInput } from '../dc/planning/gates.ts';
+import { gateReason } from '../dc/planning/held-actions.ts';
+import { adoptConfiguration, commitProposals } from '../replicated/apply/commands/changes.ts';
+import { recoveryRefusal } from '../replicated/apply/commands/requests.ts';
+import type { ApplyContext, Environment } from '../replicated/apply/context.ts';
+import { primitivesNamed } from '../replicated/apply/names.ts';
+import { applyMessage } from '../replicated/apply-message.ts';
+import { clusterModel } from '../replicated/model/cluster-model.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import type { Refusal } from '../reporting/refusals.ts';
+import { frozenRefusal, isAllowedWhileFrozen } from './freeze.ts';
+import { refusalBeforeSending, type SubmissionView } from './submissions.ts';
+
+/** What a member knows about itself when it decides whether to send a command. */
+interface MemberCondition extends Pick<SubmissionView, 'quorate' | 'ready' | 'reason' | 'isRecovered'> {
+  /** The members are waiting for absent nodes before they agree on a state. */
+  readonly isWaiting: boolean;
+  readonly frozenBy: readonly Warning[] | null;
+}
+
+/** One member's view of the cluster, as plain data. */
+export interface DryRunBasis extends MemberCondition, Pick<ApplyContext, 'partitionRole' | 'members' | 'sender'> {
+  readonly state: ClusterState;
+  readonly epochMs: number;
+}
+
+/** Omits the event log, which is the largest part of the state and is not needed for a dry run. */
+export function dryRunBasisOf(context: ApplyContext, member: MemberCondition): DryRunBasis {
+  const { state, partitionRole, members, sender, writer } = context;
+  const { quorate, ready, reason, isRecovered, isWaiting, frozenBy } = member;
+  const condition = { quorate, ready, reason, isRecovered, isWaiting, frozenBy };
+  return { ...condition, state: { ...state, journal: [] }, partitionRole, members, sender, epochMs: writer.epochMs };
+}
+
+function contextOf({ state, partitionRole, members, sender, epochMs }: DryRunBasis, environment: Environment) {
+  const context: ApplyContext = {
+    state,
+    partitionRole,
+    members,
+    sender,
+    environment,
+    configuration: null,
+    epoch: '',
+    ring: '',
+    ringSeq: 0,
+    groupChange: 0,
+    writer: { by: sender, epochMs },
+    consequences: [],
+  };
+  if (state.committed.version) adoptConfiguration(context);
+  return context;
+}
+
+/** Takes the command through the checks of its sender, and then applies it. Returns its refusal, or `null`. */
+function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterCommand, requester: Requester) {
+  if (basis.frozenBy && !isAllowedWhileFrozen(command)) return frozenRefusal(basis.frozenBy, command);
+  if (command.type === 'recover' && basis.isWaiting) return recoveryRefusal(context, command.confirm);
+  const { state, configuration, environment, sender } = context;
+  const refusal = refusalBeforeSending(
+    { ...basis, state, configuration, schedule: environment.schedule, problems: () => [] },
+    command,
+    sender,
+  );
+  if (refusal) return withPlacementReason(refusal, command, modelOf(context, basis.quorate), context);
+  applyMessage(context, { type: 'command', commandId: 'dry-run', command, requester });
+  return context.consequences.find((each) => each.type === 'refused')?.refusal ?? null;
+}
+
+/** A real move only refers to `why-not`, which is too slow for the manager's own thread. */
+function withPlacementReason(
+  refusal: Refusal,
+  command: ClusterCommand,
+  model: ClusterModel | null,
+  { configuration }: ApplyContext,
+): Refusal {
+  if (refusal.code !== 'NYX_CLUSTER_MOVE_REFUSED' || command.type !== 'move' || !command.node) return refusal;
+  if (!model || !configuration) return refusal;
+  const [placed] = primitivesNamed(configuration, command.resource);
+  const [reason] = whyNot(model, command.resource, command.node, placed?.clone?.promotion ? 'Promoted' : null).reasons;
+  return reason ? { ...refusal, message: joinClauses([refusal.message, reason.sentence]) } : refusal;
+}
+
+/**
+ * Returns the refusal that the command would get, or `null`. Modifies nothing. Runs the scheduler only for a move, and
+ * for a standby that must not stop services.
+ */
+export function predictRefusal(basis: DryRunBasis, environment: Environment, command: ClusterCommand): Refusal | null {
+  return submit(basis, contextOf(structuredClone(basis), environment), command, { by: basis.sender, reason: '' });
+}
+
+/** A cleanup and the end of maintenance mode discard history, to probe again. Assume that the probes find no change. */
+function afterProbes(
+  command: ClusterCommand,
+  before: ClusterModel,
+  after: ClusterModel,
+  configuration: ClusterConfiguration,
+): ClusterModel {
+  if (command.type === 'maintenance') return { ...after, history: before.history };
+  if (command.type !== 'cleanup') return after;
+  const { resource, node } = command;
+  const cleaned = resource === null ? placedPrimitives(configuration) : primitivesNamed(configuration, resource);
+  const where = node === null ? {} : { node };
+  const cleanups = cleaned.map(({ primitive }) => ({ kind: 'cleanup' as const, resource: primitive.id, ...where }));
+  return { ...inject(before, cleanups), constraints: after.constraints };
+}
+
+type DryRunResult =
+  | { readonly refusal: Refusal; readonly consequences: null; readonly changed: null }
+  | { readonly refusal: null; readonly consequences: Consequences; readonly changed: boolean };
+
+/**
+ * Applies the command to the state in the basis, and modifies that state. A caller in the manager's own process must
+ * pass a copy.
+ */
+export function dryRunCommand(
+  basis: DryRunBasis,
+  environment: Environment,
+  command: ClusterCommand,
+  requester: Requester,
+): DryRunResult {
+  const { state, quorate } = basis;
+  // These members would first agree on a state, which may differ from this node's.
+  if (command.type === 'recover' && (basis.partitionRole === 'non-primary' || !quorate)) {
+    const message = t`the dry run cannot predict which resources would start: the remaining nodes schedule resources only after nyxctl recover has run`;
+    return refused({ code: 'NYX_CLUSTER_NOT_READY', message });
+  }
+  const context = contextOf(basis, environment);
+  const before = modelOf(context, quorate);
+  const refusal = submit(basis, context, command, requester);
+  if (refusal) return refused(refusal);
+  const isUnchanged = context.consequences.some((each) => each.type === 'accepted' && each.acceptance.isUnchanged);
+  commitProposals(context);
+  const after = modelOf(context, quorate);
+  const { configuration, partitionRole } = context;
+  if (!before || !after || !configuration)
+    return refused({ code: 'NYX_CLUSTER_NOT_READY', message: t`this node has not received the cluster state yet` });
+  const assumed = afterProbes(command, before, after, configuration);
+  const { changes, blocked } = consequences(before, assumed, {
+    unblocks: command.type === 'recover' && state.nodes.every(({ condition }) => condition !== 'lost'),
+  });
+  const input = { state, configuration, partitionRole, quorate, model: assumed, schedule };
+  const held = changes.length === 0 ? [] : newlyHeld({ ...input, plan: schedule(assumed) }, before);
+  const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));
+  return {
+    refusal: null,
+    consequences: { changes, blocked: [...blocked, ...others] },
+    changed: !(isUnchanged && quorate),
+  };
+}
+
+/** Returns the resources for which the command adds an action that a gate would hold back. */
+function newlyHeld(after: GateInput, before: ClusterModel): Consequences['blocked'] {
+  const { input, held } = forecastGates(after, []);
+  const keyOf = ({ kind, recordedAs, node }: GraphAction): string => [kind, recordedAs, node].join();
+  const known = new Set(held.length === 0 ? [] : schedule(before).graph.actions.map(keyOf));
+  const sentences = new Map<string, string>();
+  for (const { action, gate } of held) {
+    if (action.recordedAs !== null && !known.has(keyOf(action)))
+      sentences.set(action.recordedAs, gateReason(input, gate, action));
+  }
+  return [...sentences].map(([resource, sentence]) => ({ resource, sentence }));
+}
+
+const refused = (refusal: Refusal): DryRunResult => ({ refusal, consequences: null, changed: null });
+
+const modelOf = ({ state, configuration, writer: { epochMs } }: ApplyContext, quorate: boolean): ClusterModel | null =>
+  configuration && clusterModel({ state, configuration, epochMs, quorate });

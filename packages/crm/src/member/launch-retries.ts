@@ -1,0 +1,58 @@
+/**
+ * Checks periodically whether this node can launch an agent again after a launch failure, and reports when it can.
+ *
+ * The DC cannot simply retry the operation: to retry a start, it would have to stop the resource on the node that has
+ * taken over.
+ */
+import type { Effects, InputOf } from '../effects.ts';
+import { isLaunchFailure } from '../replicated/apply/instances/launch-failures.ts';
+import type { Replica } from '../replicated/replica.ts';
+import { findInstance, type OperationInFlight } from '../replicated/state/instance.ts';
+import { launchFailures } from '../replicated/state/instance-queries.ts';
+
+const TIMER = 'local/check-launch';
+const CHECK_EVERY_MS = 3000;
+
+export class LaunchRetries {
+  readonly #self: string;
+  /** The latest operation of each resource on this node. No other is dispatched while a launch failure lasts. */
+  readonly #latest = new Map<string, OperationInFlight>();
+  /** The resources whose check is in progress. */
+  readonly #checking = new Set<string>();
+  #isArmed = false;
+
+  constructor(self: string) {
+    this.#self = self;
+  }
+
+  noteOperation(operation: OperationInFlight): void {
+    if (operation.kind !== 'notify') this.#latest.set(operation.resource, operation);
+  }
+
+  /** Call this after each change of the replicated state. */
+  follow({ state }: Replica, effects: Effects): void {
+    if (this.#isArmed || !launchFailures(state).some(({ node }) => node === this.#self)) return;
+    this.#isArmed = true;
+    effects.timers.push({ type: 'arm', id: TIMER, delayMs: CHECK_EVERY_MS });
+  }
+
+  takeTimer(id: string, replica: Replica, effects: Effects): void {
+    if (id !== TIMER) return;
+    for (const { resource, node } of launchFailures(replica.state)) {
+      const operation = this.#latest.get(resource);
+      if (node !== this.#self || operation === undefined || this.#checking.has(resource)) continue;
+      this.#checking.add(resource);
+      effects.agents.push({ type: 'check-launch', operation });
+    }
+    this.#isArmed = false;
+    this.follow(replica, effects);
+  }
+
+  takeCheck({ resource, status }: InputOf<'launch-checked'>, replica: Replica, effects: Effects): void {
+    this.#checking.delete(resource);
+    const instance = findInstance(replica.state, resource, this.#self);
+    const kind = this.#latest.get(resource)?.kind;
+    if (!replica.inSync || !instance || !kind || isLaunchFailure(instance, kind, status)) return;
+    effects.send.push({ type: 'launchable', resource });
+  }
+}

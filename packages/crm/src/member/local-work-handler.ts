@@ -1,0 +1,291 @@
+/**
+ * The work that every member does on its own node, whether or not it is the DC. It runs agents, reports their results,
+ * metadata and attribute writes, and carries out a graceful shutdown.
+ */
+
+import {
+  type ClusterConfiguration,
+  type FenceDevice,
+  placedPrimitives,
+  splitSecrets,
+  unfencingDevices,
+  useOf,
+} from '@nyx/config';
+import { assertNever, t } from '@nyx/foundation';
+import type { Controller } from '../dc/cycle.ts';
+import type { Effects, Input, InputOf } from '../effects.ts';
+import type { Consequence, ConsequenceOf } from '../replicated/apply/context.ts';
+import { changedMetadata } from '../replicated/apply/instances/agent-metadata.ts';
+import { isLeaving } from '../replicated/machines/node-machine.ts';
+import type { Result, Unfencing } from '../replicated/messages/messages.ts';
+import type { Replica } from '../replicated/replica.ts';
+import { type ClusterState, findNode } from '../replicated/state/cluster-state.ts';
+import { instanceHistory, makesRun, operationsInFlight } from '../replicated/state/instance-queries.ts';
+import { AttributeHandler } from './attribute-handler.ts';
+import { FenceAgentRuns } from './fencing/agent-runs.ts';
+import { HolderWatch } from './fencing/holder-watch.ts';
+import { PowerCheckHandler } from './fencing/power-check-handler.ts';
+import { LaunchRetries } from './launch-retries.ts';
+
+type LocalReport = Input &
+  InputOf<
+    | 'operation-ended'
+    | 'recurring-report'
+    | 'fence-ended'
+    | 'device-checked'
+    | 'device-tested'
+    | 'power-checked'
+    | 'described'
+    | 'launch-checked'
+    | 'write-attributes'
+  >;
+
+const CHECK_TIMER = 'local/check-devices';
+/** The first device check runs under startup load. The second one measures how long a check normally takes. */
+const SECOND_CHECK_MS = 5000;
+const CHECK_EVERY_MS = 60_000;
+const LEAVE_TIMER = 'local/leave';
+/**
+ * How long a start in flight may continue on a node that is shutting down. The resource would be stopped right
+ * afterward.
+ */
+const LEAVE_GRACE_MS = 10_000;
+
+type UnfencingOrder = ConsequenceOf<'unfence'>;
+
+interface BegunUnfencing extends Pick<Unfencing, 'incarnation' | 'attempt' | 'definition'> {
+  readonly run: number;
+}
+
+export class LocalWorkHandler {
+  readonly holder = new HolderWatch();
+  readonly #self: string;
+  readonly #described = new Set<string>();
+  #checkedDevices = '';
+  readonly fenceAgents: FenceAgentRuns;
+  #fencingCount = 0;
+  /** The live migrations that this node is sending, by operation id. */
+  readonly #sending = new Map<string, NonNullable<Result['sent']>>();
+  /** The migrations in `#sending` that this node has canceled because their target was fenced. */
+  readonly #canceledMigrations = new Set<string>();
+  /** The running unfencing of this node, and the latest one that was ordered since it began. */
+  #unfencing: BegunUnfencing | null = null;
+  #nextUnfencing: UnfencingOrder | null = null;
+
+  readonly #attributes: AttributeHandler;
+  readonly #powerChecks: PowerCheckHandler;
+  readonly #launchRetries: LaunchRetries;
+
+  constructor(self: string) {
+    this.#self = self;
+    this.#attributes = new AttributeHandler(self);
+    this.#launchRetries = new LaunchRetries(self);
+    this.#powerChecks = new PowerCheckHandler(self);
+    this.fenceAgents = new FenceAgentRuns(self, this.#powerChecks);
+  }
+
+  /** Carries out this node's part of a consequence of an applied message. */
+  take(consequence: Consequence, replica: Replica, nowMs: number, effects: Effects): void {
+    if (consequence.type === 'attributes-written') return this.#attributes.take(consequence, replica, effects);
+    if (!('node' in consequence) || this.#self !== consequence.node) return;
+    switch (consequence.type) {
+      case 'execute': {
+        const { operation } = consequence;
+        if (operation.kind === 'migrateTo' && operation.migration !== null)
+          this.#sending.set(operation.operationId, {
+            resource: operation.resource,
+            target: operation.migration.target,
+          });
+        this.#launchRetries.noteOperation(operation);
+        const recurring = operation.kind === 'monitor' && operation.intervalMs > 0;
+        effects.agents.push({ type: recurring ? 'schedule' : 'execute', operation });
+        return;
+      }
+      case 'cancel-recurring': {
+        const { resource, operation, intervalMs } = consequence;
+        effects.agents.push({ type: 'cancel-recurring', resource, operation, intervalMs });
+        return;
+      }
+      case 'fence':
+        return this.fenceAgents.start(++this.#fencingCount, consequence.order, replica, nowMs, effects);
+      case 'unfence':
+        return this.#unfence(consequence, replica, effects);
+      case 'fenced':
+        if (consequence.incarnation === null) return;
+        effects.fenced.push({ id: consequence.id, incarnation: consequence.incarnation });
+        return;
+      case 'reported-off': {
+        const { node: target, device } = consequence;
+        effects.send.push({ type: 'power-checked', epoch: replica.epoch, device, target, powerStatus: 'runs' });
+        return;
+      }
+      case 'leave-begun':
+        effects.timers.push({ type: 'arm', id: LEAVE_TIMER, delayMs: LEAVE_GRACE_MS });
+        return;
+      case 'shut-down':
+        effects.leave = true;
+        return;
+    }
+  }
+
+  /**
+   * Unfences this node. The agents run here because a disk's persistent reservation applies to the host that requests
+   * it. Runs never overlap: a late run could restore access after the node was fabric-fenced again.
+   */
+  #unfence(order: UnfencingOrder, replica: Replica, effects: Effects): void {
+    const { configuration, state } = replica;
+    if (this.#unfencing) {
+      this.#nextUnfencing = order;
+      return;
+    }
+    if (!configuration) return;
+    const { attempt, definition } = order;
+    this.#fencingCount += 1;
+    const run = this.#fencingCount;
+    this.#unfencing = { run, attempt, definition, incarnation: findNode(state, this.#self)?.incarnation ?? null };
+    const devices = unfencingDevices(configuration, this.#self).map((each) => useOf(configuration, each, this.#self));
+    effects.agents.push({ type: 'fence', run, target: this.#self, action: 'on', devices });
+  }
+
+  /** Reports a local event, such as an agent's result, to the other members. */
+  report(input: LocalReport, replica: Replica, controller: Controller, effects: Effects): void {
+    switch (input.type) {
+      case 'operation-ended': {
+        const { type: _, ...result } = input;
+        const sent = this.#sending.get(input.operationId);
+        this.#sending.delete(input.operationId);
+        const wasCanceled = this.#canceledMigrations.delete(input.operationId) && result.status === 'cancelled';
+        const exitReason = sent && wasCanceled ? t`the migration target ${sent.target} was fenced` : result.exitReason;
+        effects.send.push({ type: 'result', ...result, exitReason, ...(sent ? { sent } : {}) });
+        return;
+      }
+      case 'recurring-report': {
+        const { type: _, nowMs: _now, epochMs: _epoch, ...report } = input;
+        const digest = this.#digestOf(replica, input.operationId, input.resource);
+        effects.send.push({ type: 'report', ...report, digest });
+        return;
+      }
+      case 'fence-ended': {
+        if (input.run === this.#unfencing?.run) return this.#reportUnfencing(input, this.#unfencing, replica, effects);
+        const sinceMs = controller.fencing.sinceMs(input.target);
+        return this.fenceAgents.report(input, replica, sinceMs === null ? null : input.nowMs - sinceMs, effects);
+      }
+      case 'write-attributes':
+        return this.#attributes.write(input, replica, effects);
+      case 'device-checked': {
+        const { device, working, reason, durationMs } = input;
+        effects.send.push({ type: 'device-checked', device, working, reason, durationMs });
+        return this.#powerChecks.noteChecked(device, working, replica, effects);
+      }
+      case 'device-tested': {
+        const { device, failedFor, onFor, reason } = input;
+        if (replica.inSync) effects.send.push({ type: 'device-tested', device, failedFor, onFor, reason });
+        return;
+      }
+      case 'power-checked':
+        return this.#powerChecks.take(input, replica, effects);
+      case 'launch-checked':
+        return this.#launchRetries.takeCheck(input, replica, effects);
+      case 'described': {
+        const agents = changedMetadata(replica.state, input.agents);
+        if (Object.keys(agents).length > 0) effects.send.push({ type: 'described', agents });
+        return;
+      }
+      default:
+        return assertNever(input, 'unhandled controller input');
+    }
+  }
+
+  /**
+   * The digests that the operation was dispatched with. They are in flight at the first report, and in the history
+   * later.
+   */
+  #digestOf(replica: Replica, operationId: string, resource: string): string | null {
+    const inFlight = operationsInFlight(replica.state).find((operation) => operation.operationId === operationId);
+    if (inFlight) return inFlight.digest;
+    const record = instanceHistory(replica.state, resource, this.#self).find((entry) => entry.id === operationId);
+    return record?.digests ? JSON.stringify(record.digests) : null;
+  }
+
+  #reportUnfencing(
+    { succeeded, reason, durationMs }: InputOf<'fence-ended'>,
+    { run: _, ...unfencing }: BegunUnfencing,
+    replica: Replica,
+    effects: Effects,
+  ): void {
+    const next = this.#nextUnfencing;
+    this.#unfencing = null;
+    this.#nextUnfencing = null;
+    if (next) return this.#unfence(next, replica, effects);
+    const step = succeeded ? 'succeeded' : 'failed';
+    const { epoch } = replica;
+    effects.send.push({ type: 'unfencing', epoch, step, node: this.#self, ...unfencing, reason, durationMs });
+    // A fence agent for a disk can be checked only once the node's key is registered.
+    if (succeeded && replica.configuration) this.#checkDevices(replica.configuration, effects);
+  }
+
+  /** Does the local work that the current state requires, such as reading agent metadata and checking fence devices. */
+  follow(replica: Replica, effects: Effects): void {
+    const { configuration, state } = replica;
+    this.#attributes.follow(replica, effects);
+    if (!configuration || !replica.inSync) return;
+    this.#launchRetries.follow(replica, effects);
+    this.fenceAgents.follow(replica, effects);
+    this.holder.follow(replica, effects);
+    this.#cancelMigrationsToFenced(state, effects);
+    this.#powerChecks.follow(replica, effects);
+    const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
+    const missing = [...agents].filter((agent) => !state.agents[agent] && !this.#described.has(agent));
+    for (const agent of missing) this.#described.add(agent);
+    if (missing.length > 0) effects.agents.push({ type: 'describe', agents: missing });
+    const devices = JSON.stringify(configuration.fencing.devices);
+    if (devices === this.#checkedDevices) return;
+    this.#checkedDevices = devices;
+    this.#checkDevices(configuration, effects);
+    effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: SECOND_CHECK_MS });
+  }
+
+  /**
+   * Cancels live migrations to fenced nodes. A powered-off host does not reject connections, so the agent would run
+   * until its timeout while the resource is not monitored.
+   */
+  #cancelMigrationsToFenced(state: ClusterState, effects: Effects): void {
+    for (const [operationId, { target }] of this.#sending) {
+      if (findNode(state, target)?.condition !== 'fenced' || this.#canceledMigrations.has(operationId)) continue;
+      this.#canceledMigrations.add(operationId);
+      effects.agents.push({ type: 'cancel', operationId });
+    }
+  }
+
+  /** Each node checks the devices that it may have to use, because reachability differs from node to node. */
+  #checkDevices(configuration: ClusterConfiguration, effects: Effects): void {
+    for (const device of configuration.fencing.devices) {
+      if (device.targets.some((target) => target !== this.#self)) effects.agents.push(deviceCheck(device));
+    }
+  }
+
+  takeTimer(id: string, replica: Replica, effects: Effects): void {
+    for (const part of [this.#launchRetries, this.fenceAgents, this.#powerChecks, this.#attributes])
+      part.takeTimer(id, replica, effects);
+    if (id === LEAVE_TIMER) this.#cancelStarts(replica, effects);
+    if (id !== CHECK_TIMER) return;
+    if (replica.configuration && replica.inSync) this.#checkDevices(replica.configuration, effects);
+    effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: CHECK_EVERY_MS });
+  }
+
+  /** Cancels the operations that would activate a resource on this node, so that the shutdown waits only for stops. */
+  #cancelStarts({ state }: Replica, effects: Effects): void {
+    if (!isLeaving(findNode(state, this.#self))) return;
+    for (const { node, kind, operationId } of operationsInFlight(state)) {
+      if (node === this.#self && makesRun(kind)) effects.agents.push({ type: 'cancel', operationId });
+    }
+  }
+}
+
+const deviceCheck = (device: FenceDevice): Effects['agents'][number] => ({
+  type: 'check-device',
+  device: device.id,
+  agent: device.agent,
+  ...splitSecrets(device.parameters),
+  timeoutMs: device.timeoutMs,
+});

@@ -1,0 +1,130 @@
+/** What this member reports to the others about itself: that it has caught up, its own problems, and its view of the ring. */
+
+import { t } from '@nyx/foundation';
+import type { Effects, InputOf } from '../effects.ts';
+import type { Observed } from '../replicated/messages/messages.ts';
+import type { Replica } from '../replicated/replica.ts';
+import { votesOf } from '../replicated/rules/authority.ts';
+import { clientsReach } from '../replicated/state/agent-attributes.ts';
+import { findNode } from '../replicated/state/cluster-state.ts';
+import { unrecordedLinks } from '../replicated/state/link-outages.ts';
+import type { DiskHandler } from './disk-handler.ts';
+import type { RingWatch } from './ring-watch.ts';
+
+type Conditions = Required<Pick<Observed, 'networkFailure' | 'alertError' | 'copies'>> & Pick<Observed, 'fileDigest'>;
+
+export class MemberReports {
+  /** This node's own problems and files. `fileDigest` is present once the file was written since the manager started. */
+  readonly conditions: Conditions = { networkFailure: null, alertError: null, copies: [] };
+  /** Whether clients can reach services on this node. */
+  #isReached = true;
+  readonly #self: string;
+  readonly #replica: Replica;
+  readonly #ring: RingWatch;
+  readonly #disk: DiskHandler;
+  /** The agents that a previous manager left running have ended. */
+  #isSwept = false;
+  #sentLinks = '';
+  #sentVotes: { readonly epoch: string; readonly ringVotes: number | null } | null = null;
+
+  constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskHandler) {
+    this.#self = self;
+    this.#replica = replica;
+    this.#ring = ring;
+    this.#disk = disk;
+  }
+
+  observe(changes: Partial<Observed>, effects: Effects): void {
+    const silentMs = this.#ring.silence();
+    effects.send.push({ type: 'observed', quorum: null, links: [], absent: [], silentMs, ...changes });
+  }
+
+  /** A member that is not in sync reports its problems later, when it has caught up. */
+  noteConditions(changes: Partial<Conditions>, effects: Effects): void {
+    Object.assign(this.conditions, changes);
+    effects.statusChanged = true;
+    if (this.#replica.inSync) this.observe(changes, effects);
+  }
+
+  noteNetwork({ failure }: InputOf<'network-failure'>, effects: Effects): void {
+    const networkFailure = failure?.reason ?? null;
+    const isReached = !failure?.affectsClients;
+    if (networkFailure !== this.conditions.networkFailure) this.noteConditions({ networkFailure }, effects);
+    if (isReached !== this.#isReached && this.#replica.inSync) effects.send.push(clientsReach(this.#self, isReached));
+    this.#isReached = isReached;
+  }
+
+  /** Reports the absent nodes about which the ring knows more than the state. Only the DC does this. */
+  reportAbsent(effects: Effects): void {
+    const { state, epoch, memberNames } = this.#replica;
+    const absent = this.#ring.absentChanges(state, epoch, memberNames);
+    if (absent.length > 0) this.observe({ absent }, effects);
+  }
+
+  /** Reports the links whose recorded state is out of date. A report that is in transit is not repeated in its epoch. */
+  reportLinks(effects: Effects): void {
+    const { state, epoch, inSync } = this.#replica;
+    const links = inSync ? unrecordedLinks(state, this.#self, this.#ring.links) : [];
+    const report = JSON.stringify([epoch, links]);
+    if (links.length > 0 && report !== this.#sentLinks) this.observe({ links }, effects);
+    this.#sentLinks = report;
+  }
+
+  /** Reports a ring that still counts the votes of removed nodes, and the end of that condition. */
+  reportRingVotes(effects: Effects): void {
+    const { state, configuration, epoch, inSync } = this.#replica;
+    const self = findNode(state, this.#self);
+    if (!inSync || !configuration || !self) return;
+    const expected = this.#ring.membership?.quorum.expectedVotes ?? 0;
+    const ringVotes = expected > votesOf(configuration) ? expected : null;
+    if (ringVotes === (this.#sentVotes?.epoch === epoch ? this.#sentVotes : self).ringVotes) return;
+    this.#sentVotes = { epoch, ringVotes };
+    this.observe({ ringVotes }, effects);
+  }
+
+  noteSwept(effects: Effects): void {
+    this.#isSwept = true;
+    this.catchUp(effects);
+  }
+
+  /** Reports that this member has the state, once the state is on disk and this node's old agents have ended. */
+  catchUp(effects: Effects): void {
+    if (!this.#replica.mustCatchUp || !this.#isSwept) return;
+    // Only the primary partition writes to disk.
+    if (this.#replica.isPrimary) this.#disk.writeForCatchingUp(this.#replica, effects);
+    else this.#reportCaughtUp(this.#replica.state.revision, null, effects);
+  }
+
+  #reportCaughtUp(revision: number, diskError: string | null, effects: Effects): void {
+    if (!this.#replica.mustCatchUp) return;
+    effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, diskError });
+    const { copies, ...problems } = { disk: this.#disk.diskError, ...this.conditions };
+    if (copies.length > 0 || Object.values(problems).some((reason) => reason !== null))
+      this.observe({ ...problems, copies }, effects);
+    if (!this.#isReached) effects.send.push(clientsReach(this.#self, false));
+    const { savedDivergence } = this.#disk;
+    if (savedDivergence) effects.send.push({ type: 'diverged', ...savedDivergence });
+    this.#disk.savedDivergence = null;
+  }
+
+  /** A member without a writable disk stays in the cluster, because its peers have the state. Changes are refused meanwhile. */
+  takeWritten(token: string | null, diskError: string | null, effects: Effects): void {
+    if (diskError !== this.#disk.diskError) {
+      this.#disk.diskError = diskError;
+      effects.statusChanged = true;
+      if (this.#replica.inSync) this.observe({ disk: diskError }, effects);
+    }
+    this.#endWrite(token, diskError, effects);
+  }
+
+  /** Reports the writes that were withheld because of a fault as failed, so that the other members do not wait for them. */
+  failWithheldWrites(effects: Effects): void {
+    for (const token of this.#disk.withheld.splice(0))
+      this.#endWrite(token, t`its cluster state is inconsistent`, effects);
+  }
+
+  #endWrite(token: string | null, diskError: string | null, effects: Effects): void {
+    const caughtUpAt = this.#disk.takeWritten(token, diskError, this.#replica, effects);
+    if (caughtUpAt !== null) this.#reportCaughtUp(caughtUpAt, diskError, effects);
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * The outcome of a command: which resources moved, were restarted or are blocked. It is computed in the same way for
+ * all commands, by comparing the resource locations with those before the command.
+ */
+
+import { placedPrimitives, primitiveOf, withoutNumber } from '@nyx/config';
+import type { CommandOutcome } from '@nyx/contract';
+import { listed } from '@nyx/foundation';
+import { nodesStillRunning } from '../replicated/apply/commands/locations.ts';
+import type { ResourceLocation, ResourceLocations } from '../replicated/apply/context.ts';
+import { removedFrom } from '../replicated/apply/instances/configuration-changes.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { messageOf } from '../reporting/catalog.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
+
+type Move = CommandOutcome['moved'][number];
+
+/** `seq` is the command's event log entry, and `before` holds the locations before the command took effect. */
+export function outcomeSince(
+  seq: number,
+  before: ResourceLocations,
+  state: ClusterState,
+  now: ResourceLocations,
+): Omit<CommandOutcome, 'settled'> {
+  const moved = [
+    ...[...now.of].flatMap(([resource, place]) => {
+      const isPromotable = primitiveOf(now.configuration, resource)?.clone?.promotion != null;
+      return moveOf(resource, before.of.get(resource), place, isPromotable) ?? [];
+    }),
+    ...removedFrom(before.configuration, now.configuration).flatMap((placed) => {
+      const { id } = placed.primitive;
+      const from = before.of.get(id)?.running ?? [];
+      const to = nodesStillRunning(state, before.configuration, placed);
+      return from.length + to.length === 0
+        ? []
+        : [{ resource: id, from: nodeListText(from), to: nodeListText(to), isPromotion: false, isRemoved: true }];
+    }),
+  ];
+  const incidents = incidentsSince(seq, state);
+  return {
+    moved,
+    restarted: restartedSince(seq, before, state, now).filter(
+      ({ resource }) => !moved.some((move) => move.resource === resource),
+    ),
+    blocked: state.blocked.map(({ resource, why }) => {
+      const { idle = null, isBlocked = false } = before.of.get(resource) ?? {};
+      return {
+        resource,
+        why: renderPhrase(why),
+        wasBefore: (idle !== null || isBlocked) && idle === now.of.get(resource)?.idle,
+      };
+    }),
+    ...(incidents.length === 0 ? {} : { incidents }),
+  };
+}
+
+/** Each resource's latest failure or multiple-active event since `seq`. The final state may not show these. */
+function incidentsSince(seq: number, { journal }: ClusterState): NonNullable<CommandOutcome['incidents']> {
+  const latest = new Map<string, string>();
+  for (const entry of journal) {
+    const { seq: own, kind, resource, data } = entry;
+    if (own > seq && resource !== null && (kind === 'failure' || 'alsoOn' in data))
+      latest.set(withoutNumber(resource), messageOf(entry));
+  }
+  return [...latest].map(([resource, message]) => ({ resource, message }));
+}
+
+/**
+ * For a promotable resource that was or is promoted, the move is that of the promoted role, because its instances run
+ * wherever they can. A resource on an unreachable node has moved once it runs elsewhere.
+ */
+function moveOf(
+  resource: string,
+  before: ResourceLocation | undefined,
+  now: ResourceLocation,
+  isPromotable: boolean,
+): Move | null {
+  const isPromotion = isPromotable && (before?.promoted.length ?? 0) + now.promoted.length > 0;
+  const of = (place: ResourceLocation | undefined): string | null =>
+    place ? (nodeListText(isPromotion ? place.promoted : place.running) ?? nodeListText(place.unreachableOn)) : null;
+  const [from, to] = [of(before), of(now)];
+  return from === to ? null : { resource, from, to, isPromotion, isRemoved: false };
+}
+
+/** The resources that run on the same node as before, and have been started there since `seq`. */
+function restartedSince(
+  seq: number,
+  before: ResourceLocations,
+  { journal }: ClusterState,
+  now: ResourceLocations,
+): CommandOutcome['restarted'] {
+  const starts = journal.filter(
+    (entry) => entry.seq > seq && entry.kind === 'operation-finished' && entry.data.operation === 'start',
+  );
+  return placedPrimitives(now.configuration).flatMap(({ primitive: { id } }) => {
+    const own = starts.filter(
+      ({ resource }) => resource !== null && primitiveOf(now.configuration, resource)?.primitive.id === id,
+    );
+    const on = (now.of.get(id)?.running ?? []).filter(
+      (node) => before.of.get(id)?.running.includes(node) && own.some((entry) => entry.node === node),
+    );
+    const nodesText = nodeListText(on);
+    return nodesText === null ? [] : [{ resource: id, on: nodesText }];
+  });
+}
+
+const nodeListText = (nodes: readonly string[]): string | null =>
+  nodes.length === 0 ? null : listed(nodes.toSorted());

@@ -1,0 +1,144 @@
+/**
+ * This member's view of the ring: membership, quorum, links, and how long lost peers have been unreachable.
+ *
+ * It decides which changes to report to the other members. Ring views and group events arrive separately and in either
+ * order, so the ring's absent nodes are compared with the state after both kinds of event.
+ */
+
+import type {
+  GroupConfiguration,
+  GroupLeaveReason,
+  LinkView,
+  MembershipView,
+  RingStatus,
+} from '@nyx/membership/client';
+import type { Effects, InputOf } from '../effects.ts';
+import { conditionAfter } from '../replicated/apply/nodes/presence.ts';
+import type { AbsentNode, Observed } from '../replicated/messages/messages.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { FormerNodeWatch } from './former-nodes.ts';
+
+/** The default until the ring has reported its timing. */
+const DETECTION_SKEW_MS = 250;
+
+const LEFT_GROUP: Readonly<Record<GroupLeaveReason, AbsentNode['state']>> = {
+  'node-down': 'lost',
+  'node-left': 'left',
+  leave: 'without-manager',
+  'process-died': 'without-manager',
+  'too-slow': 'without-manager',
+};
+
+export class RingWatch {
+  membership: MembershipView | null = null;
+  links: readonly LinkView[] = [];
+  /** The peers that the ring rejects, with the reason. */
+  refusedPeers: RingStatus['refusedPeers'] = [];
+  /** The maximum difference between the times at which two nodes detect that they have lost contact. */
+  detectionSkewMs = DETECTION_SKEW_MS;
+  readonly formerNodes = new FormerNodeWatch();
+  /** The members whose messages could not be decoded in this epoch, with the reason. */
+  readonly unreadablePeers = new Map<string, string>();
+  #silentMs: Readonly<Record<string, number>> = {};
+  /** When each unreachable node last responded, by name. */
+  readonly #heardMs = new Map<string, number>();
+  #groupRingSeq = 0;
+  #reportedAbsent = '';
+
+  /** Stores the ring's link status. Returns true if the state of a link or the rejected peers have changed. */
+  takeLinks({ links, refusedPeers, detectionSkewMs }: InputOf<'links'>): boolean {
+    const hasChanged =
+      JSON.stringify(refusedPeers) !== JSON.stringify(this.refusedPeers) ||
+      links.length !== this.links.length ||
+      links.some(({ state }, index) => state !== this.links[index]?.state);
+    this.links = links;
+    this.refusedPeers = refusedPeers;
+    this.detectionSkewMs = detectionSkewMs;
+    return hasChanged;
+  }
+
+  noteUnreadable(name: string, reason: string, effects: Effects): void {
+    this.unreadablePeers.set(name, reason);
+    effects.statusChanged = true;
+  }
+
+  get quorate(): boolean {
+    return this.membership?.quorum.quorate ?? false;
+  }
+
+  /** The ring's view of a node that is not in the group. */
+  #ringViewOf(name: string): AbsentNode {
+    const absent = this.membership?.absent.find((peer) => peer.name === name);
+    if (absent) return { name, state: absent.state, incarnation: absent.incarnation };
+    const member = this.membership?.configuration.members.find((peer) => peer.name === name);
+    return { name, state: member ? 'without-manager' : 'never-seen', incarnation: member?.incarnation ?? null };
+  }
+
+  /** The state of each node that is not in the group, from its reason for leaving the group or else from the ring. */
+  absent(
+    roster: readonly { readonly name: string; readonly id: number }[],
+    group: Pick<GroupConfiguration, 'members' | 'ring'>,
+    departures: ReadonlyMap<string, GroupLeaveReason>,
+  ): AbsentNode[] {
+    this.#groupRingSeq = group.ring.seq;
+    const missing = roster.filter((node) => !group.members.some((member) => member.node === node.id));
+    return missing.map(({ name }) => {
+      const ringView = this.#ringViewOf(name);
+      const reason = departures.get(name);
+      if (reason === undefined) return ringView;
+      const reported = LEFT_GROUP[reason];
+      // The node itself may have gone down or been fenced since its manager left the group.
+      const ringKnowsMore =
+        ringView.state !== 'never-seen' && (reported === 'without-manager' || ringView.state === 'fenced');
+      return ringKnowsMore ? ringView : { ...ringView, state: reported };
+    });
+  }
+
+  /** Records how long peers had been unreachable when they were lost. An entry is kept until the peer returns. */
+  noteSilence(silentMs: Readonly<Record<string, number>>, nowMs: number): void {
+    for (const [name, ms] of Object.entries(silentMs)) this.#heardMs.set(name, nowMs - ms);
+    const absent: readonly string[] = (this.membership?.absent ?? []).map((peer) => peer.name);
+    const kept = Object.entries(this.#silentMs).filter(([name]) => absent.includes(name));
+    this.#silentMs = { ...Object.fromEntries(kept), ...silentMs };
+  }
+
+  silence(): Record<string, number> {
+    return { ...this.#silentMs };
+  }
+
+  noteHeard(name: string, nowMs: number): void {
+    this.#heardMs.set(name, nowMs);
+  }
+
+  /** How long a lost node has been unreachable, or 0 if that is unknown. */
+  silentForMs(name: string, nowMs: number): number {
+    return Math.max(0, nowMs - (this.#heardMs.get(name) ?? nowMs));
+  }
+
+  /** Stores a ring view. Returns the quorum if it was gained or lost, and otherwise null. */
+  takeView(view: MembershipView): Observed['quorum'] {
+    const before = this.membership;
+    this.membership = view;
+    const { quorate, reason } = view.quorum;
+    return before !== null && before.quorum.quorate !== quorate ? { quorate, reason } : null;
+  }
+
+  /**
+   * Returns the absent nodes whose state in the ring is newer than their record. A report is not repeated within an
+   * epoch.
+   */
+  absentChanges(state: ClusterState, epoch: string, present: readonly string[]): Observed['absent'] {
+    // The view is outdated if its ring is older than the group's.
+    if ((this.membership?.configuration.ring.seq ?? 0) < this.#groupRingSeq) return [];
+    const changes = state.nodes.flatMap((node) => {
+      if (present.includes(node.name)) return [];
+      const ringView = this.#ringViewOf(node.name);
+      // `never-seen` adds no information: a restarted ring process also restarts the manager.
+      return ringView.state !== 'never-seen' && conditionAfter(node, ringView) !== node.condition ? [ringView] : [];
+    });
+    const reported = JSON.stringify([epoch, changes]);
+    if (reported === this.#reportedAbsent) return [];
+    this.#reportedAbsent = reported;
+    return changes;
+  }
+}

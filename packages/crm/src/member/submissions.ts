@@ -1,0 +1,413 @@
+/**
+ * Tracks the commands submitted to this member. A command that is certain to fail is refused immediately. Any other is
+ * tracked until its outcome is decided in the agreed order.
+ */
+
+import { primitiveOf } from '@nyx/config';
+import type { ClusterCommand, CommandAcceptance, CommandOutcome, HealthProblem } from '@nyx/contract';
+import { listed, t } from '@nyx/foundation';
+import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
+import type { Effects } from '../effects.ts';
+import { takeoverGap } from '../health/takeover.ts';
+import { acknowledgmentRefusal } from '../replicated/apply/commands/acknowledgments.ts';
+import { namedNodes } from '../replicated/apply/commands/changes.ts';
+import { locationsIn, withoutRetried } from '../replicated/apply/commands/locations.ts';
+import { decideMove, peerRestartRefusal } from '../replicated/apply/commands/requests.ts';
+import type { Consequence, ConsequenceOf, Environment, ResourceLocations } from '../replicated/apply/context.ts';
+import { commandLevel, featureLevelRefusal } from '../replicated/apply/feature-level.ts';
+import { primitivesNamed } from '../replicated/apply/names.ts';
+import { isMember } from '../replicated/machines/node-machine.ts';
+import { activityOf } from '../replicated/model/activity.ts';
+import { clusterModel } from '../replicated/model/cluster-model.ts';
+import { type EndedResources, endedResources } from '../replicated/model/ended-resources.ts';
+import { type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
+import { commitRefusal } from '../replicated/rules/denials.ts';
+import { isDurable } from '../replicated/rules/durability.ts';
+import {
+  type ConfiguredState,
+  findNode,
+  isNodeOnline,
+  onlineNames,
+  withCommitted,
+} from '../replicated/state/cluster-state.ts';
+import { selfFencingMs } from '../replicated/state/witness-terms.ts';
+import { messageOf } from '../reporting/catalog.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
+import type { Refusal } from '../reporting/refusals.ts';
+import { joinWithCommas } from '../reporting/template.ts';
+import { outcomeSince } from './outcome.ts';
+
+export interface SubmissionView extends Partition {
+  readonly epochMs: number;
+  readonly quorate: boolean;
+  /** An operator has forced the members to continue regardless of votes; see {@link Replica.isRecovered}. */
+  readonly isRecovered: boolean;
+  /** This member is in sync and online. */
+  readonly ready: boolean;
+  readonly reason: string;
+  readonly schedule: Environment['schedule'];
+  /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
+  readonly problems: () => readonly HealthProblem[];
+}
+
+type ConfiguredView = SubmissionView & ConfiguredState;
+
+type Answer = { readonly acceptance: CommandAcceptance } | { readonly refusal: Refusal };
+/** The number of recent commands for which the prior resource locations are kept. */
+const PRIOR_LOCATIONS_MAX = 200;
+const DEADLINE_TIMER = 'submissions/deadline/';
+/**
+ * How long a pending command may stay unanswered after a member is lost. A majority decides it well within this time. One
+ * of two nodes can decide nothing until its peer is fenced, which may never happen.
+ */
+const PARTITION_DEADLINE_MS = 5000;
+
+/**
+ * Returns why the node `self` refuses a command without sending it, or `null`. Conditions that depend on the agreed
+ * order are checked on delivery.
+ */
+export function refusalBeforeSending(view: SubmissionView, command: ClusterCommand, self: string): Refusal | null {
+  const { configuration } = view;
+  if (!view.ready || !configuration)
+    return { code: 'NYX_CLUSTER_NOT_READY', message: t`cannot accept commands yet: ${view.reason}` };
+  // An older member cannot decode an unknown command, so this check cannot wait until the command is delivered.
+  const tooNew = featureLevelRefusal(view.state, commandLevel(command));
+  if (tooNew) return tooNew;
+  // Quorum is local knowledge, so it is checked here. The partition's role is checked when the command is delivered.
+  if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') return commitRefusal(view);
+  const configured = { ...view, configuration };
+  if (command.type === 'standby' && !command.stopServices) {
+    const names = namedNodes(configuration, command.nodes);
+    if ('code' in names) return names;
+    return serviceStop(configured, names, (outcome) => t`${outcome} with ${listed(names)} in standby`);
+  }
+  if (command.type === 'leave' && !command.stopServices)
+    return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(configured, self);
+  if (command.type === 'acknowledge') return acknowledgmentRefusal(view.problems(), command.id);
+  if (command.type === 'move') return moveRefusal(configured, command.resource, command.node);
+  if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
+  return null;
+}
+
+/** Refuses a move that would stop the resource, miss the named node, or be reverted immediately. */
+function moveRefusal(view: ConfiguredView, resource: string, to: string | null): Refusal | null {
+  const { configuration, epochMs } = view;
+  const assumed = { ...view.state, transition: { ...view.state.transition } };
+  const outcome = decideMove(assumed, epochMs, configuration, resource, to);
+  if (!('code' in outcome)) outcome.then(assumed.lastSeq);
+  // Other refusals are reported when the command is delivered.
+  else if (!mayBeLeaving(view, resource, to)) return null;
+  const model = clusterModel({ ...view, state: assumed });
+  const plan = view.schedule(model);
+  const [placed] = primitivesNamed(configuration, resource);
+  const isPromotable = placed?.clone?.promotion != null;
+  const assignedNodesIn = ({ assignment }: Schedule): readonly string[] =>
+    assignment.resources
+      .filter((each) => primitiveOf(configuration, each.resource) === placed)
+      .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
+  const assignedNodes = assignedNodesIn(plan);
+  const code = 'NYX_CLUSTER_MOVE_REFUSED';
+  const remedy = t`To see why, run: nyxctl ${to === null ? `why ${resource}` : `why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
+  if (to === null && assignedNodes.length === 0)
+    return {
+      code,
+      message: isPromotable
+        ? t`cannot move ${resource}: no other node can promote it`
+        : t`cannot move ${resource}: no other node can run it`,
+      remedy,
+    };
+  if (to !== null && !assignedNodes.includes(to)) return { code, message: t`cannot move ${resource} to ${to}`, remedy };
+  const later = planAfterMove(view, model, plan);
+  const [elsewhere] = later === null ? [] : assignedNodesIn(later).filter((node) => !assignedNodes.includes(node));
+  if (elsewhere === undefined) return null;
+  return {
+    code,
+    message: t`${resource} would not stay on ${listed(assignedNodes)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
+    remedy: t`Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: nyxctl why ${resource} --scores`,
+  };
+}
+
+/** Whether the resource is on the node while work is in progress. A move there must not succeed if it is on its way out. */
+function mayBeLeaving(
+  { state, configuration, epochMs }: ConfiguredView,
+  resource: string,
+  node: string | null,
+): boolean {
+  const [placed] = primitivesNamed(configuration, resource);
+  if (!placed || node === null || state.settled || !isNodeOnline(state, node)) return false;
+  const activity = activityOf(state, configuration, epochMs).get(placed.primitive.id);
+  return (placed.clone?.promotion ? activity?.promotedOn : activity?.activeOn)?.includes(node) ?? false;
+}
+
+/**
+ * Predicts the plan that follows the move. Returns `null` if other work is in progress, or if the move includes a
+ * promotion, after which agents set different scores.
+ */
+function planAfterMove(view: ConfiguredView, model: ClusterModel, plan: Schedule): Schedule | null {
+  if (!view.state.settled || plan.graph.actions.some(({ kind }) => kind === 'promote')) return null;
+  const { constraints } = clusterModel(view);
+  return view.schedule({ ...applyPlan(model, plan).model, constraints });
+}
+
+/** Unlike a node in standby, a node that leaves also removes its vote. */
+function leaveRefusal(view: ConfiguredView, self: string): Refusal | null {
+  const refusal = serviceStop(view, [self], (outcome) => t`${outcome} without ${self}`);
+  const staying = view.state.nodes
+    .filter((node) => node.condition === 'online' && node.name !== self)
+    .map(({ name }) => name);
+  if (refusal || wouldHaveQuorum(view.configuration, { voters: staying })) return refusal;
+  return serviceStop({ ...view, quorate: false }, [self], (outcome) => t`${outcome} without the vote of ${self}`);
+}
+
+/** Computes the failover gap again: the gaps in the state lag, and omit nodes that are needed only for their vote. */
+function failoverTestRefusal(view: ConfiguredView, node: string): Refusal | null {
+  if (!isNodeOnline(view.state, node)) return null;
+  const model = clusterModel(view);
+  const gap = takeoverGap(view, model, view.schedule(model), node);
+  return (
+    gap && {
+      code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
+      message: t`the services would not be able to fail over from ${node}: ${renderPhrase(gap.why)}`,
+    }
+  );
+}
+
+/** Refuses to evacuate the nodes if a service would have no node left. `how` names the cause in the message. */
+function serviceStop(
+  view: ConfiguredView,
+  names: readonly string[],
+  under: (outcome: string) => string,
+): Refusal | null {
+  const { state, configuration, quorate } = view;
+  const attributes = { ...state.committed.attributes };
+  for (const name of names) attributes[name] = { standby: true };
+  const plan = view.schedule(clusterModel({ ...view, state: withCommitted(state, { attributes }) }));
+  const ended = describeStops(
+    endedResources(plan, quorate ? plan : withoutStarts(plan), new Set(onlineNames(state)), configuration),
+  );
+  if (ended.length === 0) return null;
+  return {
+    code: 'NYX_CLUSTER_SERVICE_STOPS',
+    message: under(joinWithCommas(ended)),
+  };
+}
+
+/**
+ * Without quorum, a plan still assigns a node to the resources that it stops or demotes, but cannot start them there.
+ */
+function withoutStarts(plan: Schedule): Schedule {
+  const has = (wanted: 'stop' | 'demote', id: string): boolean =>
+    plan.graph.actions.some(({ kind, resource }) => kind === wanted && resource === id);
+  const resources = plan.assignment.resources.map((each): typeof each => {
+    if (has('stop', each.resource)) return { ...each, nextNode: null, nextRole: 'Stopped' };
+    return has('demote', each.resource) ? { ...each, nextRole: 'Unpromoted' } : each;
+  });
+  return { ...plan, assignment: { ...plan.assignment, resources } };
+}
+
+const describeStops = ({ stopped, demoted }: EndedResources): readonly string[] => [
+  ...(stopped.length === 0 ? [] : [t`${stopped.join(', ')} would have no node to run on`]),
+  ...(demoted.length === 0 ? [] : [t`${demoted.join(', ')} would have no node to be promoted on`]),
+];
+
+/** A request whose effect or cancellation is not yet on every disk. */
+interface Unwritten {
+  /** The answer if enough disks have it. Otherwise the answer is `answerWithoutDisks`. */
+  readonly answer: Answer | { readonly writeId: string };
+  readonly answerWithoutDisks: Refusal;
+  /** A revision of the state that includes the effect. */
+  readonly revision: number;
+  /**
+   * The primary partition has changed since. A disk counts only if it also has the new partition record; otherwise a
+   * replica without the effect could still win.
+   */
+  readonly needsRecord: boolean;
+  awaited: readonly string[];
+  readonly durableOn: Set<string>;
+}
+
+/** Answers a command or an agent's ticket write, with `refusal` if there is one and otherwise as decided. */
+function reply(commandId: string, { answer }: Unwritten, refusal: Refusal | null, effects: Effects): void {
+  if ('writeId' in answer) effects.attributesWritten.push({ writeId: answer.writeId, refusal });
+  else effects.replies.push(refusal === null ? { commandId, ...answer } : { commandId, refusal });
+}
+
+/** A command that changed nothing has no event of its own, so it can share `seq` with another command. */
+const keyOf = (seq: number, isUnchanged = false): string => `${seq} ${isUnchanged}`;
+
+export class Submissions {
+  readonly #open = new Set<string>();
+  readonly #unwritten = new Map<string, Unwritten>();
+  readonly #priorLocations = new Map<string, ResourceLocations>();
+  /** The commands whose deadline timer is running. */
+  readonly #deadlines = new Set<string>();
+
+  begin(commandId: string): void {
+    this.#open.add(commandId);
+  }
+
+  /** Answers a command that was not sent. */
+  refuse(commandId: string, refusal: Refusal, effects: Effects): void {
+    if (this.#open.delete(commandId)) effects.replies.push({ commandId, refusal });
+  }
+
+  /** Handles the consequences of commands in the agreed order, including commands submitted to other members. */
+  take(consequence: Consequence, view: SubmissionView, effects: Effects): void {
+    switch (consequence.type) {
+      case 'refused':
+        return this.#answer(consequence, { refusal: consequence.refusal }, view, effects);
+      case 'written': {
+        const { commandId, node, isDurable } = consequence;
+        const request = this.#unwritten.get(commandId);
+        if (request && !request.needsRecord) this.#noteWritten(request, node, isDurable);
+        return;
+      }
+      case 'component-changed':
+        for (const [commandId, request] of this.#unwritten) this.#awaitDisks(commandId, request, view, true);
+        return;
+      case 'ticket-written': {
+        const { writeId, commandId } = consequence;
+        const answerWithoutDisks = effectNotDurable({ summary: t`the ticket change` });
+        if (commandId === null) effects.attributesWritten.push({ writeId, refusal: ticketNotDurable() });
+        else this.#awaitDisks(commandId, { answer: { writeId }, answerWithoutDisks }, view);
+        return;
+      }
+      case 'state-written':
+        for (const request of this.#unwritten.values()) {
+          if (request.revision <= consequence.revision)
+            this.#noteWritten(request, consequence.node, consequence.isDurable);
+        }
+        return;
+      case 'accepted': {
+        const { acceptance: accepted, priorLocations } = consequence;
+        if (priorLocations)
+          this.#remember(keyOf(accepted.seq, accepted.isUnchanged), withoutRetried(priorLocations, view.state));
+        const acceptance = { ...accepted, summary: messageOf(accepted.summary) };
+        return this.#answer(consequence, { acceptance }, view, effects);
+      }
+      default:
+        return;
+    }
+  }
+
+  #answer(decision: ConsequenceOf<'accepted' | 'refused'>, answer: Answer, view: SubmissionView, effects: Effects) {
+    const { commandId } = decision;
+    if (!this.#open.delete(commandId)) return;
+    const answerWithoutDisks =
+      'refusal' in answer ? cancellationNotDurable(answer.refusal) : effectNotDurable(answer.acceptance);
+    if (decision.answer === 'now') effects.replies.push({ commandId, ...answer });
+    else this.#awaitDisks(commandId, { answer, answerWithoutDisks }, view);
+  }
+
+  #awaitDisks(
+    commandId: string,
+    answers: Pick<Unwritten, 'answer' | 'answerWithoutDisks'>,
+    { state }: SubmissionView,
+    needsRecord = false,
+  ): void {
+    // Members that are catching up are included: they write the command's effect to disk before they are online.
+    const awaited = state.nodes.filter(isMember).map((node) => node.name);
+    this.#unwritten.set(commandId, {
+      ...answers,
+      revision: state.revision,
+      needsRecord,
+      awaited,
+      durableOn: new Set(),
+    });
+  }
+
+  #noteWritten(request: Unwritten, node: string, isDurable: boolean): void {
+    request.awaited = request.awaited.filter((name) => name !== node);
+    if (isDurable) request.durableOn.add(node);
+  }
+
+  /**
+   * Answers the requests for which no present member's write is pending. Call this only in the primary partition: in
+   * any other, a replica without the effect could still win.
+   */
+  review(view: SubmissionView, effects: Effects): void {
+    for (const [commandId, request] of this.#unwritten) {
+      request.awaited = request.awaited.filter((name) => isMember(findNode(view.state, name)));
+      if (request.awaited.length > 0) continue;
+      this.#unwritten.delete(commandId);
+      const isKept = isDurable(view.configuration, view.isRecovered, { disks: [...request.durableOn] });
+      reply(commandId, request, isKept ? null : request.answerWithoutDisks, effects);
+    }
+  }
+
+  /**
+   * Answers pending commands with "outcome unknown", because this member's state was replaced or it left the primary
+   * partition. `cause` is the command that led to this, which is answered later.
+   */
+  abandon(cause: string | null, effects: Effects): void {
+    for (const commandId of [...this.#open]) {
+      if (commandId === cause) continue;
+      effects.replies.push({ commandId, refusal: outcomeUnknown() });
+      this.#open.delete(commandId);
+    }
+    for (const [commandId, request] of this.#unwritten)
+      if (commandId !== cause) reply(commandId, request, outcomeUnknown(), effects);
+    this.#unwritten.clear();
+  }
+
+  /** Starts the deadline of every pending command. Further losses do not extend a deadline. */
+  noteMemberLost(effects: Effects): void {
+    for (const commandId of [...this.#open, ...this.#unwritten.keys()]) {
+      if (this.#deadlines.has(commandId)) continue;
+      this.#deadlines.add(commandId);
+      effects.timers.push({ type: 'arm', id: DEADLINE_TIMER + commandId, delayMs: PARTITION_DEADLINE_MS });
+    }
+  }
+
+  /** Answers a command whose deadline has passed. The command may still take effect. */
+  takeTimer(id: string, effects: Effects): void {
+    if (!id.startsWith(DEADLINE_TIMER)) return;
+    const commandId = id.slice(DEADLINE_TIMER.length);
+    const request = this.#unwritten.get(commandId);
+    if (request) reply(commandId, request, outcomeUnknown(), effects);
+    else if (this.#open.has(commandId)) effects.replies.push({ commandId, refusal: outcomeUnknown() });
+    for (const pending of [this.#deadlines, this.#open, this.#unwritten]) pending.delete(commandId);
+  }
+
+  #remember(key: string, priorLocations: ResourceLocations): void {
+    this.#priorLocations.set(key, priorLocations);
+    const oldest = this.#priorLocations.keys().next().value;
+    if (this.#priorLocations.size > PRIOR_LOCATIONS_MAX && oldest !== undefined) this.#priorLocations.delete(oldest);
+  }
+
+  /** The outcome of the command whose event log entry is `seq`. */
+  outcomeOf(seq: number, { state, configuration, epochMs }: SubmissionView, isUnchanged = false): CommandOutcome {
+    const since = state.journal.findLast((entry) => entry.kind === 'settled');
+    // The DC has nothing to do while a watchdog counts down, but the requested fencing is not over.
+    const awaitsReset = state.nodes.some(
+      ({ name, fenceRequests }) =>
+        fenceRequests.some((each) => each.seq === seq) && selfFencingMs(state, name) !== null,
+    );
+    const settled = state.settled && !awaitsReset && (isUnchanged || (since !== undefined && since.seq > seq));
+    const priorLocations = this.#priorLocations.get(keyOf(seq, isUnchanged));
+    if (!configuration || !priorLocations) return { settled, moved: [], restarted: [], blocked: [] };
+    const outcome = outcomeSince(seq, priorLocations, state, locationsIn(state, configuration, epochMs));
+    return { settled, ...outcome, blocked: settled ? outcome.blocked : [] };
+  }
+}
+
+const outcomeUnknown = (): Refusal => ({
+  code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
+  message: t`the cluster membership changed while the command was in progress, so its outcome is unknown`,
+});
+
+/** The ticket change still applies in this partition, where it may stop resources that run without quorum. */
+const ticketNotDurable = (): Refusal => ({
+  code: 'NYX_CLUSTER_NOT_DURABLE',
+  message: t`the ticket was changed only in this partition, which cannot change the cluster; the change is lost if the other nodes continue without this partition`,
+});
+
+const effectNotDurable = ({ summary }: Pick<CommandAcceptance, 'summary'>): Refusal => ({
+  code: 'NYX_CLUSTER_NOT_DURABLE',
+  message: t`the command took effect (${summary}), but too few nodes could write it to disk; it is lost if the nodes lose power now`,
+});
+
+const cancellationNotDurable = ({ message }: Refusal): Refusal => ({
+  code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
+  message: t`${message}. The change was canceled, but too few nodes could write the cancellation to disk; the change may still take effect if the nodes lose power now`,
+});

@@ -1,0 +1,79 @@
+/**
+ * Handles the messages of this member that are invalid or too large for the ring, so that it does not wait for them.
+ *
+ * A dispatch is split until its parts can be sent, so one bad operation does not hold up the others. A command or an
+ * attribute write is refused. After any other message, the DC decides again, and every member shows a warning.
+ */
+
+import type { Warning } from '@nyx/contract';
+import { t } from '@nyx/foundation';
+import type { Controller } from '../dc/cycle.ts';
+import type { Effects, InputOf } from '../effects.ts';
+import type { Dispatch, MessageBody, MessageOf } from '../replicated/messages/messages.ts';
+import { warning } from '../reporting/warning.ts';
+import type { Submissions } from './submissions.ts';
+
+const CODE = 'NYX_CLUSTER_MESSAGE_UNSENT';
+const RETRY_TIMER = 'unsent/retry';
+/** The next plan probably leads to the same message, so it must not follow at once. */
+const RETRY_MS = 1000;
+const WARNING_TIMER = 'unsent/warning';
+const WARNING_MS = 60_000;
+
+/** Returns two dispatches that together have the effect of `dispatch`, or `null` if it cannot be divided. */
+function halvesOf(dispatch: Dispatch): readonly Dispatch[] | null {
+  const { operations, announce } = dispatch;
+  if (operations.length < (announce === null ? 2 : 1)) return null;
+  const middle = Math.floor(operations.length / 2);
+  const nothingElse = { announce: null, because: null, cancels: [], clearFailCounts: [], reprobes: [], shutdowns: [] };
+  return [
+    { ...dispatch, operations: operations.slice(0, middle) },
+    { ...dispatch, ...nothingElse, operations: operations.slice(middle) },
+  ];
+}
+
+export class UnsentMessages {
+  warnings: readonly Warning[] = [];
+  readonly #controller: Controller;
+  readonly #submissions: Submissions;
+  #paused: MessageBody[] = [];
+
+  constructor(controller: Controller, submissions: Submissions) {
+    this.#controller = controller;
+    this.#submissions = submissions;
+  }
+
+  take({ body, reason }: InputOf<'unsent'>, effects: Effects): void {
+    const halves = body.type === 'dispatch' ? halvesOf(body) : null;
+    if (halves) return this.#controller.sendInParts(halves, effects);
+    const refusal = { code: CODE, message: t`the request cannot be sent to the other nodes (${reason})` } as const;
+    if (body.type === 'command') return this.#submissions.refuse(body.commandId, refusal, effects);
+    if (body.type === 'attributes' && body.writeId !== null) {
+      effects.attributesWritten.push({ writeId: body.writeId, refusal });
+      return;
+    }
+    if (this.warnings.length === 0) effects.bugs.push(reason);
+    if (this.#paused.push(body) > 1) return;
+    effects.send.push({ type: 'unsent', reason });
+    effects.timers.push({ type: 'arm', id: RETRY_TIMER, delayMs: RETRY_MS });
+  }
+
+  /** Handles the report of the member `node`, which may be this one. */
+  takeReport(node: string, { reason }: MessageOf<'unsent'>, effects: Effects): void {
+    this.warnings = [warning(CODE, t`${node} could not send a message to the other nodes (${reason})`)];
+    effects.statusChanged = true;
+    effects.timers.push({ type: 'arm', id: WARNING_TIMER, delayMs: WARNING_MS });
+  }
+
+  takeTimer(id: string, effects: Effects): void {
+    if (id === RETRY_TIMER) for (const body of this.#paused.splice(0)) this.#controller.noteUnsent(body, effects);
+    if (id !== WARNING_TIMER) return;
+    this.warnings = [];
+    effects.statusChanged = true;
+  }
+
+  /** In a new epoch, the DC waits for no earlier message. */
+  noteEpoch(): void {
+    this.#paused = [];
+  }
+}

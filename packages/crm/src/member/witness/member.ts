@@ -1,0 +1,82 @@
+/** This node, as the witness procedures see it, and the steps that they share. */
+import type { WitnessLocation } from '@nyx/config';
+import type { PowerStatusHandler } from '../../dc/fencing/power-status-handler.ts';
+import type { Effects } from '../../effects.ts';
+import type { Replica } from '../../replicated/replica.ts';
+import type { ClusterState, NodeRecord } from '../../replicated/state/cluster-state.ts';
+import { fenceRaceWeights } from '../../replicated/state/instance-queries.ts';
+import type { WitnessHealth, WitnessMessage } from '../../replicated/state/witness-terms.ts';
+import type { Phrase } from '../../reporting/phrases.ts';
+import type { WitnessAnswer } from '../../witness-work.ts';
+import type { Steps } from './procedure.ts';
+import { type Reading, readRecord, recordKey, recordText } from './record.ts';
+
+export interface MemberParts {
+  readonly self: { readonly name: string; readonly boot: string };
+  /** Unique to this run of the manager. */
+  readonly startId: string;
+  readonly replica: Replica;
+  readonly power: PowerStatusHandler;
+  readonly hasNetworkFailure: () => boolean;
+  /** The current step of the core. A procedure spans many steps, so it must not keep the result. */
+  readonly step: () => { readonly nowMs: number; readonly epochMs: number; readonly effects: Effects };
+}
+
+export interface Member extends MemberParts {
+  readonly nextId: () => number;
+  health: WitnessHealth | null;
+  /** Why this node, having lost its peer, cannot continue. `null` while it may still win in time. */
+  defeat: Phrase | null;
+  /** When this node began to wait for its peer's watchdog. It outlasts epochs, which a flapping link keeps ending. */
+  waitingSinceMs: number | null;
+}
+
+export const uniqueId = ({ self, startId, nextId }: Member): string => `${self.name}-${startId}-${nextId()}`;
+
+export function peerOf({ self, replica }: Member): NodeRecord | undefined {
+  const name = replica.configuration?.nodes.find((node) => node.name !== self.name)?.name;
+  return replica.state.nodes.find((node) => node.name === name);
+}
+
+/** The node with the most services. A tie goes to `preferred`, or else to the lowest ID. */
+export function busiestNode(state: ClusterState, preferred: string | null = null): string | null {
+  const held = fenceRaceWeights(state);
+  const rank = ({ name }: NodeRecord): number => 2 * (held.get(name) ?? 0) + Number(name === preferred);
+  return state.nodes.toSorted((left, right) => rank(right) - rank(left))[0]?.name ?? null;
+}
+
+export function sendStep(member: Member, step: WitnessMessage['step']): void {
+  member.step().effects.send.push({ type: 'witness', epoch: member.replica.epoch, step });
+}
+
+/** Records a failed request in the node's health. Returns whether it failed. */
+export function hasFailed(member: Member, location: WitnessLocation, answer: WitnessAnswer): boolean {
+  if (answer.kind === 'failed') member.health = { location, problem: answer.reason };
+  return answer.kind === 'failed';
+}
+
+/** Reads the record, with one retry. Returns `null`, and records the reason, unless the record may be replaced. */
+export function* read(member: Member, location: WitnessLocation): Steps<Reading | null> {
+  const request = { kind: 'read', location, key: recordKey(member.replica.state) } as const;
+  let answer = yield request;
+  if (answer.kind === 'failed') answer = yield request;
+  if (hasFailed(member, location, answer) || answer.kind !== 'record') return null;
+  const reading = readRecord(member.replica.state, answer.stored);
+  if (reading.isForeign) member.health = { location, problem: reading.problem };
+  return reading.isForeign ? null : reading;
+}
+
+/** Replaces the record that was read with one that names `members`. Returns the message that announces a success. */
+export function* swap(
+  member: Member,
+  location: WitnessLocation,
+  { version, nextGeneration: generation }: Reading,
+  members: string[],
+): Steps<WitnessMessage['step'] | null> {
+  const { state } = member.replica;
+  const text = recordText(state, { generation, members, nonce: uniqueId(member) });
+  const answer = yield { kind: 'swap', location, key: recordKey(state), version, text };
+  if (hasFailed(member, location, answer) || answer.kind !== 'done') return null;
+  member.health = { location, problem: null };
+  return { kind: 'written', generation, members };
+}

@@ -1,0 +1,40 @@
+/** Applies the acknowledgments of problems (decision 0078). */
+
+import type { ClusterCommand, HealthProblem, Requester } from '@nyx/contract';
+import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
+import { isoTime, writeEntry } from '../../state/journal.ts';
+import type { ApplyContext, RequestOutcome } from '../context.ts';
+
+/** Checked before the command is sent, because the verdict also depends on what only the sender knows. */
+export function acknowledgmentRefusal(problems: readonly HealthProblem[], id: string): Refusal | null {
+  const problem = problems.find((each) => each.id === id);
+  return problem?.acknowledgeable ? null : refusalFor(problem ? 'not-acknowledgeable' : 'unknown-problem', { id });
+}
+
+export function decideAcknowledgment(
+  { state, writer }: ApplyContext,
+  command: Extract<ClusterCommand, { type: 'acknowledge' | 'unacknowledge' }>,
+  { by, reason }: Requester,
+): RequestOutcome {
+  const { id } = command;
+  const known = state.alerting.acknowledgments;
+  const isAdded = command.type === 'acknowledge';
+  if (isAdded && reason.trim() === '') return refusalFor('reason-missing', { id });
+  const summary = isAdded ? command.summary : (known.find((each) => each.id === id)?.summary ?? '');
+  const added = isAdded ? [{ id, summary, by, reason, at: isoTime(writer.epochMs), seq: state.lastSeq }] : [];
+  return {
+    summary: { code: isAdded ? 'problem-acknowledged' : 'acknowledgment-withdrawn', parameters: { id, summary } },
+    durable: true,
+    then() {
+      state.alerting.acknowledgments = [...known.filter((each) => each.id !== id), ...added];
+    },
+  };
+}
+
+/** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */
+export function endAcknowledgments({ state, writer }: ApplyContext, ids: readonly string[]): void {
+  const known = state.alerting.acknowledgments;
+  for (const { id, summary } of known)
+    if (ids.includes(id)) writeEntry(state, writer, { code: 'acknowledgment-ended', parameters: { id, summary } });
+  state.alerting.acknowledgments = known.filter(({ id }) => !ids.includes(id));
+}

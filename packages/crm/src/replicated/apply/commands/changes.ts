@@ -1,0 +1,415 @@
+/**
+ * Applies changes to the versioned state: the configuration document, node attributes, overrides, users and grants.
+ *
+ * A change is proposed in agreed order, and is committed once every present member has reported that it is on disk. So
+ * a single crash cannot undo an acknowledged change. If a member cannot write the change, the change fails with that
+ * member's error.
+ */
+
+import { type ClusterConfiguration, changedNodeIds, keepsLinks, localDifferences } from '@nyx/config';
+import type { Requester } from '@nyx/contract';
+import { attributed, type CommandSummary } from '../../../reporting/command-events.ts';
+import { phraseText } from '../../../reporting/phrases.ts';
+import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
+import { votersOf } from '../../agreement/primary-component.ts';
+import { isMember } from '../../machines/node-machine.ts';
+import type { MessageOf, Summary } from '../../messages/messages.ts';
+import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
+import { may, wouldHaveQuorum } from '../../rules/authority.ts';
+import { commitRefusal } from '../../rules/denials.ts';
+import { type AttributesByNode, type ClusterState, type Proposal, withCommitted } from '../../state/cluster-state.ts';
+import { mayRunAt, mayRunOn } from '../../state/instance-queries.ts';
+import { isoTime, writeTrigger } from '../../state/journal.ts';
+import { commitVersion } from '../../state/lineage.ts';
+import { effectiveOverrides, hasClusterMaintenance, mayTakeOver, unmanagedBy } from '../../state/overrides.ts';
+import { usesWitness } from '../../state/witness-terms.ts';
+import { type ApplyContext, type Environment, refuseCommand } from '../context.ts';
+import { featureLevelRefusal } from '../feature-level.ts';
+import { applyToInstances, numberRefusal, removedFrom } from '../instances/configuration-changes.ts';
+import { unknownNode } from '../names.ts';
+import { configureArbitration } from '../nodes/arbitration.ts';
+import { lastNodeRefusal } from './last-node.ts';
+import { noteStoredVersion, trimLineage } from './lineage-retention.ts';
+import { locationsBeforeCommand } from './locations.ts';
+import { dropUnconfiguredAttributes, updateDeviceRecords, updateNodeRecords } from './obsolete-records.ts';
+import { configuredOverrides, isOverrideCommand, lostClaimRefusal, overridesAfter } from './overrides.ts';
+import { accessAfter, accessAfterConfiguration, isAccessCommand } from './users.ts';
+
+type CommandMessage = MessageOf<'command'>;
+
+/** Returns the nodes that a `standby` or `unstandby` command names, or a refusal if one of them does not exist. */
+export function namedNodes(
+  configuration: ClusterConfiguration,
+  nodes: readonly string[] | 'all',
+): readonly string[] | Refusal {
+  const known = configuration.nodes.map((node) => node.name as string);
+  if (nodes === 'all') return known;
+  const unknown = nodes.find((name) => !known.includes(name));
+  if (unknown === undefined) return nodes;
+  return unknownNode(unknown, known);
+}
+
+/** Applies a command that changes the versioned state. */
+export function applyChange(context: ApplyContext, message: CommandMessage): void {
+  const { configuration } = context;
+  const refuse = (refusal: Refusal): void => refuseCommand(context, message.commandId, refusal);
+  if (!configuration) return refuse(NOT_BOOTSTRAPPED);
+  const refusal = commitRefusal(context);
+  if (refusal && !may(context, 'fence')) return refuse(refusal);
+  const draft = draftOf(context, configuration, message);
+  if (refusal && !endsMaintenance(context, configuration, draft)) return refuse(refusal);
+  if ('code' in draft) return refuse(draft);
+  const { commandId, requester } = message;
+  propose(context, { ...draft, commandId, requester, fencesFirst: refusal !== null });
+  if (refusal) announceFencing(context, draft, requester);
+}
+
+/**
+ * Whether the change ends a state in which Nyx manages no resources, such as cluster-wide maintenance. Fencing is
+ * suspended in that state, so rejecting the change because of an unfenced peer would deadlock. Instead the change is
+ * proposed, the peer is fenced, and then the change is committed.
+ */
+function endsMaintenance(
+  { state, environment }: ApplyContext,
+  configuration: ClusterConfiguration,
+  draft: Draft | Refusal,
+): boolean {
+  if ('code' in draft || mayTakeOver(state, configuration)) return false;
+  const reading = environment.readDocument(draft.document, phraseText('proposed-document'));
+  return reading.ok && mayTakeOver(withCommitted(state, { overrides: draft.overrides }), reading.configuration);
+}
+
+function announceFencing({ state, writer }: ApplyContext, { summary }: Draft, requester: Requester): void {
+  const node = state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null;
+  const parameters = { node, change: summary, requester };
+  writeTrigger(state, writer, { code: 'change-awaits-fencing', parameters, node, data: { ...requester } });
+}
+
+export const NOT_BOOTSTRAPPED: Refusal = refusalFor('cluster-not-created', {});
+
+type Draft = Pick<
+  Proposal,
+  'kind' | 'summary' | 'origin' | 'document' | 'documentDigest' | 'attributes' | 'overrides' | 'users' | 'grants'
+>;
+
+function draftOf(
+  context: ApplyContext,
+  configuration: ClusterConfiguration,
+  { command, requester }: CommandMessage,
+): Draft | Refusal {
+  const { state, environment } = context;
+  const basis = state.proposals.at(-1) ?? state.committed;
+  if (command.type === 'configure') {
+    // A client that missed the reply sends the same document again. That cannot undo another change.
+    const outdated = command.document === basis.document ? null : outdatedBaseRefusal(state, command.base);
+    if (outdated) return outdated;
+    const reading = environment.readDocument(command.document, command.origin);
+    if (!reading.ok) return reading.refusal;
+    const after = reading.configuration;
+    const refusal =
+      featureLevelRefusal(state, reading.featureLevel) ??
+      nodeIdRefusal(configuration, after) ??
+      membersRefusal(context, after) ??
+      lostClaimRefusal(after, basis.overrides) ??
+      removalRefusal(state, configuration, after) ??
+      numberRefusal(state, after);
+    if (refusal) return refusal;
+    const attributes: AttributesByNode = {};
+    for (const node of after.nodes) attributes[node.name] = basis.attributes[node.name] ?? { standby: false };
+    const summary = configurationSummary(configuration, after, command.origin);
+    const { document, digest: documentDigest } = reading;
+    const overrides = configuredOverrides(after, basis.overrides);
+    const access = accessAfterConfiguration(state, Object.keys(attributes), environment.digest);
+    const { origin } = command;
+    return { kind: 'configuration', summary, origin, document, documentDigest, attributes, overrides, ...access };
+  }
+  const { document, documentDigest, overrides } = basis;
+  const same = { kind: 'attributes', origin: null, document, documentDigest } as const;
+  if (isOverrideCommand(command)) {
+    const request = { ...requester, at: isoTime(context.writer.epochMs) };
+    const held = overridesAfter(configuration, withCommitted(state, { overrides }), command, request);
+    return 'code' in held ? held : { ...same, ...held, attributes: basis.attributes };
+  }
+  if (isAccessCommand(command)) {
+    const changed = accessAfter(state, command);
+    return 'code' in changed ? changed : { ...same, ...changed, attributes: basis.attributes, overrides };
+  }
+  if (command.type !== 'standby' && command.type !== 'unstandby') return NOT_BOOTSTRAPPED;
+  const names = namedNodes(configuration, command.nodes);
+  if ('code' in names) return names;
+  const standby = command.type === 'standby';
+  if (standby && !command.stopServices) {
+    const last = lastNodeRefusal(context, configuration, names, 'standby');
+    if (last) return last;
+  }
+  const attributes: AttributesByNode = { ...basis.attributes };
+  for (const name of names) attributes[name] = { standby };
+  // Unmanaged resources stay on a node in standby, because Nyx does not stop them.
+  const unmanaged = () =>
+    primitivesActiveOn(activityOf(state, configuration, context.writer.epochMs), names, 'unmanaged');
+  const summary: CommandSummary = standby
+    ? { code: 'standby-started', parameters: { nodes: names, unmanaged: unmanaged() } }
+    : { code: 'standby-ended', parameters: { nodes: names } };
+  return { ...same, summary, attributes, overrides };
+}
+
+/** Refuses a document that is based on version `base` if it would undo later changes. Otherwise returns `null`. */
+function outdatedBaseRefusal(
+  { committed: { documentRevision }, proposals }: ClusterState,
+  base: number | undefined,
+): Refusal | null {
+  if (base === undefined) return null;
+  if (proposals.some(({ origin }) => origin !== null)) return refusalFor('change-in-progress', {});
+  if (documentRevision === null || documentRevision.version <= base) return null;
+  const { version, by, reason } = documentRevision;
+  return refusalFor('change-overtaken', { base, version, by, reason });
+}
+
+/** Refuses a new ID for an existing node: the rings would reject that node while it runs, and then fence it. */
+function nodeIdRefusal(before: ClusterConfiguration, after: ClusterConfiguration): Refusal | null {
+  const [changed] = changedNodeIds(before, after);
+  return changed ? refusalFor('node-id-changed', changed) : null;
+}
+
+/**
+ * Refuses an unsafe change to the node list, or returns `null`. A node can be removed only if it is absent and runs no
+ * resources. The members, which have a quorum of the old list, must also have a quorum of the new list.
+ */
+function membersRefusal({ state, members }: ApplyContext, after: ClusterConfiguration): Refusal | null {
+  const names = after.nodes.map((node) => node.name as string);
+  for (const node of state.nodes) {
+    if (names.includes(node.name) || node.condition === 'never-seen' || node.condition === 'fenced') continue;
+    const running = mayRunOn(state, node.name);
+    if (node.condition === 'left' && running.length === 0) continue;
+    return refusalFor('node-in-use', { node: node.name, mayRun: running });
+  }
+  if (usesWitness(state) && members.length > 1 && !after.quorum.twoNode) return refusalFor('witness-in-use', {});
+  const present = members.filter((name) => names.includes(name));
+  if (wouldHaveQuorum(after, { voters: present })) return null;
+  return refusalFor('no-majority-after-change', { present });
+}
+
+/**
+ * Refuses to remove an unmanaged resource that may be running, or returns `null`. Nyx stops removed resources, but must
+ * never stop an unmanaged one.
+ */
+function removalRefusal(
+  state: ClusterState,
+  before: ClusterConfiguration,
+  after: ClusterConfiguration,
+): Refusal | null {
+  // Cluster-wide maintenance is temporary. Resources that are removed during it are stopped when it ends.
+  const overrides = effectiveOverrides(state, before);
+  if (!before.defaults.isManaged || hasClusterMaintenance(overrides)) return null;
+  for (const placed of removedFrom(before, after)) {
+    const { primitive } = placed;
+    if (unmanagedBy(state, before, placed, null) === null) continue;
+    const node = state.nodes.find(({ name }) => mayRunAt(state, primitive.id, name));
+    if (!node) continue;
+    return refusalFor('unmanaged-resource-in-use', { resource: primitive.id, node: node.name });
+  }
+  return null;
+}
+
+/** Summarizes a configuration change, including the steps for settings that each node reads from its own file. */
+function configurationSummary(
+  before: ClusterConfiguration,
+  after: ClusterConfiguration,
+  origin: string,
+): CommandSummary {
+  const { restart, allAtOnce, ring } = localDifferences(before, after);
+  if (restart.length > 0) {
+    const code =
+      allAtOnce.length === 0 && !ring ? 'configuration-needs-rolling-restart' : 'configuration-needs-full-restart';
+    return { code, parameters: { origin, settings: restart } };
+  }
+  return {
+    code: keepsLinks(before, after) ? 'configuration-changed' : 'configuration-needs-reload',
+    parameters: { origin },
+  };
+}
+
+/** Applies the bootstrap message: proposes the sender's file as version 1, unless another bootstrap came first. */
+export function applyBootstrap(context: ApplyContext, message: MessageOf<'bootstrap'>): void {
+  const { state } = context;
+  if (state.committed.version !== null || state.proposals.some((proposal) => proposal.kind === 'bootstrap')) return;
+  const reading = context.environment.readDocument(message.document, phraseText('initial-document'));
+  if (!reading.ok || featureLevelRefusal(state, reading.featureLevel) !== null) return;
+  const attributes: AttributesByNode = {};
+  for (const node of reading.configuration.nodes) attributes[node.name] = { standby: false };
+  propose(context, {
+    kind: 'bootstrap',
+    summary: { code: 'cluster-created', parameters: { node: context.sender } },
+    commandId: message.commandId,
+    requester: { by: context.sender, reason: phraseText('cluster-creation') },
+    origin: phraseText('initial-document'),
+    document: message.document,
+    documentDigest: message.documentDigest,
+    attributes,
+    overrides: [],
+    fencesFirst: false,
+  });
+}
+
+function propose(
+  context: ApplyContext,
+  draft: Draft & Pick<Proposal, 'commandId' | 'requester' | 'fencesFirst'>,
+): void {
+  const proposal: Proposal = {
+    ...draft,
+    author: context.sender,
+    at: isoTime(context.writer.epochMs),
+    ring: context.ring,
+    revision: context.state.revision,
+    durableOn: [],
+  };
+  context.state.proposals.push(proposal);
+  context.consequences.push({ type: 'write', commandId: proposal.commandId });
+}
+
+/** The voters of each proposed configuration in which a primary partition needs a majority too. */
+export function proposedVoters(
+  { proposals }: ClusterState,
+  current: ClusterConfiguration,
+  environment: Environment,
+): Summary['proposedNodes'] {
+  return proposals.flatMap(({ document }) => {
+    const reading = environment.readDocument(document, phraseText('proposed-document'));
+    // Between two `two-node` configurations, fencing decides which node continues.
+    if (!reading.ok || (current.quorum.twoNode && reading.configuration.quorum.twoNode)) return [];
+    return [votersOf(reading.configuration)];
+  });
+}
+
+export function applyDurable(context: ApplyContext, message: MessageOf<'durable'>): void {
+  const proposal = context.state.proposals.find((candidate) => candidate.commandId === message.commandId);
+  if (!proposal) return noteWritten(context, message.commandId, true);
+  if (proposal.durableOn.includes(context.sender)) return;
+  proposal.durableOn.push(context.sender);
+  decideProposals(context);
+}
+
+/** A request takes effect on delivery, so a member that cannot write it cannot reject it (decision 0025). */
+const noteWritten = (context: ApplyContext, commandId: string, isDurable: boolean): void => {
+  context.consequences.push({ type: 'written', commandId, node: context.sender, isDurable });
+};
+
+export function applyNotDurable(context: ApplyContext, message: MessageOf<'not-durable'>): void {
+  const { state } = context;
+  const proposal = state.proposals.find((candidate) => candidate.commandId === message.commandId);
+  if (!proposal) return noteWritten(context, message.commandId, false);
+  abandonProposal(context, proposal, notDurable(context, message.reason));
+}
+
+const notDurable = ({ sender }: ApplyContext, reason: string): Refusal =>
+  refusalFor('change-not-written', { node: sender, reason });
+
+export function applySecretUnreadable(context: ApplyContext, message: MessageOf<'secret-unreadable'>): void {
+  const proposal = context.state.proposals.find((candidate) => candidate.commandId === message.commandId);
+  if (proposal)
+    abandonProposal(context, proposal, refusalFor('secret-unreadable', { ...message, node: context.sender }));
+}
+
+/**
+ * Abandons a proposal and all later ones, which build on it. Some disks may already have them, so the refusal is sent
+ * only after the members have written the state without them.
+ */
+function abandonProposal(context: ApplyContext, proposal: Proposal, refusal: Refusal): void {
+  const { proposals } = context.state;
+  for (const { commandId } of proposals.splice(proposals.indexOf(proposal))) {
+    context.consequences.push({ type: 'refused', commandId, refusal, answer: 'written' }, { type: 'write', commandId });
+  }
+}
+
+/**
+ * Records that the sender has written the state at `revision`, including all proposals up to then. If the write failed,
+ * the pending proposals are abandoned, but the sender remains a member.
+ */
+export function noteStateWritten(context: ApplyContext, revision: number, diskError: string | null): void {
+  const { sender: node, state } = context;
+  const [first] = state.proposals;
+  if (diskError !== null && first) abandonProposal(context, first, notDurable(context, diskError));
+  if (diskError === null) noteStoredVersion(state, [node]);
+  for (const proposal of state.proposals) {
+    if (proposal.revision <= revision && !proposal.durableOn.includes(node)) proposal.durableOn.push(node);
+  }
+  context.consequences.push({ type: 'state-written', node, revision, isDurable: diskError === null });
+}
+
+/**
+ * Commits, in order, the proposals that every present member has on disk. This includes members that are still catching
+ * up, because without them the disks might not form a majority.
+ *
+ * Each disk must also have the record of this primary partition, since a report may be about an earlier write. Such a
+ * disk still names the previous members, and after a power loss the proposal is dropped if one of them lacks it.
+ */
+export function decideProposals(context: ApplyContext): void {
+  const { state } = context;
+  if (!may(context, 'commit')) return;
+  const present = state.nodes.filter(isMember).map((node) => node.name);
+  if (!present.every((name) => state.primary.recordedOn.includes(name))) return;
+  for (;;) {
+    const proposal = state.proposals[0];
+    if (!proposal || !present.every((name) => proposal.durableOn.includes(name))) return;
+    state.proposals.shift();
+    commit(context, proposal);
+  }
+}
+
+/** Commits all pending proposals in order. For proposals that may have been acknowledged and so cannot be refused. */
+export function commitProposals(context: ApplyContext): void {
+  for (const proposal of context.state.proposals.splice(0)) commit(context, proposal);
+}
+
+/**
+ * Accepts a user's change of their own credentials, without an event or a new plan. Every viewer can request such
+ * changes, and could otherwise displace the whole event log.
+ */
+function acceptSelfService({ consequences }: ApplyContext, { commandId, summary }: Proposal, version: number): void {
+  const acceptance = { seq: 0, version, summary };
+  consequences.push(
+    { type: 'configuration-changed' },
+    { type: 'accepted', commandId, acceptance, priorLocations: null, answer: 'now' },
+  );
+}
+
+function commit(context: ApplyContext, proposal: Proposal): void {
+  const { state } = context;
+  const priorLocations = locationsBeforeCommand(context);
+  const held = context.configuration ? effectiveOverrides(state, context.configuration) : state.committed.overrides;
+  const version = commitVersion(state, proposal, context.environment.digest);
+  noteStoredVersion(state, proposal.durableOn);
+  trimLineage(state);
+  if (proposal.requester.isSelfService) return acceptSelfService(context, proposal, version.sequence);
+  if (proposal.kind === 'configuration') state.divergences = [];
+  const before = context.configuration;
+  const after = adoptConfiguration(context);
+  updateNodeRecords(state, after);
+  configureArbitration(context, after, proposal);
+  if (before && proposal.kind === 'configuration') {
+    dropUnconfiguredAttributes(state, after);
+    updateDeviceRecords(state, before, after);
+  }
+  if (before) applyToInstances(state, before, after, held);
+  const seq = writeTrigger(state, context.writer, {
+    ...attributed(proposal.summary, { version: version.sequence, requester: proposal.requester }),
+    data: { version: version.sequence, digest: version.digest, author: proposal.author, ...proposal.requester },
+  });
+  const acceptance = { seq, version: version.sequence, summary: proposal.summary };
+  const { commandId } = proposal;
+  context.consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: 'now' });
+}
+
+/**
+ * Parses the current configuration. Throws if this release cannot read it. It must not change the state: a member that
+ * has received a snapshot calls it alone.
+ */
+export function adoptConfiguration(
+  context: Pick<ApplyContext, 'state' | 'environment' | 'consequences' | 'configuration'>,
+): ClusterConfiguration {
+  const reading = context.environment.readDocument(context.state.committed.document, phraseText('current-document'));
+  if (!reading.ok) throw new Error(`this release cannot read the current configuration: ${reading.refusal.message}`);
+  context.configuration = reading.configuration;
+  context.consequences.push({ type: 'configuration-changed' });
+  return reading.configuration;
+}

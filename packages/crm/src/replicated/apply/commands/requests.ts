@@ -1,0 +1,309 @@
+/**
+ * Applies requests: one-time commands that do not change the versioned state, such as move, restart, ticket, cleanup,
+ * fence, recover, leave and failover tests.
+ */
+
+import { type ClusterConfiguration, namesInState, placedPrimitives } from '@nyx/config';
+import type { Requester, TicketState } from '@nyx/contract';
+import { attributed } from '../../../reporting/command-events.ts';
+import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
+import { isLeaving, isOnline } from '../../machines/node-machine.ts';
+import type { MessageOf } from '../../messages/messages.ts';
+import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
+import { may, wouldHaveQuorum } from '../../rules/authority.ts';
+import { commitRefusal } from '../../rules/denials.ts';
+import { withChange, withoutBan } from '../../state/agent-attributes.ts';
+import {
+  type ClusterState,
+  findNode,
+  isInStandby,
+  type NodeRecord,
+  onlineNames,
+  versionOf,
+} from '../../state/cluster-state.ts';
+import { cleanUpInstance } from '../../state/failures.ts';
+import { removedInstances } from '../../state/instance-queries.ts';
+import { writeTrigger } from '../../state/journal.ts';
+import { ticketChanges } from '../../state/tickets.ts';
+import { type ApplyContext, type RequestOutcome, refuseCommand } from '../context.ts';
+import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from '../names.ts';
+import { trustDevicesAgain } from '../nodes/device-checks.ts';
+import { markConfirmedOff, pendingAbsentNodes } from '../nodes/presence.ts';
+import { sendNodeEvent } from '../nodes/transitions.ts';
+import { decideAcknowledgment } from './acknowledgments.ts';
+import { NOT_BOOTSTRAPPED } from './changes.ts';
+import { decideFailoverTest, recordFailoverTest } from './failover-tests.ts';
+import { decideFence } from './fence-requests.ts';
+import { handoverRefusal, lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
+import { locationsBeforeCommand } from './locations.ts';
+import { decideRestart, setMove } from './restarts.ts';
+
+type CommandMessage = MessageOf<'command'>;
+
+/** The commands that are allowed in any partition: a member's own shutdown or restart, and an operator's recovery. */
+const ALWAYS_ALLOWED: ReadonlySet<string> = new Set(['leave', 'announce-restart', 'recover']);
+
+function permission(context: ApplyContext, type: CommandMessage['command']['type']): Refusal | null {
+  if (ALWAYS_ALLOWED.has(type) || (type === 'fence' && may(context, 'fence'))) return null;
+  return commitRefusal(context);
+}
+
+/** Applies a request. The reply is a consequence, which the node that submitted the request acts on. */
+export function applyRequest(context: ApplyContext, message: CommandMessage): void {
+  const { state, writer, consequences } = context;
+  const outcome = permission(context, message.command.type) ?? decide(context, message);
+  if ('code' in outcome) return refuseCommand(context, message.commandId, outcome);
+  const priorLocations = locationsBeforeCommand(context);
+  const seq = writeTrigger(state, writer, {
+    ...attributed(
+      outcome.summary,
+      isSelfRequested(message.requester, context.sender) ? {} : { requester: message.requester },
+    ),
+    node: outcome.node ?? null,
+    resource: outcome.resource ?? null,
+    data: { command: message.command.type, ...message.requester },
+  });
+  outcome.then(seq);
+  // Members write nothing to disk until they may commit.
+  const durable = outcome.durable && may(context, 'commit');
+  const acceptance = { seq, version: versionOf(state), summary: outcome.summary, ...outcome.details };
+  const { commandId } = message;
+  consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: durable ? 'written' : 'now' });
+  if (durable) consequences.push({ type: 'write', commandId });
+}
+
+/** Whether the node made the request by itself. The event then does not name a requester. */
+const isSelfRequested = ({ by, reason }: Requester, sender: string): boolean => by === sender && reason === '';
+
+function decide(context: ApplyContext, { command, requester }: CommandMessage): RequestOutcome {
+  const { configuration } = context;
+  if (!configuration) return NOT_BOOTSTRAPPED;
+  switch (command.type) {
+    case 'move':
+      return decideMove(context.state, context.writer.epochMs, configuration, command.resource, command.node);
+    case 'restart':
+      return decideRestart(context, configuration, command.resource);
+    case 'ticket':
+      return decideTicket(context, configuration, command.ticket, command.state);
+    case 'acknowledge':
+    case 'unacknowledge':
+      return decideAcknowledgment(context, command, requester);
+    case 'cleanup':
+      return decideCleanup(context.state, configuration, command);
+    case 'fence':
+      return decideFence(context.state, configuration, command.node, command.confirm);
+    case 'test-failover':
+      return decideFailoverTest(context, configuration, command.node);
+    case 'report-failover-test':
+      return recordFailoverTest(context, command);
+    case 'recover':
+      return decideRecover(context, command.confirm);
+    case 'leave':
+      return (command.stopServices ? null : shutdownRefusal(context, configuration)) ?? decideLeave(context);
+    case 'announce-restart':
+      return decideAnnouncement(context, configuration, command.withinMs);
+    default:
+      return NOT_BOOTSTRAPPED;
+  }
+}
+
+/** Validates a move against the state alone, without a plan. The move's only effect is to replace `moves`. */
+export function decideMove(
+  state: ClusterState,
+  epochMs: number,
+  configuration: ClusterConfiguration,
+  resource: string,
+  to: string | null,
+): RequestOutcome {
+  const primitives = primitivesNamed(configuration, resource);
+  const placed = primitives[0];
+  if (!placed) return unknownResource(configuration, resource);
+  const first = placed.primitive.id as string;
+  const known = configuration.nodes.map((node) => node.name as string);
+  if (to !== null && !known.includes(to)) return unknownNode(to, known);
+  const activity = activityOf(state, configuration, epochMs).get(first);
+  // For a promotable resource, move the promoted role. Its instances already run wherever they can.
+  const isPromotable = placed.clone?.promotion != null;
+  const places = (isPromotable ? activity?.promotedOn : activity?.activeOn) ?? [];
+  const [from] = places;
+  const role = isPromotable ? 'promoted' : 'running';
+  if (from === undefined) return refusalFor('move-not-running', { resource, role });
+  if (activity?.instances.some(({ managed, activeOn }) => !managed && activeOn.includes(from)))
+    return refusalFor('move-unmanaged', { resource });
+  if (to !== null && places.includes(to)) return refusalFor('move-already-there', { resource, role, to });
+  const targets = onlineNames(state).filter((name) => !places.includes(name) && (to === null || name === to));
+  if (targets.every((name) => isInStandby(state, name))) {
+    if (targets[0] !== undefined) return refusalFor('move-to-standby', { resource, node: targets[0] });
+    if (to !== null) return refusalFor('move-to-offline', { resource, node: to });
+    return refusalFor(places.length > 1 ? 'move-runs-everywhere' : 'move-no-other-node', { resource });
+  }
+  // Moving one member of a group moves the whole group.
+  const moved = placed.group ?? first;
+  return {
+    summary: { code: 'move-requested', parameters: { resource: moved, from, to } },
+    resource: moved,
+    durable: true,
+    then: (seq) => setMove(state, { resource: moved, to, from, seq }),
+  };
+}
+
+function decideTicket(
+  { state, writer }: ApplyContext,
+  configuration: ClusterConfiguration,
+  ticket: string,
+  wanted: TicketState,
+): RequestOutcome {
+  if (!configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === ticket))
+    return unknownTicket(configuration, ticket);
+  return {
+    summary: { code: 'ticket-changed', parameters: { ticket, state: wanted } },
+    durable: true,
+    then() {
+      for (const change of ticketChanges(ticket, wanted, writer.epochMs))
+        state.agentAttributes = withChange(state.agentAttributes, change);
+    },
+  };
+}
+
+function decideCleanup(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  { resource, node, skipsFenceDevices }: Extract<CommandMessage['command'], { type: 'cleanup' }>,
+): RequestOutcome {
+  const primitives = resource === null ? placedPrimitives(configuration) : primitivesNamed(configuration, resource);
+  if (resource !== null && primitives.length === 0) return unknownResource(configuration, resource);
+  const known = configuration.nodes.map((entry) => entry.name as string);
+  if (node !== null && !known.includes(node)) return unknownNode(node, known);
+  return {
+    summary: { code: 'failures-cleared', parameters: { resource, node } },
+    ...(resource === null ? {} : { resource }),
+    ...(node === null ? {} : { node }),
+    durable: true,
+    then() {
+      if (resource === null) {
+        if (!skipsFenceDevices) trustDevicesAgain(state, configuration);
+        for (const removed of removedInstances(state, configuration)) {
+          if (removed.state === 'failed' && (node === null || node === removed.node))
+            cleanUpInstance(state, removed.resource, removed.node);
+        }
+      }
+      for (const placed of primitives) {
+        for (const name of node === null ? known : [node]) {
+          for (const recorded of namesInState(configuration, placed)) cleanUpInstance(state, recorded, name);
+          state.agentAttributes = withoutBan(state.agentAttributes, placed.primitive.id, name);
+        }
+      }
+    },
+  };
+}
+
+/**
+ * Refuses an operator's confirmation that the nodes `confirm` are off, or returns `null`. Outside the primary partition
+ * the operator must confirm every pending node, because any of them may have continued without these members.
+ */
+export function recoveryRefusal(context: ApplyContext, confirm: readonly string[]): Refusal | null {
+  const { state, members, partitionRole } = context;
+  const known = state.nodes.map((node) => node.name);
+  const unknown = confirm.find((name) => !known.includes(name));
+  if (unknown !== undefined) return unknownNode(unknown, known);
+  const present = confirm.find((name) => members.includes(name));
+  if (present !== undefined) return refusalFor('node-is-member', { node: present });
+  const awaited = pendingAbsentNodes(context).map((node) => node.name);
+  if (awaited.length === 0) return refusalFor('nothing-to-recover', {});
+  const unconfirmed = awaited.filter((name) => !confirm.includes(name));
+  if (unconfirmed.length === 0 || (partitionRole === 'primary' && unconfirmed.length < awaited.length)) return null;
+  return refusalFor('confirmation-incomplete', { unconfirmed, pending: awaited });
+}
+
+/** Applies an operator's confirmation that absent nodes are off. The sender has checked that none of them responds. */
+function decideRecover(context: ApplyContext, confirm: readonly string[]): RequestOutcome {
+  const refusal = recoveryRefusal(context, confirm);
+  if (refusal) return refusal;
+  const off = pendingAbsentNodes(context)
+    .map((node) => node.name)
+    .filter((name) => confirm.includes(name));
+  return {
+    summary: { code: 'power-off-confirmed', parameters: { nodes: off } },
+    ...(off.length === 1 && off[0] ? { node: off[0] } : {}),
+    durable: true,
+    then() {
+      markConfirmedOff(context.state, off);
+    },
+  };
+}
+
+/** Refuses the sender's shutdown, or returns `null`. Not called if the command allows services to stop. */
+const shutdownRefusal = (context: ApplyContext, configuration: ClusterConfiguration): Refusal | null =>
+  peerRestartRefusal(context.state, context.sender, context.writer.epochMs) ??
+  lastNodeRefusal(context, configuration, [context.sender], 'leave') ??
+  lastVoteRefusal(context, configuration) ??
+  handoverRefusal(context, configuration);
+
+function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutcome {
+  const node = findNode(state, sender);
+  if (!node || !isOnline(node)) return NOT_BOOTSTRAPPED;
+  return {
+    summary: { code: 'node-leaving', parameters: { node: sender } },
+    node: sender,
+    durable: false,
+    then() {
+      sendNodeEvent(state, node, 'LEAVE_REQUESTED');
+      consequences.push({ type: 'leave-begun', node: sender });
+    },
+  };
+}
+
+const isBeingRestarted = (node: NodeRecord, nowMs: number): boolean =>
+  node.backByMs > nowMs || node.condition === 'joining';
+
+/**
+ * Refuses to let `self` leave while another node is restarting, or returns `null`. A node that returns from a restart
+ * and finds its peer gone would wait for an operator.
+ */
+export function peerRestartRefusal({ nodes }: ClusterState, self: string, epochMs: number): Refusal | null {
+  const other = nodes.find((each) => each.name !== self && isBeingRestarted(each, epochMs));
+  if (!other) return null;
+  return refusalFor('peer-restarting', { node: other.name });
+}
+
+/** Returns the resources that the other nodes stop while the sender's vote is missing. */
+function interruptedWithoutVote(
+  { state, sender, writer }: ApplyContext,
+  configuration: ClusterConfiguration,
+): readonly string[] {
+  const { defaults } = configuration;
+  const others = state.nodes.filter((node) => isOnline(node) && node.name !== sender).map(({ name }) => name);
+  if (wouldHaveQuorum(configuration, { voters: others })) return [];
+  if (defaults.withoutQuorum === 'ignore' || defaults.withoutQuorum === 'freeze') return [];
+  return primitivesActiveOn(activityOf(state, configuration, writer.epochMs), others, 'managed');
+}
+
+/**
+ * Validates a restart announcement. Only one node may restart at a time, so that another node can still take over.
+ * Fencing must be enabled, because without it the peers would take over instead of waiting for the node.
+ */
+function decideAnnouncement(
+  context: ApplyContext,
+  configuration: ClusterConfiguration,
+  withinMs: number,
+): RequestOutcome {
+  const { state, sender, consequences, writer } = context;
+  const node = findNode(state, sender);
+  if (!node || !isOnline(node)) return NOT_BOOTSTRAPPED;
+  const refusal = peerRestartRefusal(state, sender, writer.epochMs);
+  if (refusal) return refusal;
+  const leaving = state.nodes.find((each) => each !== node && isLeaving(each));
+  if (leaving) return refusalFor('peer-leaving', { node: leaving.name });
+  if (!configuration.fencing.enabled) return refusalFor('restart-without-fencing', { node: sender });
+  const interrupted = interruptedWithoutVote(context, configuration);
+  return {
+    summary: { code: 'node-restarting', parameters: { node: sender, withinMs, interrupted } },
+    node: sender,
+    durable: false,
+    details: { interruptsServices: interrupted.length > 0 },
+    then() {
+      node.backByMs = writer.epochMs + withinMs;
+      consequences.push({ type: 'restart-announced', node: sender, incarnation: node.incarnation, withinMs });
+    },
+  };
+}

@@ -1,0 +1,71 @@
+/**
+ * Applies `restart`. One request both stops and starts the resource, so the resource does not stay stopped if the
+ * requester disconnects in between. It starts on the same node again, if that node can run it.
+ */
+
+import { type ClusterConfiguration, isPromotable, namesInState } from '@nyx/config';
+import { refusalFor } from '../../../reporting/refusals.ts';
+import { activityOf } from '../../model/activity.ts';
+import type { ClusterState, RestartRequest } from '../../state/cluster-state.ts';
+import { mayRunAt, operationsInFlight } from '../../state/instance-queries.ts';
+import { writeTrigger } from '../../state/journal.ts';
+import type { ApplyContext, RequestOutcome } from '../context.ts';
+import { primitivesNamed, unknownResource } from '../names.ts';
+import { unmanagedRefusal } from './overrides.ts';
+
+export function decideRestart(
+  { state, writer }: ApplyContext,
+  configuration: ClusterConfiguration,
+  resource: string,
+): RequestOutcome {
+  const placed = primitivesNamed(configuration, resource);
+  const [first] = placed;
+  if (!first) return unknownResource(configuration, resource);
+  const refusal = unmanagedRefusal(state, configuration, resource);
+  if (refusal) return refusal;
+  const activities = activityOf(state, configuration, writer.epochMs);
+  const running = placed.map(({ primitive }) => activities.get(primitive.id)).filter((each) => each?.activeOn.length);
+  if (running.length === 0) return refusalFor('restart-not-running', { resource });
+  // A clone runs wherever it can, so it has no node to return to. For a promotable clone, the promoted role returns.
+  const top = first.group ?? first.clone?.id ?? first.primitive.id;
+  const places = isPromotable(configuration, top) ? running[0]?.promotedOn : first.clone ? [] : running[0]?.activeOn;
+  return {
+    summary: { code: 'restart-requested', parameters: { resource } },
+    resource,
+    durable: true,
+    then(seq) {
+      const others = state.transition.restarts.filter((restart) => restart.resource !== resource);
+      state.transition.restarts = [...others, { resource, top, from: places?.[0] ?? null, seq }];
+    },
+  };
+}
+
+/** Continues the restarts whose resources have stopped. */
+export function followRestarts(context: ApplyContext): void {
+  const { state, configuration } = context;
+  if (state.transition.restarts.length === 0 || !configuration) return;
+  const hasStopped = ({ resource }: RestartRequest): boolean => {
+    const names = primitivesNamed(configuration, resource).flatMap((placed) => namesInState(configuration, placed));
+    return (
+      !operationsInFlight(state).some(
+        (operation) => names.includes(operation.resource) && operation.kind !== 'monitor',
+      ) && !state.nodes.some((node) => names.some((name) => mayRunAt(state, name, node.name)))
+    );
+  };
+  startAgain(context, state.transition.restarts.filter(hasStopped));
+}
+
+/** Ends the stop phase of `restarts`, so that the next plan starts their resources. */
+export function startAgain({ state, writer }: ApplyContext, restarts: readonly RestartRequest[]): void {
+  for (const restart of restarts) {
+    const { resource, top, from, seq } = restart;
+    state.transition.restarts = state.transition.restarts.filter((other) => other !== restart);
+    if (from !== null) setMove(state, { resource: top, to: from, from, seq });
+    writeTrigger(state, writer, { code: 'restart-continued', parameters: { resource }, resource, cause: seq });
+  }
+}
+
+/** Adds a move, in place of any earlier move of the resource. */
+export function setMove({ transition }: ClusterState, move: ClusterState['transition']['moves'][number]): void {
+  transition.moves = [...transition.moves.filter(({ resource }) => resource !== move.resource), move];
+}

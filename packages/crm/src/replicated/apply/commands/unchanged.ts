@@ -1,0 +1,142 @@
+/**
+ * Recognizes a command whose declared state already holds, and accepts it without a version or an event (decision 0076).
+ */
+
+import { type ClusterConfiguration, splitVersionComment } from '@nyx/config';
+import type { AccessState, ClusterCommand, StoredToken } from '@nyx/contract';
+import { parseMoment } from '@nyx/scheduler';
+import { activityOf } from '../../model/activity.ts';
+import { may } from '../../rules/authority.ts';
+import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitted } from '../../state/cluster-state.ts';
+import { hasTicketState } from '../../state/tickets.ts';
+import type { ApplyContext } from '../context.ts';
+import { primitivesNamed } from '../names.ts';
+import { namedNodes } from './changes.ts';
+import { locationsBeforeCommand } from './locations.ts';
+import { overridesAfter } from './overrides.ts';
+
+type CommandOf<Type> = Extract<ClusterCommand, { type: Type }>;
+type Configured = ApplyContext & { readonly configuration: ClusterConfiguration };
+
+/**
+ * Whether the command would change nothing. Always false in a partition that may not commit, because its state may be
+ * outdated.
+ */
+export function changesNothing(context: ApplyContext, command: ClusterCommand): boolean {
+  const { state, configuration } = context;
+  if (!configuration || !may(context, 'commit')) return false;
+  // A pending proposal can be committed or abandoned, so the state must hold in both cases.
+  const outcomes = [state, ...state.proposals.map((proposal) => withCommitted(state, proposal))];
+  return outcomes.every((each) => isSatisfied({ ...context, configuration, state: each }, command));
+}
+
+/**
+ * The reply waits until the members have written their state. That proves that the sender is still in the primary
+ * partition, and covers an earlier request that took effect but is not on disk yet.
+ */
+export function acceptUnchanged(context: ApplyContext, commandId: string): void {
+  const { state, consequences } = context;
+  const summary = { code: 'unchanged', parameters: {} } as const;
+  const acceptance = { seq: state.lastSeq, version: versionOf(state), summary, isUnchanged: true } as const;
+  consequences.push(
+    { type: 'accepted', commandId, acceptance, priorLocations: locationsBeforeCommand(context), answer: 'written' },
+    { type: 'write', commandId },
+  );
+}
+
+function isSatisfied(context: Configured, command: ClusterCommand): boolean {
+  const { state, configuration } = context;
+  switch (command.type) {
+    case 'configure':
+      // Applying the current configuration is how an operator dismisses a diverged one.
+      return state.divergences.length === 0 && isCurrentDocument(context, command);
+    case 'standby':
+    case 'unstandby': {
+      const names = namedNodes(configuration, command.nodes);
+      return !('code' in names) && names.every((name) => isInStandby(state, name) === (command.type === 'standby'));
+    }
+    case 'maintenance':
+    case 'stop':
+    case 'start': {
+      const after = overridesAfter(configuration, state, command, { by: '', reason: '', at: '' });
+      return !('code' in after) && scopesOf(after) === scopesOf(state.committed);
+    }
+    case 'acknowledge': {
+      // The acknowledgment of an earlier standby has no effect, but is stored until the DC ends it.
+      const end = command.id.startsWith('standby')
+        ? state.journal.findLast((entry) => entry.code === 'standby-ended')
+        : undefined;
+      return state.alerting.acknowledgments.some(({ id, seq }) => id === command.id && seq >= (end?.seq ?? 0));
+    }
+    case 'unacknowledge':
+      return !state.alerting.acknowledgments.some(({ id }) => id === command.id);
+    case 'move':
+      return isAtDestination(context, command);
+    case 'ticket':
+      return (
+        configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === command.ticket) &&
+        hasTicketState(state.agentAttributes, command.ticket, command.state)
+      );
+    default:
+      return isAccessSatisfied(state.committed, command);
+  }
+}
+
+/** Comments count, because the cluster stores them. The version comment and final line break of `config show` do not. */
+function isCurrentDocument({ state, environment }: Configured, { document, origin }: CommandOf<'configure'>): boolean {
+  const current = state.committed;
+  if (document === current.document) return true;
+  const bare = (text: string): string => splitVersionComment(text).document.trimEnd();
+  const reading = environment.readDocument(document, origin);
+  return reading.ok && reading.digest === current.documentDigest && bare(reading.document) === bare(current.document);
+}
+
+/** Ignores the author, reason and time, so an override keeps those of its first request. */
+const scopesOf = ({ overrides }: Pick<CommittedState, 'overrides'>): string =>
+  [...new Set(overrides.map(({ kind, node, resource }) => JSON.stringify([kind, node, resource])))].sort().join();
+
+/** Whether the resource is on the node or already on its way there. */
+function isAtDestination({ state, configuration, writer }: Configured, { resource, node }: CommandOf<'move'>): boolean {
+  const [placed] = primitivesNamed(configuration, resource);
+  if (!placed || node === null || !isNodeOnline(state, node) || isInStandby(state, node)) return false;
+  const pending = state.transition.moves.find((move) => move.resource === (placed.group ?? placed.primitive.id));
+  if (pending) return pending.to === node;
+  const activity = activityOf(state, configuration, writer.epochMs).get(placed.primitive.id);
+  // An operator may have moved an unmanaged resource by hand.
+  if (!activity || activity.instances.some(({ managed, activeOn }) => !managed && activeOn.includes(node)))
+    return false;
+  return (placed.clone?.promotion ? activity.promotedOn : activity.activeOn).includes(node);
+}
+
+function isAccessSatisfied({ users, grants }: AccessState, command: ClusterCommand): boolean {
+  const userNamed = (name: string) => users.find((user) => user.name === name);
+  switch (command.type) {
+    case 'put-user': {
+      const known = userNamed(command.user.name);
+      return known?.role === command.user.role && known.passwordDigest === command.user.passwordDigest;
+    }
+    case 'set-role':
+      return userNamed(command.name)?.role === command.role;
+    case 'remove-user':
+      return userNamed(command.name) === undefined;
+    case 'create-token':
+      return grants.tokens.some((token) => isEquivalent(token, command.token));
+    case 'revoke-token':
+      return grants.tokens.every(({ name }) => name !== command.name);
+    case 'withdraw-invitation':
+      return grants.invitations.every(({ id }) => id !== command.id);
+    default:
+      return false;
+  }
+}
+
+/** Whether the stored token is still valid and was created by the same request. */
+function isEquivalent(stored: StoredToken, wanted: StoredToken): boolean {
+  const msOf = (at: string): number => parseMoment(`${at.slice(0, 19)}Z`) ?? Number.NaN;
+  const lifetimeMs = ({ created, expires }: StoredToken) => expires && msOf(expires) - msOf(created);
+  return (
+    (['name', 'user', 'role', 'parent'] as const).every((key) => stored[key] === wanted[key]) &&
+    (stored.expires === null || stored.expires > wanted.created) &&
+    (stored.expires === wanted.expires || lifetimeMs(stored) === lifetimeMs(wanted))
+  );
+}

@@ -1,0 +1,83 @@
+/** Applies the DC's decisions about a transition: the operations that it dispatches, and its end. */
+
+import type { ClusterEvent } from '../../../reporting/catalog.ts';
+import { hasPhraseCode } from '../../../reporting/phrases.ts';
+import type { Dispatch, MessageOf } from '../../messages/messages.ts';
+import { noTransition, plannedRevision, versionOf } from '../../state/cluster-state.ts';
+import { clearFailures, instanceRecord, sendEvent } from '../../state/instance.ts';
+import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
+import { writeEntry, writeTrigger } from '../../state/journal.ts';
+import { dropRemovedResources } from '../commands/obsolete-records.ts';
+import { startAgain } from '../commands/restarts.ts';
+import type { ApplyContext } from '../context.ts';
+import { suspectUnprobed } from './launch-failures.ts';
+import { beginOperation, cancelMonitor } from './operations.ts';
+
+/** Begins the next actions of a plan. */
+export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
+  const { state } = context;
+  const cause = announce(context, dispatch);
+  for (const key of dispatch.clearFailCounts) clearFailures(instanceRecord(state, key));
+  for (const key of dispatch.reprobes) sendEvent(instanceRecord(state, key), 'REPROBE');
+  for (const cancel of dispatch.cancels) cancelMonitor(context, cancel);
+  state.transition.notifications = dispatch.notifications;
+  for (const key of state.transition.notifications.flatMap(({ round }) => round?.instances ?? [])) {
+    instanceRecord(state, key).needsStopNotification = false;
+  }
+  for (const operation of dispatch.operations) beginOperation(context, operation, cause);
+  for (const node of dispatch.shutdowns) {
+    suspectUnprobed(context, node);
+    context.consequences.push({ type: 'shut-down', node });
+  }
+}
+
+/** Writes the `transition-started` event, if there is a new one. Returns the event that causes the operations. */
+function announce({ state, writer }: ApplyContext, { announce: plan, because }: Dispatch): number | null {
+  const { transition } = state;
+  if (plan === null) return transition.transitionSeq ?? transition.triggerSeq;
+  if (because !== null)
+    writeTrigger(state, writer, { code: 'attributes-changed', parameters: because, cause: transition.triggerSeq });
+  const cause = transition.triggerSeq;
+  transition.announcedTriggerSeq = cause;
+  transition.transitionSeq = writeEntry(state, writer, { code: 'transition-started', parameters: plan, cause });
+  return transition.transitionSeq;
+}
+
+/** Ends the transition: the DC has no more actions that can run. Moves end too, even if they did not complete. */
+export function applySettled(context: ApplyContext, settled: MessageOf<'settled'>): void {
+  const { state } = context;
+  if (settled.revision !== plannedRevision(state)) return;
+  if (operationsOnOnlineNodes(state).length > 0) return;
+  // A restart whose stop is blocked must not leave the resource stopped later: the operator wants it to run.
+  if (state.transition.restarts.length > 0) return startAgain(context, state.transition.restarts);
+  const cause = state.transition.triggerSeq;
+  state.settled = true;
+  state.blocked = settled.blocked;
+  state.transition = noTransition();
+  for (const instance of state.instances) instance.needsStopNotification = false;
+  if (context.configuration) dropRemovedResources(state, context.configuration);
+  writeEntry(state, context.writer, {
+    ...settledEvent(settled.blocked),
+    cause,
+    data: { version: versionOf(state), blocked: settled.blocked.length },
+  });
+}
+
+const WAITS = [
+  ['watchdog', 'on-self-fencing-node'],
+  ['witness', 'on-peer-without-win'],
+] as const;
+
+/** The DC is also idle in the middle of a normal failover with a witness. "Blocked" would suggest that an operator must act. */
+function settledEvent(stopped: MessageOf<'settled'>['blocked']): ClusterEvent {
+  const all = stopped.map(({ resource }) => resource);
+  for (const [awaited, code] of WAITS) {
+    const waiting = stopped.filter(({ why }) => hasPhraseCode(why, code)).map(({ resource }) => resource);
+    if (waiting.length === 0) continue;
+    return {
+      code: 'takeover-waits',
+      parameters: { awaited, waiting, blocked: all.filter((id) => !waiting.includes(id)) },
+    };
+  }
+  return { code: 'cluster-settled', parameters: { blocked: all } };
+}

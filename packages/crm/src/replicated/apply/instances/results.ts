@@ -1,0 +1,264 @@
+/** Applies the results that nodes report: updates the instance and writes the events. */
+
+import { placesOf, primitiveOf } from '@nyx/config';
+import { isRepeated, judgeResult, OCF } from '@nyx/scheduler';
+import type { ClusterEvent } from '../../../reporting/catalog.ts';
+import type { ResultParameters } from '../../../reporting/resource-events.ts';
+import { isLeaving } from '../../machines/node-machine.ts';
+import type { Report, Result } from '../../messages/messages.ts';
+import { noteNotified } from '../../rules/post-notifications.ts';
+import { findNode } from '../../state/cluster-state.ts';
+import {
+  findInstance,
+  type Instance,
+  type InstanceKey,
+  instanceRecord,
+  type OperationInFlight,
+  sendEvent,
+  setStartParameters,
+} from '../../state/instance.ts';
+import { mayRun, operationsInFlight } from '../../state/instance-queries.ts';
+import { trigger, writeEntry, writeTrigger } from '../../state/journal.ts';
+import { unmanagedBy } from '../../state/overrides.ts';
+import { setMove } from '../commands/restarts.ts';
+import type { ApplyContext } from '../context.ts';
+import { isLaunchFailure, recordLaunchFailure } from './launch-failures.ts';
+import { receptionOf } from './migrations.ts';
+import { findMultipleActive, type MultipleActive, reportMultipleActive } from './multiple-active.ts';
+import {
+  type Blame,
+  beginOperation,
+  type Ended,
+  endedOperation,
+  operationParameters,
+  recordEnd,
+} from './operations.ts';
+
+/** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
+export function applyResult(context: ApplyContext, result: Result): void {
+  const { state } = context;
+  const operation = operationsInFlight(state).find(({ operationId }) => operationId === result.operationId);
+  if (!operation) return;
+  const instance = instanceRecord(state, operation);
+  instance.pending = instance.pending.filter((other) => other !== operation);
+  const { status } = result;
+  if (isLaunchFailure(instance, operation.kind, status) && operation.kind !== 'notify')
+    return recordLaunchFailure(context, instance, operation, result.exitReason);
+  // The result of a notification is only logged.
+  const ended = endedOperation(context, operation, { ...result, status: status === 'not-launched' ? 'error' : status });
+  if (operation.kind === 'notify') {
+    noteNotified(instance, operation);
+    writeEnd(context, operation, ended, result, null);
+    return;
+  }
+  // A start that is canceled for a shutdown must not keep the resource off the node later.
+  const isCanceled = result.status === 'cancelled' && isLeaving(findNode(state, operation.node));
+  const meaning = judgeResult(ended);
+  recordEnd(context, instance, ended, isCanceled ? 'none' : blameFor(context, instance));
+  updateStartParameters(context, instance, operation, meaning !== 'failed');
+  const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
+  const seq = writeEnd(context, operation, ended, result, multiple);
+  if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }), seq);
+  if (operation.kind !== 'stop') noteSupervision(instance, result);
+  if (isCanceled) return;
+  if (meaning === 'failed') writeFailure(context, ended, seq, null);
+  else if (multiple === null) noteLocation(context, instance, operation, seq);
+  else trigger(state, seq);
+  if (meaning !== 'expected') return;
+  const reception = receptionOf(context, operation);
+  if (reception && isManaged(context, reception)) {
+    beginOperation(context, reception, state.transition.transitionSeq ?? state.transition.triggerSeq);
+  }
+}
+
+/** Applies a result of a recurring monitor: its first one, or one that differs from the one before. */
+export function applyReport(context: ApplyContext, report: Report): void {
+  const { state, sender: node } = context;
+  const { resource, operation, intervalMs, status } = report;
+  const instance = findInstance(state, resource, node);
+  const inFlight = instance?.pending.find(({ operationId }) => operationId === report.operationId);
+  const before = instance?.history.find(({ id }) => id === report.operationId);
+  // The monitor has been canceled since, so its result is out of date.
+  if (!instance || (!inFlight && !before)) return;
+  instance.pending = instance.pending.filter((other) => other !== inFlight);
+  if (status === 'not-launched' || status === 'not-installed') {
+    if (inFlight) context.consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
+    return recordLaunchFailure(context, instance, inFlight ?? null, report.exitReason);
+  }
+  if (report.isPackageStop && instance.state === 'started' && isManaged(context, instance))
+    return resumeAfterPackageStop(context, instance, report);
+  const ended = endedOperation(context, { ...report, node }, { ...report, status });
+  noteSupervision(instance, report);
+  if (isRepeated({ history: [{ resource, node, operations: instance.history }], failCounts: [] }, ended)) return;
+  // A resource that dies in stages reports several different errors, but has failed only once.
+  const isNew = !before || judgeResult(before) !== 'failed';
+  recordEnd(context, instance, ended, isNew ? blameFor(context, instance) : 'listed');
+  if (inFlight && instance.state !== 'stopped') updateStartParameters(context, instance, inFlight, false);
+  if (judgeResult(ended) !== 'failed') {
+    if (inFlight && mayRun(instance)) state.lastNode[resource] ??= node;
+    // If probes found two promoted instances, the one that gets a monitor is the one that stays promoted.
+    if (inFlight && ended.exitCode === OCF.promoted) state.lastPromoted[resource] = node;
+    return;
+  }
+  writeFailure(context, ended, inFlight?.startedSeq ?? null, report.trigger);
+  const multiple = findMultipleActive(context, ended);
+  if (multiple !== null) {
+    reportMultipleActive(context, multiple, (other) => isManaged(context, { resource, node: other }), state.lastSeq);
+  }
+}
+
+/**
+ * Starts a resource again on its node without recording a failure. A probe must first confirm the stop, so the start
+ * is planned with the usual ordering and safety checks.
+ */
+function resumeAfterPackageStop(context: ApplyContext, instance: Instance, { operation, intervalMs }: Report): void {
+  const { state, writer, configuration } = context;
+  const { resource, node } = instance;
+  context.consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
+  sendEvent(instance, 'REPROBE');
+  writeTrigger(state, writer, { code: 'package-stop', parameters: { resource, node }, node, resource, cause: null });
+  const placed = configuration && primitiveOf(configuration, resource);
+  if (!placed || placed.clone) return;
+  // A stopped resource has no stickiness. An operator's pending move takes precedence.
+  const top = placed.group ?? placed.primitive.id;
+  if (!state.transition.moves.some((move) => move.resource === top))
+    setMove(state, { resource: top, to: node, from: node, seq: state.lastSeq });
+}
+
+function updateStartParameters(
+  { configuration }: ApplyContext,
+  instance: Instance,
+  operation: OperationInFlight,
+  hasSucceeded: boolean,
+): void {
+  if (instance.state === 'stopped') {
+    // The instance does not run with its old parameters, but it may run with the configured ones. A removed resource
+    // needs no record at all.
+    const isConfigured = configuration !== null && primitiveOf(configuration, instance.resource) !== undefined;
+    if (operation.asStarted || !isConfigured) sendEvent(instance, 'REPROBE');
+  } else if (mayRun(instance)) {
+    const isReloaded = operation.kind === 'reload' && hasSucceeded;
+    if (instance.startedWith === null || isReloaded) setStartParameters(instance, operation);
+  }
+}
+
+function isManaged({ configuration, state }: ApplyContext, { resource, node }: InstanceKey): boolean {
+  const placed = configuration && primitiveOf(configuration, resource);
+  return !placed || unmanagedBy(state, configuration, placed, node) === null;
+}
+
+const blameFor = (context: ApplyContext, key: InstanceKey): Blame => (isManaged(context, key) ? 'counted' : 'listed');
+
+const resultParameters = ({ status, exitCode, expectedExitCode, exitReason = '' }: Ended): ResultParameters => ({
+  status,
+  exitCode,
+  expectedExitCode,
+  exitReason,
+});
+
+function endEvent(operation: OperationInFlight, ended: Ended, multiple: MultipleActive | null): ClusterEvent {
+  const parameters = { ...operationParameters(operation), exitReason: ended.exitReason ?? '' };
+  if (judgeResult(ended) === 'failed')
+    return { code: 'operation-failed', parameters: { ...parameters, ...resultParameters(ended) } };
+  if (multiple === null) return { code: 'operation-completed', parameters };
+  return { code: 'probe-found-duplicate', parameters: { ...parameters, role: multiple.role, alsoOn: multiple.alsoOn } };
+}
+
+function writeEnd(
+  { state, writer }: ApplyContext,
+  operation: OperationInFlight,
+  ended: Ended,
+  result: Result,
+  multiple: MultipleActive | null,
+): number {
+  const failed = judgeResult(ended) === 'failed';
+  return writeEntry(state, writer, {
+    ...endEvent(operation, ended, multiple),
+    node: operation.node,
+    resource: operation.resource,
+    cause: operation.startedSeq,
+    data: {
+      operation: operation.operation,
+      intervalMs: operation.intervalMs,
+      exitCode: result.exitCode,
+      expectedExitCode: operation.expectedExitCode,
+      durationMs: result.durationMs,
+      ...(multiple === null || failed ? {} : { alsoOn: multiple.alsoOn.join(', ') }),
+    },
+  });
+}
+
+/**
+ * Writes the `failure` event, and makes it the cause of the next transition. `detectedBy` is `null` unless a recurring
+ * monitor reported the failure.
+ */
+function writeFailure(
+  context: ApplyContext,
+  ended: Ended,
+  cause: number | null,
+  detectedBy: Report['trigger'] | null,
+): void {
+  const { state, writer } = context;
+  const { resource, node, operation, intervalMs, exitCode, expectedExitCode } = ended;
+  const failure = { resource, node, ...resultParameters(ended), isManaged: isManaged(context, ended) };
+  writeTrigger(state, writer, {
+    ...(detectedBy === null
+      ? { code: 'resource-failed', parameters: { ...failure, operation } }
+      : {
+          code: 'resource-failure-detected',
+          parameters: { ...failure, isKernelEvent: detectedBy === 'kernel event' },
+        }),
+    node,
+    resource,
+    cause,
+    data: {
+      operation,
+      intervalMs,
+      exitCode,
+      expectedExitCode,
+      ...(detectedBy === null ? {} : { trigger: detectedBy }),
+    },
+  });
+}
+
+const STARTING_KINDS: readonly OperationInFlight['kind'][] = ['start', 'migrateFrom'];
+
+/** Records where the resource last ran, stopped and was promoted. Writes a `failover` event if an exclusive role has moved. */
+function noteLocation(
+  { state, writer, configuration }: ApplyContext,
+  instance: Instance,
+  { kind }: OperationInFlight,
+  seq: number,
+): void {
+  const { resource, node } = instance;
+  if (kind === 'stop') {
+    const others = state.transition.stopped.filter((each) => each.resource !== resource || each.node !== node);
+    state.transition.stopped = [...others, { resource, node }];
+  }
+  const places = configuration && placesOf(configuration, resource);
+  const note = (last: Record<string, string>, isExclusive: boolean, role: 'running' | 'promoted'): void => {
+    const before = last[resource];
+    last[resource] = node;
+    if (!isExclusive || before === undefined || before === node) return;
+    writeEntry(state, writer, {
+      code: role === 'running' ? 'resource-moved' : 'promotion-moved',
+      parameters: { resource, from: before, to: node },
+      node,
+      resource,
+      cause: seq,
+      data: { from: before, to: node },
+    });
+  };
+  if (mayRun(instance)) note(state.lastNode, STARTING_KINDS.includes(kind) && places?.running === 1, 'running');
+  if (instance.state === 'promoted') note(state.lastPromoted, kind === 'promote' && places?.promoted === 1, 'promoted');
+}
+
+/** Records how the node runs and watches the instance, as reported with a result that found it running. */
+function noteSupervision(
+  instance: Instance,
+  { exitCode, detection, implementation }: Pick<Result, 'exitCode' | 'detection' | 'implementation'>,
+): void {
+  if (exitCode !== OCF.ok && exitCode !== OCF.promoted) return;
+  instance.detection = detection;
+  instance.implementation = implementation ?? instance.implementation;
+}

@@ -1,0 +1,124 @@
+/** Applies changes to the arbitration terms, and the results of using the witness. See `state/witness-terms.ts`. */
+
+import type { ClusterConfiguration } from '@nyx/config';
+import { assertNever } from '@nyx/foundation';
+import { findNode, type Proposal } from '../../state/cluster-state.ts';
+import { writeEntry, writeTrigger } from '../../state/journal.ts';
+import {
+  type Arbitration,
+  FENCING_TERMS,
+  possibleWitnesses,
+  type Terms,
+  usesWitness,
+  type WitnessMessage,
+} from '../../state/witness-terms.ts';
+import type { ApplyContext } from '../context.ts';
+import { sendNodeEvent } from './transitions.ts';
+
+export function applyWitness(context: ApplyContext, { step }: WitnessMessage): void {
+  const { state, sender, writer } = context;
+  const { arbitration } = state;
+  if (!arbitration) return;
+  switch (step.kind) {
+    case 'report': {
+      const problem = step.report.witness?.problem;
+      if (problem && !arbitration.reports[sender]?.witness?.problem)
+        writeEntry(state, writer, { code: 'witness-unusable', parameters: { node: sender, problem }, node: sender });
+      arbitration.reports = { ...arbitration.reports, [sender]: step.report };
+      return;
+    }
+    case 'propose':
+      return arbitration.change ? undefined : beginChange(context, arbitration, step.terms);
+    case 'stored':
+      return applyStored(context, arbitration, step.id);
+    case 'written': {
+      arbitration.generation = Math.max(arbitration.generation, step.generation);
+      arbitration.recorded = step.members;
+      const cause = state.nodes.find(({ name }) => name !== sender)?.conditionSeq || null;
+      if (step.members.length > 1) writeEntry(state, writer, { code: 'witness-ready', parameters: {} });
+      else writeTrigger(state, writer, { code: 'witness-won', parameters: { node: sender }, node: sender, cause });
+      return;
+    }
+    case 'self-fenced':
+      return applySelfFenced(context, step.target, step.silentMs);
+    default:
+      assertNever(step, 'unhandled witness step');
+  }
+}
+
+function beginChange({ consequences }: ApplyContext, arbitration: Arbitration, terms: Terms): void {
+  arbitration.change = { terms, storedOn: [] };
+  consequences.push({ type: 'terms-changed' });
+}
+
+function applyStored(
+  { state, sender, writer, consequences }: ApplyContext,
+  arbitration: Arbitration,
+  id: string,
+): void {
+  const { change, terms: before } = arbitration;
+  if (change?.terms.id !== id || change.storedOn.includes(sender)) return;
+  arbitration.change = { ...change, storedOn: [...change.storedOn, sender] };
+  if (arbitration.change.storedOn.length < 2) return;
+  arbitration.terms = change.terms;
+  arbitration.change = null;
+  consequences.push({ type: 'terms-changed' });
+  const { witness, castingVote: node } = change.terms;
+  if (node !== null || witness?.url !== before.witness?.url) arbitration.recorded = [];
+  if (node !== null && node !== before.castingVote)
+    writeEntry(state, writer, { code: 'casting-vote-given', parameters: { node }, node });
+  if (!witness && before.witness) writeEntry(state, writer, { code: 'arbitration-by-fencing', parameters: {} });
+}
+
+/** The target may only have stopped its resources, so unlike after power fencing, the same incarnation can rejoin. */
+function applySelfFenced({ state, writer }: ApplyContext, target: string, silentMs: number): void {
+  const node = findNode(state, target);
+  if (node?.condition !== 'lost' && node?.condition !== 'pending') return;
+  const event = {
+    code: 'self-fenced',
+    parameters: { target, silentMs },
+    data: { device: 'watchdog', durationMs: silentMs },
+  } as const;
+  const seq = writeTrigger(state, writer, { ...event, node: target, cause: node.conditionSeq });
+  sendNodeEvent(state, node, 'FENCED');
+  node.conditionSeq = seq;
+}
+
+/** Applies a new primary partition. Two members report and store everything again. A lone one gets the casting vote. */
+export function enterArbitration(
+  { state, configuration }: ApplyContext,
+  members: readonly string[],
+  isRecovery: boolean,
+): void {
+  const { arbitration } = state;
+  if (!arbitration || !(configuration?.witness || usesWitness(state))) return;
+  const [survivor, other] = members;
+  // A casting vote in terms without a witness would let the survivor continue, and also let its peer fence it.
+  const [witness] = possibleWitnesses(state);
+  const adapted = (terms: Terms): Terms => {
+    if (survivor === undefined || other !== undefined || !witness) return terms;
+    // Before a recovery the peer may have won, and stored terms without its own promise.
+    const { [survivor]: _own, ...watchdogs } = isRecovery ? FENCING_TERMS.watchdogs : terms.watchdogs;
+    return { ...terms, witness: terms.witness ?? witness, castingVote: survivor, watchdogs };
+  };
+  // A pending change stays pending, because only the peer's disk can complete it.
+  const { terms, change } = arbitration;
+  arbitration.terms = adapted(terms);
+  arbitration.change = change && { terms: adapted(change.terms), storedOn: [] };
+  if (other !== undefined) Object.assign(arbitration, { reports: {}, recorded: [] });
+}
+
+/** Applies a committed configuration. The terms end with the pair of nodes that agreed on them. */
+export function configureArbitration(
+  { state, environment }: ApplyContext,
+  { witness, nodes }: ClusterConfiguration,
+  { commandId, at }: Proposal,
+): void {
+  if (state.arbitration ? nodes.length === 2 : !witness) return;
+  const generation = state.arbitration?.generation ?? 0;
+  const cluster =
+    state.arbitration?.cluster ?? environment.digest(`${state.committed.version?.digest} ${commandId} ${at}`);
+  const initial = { cluster, terms: FENCING_TERMS, change: null, reports: {}, generation, recorded: [] };
+  // The procedures of this epoch keep a reference to the object.
+  state.arbitration = Object.assign(state.arbitration ?? {}, initial);
+}

@@ -1,0 +1,82 @@
+/**
+ * Determines which records stay valid when one node's manager restarts, or when all managers do.
+ *
+ * Resources keep running without their manager. So a record that a resource may be running on a node is deleted only
+ * after a probe or a stop on that node, or after the node is fenced. The node's absence is not enough.
+ */
+
+import { withoutTransientOf } from '../../state/agent-attributes.ts';
+import { type ClusterState, findNode, isIncarnationFenced, noTransition } from '../../state/cluster-state.ts';
+import { endFencing } from '../../state/fencing-operation.ts';
+import { clearFailures, instancesOn } from '../../state/instance.ts';
+import { mayRun } from '../../state/instance-queries.ts';
+import { type Writer, writeTrigger } from '../../state/journal.ts';
+import { noteStateFromDisk } from '../instances/node-events.ts';
+import { disproveFencing } from './fencing.ts';
+import { beginProbation } from './power-on.ts';
+import { determineDc, nodeRecord, type Presence } from './presence.ts';
+import { hasEndedResources, sendNodeEvent } from './transitions.ts';
+import { isNodeFabricFenced, sendAccessEvent } from './unfencing.ts';
+
+/** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
+export function applyArrival(state: ClusterState, arrival: Presence, boot: string | undefined): void {
+  const node = nodeRecord(state, arrival.name, arrival.id);
+  if (node.incarnation !== arrival.incarnation) {
+    // Resources outlive a restart of `nyxd`. Their placement depends on failures and attributes, so these do too.
+    if (node.boot !== boot || hasEndedResources(state, node)) {
+      for (const instance of instancesOn(state, node.name)) clearFailures(instance);
+      state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
+    }
+    node.backByMs = 0;
+    // Fencing requests were aimed at the previous incarnation.
+    node.fenceRequests = [];
+    // The node's replicated volumes are starting again, so their first reported state must not be logged as a change.
+    node.replicas = [];
+  }
+  node.incarnation = arrival.incarnation;
+  node.conditionSeq = 0;
+  sendNodeEvent(state, node, 'ARRIVED');
+}
+
+/** Marks a node that has the current state as online. Probes then find out which resources it runs. */
+export function applyCaughtUp(state: ClusterState, name: string, writer: Writer): void {
+  const node = findNode(state, name);
+  if (node?.condition !== 'joining') return;
+  // Other messages of a fenced node can be delivered after the fencing result. A `caught-up` message for this epoch
+  // cannot, so it proves that the fenced incarnation is still running.
+  if (isIncarnationFenced(node, node.incarnation)) {
+    if (isNodeFabricFenced(state, name)) node.lastFenced = null;
+    else disproveFencing(state, node, writer);
+  }
+  sendNodeEvent(state, node, 'CAUGHT_UP');
+  beginProbation(node, writer.epochMs);
+  const cause = node.conditionSeq || null;
+  node.conditionSeq = writeTrigger(state, writer, {
+    code: 'node-joined',
+    parameters: { node: name },
+    node: name,
+    cause,
+  });
+  determineDc(state, writer);
+}
+
+/**
+ * Prepares a state that was loaded from disk because no member has live state. All work in progress has ended. A
+ * resource that was recorded as running may still be running. A resource that was recorded as stopped may have been
+ * started since, because the disk is written shortly after the action.
+ */
+export function beginFromDisk(state: ClusterState): void {
+  state.transition = noTransition();
+  state.blocked = [];
+  state.alerting.takeoverGaps = null;
+  state.dc = null;
+  state.transition.ranBefore = [...new Set(state.instances.filter(mayRun).map(({ resource }) => resource))];
+  noteStateFromDisk(state);
+  for (const node of state.nodes) {
+    node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';
+    // A host that is waiting to be powered on again keeps waiting.
+    if (node.fencing?.phase !== 'powered-off') endFencing(state, node.name);
+    node.fenceRequests = [];
+    sendAccessEvent(node, 'LOADED_FROM_DISK');
+  }
+}

@@ -1,0 +1,115 @@
+/** Applies what nodes report about themselves and their ring, such as links, quorum, absent nodes and local errors. */
+
+import type { ReplicatedCopy } from '../../../ports.ts';
+import type { ClusterEvent } from '../../../reporting/catalog.ts';
+import { renderPhrase } from '../../../reporting/phrases.ts';
+import type { MessageOf, Observed } from '../../messages/messages.ts';
+import { findNode, type NodeRecord } from '../../state/cluster-state.ts';
+import { listFailures } from '../../state/failures.ts';
+import { clearFailures, instanceRecord } from '../../state/instance.ts';
+import { isoTime, writeEntry, writeTrigger } from '../../state/journal.ts';
+import { linkDownSince } from '../../state/link-outages.ts';
+import type { ApplyContext } from '../context.ts';
+import { announceConditions, applyAbsence } from './presence.ts';
+
+export function applyObserved(context: ApplyContext, observed: Observed): void {
+  const { state, writer, sender } = context;
+  for (const { link, up, peer, localAddress: address, peerAddress } of observed.links) {
+    const since = up ? null : linkDownSince(state, link, sender, peer);
+    writeEntry(state, writer, {
+      code: up ? 'link-up' : 'link-down',
+      parameters: { link, node: sender, address, peer, peerAddress },
+      node: peer,
+      data: { link, from: sender, ...(since === null ? {} : { since }) },
+    });
+  }
+  if (observed.quorum) {
+    writeTrigger(state, writer, {
+      code: 'quorum-changed',
+      parameters: observed.quorum,
+      node: sender,
+      data: { quorate: observed.quorum.quorate },
+    });
+  }
+  const node = findNode(state, sender);
+  if (node && observed.disk !== undefined) node.diskError = observed.disk;
+  if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
+  if (node && observed.alertError !== undefined) node.alertError = observed.alertError;
+  if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
+  if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
+  const { fileDigest } = observed;
+  if (node?.file && fileDigest !== undefined) node.file = { ...node.file, digest: fileDigest };
+  if (applyAbsence(state, observed.absent, context.members)) announceConditions(state, writer, observed.silentMs);
+}
+
+/** A resource can fail this long before its network failure is detected: the kernel reports a lost address at once. */
+const FAILED_BEFORE_MS = 5000;
+
+/** Records a network failure or recovery. A recovery clears the node's resource failures from during the outage. */
+function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, failure: string | null): void {
+  const sinceMs = node.networkFailure?.sinceMs ?? writer.epochMs;
+  const wasBroken = node.networkFailure !== null;
+  node.networkFailure = failure === null ? null : { reason: failure, sinceMs };
+  if (wasBroken === (failure !== null)) return;
+  const log = (event: ClusterEvent): void => {
+    writeTrigger(state, writer, { ...event, node: node.name });
+  };
+  if (failure !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: failure } });
+  const since = isoTime(sinceMs - FAILED_BEFORE_MS);
+  const failed = listFailures(state).filter((failure) => failure.node === node.name && failure.at >= since);
+  const resources = [...new Set(failed.map(({ resource }) => resource))];
+  for (const resource of resources) clearFailures(instanceRecord(state, { resource, node: node.name }));
+  log({ code: 'network-recovered', parameters: { node: node.name, resources } });
+}
+
+/** Stores the state of the sender's replicated volumes for the status, and logs the significant changes. */
+function applyVolumeStates(
+  { state, writer, sender }: ApplyContext,
+  node: NodeRecord,
+  copies: readonly ReplicatedCopy[],
+): void {
+  const before = node.replicas;
+  node.replicas = copies;
+  for (const copy of copies) {
+    const known = before.find(({ name }) => name === copy.name);
+    const code = known === undefined ? null : replicaEventCode(known, copy);
+    if (code === null) continue;
+    const parameters = { node: sender, volume: copy.name };
+    writeEntry(state, writer, { code, parameters, node: sender, data: { disk: copy.disk } });
+  }
+}
+
+/**
+ * Whether a DRBD volume has lost its disk. It is also diskless while DRBD starts or stops, but is then not connected.
+ */
+export const hasLostDisk = ({ disk, connection }: Pick<ReplicatedCopy, 'disk' | 'connection'>): boolean =>
+  ['Diskless', 'Failed'].includes(disk) && connection === 'Connected';
+
+/** Returns the code of the event for a change of a replica, or `null` if the change is not logged. */
+function replicaEventCode(before: ReplicatedCopy, copy: ReplicatedCopy) {
+  const { disk, connection } = copy;
+  if (connection === 'StandAlone' && before.connection !== connection) return 'replica-disconnected';
+  if (disk === before.disk) return null;
+  if (disk === 'UpToDate') return 'replica-up-to-date';
+  if (disk === 'Inconsistent') return 'replica-synchronizing';
+  if (disk === 'Outdated') return 'replica-outdated';
+  return before.disk === 'UpToDate' && hasLostDisk(copy) ? 'replica-diskless' : null;
+}
+
+/** Records that a member has saved a diverged history. All members warn about it until a configuration is applied. */
+export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverged'>): void {
+  const { state, sender } = context;
+  const seq = writeEntry(state, context.writer, {
+    code: 'configuration-diverged',
+    parameters: { node: sender, versions: diverged.versions, file: diverged.file },
+    node: sender,
+    data: { file: diverged.file, versions: renderPhrase(diverged.versions) },
+  });
+  state.divergences.push({ node: sender, versions: diverged.versions, file: diverged.file, seq });
+}
+
+/** Logs the fault of a member. `member/freeze.ts` acts on it, outside the replicated state. */
+export function applyFault({ state, sender, writer }: ApplyContext, { reason, stack }: MessageOf<'fault'>): void {
+  const data = { code: 'NYX_CLUSTER_STATE_INCONSISTENT', stack };
+  writeTrigger(state, writer, { code: 'state-inconsistent', parameters: { node: sender, reason }, node: sender, data });
+}

@@ -1,0 +1,115 @@
+/**
+ * Decides whether a host that Nyx has powered off is powered on again, and applies the steps of that.
+ *
+ * A host is powered on at most once until it has rejoined and stayed in the cluster. Otherwise a host that fails after
+ * every boot would be power-cycled forever.
+ */
+
+import { hasPhraseCode, type Phrase, phrase } from '../../../reporting/phrases.ts';
+import type { Fencing } from '../../messages/fencing-messages.ts';
+import { findNode, type NodeRecord } from '../../state/cluster-state.ts';
+import { endFencing, type FencingOperation, markUnsettled, sendFencingEvent } from '../../state/fencing-operation.ts';
+import { instancesOn } from '../../state/instance.ts';
+import { writeEntry } from '../../state/journal.ts';
+import type { ApplyContext } from '../context.ts';
+
+/** How long a host that Nyx powered on must stay in the cluster before Nyx would power it on again. */
+const PROBATION_MS = 600_000;
+
+const isOnProbation = ({ probation }: NodeRecord, nowMs: number): boolean =>
+  probation !== undefined && (probation.joinedMs === null || nowMs - probation.joinedMs < PROBATION_MS);
+
+/** Whether the node was on probation at `atMs`, after it was fenced with a failed stop of the resource. */
+export const isOnProbationFor = (node: NodeRecord | undefined, resource: string, atMs: number): boolean =>
+  node?.probation?.failedStops.includes(resource) === true && isOnProbation(node, atMs);
+
+/** The node has joined. If Nyx powered it on, its probation begins. Fencing the node restarts the probation. */
+export function beginProbation(node: NodeRecord, nowMs: number): void {
+  if (node.probation?.joinedMs === null) node.probation = { ...node.probation, joinedMs: nowMs };
+}
+
+/** The node was fenced, by any means. A probation that it had completed is over; any other begins again when it joins. */
+export function interruptProbation(node: NodeRecord, nowMs: number): void {
+  if (node.probation && isOnProbation(node, nowMs)) node.probation = { ...node.probation, joinedMs: null };
+  else delete node.probation;
+}
+
+/**
+ * Keeps the operation of a node that was just fenced with `reboot`, so that the DC powers it on after the takeover.
+ * `isTest`: a failover test always restores the power.
+ */
+export function schedulePowerOn(
+  { state, writer }: ApplyContext,
+  node: NodeRecord,
+  operation: FencingOperation,
+  isTest: boolean,
+): void {
+  if (node.probation !== undefined && !isTest) {
+    const parameters = { target: node.name, probationMs: PROBATION_MS };
+    writeEntry(state, writer, { code: 'power-on-withheld', parameters, node: node.name, cause: node.conditionSeq });
+    return;
+  }
+  const reason = isTest ? phrase('failover-test') : operation.reason;
+  node.fencing = { ...operation, reason, steps: operation.steps + 1 };
+  sendFencingEvent(node.fencing, 'POWER_ON_SCHEDULED');
+}
+
+/**
+ * The reason for a new operation that replaces a scheduled power-on, or `null` if none is scheduled. That operation will
+ * find the host off, so its reason must record that Nyx itself cut the power.
+ */
+export function reasonKeepingPowerOn({ fencing }: NodeRecord): Phrase | null {
+  if (fencing?.phase !== 'powered-off') return null;
+  return hasPhraseCode(fencing.reason, 'failover-test') ? fencing.reason : phrase('target-requested-before-power-on');
+}
+
+/** The scheduled power-on that the operation has replaced, or `null`. Call this before the result is applied to the node. */
+export function keptPowerOn(
+  node: NodeRecord,
+  operation: FencingOperation | undefined,
+): { readonly isTest: boolean } | null {
+  if (node.condition !== 'fenced' || !operation?.switchesPower) return null;
+  const isTest = hasPhraseCode(operation.reason, 'failover-test');
+  return isTest || hasPhraseCode(operation.reason, 'target-requested-before-power-on') ? { isTest } : null;
+}
+
+export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operation: FencingOperation): void {
+  const { state, configuration } = context;
+  const node = findNode(state, step.target);
+  if (operation.phase !== 'powered-off') return;
+  const isConfigured = configuration?.fencing.devices.some(
+    ({ id, targets }) => id === step.device && (targets as readonly string[]).includes(step.target),
+  );
+  if (node?.condition !== 'fenced' || !isConfigured || step.by === null) return endFencing(state, step.target);
+  sendFencingEvent(operation, 'POWER_ON_STARTED');
+  operation.action = 'on';
+  operation.by = step.by;
+  // A failover test is no sign of a faulty host, so it does not use up the host's one automatic power-on.
+  if (!hasPhraseCode(operation.reason, 'failover-test')) {
+    const failed = instancesOn(state, node.name).filter(({ failures }) =>
+      failures.some(({ latest }) => latest.operation === 'stop'),
+    );
+    node.probation = { joinedMs: null, failedStops: failed.map(({ resource }) => resource) };
+  }
+  context.consequences.push({ type: 'fence', node: step.by, order: step });
+}
+
+/** Applies the result of an `on` action. A failed one is not repeated, because it may have taken effect. */
+export function applyPowerOnEnded(context: ApplyContext, step: Fencing, operation: FencingOperation | undefined): void {
+  const { state, writer } = context;
+  const { target, device } = step;
+  if (step.step !== 'aborted') {
+    writeEntry(state, writer, {
+      ...(step.step === 'succeeded'
+        ? { code: 'powered-on', parameters: { target, device } }
+        : { code: 'power-on-failed', parameters: { target, device, reason: step.reason } }),
+      node: target,
+      cause: operation?.startedSeq ?? null,
+      data: { device, agentMs: step.agentMs },
+    });
+  }
+  if (operation?.phase !== 'powering-on') return;
+  sendFencingEvent(operation, 'POWER_ON_ENDED');
+  if (step.mayTakeEffect) markUnsettled(state, operation, true);
+  endFencing(state, target);
+}

@@ -1,0 +1,102 @@
+/**
+ * Tracks fabric fencing and unfencing: whether each node has access to the disks and networks that fence devices
+ * control.
+ */
+
+import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '@nyx/config';
+import { type AccessEvent, type AccessRecord, isUnfencing, NO_ACCESS } from '../../machines/access-region.ts';
+import { isOnline, nextAccessPhase } from '../../machines/node-machine.ts';
+import type { Unfencing } from '../../messages/messages.ts';
+import { type ClusterState, findNode, type NodeRecord } from '../../state/cluster-state.ts';
+import { writeTrigger } from '../../state/journal.ts';
+import type { ApplyContext } from '../context.ts';
+import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
+
+/** Applies an event to the access region of the node's machine. `details` are recorded only if the phase changes. */
+export function sendAccessEvent(
+  node: NodeRecord | undefined,
+  event: AccessEvent,
+  details: Partial<Omit<AccessRecord, 'phase'>> = {},
+): void {
+  if (!node) return;
+  const phase = nextAccessPhase(node.access.phase, event);
+  if (phase === node.access.phase) return;
+  const isRevoked = phase === 'not-unfenced' || phase === 'fabric-fenced';
+  node.access = { ...(isRevoked ? NO_ACCESS : node.access), ...details, phase };
+  if (node.access.unfencedMs === null) sendAccessEvent(node, 'HAD_NO_ACCESS');
+}
+
+/** Whether a fence agent is running against the node. If unfenced now, it could count as fenced and still write. */
+export const isBeingFenced = (state: ClusterState, node: string): boolean =>
+  findNode(state, node)?.fencing?.phase === 'running';
+
+export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
+  const { state } = context;
+  const node = findNode(state, step.node);
+  if (!node || !isOnline(node) || node.incarnation !== step.incarnation) return;
+  if (step.step !== 'started') return applyEnd(context, step, node);
+  if (isUnfencing(node.access)) return;
+  // The DC may have decided to fence and to unfence the node in the same step.
+  if (isBeingFenced(state, node.name)) return;
+  const { incarnation, attempt, definition } = step;
+  const { unfencedMs, failure } = node.access.incarnation === incarnation ? node.access : NO_ACCESS;
+  const details = { incarnation, attempt, definition, unfencedMs, failure: attempt > 1 ? failure : null };
+  sendAccessEvent(node, 'UNFENCING_STARTED', details);
+  state.settled = false;
+  context.consequences.push({ type: 'unfence', node: node.name, attempt, definition });
+}
+
+/** Applies the outcome of the current attempt only. The node may have been fabric-fenced since the agents started. */
+function applyEnd(
+  { state, writer }: ApplyContext,
+  { step, node, attempt, reason, durationMs }: Unfencing,
+  record: NodeRecord,
+): void {
+  if (!isUnfencing(record.access) || record.access.attempt !== attempt) return;
+  const succeeded = step === 'succeeded';
+  // A contested attempt may have failed because of the fence agent, so the next one needs no backoff.
+  const failed = { failure: reason, attempt: record.access.phase === 'contested' ? 0 : attempt };
+  if (succeeded) sendAccessEvent(record, 'UNFENCING_SUCCEEDED', { unfencedMs: writer.epochMs, failure: null });
+  else sendAccessEvent(record, 'UNFENCING_FAILED', failed);
+  writeTrigger(state, writer, {
+    ...(succeeded
+      ? { code: 'unfencing-succeeded', parameters: { node } }
+      : { code: 'unfencing-failed', parameters: { node, reason } }),
+    node,
+    data: { attempt, durationMs },
+  });
+}
+
+/** Whether the device's fencing level only revokes access, so that its targets keep running. */
+export const isFabricDevice = (configuration: ClusterConfiguration | null, device: string | null): boolean => {
+  const known = configuration?.fencing.devices.find(({ id }) => id === device);
+  return (
+    configuration !== null && known !== undefined && fencingLevelOf(configuration, known).every((each) => each.unfence)
+  );
+};
+
+/**
+ * Whether other nodes can fabric-fence the node. If so, the fact that it runs does not prove that it was not fenced.
+ */
+export const canBeFabricFenced = (configuration: ClusterConfiguration | null, node: string): boolean =>
+  configuration !== null && devicesFor(configuration, node).some(({ id }) => isFabricDevice(configuration, id));
+
+/** Records that a device has fenced the node. A fabric-fenced node must stop its resources before it is unfenced. */
+export function recordFencedAccess(context: ApplyContext, node: NodeRecord, device: string | null): void {
+  if (isFabricDevice(context.configuration, device)) return sendAccessEvent(node, 'FABRIC_FENCED');
+  endFabricFencedInstancesOn(context.state, node.name);
+  sendAccessEvent(node, 'POWER_FENCED');
+}
+
+export const isNodeFabricFenced = (state: ClusterState, node: string): boolean =>
+  findNode(state, node)?.access.phase === 'fabric-fenced';
+
+/**
+ * Carries the phase `unknown` over to the node's next incarnation. Resources survive a restart of nyxd, so only a boot
+ * removes the uncertainty about whether the node was fabric-fenced.
+ */
+export function carryOverUnknownAccess(node: NodeRecord, incarnation: number, hasBooted: boolean): void {
+  if (node.access.phase !== 'unknown' || node.access.incarnation === incarnation) return;
+  if (hasBooted) sendAccessEvent(node, 'HAD_NO_ACCESS');
+  else node.access = { ...node.access, incarnation };
+}

@@ -1,0 +1,85 @@
+/** The message that carries the steps of a fencing operation. `apply/nodes/fencing.ts` applies it. */
+import { type Static, Type } from 'typebox';
+import { Phrase } from '../../reporting/phrases.ts';
+import { Count, Epoch, Name, Nullable, OneOf } from '../../schema-parts.ts';
+
+/**
+ * Steps that the DC decides. They apply only in the epoch that they name.
+ *
+ * - `wanted`: the operation begins.
+ * - `started`: the node `by` is to run the agent. With the action `on`, it powers the target on again.
+ * - `no-device`: no attempt is possible.
+ * - `cancelled`: the operation is no longer needed.
+ * - `settled`: the unsettled order whose revision is in `attempt` can no longer take effect.
+ */
+const DECISIONS = ['wanted', 'started', 'no-device', 'cancelled', 'settled'] as const;
+
+/**
+ * Steps that the node running the agent reports. They apply in every epoch.
+ *
+ * - `succeeded`, `failed`: the agent's result. The DC also sends `succeeded`, with the action `status`, for a host that
+ *   was found powered off.
+ * - `aborted`: Nyx canceled the agent. That says nothing about the device.
+ * - `late`: the device responded after the node's turn in a fence race had ended, so no order was sent.
+ * - `unsettled`: an order from an earlier epoch may still take effect. The record of it may have been lost in a merge.
+ * - `holder-seen`: at the revision in `attempt`, the sender saw `target` become the holder. This changes no state.
+ */
+const REPORTS = ['succeeded', 'failed', 'aborted', 'late', 'unsettled', 'holder-seen'] as const;
+
+export const Fencing = Type.Object({
+  type: Type.Literal('fencing'),
+  epoch: Epoch,
+  step: OneOf(...DECISIONS, ...REPORTS),
+  target: Name,
+  /** The sender considered the target lost. The decision then applies only while the target is lost. */
+  isLost: Type.Boolean(),
+  incarnation: Nullable(Count),
+  attempt: Count,
+  device: Nullable(Type.String()),
+  agent: Nullable(Type.String()),
+  action: Type.String(),
+  by: Nullable(Type.String()),
+  reason: Phrase,
+  delayMs: Type.Number({ minimum: 0 }),
+  /** Since the operation began, including its delay and earlier attempts. */
+  durationMs: Type.Number({ minimum: 0 }),
+  /** The duration of the agent alone. */
+  agentMs: Type.Number({ minimum: 0 }),
+  /** With `succeeded`: the duration of the `off` alone, or `null` if the host may have had no power to cut. */
+  offMs: Nullable(Type.Number({ minimum: 0 })),
+  causeSeq: Nullable(Count),
+  /**
+   * With `started` in a fence race: the order is sent only if the device has answered a query by this time. It is
+   * on the sender's monotonic clock. The sender is the only member then, so it runs the agent itself.
+   */
+  orderByMs: Nullable(Type.Number()),
+  /** With `started`: the agent is canceled as soon as the target responds to heartbeats, even before it has rejoined. */
+  isRevocable: Type.Boolean(),
+  /** With a report other than `succeeded`: the order may have reached the device. */
+  mayTakeEffect: Type.Boolean(),
+});
+export type Fencing = Static<typeof Fencing>;
+
+export const isFencingDecision = ({ step }: Fencing): boolean => (DECISIONS as readonly string[]).includes(step);
+
+/** Builds a step, with neutral values in the fields that are not given. */
+export const fencingStep = (fields: Pick<Fencing, 'epoch' | 'step' | 'target'> & Partial<Fencing>): Fencing => ({
+  type: 'fencing',
+  isLost: false,
+  incarnation: null,
+  attempt: 0,
+  device: null,
+  agent: null,
+  action: 'off',
+  by: null,
+  reason: '',
+  delayMs: 0,
+  durationMs: 0,
+  agentMs: 0,
+  offMs: null,
+  causeSeq: null,
+  orderByMs: null,
+  isRevocable: false,
+  mayTakeEffect: false,
+  ...fields,
+});

@@ -1,0 +1,326 @@
+/**
+ * Translates the configuration and the replicated state into the scheduler's model, as specified in
+ * `docs/internals/scheduler/model.md`. All translation between the two goes through here. It does not decide placement.
+ */
+
+import {
+  type CloneConfiguration,
+  type ClusterConfiguration,
+  type ConfiguredParameters,
+  nodesNamed,
+  type PrimitiveConfiguration,
+  pauseAllowanceMs,
+  placedPrimitive,
+  primitiveOf,
+  type ResourceMeta,
+  type SettingsWhile,
+  type WrittenMeta,
+  withHonoredRequirements,
+} from '@nyx/config';
+import { assert } from '@nyx/foundation';
+import {
+  type CloneModel,
+  type ClusterModel,
+  type Condition,
+  DEFAULT_OPTIONS,
+  type InFlightAction,
+  type NodeModel,
+  type PrimitiveModel,
+  type ResourceModel,
+} from '@nyx/scheduler';
+import { renderPhrase } from '../../reporting/phrases.ts';
+import { isLeaving } from '../machines/node-machine.ts';
+import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../rules/access.ts';
+import { withoutFutileIgnores } from '../rules/ignored-failures.ts';
+import { operationModels } from '../rules/operation-settings.ts';
+import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
+import {
+  type ClusterState,
+  type ConfiguredState,
+  findNode,
+  isInStandby,
+  type NodeRecord,
+} from '../state/cluster-state.ts';
+import { fencingOperations } from '../state/fencing-operation.ts';
+import { findInstance, type OperationInFlight } from '../state/instance.ts';
+import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '../state/instance-queries.ts';
+import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts';
+import { ticketModels } from '../state/tickets.ts';
+import { usesWitness } from '../state/witness-terms.ts';
+import { cloneAttributes } from './clone-model.ts';
+import { constraintModels, isNode } from './constraint-models.ts';
+import { withoutDrainingNodes } from './draining.ts';
+import { instanceModels, resourceAgent } from './instance-model.ts';
+import { withResourceOverrides } from './override-model.ts';
+import { withPinnedInstances } from './pinned-instances.ts';
+import { withSparedNodes } from './spared-nodes.ts';
+
+export interface ModelInput extends ConfiguredState {
+  readonly epochMs: number;
+  /** Whether this partition may act for the cluster. */
+  readonly quorate: boolean;
+}
+
+/** Marks a parameter value as the name of a secret. Plans and messages never contain the secret's value. */
+export const SECRET_PREFIX = 'secret:';
+
+export function clusterModel(input: ModelInput): ClusterModel {
+  const model = withoutDrainingNodes(input.state, wholeModel(input));
+  return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
+}
+
+/** Returns the full model, including the resources that fabric-fenced nodes still run. */
+export function wholeModel(input: ModelInput): ClusterModel {
+  const { state, epochMs, quorate } = input;
+  const configuration = withHonoredRequirements(input.configuration);
+  const cluster = { state, configuration };
+  const { defaults, fencing, placement } = configuration;
+  const overrides = effectiveOverrides(state, configuration);
+  return {
+    nowMs: epochMs,
+    quorate,
+    options: {
+      ...DEFAULT_OPTIONS,
+      fencingEnabled: fencing.enabled,
+      fencingAction: 'off',
+      startFailureIsFatal: defaults.startFailureIsFatal,
+      // Agents also return "not configured" for problems of one host, such as a missing network interface.
+      notConfiguredIsFatal: false,
+      // The node that loses at the witness keeps its replicas, so that they stay current if only the heartbeats failed.
+      noQuorumPolicy: usesWitness(state) && defaults.withoutQuorum === 'stop' ? 'demote' : defaults.withoutQuorum,
+      symmetricCluster: !placement.optIn,
+      placementStrategy: placement.strategy,
+      nodeHealthStrategy: placement.health.strategy,
+      nodeHealthBase: placement.health.base,
+      nodeHealthGreen: placement.health.green,
+      nodeHealthYellow: placement.health.yellow,
+      nodeHealthRed: placement.health.red,
+      defaultOperationTimeoutMs: defaults.operationTimeoutMs + pauseAllowanceMs(configuration.timing),
+      maintenanceMode: hasClusterMaintenance(overrides),
+    },
+    nodes: knownNodes(state, configuration).map((node) => nodeModel(cluster, node)),
+    clusterName: configuration.cluster,
+    ...(state.dc === null ? {} : { dc: state.dc }),
+    fenceDevices: [
+      ...fencing.devices.map(({ id, agent, targets, unfence }) => ({
+        id,
+        agent,
+        targets,
+        ...(unfence ? { provides: 'unfencing' as const } : {}),
+      })),
+      ...selfFencing(configuration),
+    ],
+    resources: configuration.resources.map((resource) =>
+      withResourceOverrides(state, resourceModel(cluster, resource)),
+    ),
+    resourceDefaults: metaAttributes(defaults),
+    ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
+    constraints: constraintModels(state, configuration),
+    startsDespiteLostNodes: true,
+    keepsOrder: true,
+    justStopped: state.transition.stopped,
+    overrides: state.committed.overrides,
+    restarting: state.transition.restarts.map(({ resource }) => resource),
+    tickets: ticketModels(state.agentAttributes),
+    ...instanceModels(state, configuration),
+    inFlight: inFlight(state),
+  };
+}
+
+/** With self-fencing or a witness, the scheduler sees the nodes' watchdogs as one device that can fence every node. */
+const selfFencing = ({ watchdog, witness, nodes }: ClusterConfiguration): ClusterModel['fenceDevices'] =>
+  watchdog?.selfFencing || witness
+    ? [{ id: 'watchdog', agent: 'watchdog', targets: nodes.map(({ name }) => name) }]
+    : [];
+
+function presenceOf(state: ClusterState, node: NodeRecord): NodeModel['presence'] {
+  switch (node.condition) {
+    case 'online':
+    case 'leaving':
+      return 'member';
+    case 'joining':
+    case 'manager-gone':
+    case 'pending':
+      return 'joining';
+    case 'lost':
+      return 'lost';
+    case 'left':
+      // Resources that the node was not allowed to stop keep running there, and the node accepts no operations.
+      return mayRunOn(state, node.name).length > 0 ? 'joining' : 'left';
+    case 'fenced':
+    // This cluster cannot have started a resource on a node that was never a member.
+    case 'never-seen':
+      return 'left';
+  }
+}
+
+function nodeModel({ state, configuration }: ConfiguredState, { name, id, isConfigured }: KnownNode): NodeModel {
+  const node = findNode(state, name);
+  const configured = configuration.nodes.find((each) => each.name === name);
+  const request = node?.fenceRequests[0];
+  return {
+    id: String(id),
+    name,
+    presence: node ? presenceOf(state, node) : 'left',
+    standby: !isConfigured || isInStandby(state, name),
+    ...(node?.condition === 'left' && { runsNothingElse: true }),
+    shutdownRequested: isLeaving(node),
+    ...(request ? { fenceRequested: renderPhrase(request.reason) } : {}),
+    maintenance: effectiveOverrides(state, configuration).some(
+      (hold) => hold.kind === 'maintenance' && hold.node === name,
+    ),
+    // Values written by agents override the configuration, because they are newer.
+    attributes: { ...configured?.attributes, ...plannedValues(state.agentAttributes, 'permanent', name) },
+    transientAttributes: plannedValues(state.agentAttributes, 'transient', name),
+    ...accessModel(state, configuration, name),
+    utilization: { ...configured?.capacity, ...plannedNumbers(state.agentAttributes, 'capacity', name) },
+  };
+}
+
+/** Whether unfencing of the node is pending, done or failing. A node with no fabric fence device counts as unfenced. */
+function accessModel(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  name: string,
+): Pick<NodeModel, 'unfencedAt' | 'fabricFencedReason'> {
+  if (!configuration.fencing.devices.some(({ unfence }) => unfence)) return {};
+  if (accessDefinitionOf(configuration, name) === '') return { unfencedAt: 1 };
+  const { phase, unfencedMs } = accessRecord(state, name);
+  if (unfencedMs !== null) return { unfencedAt: Math.floor(unfencedMs / 1000) };
+  // A fabric-fenced node must still be probed, or its resources could not be started elsewhere.
+  if (phase === 'fabric-fenced') return { unfencedAt: 1 };
+  const fabricFencedReason = unfencingError(state, configuration, name);
+  return fabricFencedReason === null ? {} : { unfencedAt: 1, fabricFencedReason };
+}
+
+const duration = (milliseconds: number): string => `${milliseconds}ms`;
+
+const MULTIPLE_ACTIVE: Readonly<Record<ResourceMeta['multipleActive'], string>> = {
+  'stop-start': 'stop_start',
+  'stop-unexpected': 'stop_unexpected',
+  'stop-only': 'stop_only',
+  block: 'block',
+};
+
+function metaAttributes(meta: ResourceMeta | WrittenMeta): Readonly<Record<string, string>> {
+  const entries: [string, string][] = [];
+  if (meta.priority !== undefined) entries.push(['priority', String(meta.priority)]);
+  if (meta.stickiness !== undefined) entries.push(['resource-stickiness', String(meta.stickiness)]);
+  if (meta.migrationThreshold !== undefined) {
+    entries.push([
+      'migration-threshold',
+      meta.migrationThreshold === null ? 'INFINITY' : String(meta.migrationThreshold),
+    ]);
+  }
+  if (meta.failureTimeoutMs !== undefined) {
+    entries.push(['failure-timeout', meta.failureTimeoutMs === null ? '0' : duration(meta.failureTimeoutMs)]);
+  }
+  if (meta.targetRole !== undefined) entries.push(['target-role', meta.targetRole]);
+  if (meta.isManaged !== undefined) entries.push(['is-managed', String(meta.isManaged)]);
+  if (meta.maintenance !== undefined) entries.push(['maintenance', String(meta.maintenance)]);
+  if (meta.critical !== undefined) entries.push(['critical', String(meta.critical)]);
+  if (meta.requires !== undefined && meta.requires !== null) entries.push(['requires', meta.requires]);
+  if (meta.multipleActive !== undefined) entries.push(['multiple-active', MULTIPLE_ACTIVE[meta.multipleActive]]);
+  if (meta.liveMigration !== undefined) entries.push(['allow-migrate', String(meta.liveMigration)]);
+  if (meta.builtIn !== undefined) entries.push(['built-in', String(meta.builtIn)]);
+  return Object.fromEntries(entries);
+}
+
+/** The order is reversed because the scheduler uses the first entry whose condition is true. */
+const conditionalMeta = (when: readonly SettingsWhile[]): NonNullable<PrimitiveModel['conditionalMeta']> =>
+  when.toReversed().map(({ condition, settings }) => ({ condition, meta: metaAttributes(settings) }));
+
+const conditionalPart = ({ when }: WrittenMeta): Pick<PrimitiveModel, 'conditionalMeta'> =>
+  when ? { conditionalMeta: conditionalMeta(when) } : {};
+
+function resourceModel(cluster: ConfiguredState, resource: ClusterConfiguration['resources'][number]): ResourceModel {
+  if (resource.kind !== 'clone') return singleModel(cluster, resource);
+  return {
+    kind: 'clone',
+    id: resource.id,
+    meta: { ...metaAttributes(resource.meta), ...cloneAttributes(cluster, resource) },
+    ...conditionalPart(resource.meta),
+    child: singleModel(cluster, resource.copied),
+  };
+}
+
+/** Translates a primitive or a group, either at the top level or inside a clone. */
+function singleModel(cluster: ConfiguredState, resource: CloneConfiguration['copied']): CloneModel['child'] {
+  if (resource.kind === 'primitive') return primitiveModel(cluster, resource);
+  return {
+    kind: 'group',
+    id: resource.id,
+    // Set explicitly. Otherwise the members would inherit a clone's `ordered`, which is meant for its instances.
+    meta: { ...metaAttributes(resource.meta), ordered: 'true', collocated: 'true' },
+    ...conditionalPart(resource.meta),
+    members: resource.members.map((member) => primitiveModel(cluster, member)),
+  };
+}
+
+function primitiveModel(cluster: ConfiguredState, primitive: PrimitiveConfiguration): PrimitiveModel {
+  const { state, configuration } = cluster;
+  const placed = placedPrimitive(configuration, primitive.id);
+  assert(placed, 'every configured primitive must be found by its ID');
+  return {
+    kind: 'primitive',
+    id: primitive.id,
+    agent: resourceAgent(primitive.agent),
+    parameters: parameterTexts(primitive.parameters),
+    conditionalParameters: Object.entries(primitive.parametersOn)
+      .toReversed()
+      .map(([nodes, parameters]) => ({ parameters: parameterTexts(parameters), condition: conditionFor(nodes) })),
+    meta: metaAttributes(primitive.meta),
+    ...conditionalPart(primitive.meta),
+    operations: withoutFutileIgnores(
+      operationModels(configuration, placed, state.agents[primitive.agent] ?? null),
+      () =>
+        state.instances.filter(({ resource }) => primitiveOf(configuration, resource)?.primitive.id === primitive.id),
+    ),
+    utilization: { ...primitive.utilization, ...plannedNumbers(state.agentAttributes, 'utilization', primitive.id) },
+  };
+}
+
+/** Converts a `parameters-on` key, which is a node name or a validated condition. */
+function conditionFor(written: string): Condition {
+  const nodes = nodesNamed(written);
+  assert(nodes !== null, 'a `parameters-on` key that passed validation must be a node name or a condition');
+  return 'node' in nodes ? isNode(nodes.node) : nodes.condition;
+}
+
+const parameterTexts = (written: ConfiguredParameters): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    Object.entries(written).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? value : `${SECRET_PREFIX}${value.secret}`,
+    ]),
+  );
+
+const migrationEnds = ({ migration }: OperationInFlight) =>
+  migration ? { migrateSource: migration.source, migrateTarget: migration.target } : {};
+
+function inFlight(state: ClusterState): readonly InFlightAction[] {
+  const operations = operationsOnOnlineNodes(state).map((operation): InFlightAction => {
+    const { kind, node, resource, intervalMs } = operation;
+    return { kind, node, resource, intervalMs, ...migrationEnds(operation) };
+  });
+  const fencing = fencingOperations(state)
+    .filter((operation) => operation.phase === 'running')
+    .map((operation): InFlightAction => ({ kind: 'fence', node: operation.target, fenceOperation: operation.action }));
+  const unfencing = state.nodes
+    .filter(({ name }) => isBeingUnfenced(state, name) && !hasAccess(state, name))
+    .map(({ name }): InFlightAction => ({ kind: 'fence', node: name, fenceOperation: 'on' }));
+  return [...operations, ...awaitingPostNotification(state), ...fencing, ...unfencing];
+}
+
+/** Reports finished operations as in flight until their post-notifications end, so that later actions wait too. */
+const awaitingPostNotification = (state: ClusterState): readonly InFlightAction[] =>
+  state.transition.notifications.flatMap(({ round }) =>
+    round === null || round.phase === 'before'
+      ? []
+      : round.instances
+          .filter(
+            ({ resource, node }) =>
+              !findInstance(state, resource, node)?.pending.some(({ kind }) => kind === round.operation),
+          )
+          .map(({ resource, node }): InFlightAction => ({ kind: round.operation, resource, node, hasEnded: true })),
+  );

@@ -1,0 +1,220 @@
+/** Translates configured constraints, operators' moves and agents' bans into the scheduler's constraints. */
+
+import {
+  type ClusterConfiguration,
+  type ConstraintConfiguration,
+  floatingAddresses,
+  isPromotable,
+  type OrderedStage,
+  placedPrimitives,
+  primitiveOf,
+} from '@nyx/config';
+import {
+  type ClusterModel,
+  type ColocationConstraint,
+  type Condition,
+  INFINITY,
+  type LocationConstraint,
+  type OrderConstraint,
+  type ResourceSet,
+  type TicketConstraint,
+} from '@nyx/scheduler';
+import { phraseText, renderPhrase } from '../../reporting/phrases.ts';
+import { isDiscoveryDisabled } from '../rules/discovery.ts';
+import { isOwner } from '../rules/ownership.ts';
+import { unpromotableVolumes } from '../rules/unpromotable-volumes.ts';
+import { bansIn, isUnreachableForClients } from '../state/agent-attributes.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import type { InstanceKey } from '../state/instance.ts';
+import { launchFailures, mayRun, mayRunAt } from '../state/instance-queries.ts';
+
+type Constraints = ClusterModel['constraints'];
+type OrderedStep = OrderedStage['steps'][number];
+
+export const constraintModels = (state: ClusterState, configuration: ClusterConfiguration): Constraints => ({
+  locations: locations(state, configuration),
+  colocations: configuration.constraints.flatMap(colocation),
+  orders: configuration.constraints.flatMap(orders),
+  tickets: configuration.constraints.flatMap(tickets),
+});
+
+function locations(state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] {
+  const written = configuration.constraints.flatMap((constraint): readonly LocationConstraint[] => {
+    if (constraint.kind !== 'location') return [];
+    const { id, resource, role, nodes, score, scoreAttribute, discovery } = constraint;
+    const shared = { id, resource, ...(role === null ? {} : { role }), discovery };
+    if (typeof nodes === 'string' && scoreAttribute === null) return [{ ...shared, node: nodes, score }];
+    const condition = typeof nodes === 'string' ? isNode(nodes) : nodes;
+    return [{ ...shared, rules: [{ id, score, ...(scoreAttribute === null ? {} : { scoreAttribute }), condition }] }];
+  });
+  const moves = state.transition.moves.map((move) => ({
+    id: phraseText('move-constraint', { resource: move.resource }),
+    resource: move.resource,
+    // For a promotable resource, a move applies to the promoted role.
+    ...(isPromotable(configuration, move.resource) ? { role: 'Promoted' as const } : {}),
+    node: move.to ?? move.from,
+    score: move.to === null ? -INFINITY : INFINITY,
+  }));
+  const bans = bansIn(state.agentAttributes).map(({ node, resource }) => ({
+    id: phraseText('ban-constraint', { resource }),
+    resource,
+    node,
+    score: -INFINITY,
+  }));
+  const unfit = unpromotableVolumes(state, configuration).map(({ resource, node, why }) => ({
+    id: renderPhrase(why),
+    resource,
+    role: 'Promoted' as const,
+    node,
+    score: -INFINITY,
+  }));
+  return [
+    ...written,
+    ...moves,
+    ...bans,
+    ...unfit,
+    ...launchBans(state, configuration),
+    ...promotionRestrictions(state),
+    ...reachable(state, configuration),
+  ];
+}
+
+/**
+ * Keeps a resource from starting, or from being promoted, on a node that cannot launch its agent. An instance that runs
+ * there is not banned: its stop would be withheld, after its dependents had been stopped for nothing.
+ *
+ * A probe that cannot be launched is left out of the plan, so that unrelated actions do not wait for it. The final
+ * safety check still keeps the resource from starting elsewhere, so a running instance must not be stopped for a move.
+ */
+const launchBans = (state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] =>
+  launchFailures(state).flatMap((instance): readonly LocationConstraint[] => {
+    const placed = primitiveOf(configuration, instance.resource);
+    if (!placed) return [];
+    const resource = placed.clone?.id ?? placed.primitive.id;
+    const ban = { id: phraseText('launch-constraint', { resource }), resource, node: instance.node, score: -INFINITY };
+    if (!mayRun(instance) && instance.state !== 'unknown') return [ban];
+    if (!mayRun(instance)) {
+      const others = placed.clone ? [] : unreachableTargets(state, configuration, instance);
+      return [{ ...ban, discovery: 'never' }, ...others.map((node) => ({ ...ban, node }))];
+    }
+    return instance.state === 'started' && placed.clone?.promotion ? [{ ...ban, role: 'Promoted' }] : [];
+  });
+
+/** Returns the nodes that a running resource cannot move to while `unprobed` has not been probed. */
+function unreachableTargets(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  unprobed: InstanceKey,
+): readonly string[] {
+  const { resource, node } = unprobed;
+  const others = state.nodes.map(({ name }) => name).filter((name) => name !== node);
+  const idle = others.filter(
+    (name) => !mayRunAt(state, resource, name) && !isOwner(state, { kind: 'start', resource, node: name }),
+  );
+  return idle.length === others.length || isDiscoveryDisabled(state, configuration, resource, node) ? [] : idle;
+}
+
+/** Returns a condition that matches only the named node. */
+export const isNode = (name: string): Condition => ({
+  kind: 'attribute',
+  attribute: '#uname',
+  comparison: 'eq',
+  value: name,
+});
+
+/** Restricts promotion to one node when the data on the other nodes may be outdated. */
+const promotionRestrictions = ({ committed }: ClusterState): readonly LocationConstraint[] =>
+  committed.overrides.flatMap(({ kind, node, resource }) => {
+    if (kind !== 'promotion' || node === null || resource === null) return [];
+    const condition = { kind: 'attribute', attribute: '#uname', comparison: 'ne', value: node } as const;
+    const id = promotionRestrictionId(resource);
+    return [{ id, resource, role: 'Promoted', rules: [{ id, score: -INFINITY, condition }] }];
+  });
+
+/** Returns the id of the constraint that restricts a resource's promotion to one node. */
+export const promotionRestrictionId = (resource: string): string => `latest-data-of-${resource}`;
+
+/** Outweighs any stickiness except `must`. */
+const REACH_SCORE = 100_000;
+
+/** If clients cannot reach some nodes, services with a floating address prefer the other nodes. */
+function reachable(state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] {
+  const names = configuration.nodes.map(({ name }) => name as string);
+  const reached = names.filter((name) => !isUnreachableForClients(state.agentAttributes, name));
+  if (reached.length === names.length) return [];
+  const addresses = new Set(floatingAddresses(configuration).map(({ resource }) => resource));
+  const services = new Set(
+    placedPrimitives(configuration).flatMap(({ primitive, group }) =>
+      addresses.has(primitive.id) ? [group ?? primitive.id] : [],
+    ),
+  );
+  return [...services].flatMap((resource) =>
+    reached.map((node) => ({
+      id: phraseText('reach-constraint', { resource, node }),
+      resource,
+      node,
+      score: REACH_SCORE,
+    })),
+  );
+}
+
+function colocation(constraint: ConstraintConfiguration): readonly ColocationConstraint[] {
+  if (constraint.kind !== 'colocation') return [];
+  const { id, dependent, dependentRole, primary, primaryRole, score, by, influence } = constraint;
+  return [
+    {
+      id,
+      dependent,
+      ...(dependentRole === null ? {} : { dependentRole }),
+      primary,
+      ...(primaryRole === null ? {} : { primaryRole }),
+      score,
+      ...(by === null ? {} : { nodeAttribute: by }),
+      ...(influence === null ? {} : { influence }),
+    },
+  ];
+}
+
+/** Orders each step after each step of the previous stage or, with `serialize`, after every step before it. */
+function orders(constraint: ConstraintConfiguration): Constraints['orders'] {
+  if (constraint.kind !== 'order') return [];
+  const { id, stages, strictness: kind, symmetrical } = constraint;
+  const between = (first: OrderedStep, then: OrderedStep): OrderConstraint => ({
+    id,
+    first: first.resource,
+    firstAction: first.action,
+    then: then.resource,
+    thenAction: then.action,
+    kind,
+    symmetrical,
+  });
+  if (kind === 'serialize') {
+    const steps = stages.flatMap((stage) => stage.steps);
+    return steps.flatMap((first, index) => steps.slice(index + 1).map((then) => between(first, then)));
+  }
+  return stages.slice(1).flatMap((stage, index): Constraints['orders'] => {
+    const before = stages[index] ?? stage;
+    if (before.isOneEnough && before.steps.length > 1) {
+      const sets = [setOf(`${id} (first)`, before), setOf(`${id} (then)`, stage)];
+      return [{ id, kind, symmetrical, sets }];
+    }
+    return before.steps.flatMap((first) =>
+      stage.steps.map((then) => ({ ...between(first, then), ...(before.isOneEnough ? { requireAll: false } : {}) })),
+    );
+  });
+}
+
+/** Validation ensures that all steps have the same action in a stage where one step is enough. */
+const setOf = (id: string, { steps, isOneEnough }: OrderedStage): ResourceSet => ({
+  id,
+  resources: steps.map(({ resource }) => resource),
+  sequential: false,
+  requireAll: !isOneEnough,
+  ...(steps[0] ? { action: steps[0].action } : {}),
+});
+
+const tickets = (constraint: ConstraintConfiguration): readonly TicketConstraint[] => {
+  if (constraint.kind !== 'ticket') return [];
+  const { id, ticket, resource, role, onLoss: lossPolicy } = constraint;
+  return [{ id, ticket, resource, ...(role === null ? {} : { role }), lossPolicy }];
+};

@@ -1,0 +1,97 @@
+/** Translates the instance records into the scheduler's model. See `docs/internals/scheduler/model.md`. */
+
+import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
+import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
+import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
+import { PENDING_EXIT_CODE, readDigests } from '../apply/instances/operations.ts';
+import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
+import { findInstance, type Instance, type InstanceKey, type OperationInFlight } from '../state/instance.ts';
+import { isSuspected, launchFailures, makesRun } from '../state/instance-queries.ts';
+
+/** Parses the agent of a resource. Its name was validated when the configuration was read. */
+export function resourceAgent(name: string): ResourceAgent {
+  const agent = parseAgentName(name);
+  assert(!isNyxError(agent), 'a configured resource must have a valid agent name');
+  return agent;
+}
+
+export function instanceModels(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+): Pick<ClusterModel, 'history' | 'suspected' | 'unlaunchable' | 'failCounts'> {
+  const online = new Set(onlineNames(state));
+  return {
+    history: state.instances.flatMap((instance) => historyModel(configuration, instance, online) ?? []),
+    suspected: state.instances.filter(isSuspected).map(({ resource, node }) => ({ resource, node })),
+    unlaunchable: launchFailures(state).map(({ resource, node }) => ({ resource, node })),
+    failCounts: state.instances.flatMap(failCountModels),
+  };
+}
+
+function historyModel(
+  configuration: ClusterConfiguration,
+  instance: Instance,
+  online: ReadonlySet<string>,
+): ResourceHistory | null {
+  const { resource, node, history, startedWith, failures, pending } = instance;
+  const primitive = primitiveOf(configuration, resource)?.primitive;
+  const earlierFailures = failures.filter(({ predatesProbe }) => predatesProbe).map(({ latest }) => latest);
+  // The plan must not wait for an operation on an offline node, but has to know what it may have started there.
+  const unfinished = online.has(node) ? [] : pending.filter(({ kind }) => makesRun(kind) || kind === 'migrateTo');
+  // A removed resource cannot be probed.
+  const isAssumed = primitive === undefined && startedWith !== null && instance.state !== 'fabricFenced';
+  if (history.length + earlierFailures.length + unfinished.length === 0 && !isAssumed) return null;
+  const agent = startedWith?.agent ?? primitive?.agent;
+  return {
+    node,
+    resource,
+    operations: unfinished.length === 0 ? history : [...history, ...unfinished.map(pendingRecord)],
+    ...(agent !== undefined && { agent: resourceAgent(agent) }),
+    ...(earlierFailures.length > 0 && { earlierFailures }),
+    ...(startedWith?.digest && { startDigests: readDigests(startedWith.digest) }),
+    ...(isAssumed && { assumedRole: 'Started' }),
+  };
+}
+
+const pendingRecord = ({ operationId: id, operation, migration }: OperationInFlight): OperationRecord => ({
+  id,
+  operation,
+  intervalMs: 0,
+  callId: -1,
+  status: 'pending',
+  exitCode: PENDING_EXIT_CODE,
+  expectedExitCode: 0,
+  ...(migration && { migrateSource: migration.source, migrateTarget: migration.target }),
+});
+
+const failCountModels = ({ resource, node, failures }: Instance): readonly FailCount[] =>
+  failures
+    .filter(({ count }) => count > 0)
+    .map(({ count, latest: { operation, intervalMs, lastChangeMs = 0 } }) => ({
+      resource,
+      node,
+      operation,
+      intervalMs,
+      count,
+      lastFailureMs: lastChangeMs,
+    }));
+
+/** Returns the model in which the probes of `instances` have found each in the role that it last had. */
+export function assumingUnchanged(
+  model: ClusterModel,
+  state: ClusterState,
+  instances: readonly InstanceKey[],
+): ClusterModel {
+  const isAssumed = ({ resource, node }: Partial<InstanceKey>): boolean =>
+    instances.some((key) => key.resource === resource && key.node === node);
+  const assumed = instances.map(({ resource, node }): ResourceHistory => {
+    const entry = model.history.find((each) => each.resource === resource && each.node === node);
+    const assumedRole = findInstance(state, resource, node)?.wasPromoted ? 'Promoted' : 'Started';
+    return { ...entry, resource, node, operations: [], assumedRole };
+  });
+  return {
+    ...model,
+    history: [...model.history.filter((entry) => !isAssumed(entry)), ...assumed],
+    inFlight: model.inFlight.filter((action) => action.kind !== 'probe' || !isAssumed(action)),
+  };
+}

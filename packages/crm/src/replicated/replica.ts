@@ -1,0 +1,496 @@
+/**
+ * This member's replica of the cluster state, and its synchronization with the other members.
+ *
+ * The replica takes the group's events in agreed order. After a membership change it applies no message until the
+ * members have agreed. Until then it is unknown whether they are the primary partition (`agreement/primary-component.ts`),
+ * and a permission check from before the message was ordered may be outdated. The other files in this directory apply
+ * the messages.
+ */
+
+import type { ClusterConfiguration } from '@nyx/config';
+import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
+import { refusalFor } from '../reporting/refusals.ts';
+import { isAdmitted } from './admission.ts';
+import { type Agreed, forceAgreement, isMajority, type PartitionRole } from './agreement/primary-component.ts';
+import {
+  orderedSummaries,
+  type SyncRound,
+  splitSnapshot,
+  startRound,
+  takePart,
+  takeSummary,
+} from './agreement/round.ts';
+import { unobservedPeersOf } from './agreement/unobserved-peers.ts';
+import { adoptConfiguration, proposedVoters } from './apply/commands/changes.ts';
+import { locationsBeforeCommand } from './apply/commands/locations.ts';
+import { recoveryRefusal } from './apply/commands/requests.ts';
+import { followRestarts } from './apply/commands/restarts.ts';
+import {
+  type ApplyContext,
+  type Consequence,
+  type Environment,
+  type ResourceLocations,
+  refuseCommand,
+} from './apply/context.ts';
+import { requiredFeatureLevel } from './apply/feature-level.ts';
+import { queueAlerts } from './apply/incident-alerts.ts';
+import { probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
+import { nameOfId } from './apply/names.ts';
+import { determineDc, isAlone, type Presence } from './apply/nodes/presence.ts';
+import { canBeFabricFenced } from './apply/nodes/unfencing.ts';
+import { applyMessage } from './apply-message.ts';
+import { becomePrimary, enterPartition } from './enter-partition.ts';
+import { Integrity } from './integrity.ts';
+import { epochOf, ringText } from './messages/epoch.ts';
+import type { Envelope, MessageOf, Snapshot, Summary } from './messages/messages.ts';
+import { isMembershipDurable } from './rules/durability.ts';
+import { type ClusterState, emptyState, isNodeOnline, versionOf } from './state/cluster-state.ts';
+import { type Writer, writeEntry } from './state/journal.ts';
+import { hasCastingVote, usesWitness } from './state/witness-terms.ts';
+
+/** A member's identity and local settings, mostly from its own configuration file. */
+export interface Membership {
+  readonly name: string;
+  readonly id: number;
+  /** Identifies the current boot of the host. */
+  readonly boot: string;
+  /** All nodes in the local file. */
+  readonly roster: readonly { readonly name: string; readonly id: number; readonly votes: number }[];
+  readonly file: { readonly path: string; readonly digest: string | null; readonly document: string | null };
+  readonly shared: Readonly<Record<string, string>>;
+  readonly twoNode: boolean;
+  readonly waitForAll: boolean;
+}
+
+/** This member's view of the ring at the time of a membership change. */
+export type LocalRingView = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
+
+/** The conditions that prevent this member from starting with its stored state. See `member/former-nodes.ts`. */
+type StartupBlockers = Pick<Summary, 'isListening' | 'nodeListConflict'>;
+
+/** The decision by which the members of an epoch stopped waiting for the absent nodes. */
+interface ContinueDecision extends Pick<MessageOf<'continue'>, 'recovery'> {
+  readonly areOthersOff: boolean;
+  readonly writer: Writer;
+  readonly priorLocations: ResourceLocations | null;
+}
+
+const isAcceptedRecovery = (context: ApplyContext, body: Envelope['body']): boolean =>
+  body.type === 'command' && body.command.type === 'recover' && recoveryRefusal(context, body.command.confirm) === null;
+
+export class Replica {
+  state: ClusterState;
+  configuration: ClusterConfiguration | null = null;
+  epoch = '';
+  members: readonly GroupMember[] = [];
+  /** The role of this partition. Valid only while this member is in sync; until then it acts as `non-primary`. */
+  partitionRole: PartitionRole = 'non-primary';
+  /** Whether an operator's confirmation made this partition primary in the current epoch, regardless of its votes. */
+  isRecovered = false;
+  round: SyncRound | null = null;
+  /** The digest of this node's file, if it was written after startup. Bootstrap uses the file as it was at startup. */
+  fileDigest: string | null = null;
+  /** The pending work for this member, in the order in which it was decided. */
+  readonly consequences: Consequence[] = [];
+  readonly integrity: Integrity;
+  /** The last epoch in which this replica was in sync. */
+  #agreedIn: string | null = null;
+  /**
+   * Identifies the history of this live replica: replicas with the same value are equal. `null` if the replica is not
+   * live, for example because it was just loaded from disk.
+   */
+  #historyId: string | null = null;
+  /** A transitional configuration was delivered. Until the next regular one, the order may have gaps: messages of departed members. */
+  #isTransitional = false;
+  #continueDecision: ContinueDecision | null = null;
+  #startupBlockers: StartupBlockers = { isListening: false, nodeListConflict: null };
+  /** The summary that this member sent in the current epoch. */
+  #summary: Summary | null = null;
+  #ring = '';
+  #ringSeq = 0;
+  #groupChange = 0;
+  /** The reason why each member has left the group since the last agreement, by node name. */
+  readonly departures = new Map<string, GroupLeaveReason>();
+  readonly #summaryTimes = new Map<number, number>();
+  readonly #self: Membership;
+  readonly #environment: Environment;
+
+  constructor(self: Membership, environment: Environment, recovered: ClusterState | null) {
+    this.#self = self;
+    this.#environment = environment;
+    this.integrity = new Integrity(environment.digest);
+    this.state = recovered ?? emptyState();
+    this.#adoptState('loading the stored state');
+    this.consequences.length = 0;
+  }
+
+  /** Derives the configuration from a state that this member did not build itself. */
+  #adoptState(activity: string): void {
+    this.configuration = null;
+    const context = this.context({ name: this.#self.name, epochMs: 0 });
+    if (this.state.committed.version) this.#change(activity, () => adoptConfiguration(context));
+  }
+
+  /** Runs `work`, which changes the state. An exception or a violated invariant becomes a fault. */
+  #change(activity: string, work: () => void): void {
+    this.integrity.guard(activity, () => {
+      work();
+      this.integrity.checkInvariants(this.state);
+    });
+  }
+
+  /** Whether this member's state is the group's, in the present epoch. */
+  get inSync(): boolean {
+    return this.#agreedIn !== null && this.#agreedIn === this.epoch;
+  }
+
+  /** Whether this member is in sync and belongs to the primary partition. */
+  get isPrimary(): boolean {
+    return this.inSync && this.partitionRole === 'primary';
+  }
+
+  /** The nodes of the current configuration, or of the local file if there is no configuration yet. */
+  get roster(): Summary['nodes'] {
+    const nodes = this.configuration?.nodes ?? this.#self.roster;
+    return nodes.map((node) => ({ name: node.name, id: node.id, votes: node.votes }));
+  }
+
+  /** Whether this member has the lowest id. That member sends the reports that would be the same from all members. */
+  get isLowestMember(): boolean {
+    return Math.min(...this.members.map(({ node }) => node)) === this.#self.id;
+  }
+
+  get selfId(): number {
+    return this.#self.id;
+  }
+
+  nameOf(id: number): string {
+    return nameOfId(id, this.configuration, this.#self.roster);
+  }
+
+  get memberNames(): string[] {
+    return this.members.map(({ node }) => this.nameOf(node));
+  }
+
+  context(sender: { readonly name: string; readonly epochMs: number }): ApplyContext {
+    const replica = this;
+    return {
+      state: this.state,
+      environment: this.#environment,
+      get configuration() {
+        return replica.configuration;
+      },
+      set configuration(configuration) {
+        replica.configuration = configuration;
+      },
+      partitionRole: this.inSync ? this.partitionRole : 'non-primary',
+      // The decisions of an epoch take effect only after its members have agreed, and only while each sees the same messages.
+      epoch: this.inSync && !this.#isTransitional ? this.epoch : '',
+      ring: this.#ring,
+      ringSeq: this.#ringSeq,
+      groupChange: this.#groupChange,
+      members: this.memberNames,
+      sender: sender.name,
+      writer: { by: sender.name, epochMs: sender.epochMs },
+      consequences: this.consequences,
+    };
+  }
+
+  /** Takes every configuration of the group, transitional or regular. */
+  noteConfiguration(configuration: GroupConfiguration): void {
+    this.#isTransitional = configuration.kind === 'transitional';
+    for (const departed of configuration.left) this.departures.set(this.nameOf(departed.node), departed.reason);
+    for (const member of configuration.members) this.departures.delete(this.nameOf(member.node));
+  }
+
+  /** Begins a new epoch after a membership change, and sends this member's summary. */
+  takeMembers(configuration: GroupConfiguration, ringView: LocalRingView): void {
+    this.#leaveEpoch();
+    this.isRecovered = false;
+    this.#continueDecision = null;
+    this.members = configuration.members;
+    this.#ring = ringText(configuration.ring);
+    this.#ringSeq = configuration.ring.seq;
+    this.#groupChange = configuration.change;
+    this.epoch = epochOf(configuration);
+    this.#summaryTimes.clear();
+    this.round = startRound(
+      this.epoch,
+      this.members.map((member) => member.node),
+    );
+    this.#summary = this.#summarize(ringView);
+    this.consequences.push({ type: 'send', body: this.#summary });
+  }
+
+  /**
+   * Updates the conditions that prevent a start from disk. If the members have not started yet, this member sends its
+   * summary again, and they repeat the agreement.
+   */
+  setStartupBlockers(blockers: StartupBlockers): void {
+    this.#startupBlockers = blockers;
+    if (this.#summary?.cameFrom !== null || this.round?.agreement?.kind === 'agreed') return;
+    this.consequences.push({ type: 'send', body: { ...this.#summary, ...blockers } });
+  }
+
+  /**
+   * Applies the messages that were queued in an epoch that ended without an agreement. They are part of this replica's
+   * history.
+   */
+  #leaveEpoch(): void {
+    const { round } = this;
+    if (this.#historyId === null || !round || this.inSync) return;
+    this.#historyId = this.#environment.digest(`${this.#historyId} ${this.epoch}`);
+    for (const held of round.held.splice(0)) this.#apply(held);
+  }
+
+  #summarize(ringView: LocalRingView): Summary {
+    const { name, boot, file, shared } = this.#self;
+    const { state, configuration } = this;
+    const digest = (state.committed.bootstrap && this.fileDigest) ?? file.digest;
+    const fencing = configuration?.fencing.enabled ?? true;
+    const isOnRecord = configuration === null || isMembershipDurable(state, configuration);
+    const canBeOverruled =
+      this.#historyId !== null && !(isOnRecord && isMajority(this.roster, state.primary.component.members));
+    return {
+      type: 'summary',
+      epoch: this.epoch,
+      name,
+      ...ringView,
+      cameFrom: this.#historyId,
+      component: state.primary.component,
+      survivorOnDisk: state.primary.survivorOnDisk,
+      revision: state.revision,
+      primaryRevision: state.primary.lastRevision,
+      lastSeq: state.lastSeq,
+      lastEventAt: state.journal.at(-1)?.at ?? null,
+      proposals: state.proposals.map((proposal) => proposal.commandId),
+      bootstrap: state.committed.bootstrap,
+      lineage: state.committed.lineage,
+      file: { ...file, digest, document: null },
+      shared: { ...shared },
+      nodes: this.roster,
+      proposedNodes: configuration ? proposedVoters(state, configuration, this.#environment) : [],
+      twoNode: configuration?.quorum.twoNode ?? this.#self.twoNode,
+      waitForAll: this.#self.waitForAll,
+      fencing,
+      boot,
+      unobservedPeers: fencing && this.#historyId === null ? unobservedPeersOf(state, this.#self) : [],
+      mayBeFabricFenced: this.#mayBeFabricFenced,
+      ...this.#startupBlockers,
+      nyxVersion: this.#environment.nyxVersion,
+      featureLevel: this.#environment.featureLevel,
+      hasFault: this.integrity.fault !== null,
+      ...(usesWitness(state) && {
+        witness: { hasCastingVote: hasCastingVote(state, name), generation: state.arbitration?.generation ?? 0 },
+      }),
+      requiredLevel: requiredFeatureLevel(state, this.#environment),
+      alertedOutsidePrimary: state.alerting.incidents
+        .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))
+        .map(({ subject }) => subject),
+    };
+  }
+
+  /** Whether a node that this member lost contact with may have fabric-fenced this member. */
+  get #mayBeFabricFenced(): boolean {
+    const { name } = this.#self;
+    return (
+      canBeFabricFenced(this.configuration, name) &&
+      this.state.nodes.some((node) => node.name !== name && node.uncertain)
+    );
+  }
+
+  /** Takes the next message of the agreed order. */
+  takeMessage(envelope: Envelope): void {
+    const { body, sender } = envelope;
+    if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope.epochMs, body);
+    else if (body.type === 'snapshot') this.#takeSnapshotPart(body);
+    else if (body.type === 'continue') this.#stopWaiting(body, envelope);
+    else if (this.inSync) this.#apply(envelope);
+    else if (this.round?.agreement?.kind !== 'waiting') this.round?.held.push(envelope);
+  }
+
+  #apply(envelope: Envelope): void {
+    const { body } = envelope;
+    const sender = { name: this.nameOf(envelope.sender.node), epochMs: envelope.epochMs };
+    const context = this.context(sender);
+    if (body.type !== 'digest') {
+      this.integrity.noteApplied();
+      this.#change(`applying a ${body.type} message`, () => this.#applyBody(context, sender, body));
+    } else if (isAdmitted(context, body)) this.integrity.compare(this.state, sender.name, body);
+  }
+
+  #applyBody(context: ApplyContext, sender: Parameters<Replica['context']>[0], body: Envelope['body']): void {
+    const recoveries = isAcceptedRecovery(context, body) ? 1 : 0;
+    const senders = sendersIn(this.state);
+    applyMessage(context, body);
+    // Any message that changes a node's condition can change the DC.
+    determineDc(this.state, context.writer);
+    probeAfterSenders(context, senders);
+    followRestarts(context);
+    queueAlerts(context);
+    if (this.inSync && this.partitionRole === 'primary') this.state.primary.lastRevision = this.state.revision;
+    if (!this.inSync || this.partitionRole === 'primary') return;
+    const needsWin = recoveries === 0 && usesWitness(this.state);
+    const isWin = body.type === 'witness' && body.step.kind === 'written' && isAdmitted(context, body);
+    // Become primary with a win, if the peer can no longer act, or if an operator has confirmed that all other nodes are off.
+    if (this.partitionRole === 'non-primary' && recoveries === 0) return;
+    if (needsWin ? !isWin : !isAlone(this.state, context.members)) return;
+    if (recoveries === 0 && !needsWin && this.#mayBeFabricFenced) return;
+    this.partitionRole = 'primary';
+    this.isRecovered ||= recoveries > 0;
+    becomePrimary(this.context(sender), needsWin ? [sender.name] : context.members, recoveries);
+  }
+
+  #takeSummaryOf(node: number, epochMs: number, summary: Summary): void {
+    const { round } = this;
+    if (!round) return;
+    this.#summaryTimes.set(node, epochMs);
+    if (!takeSummary(round, node, summary) || !round.agreement) return;
+    this.#follow(round);
+  }
+
+  /** Acts on an agreement, depending on whether this member is in sync, is behind, or cannot take part yet. */
+  #follow(round: SyncRound): void {
+    const { agreement } = round;
+    if (!agreement) return;
+    const { name } = this.#self;
+    const commandId = this.#continueDecision?.recovery?.commandId ?? null;
+    this.consequences.push({ type: 'agreement', agreement, commandId });
+    if (agreement.kind === 'agreed' && agreement.inSync.includes(name)) {
+      this.#enter(round, agreement, commandId === null ? 0 : 1);
+    } else if (agreement.kind === 'agreed' && agreement.behind.includes(name)) {
+      this.#fallBehind(round, agreement);
+    } else {
+      this.#historyId = null;
+      round.held.length = 0;
+    }
+  }
+
+  /** Applies the membership change. All members in sync do this at the sync point, so their replicas stay equal. */
+  #enter(round: SyncRound, agreement: Agreed, recoveries: number): void {
+    const entry = [...round.summaries.entries()].find(([, summary]) => summary.name === agreement.source);
+    if (!entry) return;
+    const [sourceId, source] = entry;
+    this.#agreedIn = this.epoch;
+    this.#historyId = this.epoch;
+    this.partitionRole = agreement.partitionRole;
+    const wasLastSurvivor = source.twoNode && this.state.primary.component.members.length === 1;
+    const context = this.context({ name: agreement.source, epochMs: this.#summaryTimes.get(sourceId) ?? 0 });
+    this.#change('applying a membership change', () => {
+      const senders = sendersIn(this.state);
+      enterPartition(context, {
+        agreement,
+        source,
+        summaries: [...round.summaries.values()],
+        present: this.#presentMembers(agreement),
+        recoveries,
+        areOthersOff: this.#continueDecision?.areOthersOff ?? false,
+      });
+      probeAfterSenders(context, senders);
+      queueAlerts(context);
+    });
+    if (!agreement.live || source.hasFault) this.consequences.push({ type: 'adopted' });
+    if (agreement.source === this.#self.name && agreement.behind.length > 0) {
+      const parts = splitSnapshot(this.epoch, JSON.stringify(this.state));
+      // The source's disk must no longer record it as the last survivor by the time another member comes online.
+      this.consequences.push({ type: 'snapshot', epoch: this.epoch, parts, afterWrite: wasLastSurvivor });
+    }
+    this.#finishSync(round);
+  }
+
+  #presentMembers(agreement: Agreed): readonly Presence[] {
+    const accepted = [...agreement.inSync, ...agreement.behind];
+    return this.members
+      .map((member) => ({ name: this.nameOf(member.node), id: member.node, incarnation: member.incarnation }))
+      .filter((member) => accepted.includes(member.name));
+  }
+
+  #fallBehind(round: SyncRound, agreement: Agreed): void {
+    const source = [...round.summaries.values()].find((summary) => summary.name === agreement.source);
+    const own = this.state.primary.component;
+    // Unless the source has a later record, keep this replica live in case the source fails before sending its state.
+    const isOutdated =
+      source?.component.ringSeq !== own.ringSeq ||
+      source.component.change !== own.change ||
+      source.component.recoveries !== own.recoveries;
+    if (isOutdated) this.#historyId = null;
+    const diverged = agreement.diverged.find((entry) => entry.name === this.#self.name);
+    if (diverged) this.consequences.push({ type: 'diverged', versions: diverged.versions, state: this.state });
+  }
+
+  #takeSnapshotPart(part: Snapshot): void {
+    const { round } = this;
+    const agreement = round?.agreement;
+    const isBehind = agreement?.kind === 'agreed' && agreement.behind.includes(this.#self.name) && !this.inSync;
+    if (!round || !isBehind || !takePart(round, part) || round.snapshot === null) return;
+    const { snapshot } = round;
+    const state = this.integrity.guard(`reading the state of ${agreement.source}`, () =>
+      this.#environment.readSnapshot(snapshot),
+    );
+    if (state === null) return;
+    this.state = state;
+    this.integrity.fault = null;
+    if ([...round.summaries.values()].some(({ name, hasFault }) => name === agreement.source && hasFault))
+      this.integrity.raise(`it is a copy of the inconsistent state on ${agreement.source}`);
+    this.#agreedIn = this.epoch;
+    this.#historyId = this.epoch;
+    this.partitionRole = agreement.partitionRole;
+    this.#adoptState(`adopting the state of ${agreement.source}`);
+    this.consequences.push({ type: 'adopted' });
+    this.#finishSync(round);
+  }
+
+  /** Applies a `continue` message: the members stop waiting for the absent nodes. */
+  #stopWaiting(message: MessageOf<'continue'>, { sender, epochMs }: Envelope): void {
+    const { round } = this;
+    if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') {
+      if (message.recovery) refuseCommand(this, message.recovery.commandId, refusalFor('confirmation-outdated', {}));
+      return;
+    }
+    const { lastSurvivor, needsWin } = round.agreement;
+    if (message.recovery === null && (needsWin ?? lastSurvivor) !== this.nameOf(sender.node)) return;
+    const areOthersOff = message.recovery !== null || round.agreement.unobservedPeer !== undefined;
+    round.agreement = forceAgreement(orderedSummaries(round));
+    this.#summaryTimes.set(sender.node, epochMs);
+    const context = this.context({ name: this.nameOf(sender.node), epochMs });
+    this.#continueDecision = {
+      recovery: message.recovery,
+      areOthersOff,
+      writer: context.writer,
+      priorLocations: locationsBeforeCommand(context),
+    };
+    this.#follow(round);
+  }
+
+  /**
+   * Finishes the synchronization: this replica now equals the group's state at the sync point. From here on, all
+   * members apply the same messages, whether they had the state or copied it.
+   */
+  #finishSync(round: SyncRound): void {
+    this.departures.clear();
+    this.integrity.noteSyncPoint();
+    this.consequences.push({ type: 'in-sync' });
+    if (this.#continueDecision !== null && this.isPrimary) this.#endWait(this.#continueDecision);
+    for (const held of round.held.splice(0)) this.#apply(held);
+  }
+
+  #endWait({ recovery, writer, priorLocations }: ContinueDecision): void {
+    this.consequences.push({ type: 'wait-ended' });
+    if (recovery === null) return;
+    this.isRecovered = true;
+    const { state } = this;
+    const summary = { code: 'recovery-confirmed', parameters: {} } as const;
+    const seq = writeEntry(state, writer, { ...summary, data: { command: 'recover' } });
+    const acceptance = { seq, version: versionOf(state), summary };
+    const { commandId } = recovery;
+    this.consequences.push(
+      { type: 'accepted', commandId, acceptance, priorLocations, answer: 'written' },
+      { type: 'write', commandId },
+    );
+  }
+
+  /** Whether this member still has to send `caught-up`. */
+  get mustCatchUp(): boolean {
+    return this.inSync && !isNodeOnline(this.state, this.#self.name);
+  }
+}

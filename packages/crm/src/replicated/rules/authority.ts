@@ -1,0 +1,114 @@
+/**
+ * Decides whether the members of this partition may start, promote, fence or commit now. No other code derives that
+ * from quorum or the partition role. Whether a change is safely stored is a separate question; see `durability.ts`.
+ */
+
+import { type ClusterConfiguration, weakRequirementOf } from '@nyx/config';
+import { assertNever } from '@nyx/foundation';
+import type { PartitionRole } from '../agreement/primary-component.ts';
+import { isMember } from '../machines/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import { awaitsWatchdog, promiseOf, usesWitness } from '../state/witness-terms.ts';
+import { isMembershipDurableFor } from './durability.ts';
+import { isOwner } from './ownership.ts';
+
+/** The members that share this node's state. */
+export interface Partition {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration | null;
+  readonly partitionRole: PartitionRole;
+  /**
+   * Whether this node's ring is quorate. Absent while a message is applied: members learn of quorum at different times,
+   * so it must not affect the replicated state. Starts ignore it, because the scheduler applies `without-quorum`.
+   */
+  readonly quorate?: boolean;
+  /** Whether a member's state is inconsistent (`member/freeze.ts`). Absent while a message is applied, for the same reason. */
+  readonly isFrozen?: boolean;
+}
+
+export type PartitionIntent =
+  | { readonly kind: 'start' | 'promote'; readonly resource: string; readonly node: string }
+  /** `commit` is any change to the configuration or the overrides. */
+  | { readonly kind: 'query-power' | 'fence' | 'unfence' | 'commit' };
+
+/** Why an intent is denied. `denials.ts` has the text for operators. */
+export type Denial =
+  | 'no-quorum'
+  | 'frozen'
+  /** One of two nodes has lost its peer, which may be running the cluster too. */
+  | 'peer-not-fenced'
+  /** One of two nodes is absent, and the other has not won at the witness. */
+  | 'witness-not-won'
+  /** The node has promised a watchdog, but has not reported it armed. */
+  | 'watchdog-not-armed'
+  /** A later primary partition might not know that it has to fence the node. */
+  | 'membership-not-durable';
+
+/** Returns why the partition may not act on the intent now, or `null` if it may. */
+export function denialOf(partition: Partition, intent: PartitionIntent): Denial | null {
+  const { state, partitionRole, quorate = true, isFrozen = false } = partition;
+  // A frozen cluster fences only when an operator asks for it.
+  const isFencing = intent.kind === 'fence' || intent.kind === 'query-power';
+  if (isFrozen && (!isFencing || state.nodes.every((node) => node.fenceRequests.length === 0))) return 'frozen';
+  switch (intent.kind) {
+    case 'start':
+    case 'promote':
+      return startDenial(partition, intent);
+    case 'query-power':
+    case 'fence':
+      if (intent.kind === 'fence' && partitionRole === 'contender' && usesWitness(state)) return 'witness-not-won';
+      // Without a witness, a contender has to fence its peer in order to become the primary partition.
+      return quorate && partitionRole !== 'non-primary' ? null : 'no-quorum';
+    case 'unfence':
+    case 'commit':
+      if (needsWin(partition)) return 'witness-not-won';
+      return quorate ? PARTITION_ROLE_DENIALS[partitionRole] : 'no-quorum';
+    default:
+      return assertNever(intent, 'unhandled intent');
+  }
+}
+
+export const may = (partition: Partition, kind: 'query-power' | 'fence' | 'unfence' | 'commit'): boolean =>
+  denialOf(partition, { kind }) === null;
+
+/** A member can be fenced or declared lost before the epoch ends, while the witness's record still names it. */
+const needsWin = ({ state, partitionRole }: Partition): boolean =>
+  usesWitness(state) &&
+  (partitionRole === 'contender' || state.nodes.filter(isMember).length < state.primary.component.members.length);
+
+const PARTITION_ROLE_DENIALS: Readonly<Record<PartitionRole, Denial | null>> = {
+  primary: null,
+  contender: 'peer-not-fenced',
+  'non-primary': 'no-quorum',
+};
+
+function startDenial(partition: Partition, intent: Extract<PartitionIntent, { readonly node: string }>): Denial | null {
+  const { state, configuration, partitionRole } = partition;
+  if (configuration === null) return 'membership-not-durable';
+  // An inquorate node keeps feeding its watchdog while it runs nothing, yet the majority counts it as fenced once the
+  // timeout has passed. So it must start nothing, not even a resource that it owns.
+  if (partitionRole === 'non-primary' && configuration.watchdog?.selfFencing) return 'no-quorum';
+  const requiresNothing = weakRequirementOf(configuration, intent.resource) === 'nothing';
+  // For the same reason, a node with a watchdog promise starts nothing until it has won.
+  if (partitionRole !== 'primary' && promiseOf(state, intent.node) && !requiresNothing) return 'witness-not-won';
+  if (isOwner(state, intent)) return null;
+  if (awaitsWatchdog(state, intent.node)) return 'watchdog-not-armed';
+  const roleDenial =
+    partitionRole === 'contender' && usesWitness(state) ? 'witness-not-won' : PARTITION_ROLE_DENIALS[partitionRole];
+  const denial = requiresNothing ? null : roleDenial;
+  return denial ?? (isMembershipDurableFor(state, configuration, intent.node) ? null : 'membership-not-durable');
+}
+
+/** The voters that are present. Unlike `Disks`, a voter need not store the cluster state. */
+export interface Voters {
+  readonly voters: readonly string[];
+}
+
+/** Whether these voters would have quorum by themselves, for example after another node has left. */
+export function wouldHaveQuorum(configuration: ClusterConfiguration, { voters }: Voters): boolean {
+  return configuration.quorum.twoNode || 2 * votesOf(configuration, voters) > votesOf(configuration);
+}
+
+/** The votes of the named nodes, or of all configured nodes. */
+export const votesOf = ({ nodes }: ClusterConfiguration, names?: readonly string[]): number =>
+  nodes.reduce((sum, { name, votes }) => ((names?.includes(name) ?? true) ? sum + votes : sum), 0);

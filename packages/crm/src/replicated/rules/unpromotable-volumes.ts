@@ -1,0 +1,72 @@
+/**
+ * Finds the DRBD volumes that must not be promoted because they lack data, and those whose I/O is suspended.
+ *
+ * The agent gives such a volume a low promotion score instead of none, since DRBD could read from the peer. But that
+ * fails once the peer is lost, which is exactly when the volume is needed. A volume that is already promoted is left to
+ * the agent's score: its service works, and may have no other node.
+ */
+import { type ClusterConfiguration, replicatedDisks } from '@nyx/config';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import { isOnline } from '../machines/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import { isPromoted, stateOf } from '../state/instance-queries.ts';
+import { usesWitness } from '../state/witness-terms.ts';
+import { peerWaitOf } from './peer-wait.ts';
+
+const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;
+
+export interface UnpromotableVolume {
+  readonly resource: string;
+  readonly primitive: string;
+  readonly node: string;
+  readonly why: Phrase;
+}
+
+export const unpromotableVolumes = (
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+): readonly UnpromotableVolume[] =>
+  state.nodes.filter(isOnline).flatMap(({ name: node, replicas }) =>
+    replicas.flatMap(({ name, disk }) => {
+      const flaw = UNFIT_DISK_STATES.find((each) => each === disk);
+      if (flaw === undefined) return [];
+      return replicatedDisks(configuration)
+        .filter((each) => each.name === name && !isPromoted(stateOf(state, each.primitive, node)))
+        .map(({ resource, primitive }) => ({
+          resource,
+          primitive,
+          node,
+          why: phrase('replica-unfit', { resource, node, disk: flaw }),
+        }));
+    }),
+  );
+
+/** Returns where and why I/O on the replicated disk `resource` is suspended, or `null` if it is not. */
+export function suspendedVolume(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  resource: string,
+): { readonly node: string; readonly why: Phrase; readonly remedy: Phrase } | null {
+  for (const { name: node, replicas } of state.nodes.filter(isOnline)) {
+    const volume = replicas.find(
+      ({ name, frozen }) =>
+        frozen && replicatedDisks(configuration).some((disk) => disk.name === name && disk.resource === resource),
+    );
+    if (!volume) continue;
+    const peer = state.nodes.find((each) => peerWaitOf({ state, configuration }, each) === 'witness');
+    if (peer)
+      return {
+        node,
+        why: phrase('io-awaits-witness', { resource, node }),
+        remedy: phrase('recover-if-off', { lost: peer.name }),
+      };
+    // The winner at the witness can commit its promotion claim without fencing.
+    const lost = usesWitness(state) ? null : (state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null);
+    return {
+      node,
+      why: phrase('io-suspended', { resource, node, lost }),
+      remedy: lost ? phrase('recover-if-off', { lost }) : phrase('check-log', { node }),
+    };
+  }
+  return null;
+}

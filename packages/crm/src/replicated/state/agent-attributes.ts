@@ -1,0 +1,155 @@
+/**
+ * The attributes that agents write, and the values of them that plans use.
+ *
+ * They are replicated but not versioned: agents write them many times a minute without an operator, and they are never
+ * rolled back. Operators' changes are versioned (`apply/commands/changes.ts`).
+ */
+import type { Static } from 'typebox';
+import { Num, ReadonlyFields, Text, TextOrNull } from '../../schema-parts.ts';
+import { AttributeChange, type MessageOf } from '../messages/messages.ts';
+
+/**
+ * The owner and lifetime of an attribute.
+ *
+ * - `permanent`: a node attribute that survives restarts.
+ * - `transient`: a node attribute that lasts until the node reboots, is fenced, or leaves with all resources stopped.
+ * - `private`: like `transient`, but invisible to plans.
+ * - `capacity`: the capacity that a node offers to resources.
+ * - `utilization`: the capacity that a resource uses.
+ * - `ban`: bans the resource in `name` from the node until a cleanup.
+ * - `cluster`: a cluster-wide attribute. The owner is the name of its attribute set.
+ * - `ticket`: an attribute of a ticket, such as whether it is granted.
+ */
+export type AttributeScope = AttributeChange['scope'];
+
+export const AgentAttribute = ReadonlyFields({
+  scope: AttributeChange.properties.scope,
+  /** A node, resource, attribute set or ticket, depending on the scope. */
+  owner: Text,
+  name: Text,
+  /** The latest value. Null if the attribute was deleted but plans still use its old value. */
+  value: TextOrNull,
+  /** The value that plans use. It becomes `value` when the delay expires. */
+  planned: TextOrNull,
+  /** The dampening delay. It lets one plan see the new values of all nodes that observe the same event. */
+  delayMs: Num,
+});
+export type AgentAttribute = Static<typeof AgentAttribute>;
+
+export type AttributeTable = readonly AgentAttribute[];
+
+export const findAttribute = (
+  table: AttributeTable,
+  { scope, owner, name }: Pick<AgentAttribute, 'scope' | 'owner' | 'name'>,
+): AgentAttribute | undefined =>
+  table.find((entry) => entry.name === name && entry.owner === owner && entry.scope === scope);
+
+/** Returns the table after a change, or the same object if the change has no effect. */
+export function withChange(table: AttributeTable, change: AttributeChange): AttributeTable {
+  const { scope, owner, name, value } = change;
+  const known = findAttribute(table, change);
+  const delayMs = change.delayMs ?? known?.delayMs ?? 0;
+  const planned = delayMs === 0 || scope === 'private' ? value : (known?.planned ?? null);
+  if (value === null && planned === null) return known ? table.filter((entry) => entry !== known) : table;
+  if (known?.value === value && known.planned === planned && known.delayMs === delayMs) return table;
+  const next: AgentAttribute = { scope, owner, name, value, planned, delayMs };
+  return known ? table.map((entry) => (entry === known ? next : entry)) : [...table, next];
+}
+
+/** Whether plans still use an older value. */
+export const isDampened = ({ value, planned }: AgentAttribute): boolean => value !== planned;
+
+/** Returns the table with the dampening of all attributes with this name ended, on every node. */
+export const withoutDelay = (table: AttributeTable, name: string): AttributeTable =>
+  table.flatMap((entry) => {
+    if (entry.name !== name || !isDampened(entry)) return [entry];
+    return entry.value === null ? [] : [{ ...entry, planned: entry.value }];
+  });
+
+const endsWithNode = ({ scope }: AgentAttribute): boolean => scope === 'transient' || scope === 'private';
+
+export const withoutTransientOf = (table: AttributeTable, node: string): AttributeTable =>
+  table.filter((entry) => entry.owner !== node || !endsWithNode(entry));
+
+export const isOfNode = ({ scope }: Pick<AgentAttribute, 'scope'>): boolean =>
+  !['cluster', 'utilization', 'ticket'].includes(scope);
+
+/** The table without the attributes of nodes and resources that are not configured any more. */
+export const withoutUnconfigured = (
+  table: AttributeTable,
+  nodes: readonly string[],
+  resources: readonly string[],
+): AttributeTable =>
+  table.filter((entry) => {
+    if (entry.scope === 'cluster' || entry.scope === 'ticket') return true;
+    if (entry.scope === 'ban' && !resources.includes(entry.name)) return false;
+    return (isOfNode(entry) ? nodes : resources).includes(entry.owner);
+  });
+
+/** Returns the changes that make the attributes of `node` in `theirs` equal to those in `ours`. */
+export function changesToRestore(ours: AttributeTable, theirs: AttributeTable, node: string): AttributeChange[] {
+  const isOwn = (entry: AgentAttribute): boolean => isOfNode(entry) && entry.owner === node;
+  const gone = theirs.filter((entry) => isOwn(entry) && !findAttribute(ours, entry));
+  const other = ours.filter((entry) => isOwn(entry) && findAttribute(theirs, entry)?.value !== entry.value);
+  return [...gone.map((entry) => ({ ...entry, value: null })), ...other].map(
+    ({ scope, owner, name, value, delayMs }) => ({ scope, owner, name, value, delayMs }),
+  );
+}
+
+/** The bans that agents have set. */
+export const bansIn = (table: AttributeTable): readonly { readonly node: string; readonly resource: string }[] =>
+  table.filter(({ scope }) => scope === 'ban').map(({ owner, name }) => ({ node: owner, resource: name }));
+
+export const withoutBan = (table: AttributeTable, resource: string, node: string): AttributeTable =>
+  table.filter((entry) => entry.scope !== 'ban' || entry.owner !== node || entry.name !== resource);
+
+const REACH = '#service-network';
+/**
+ * Prevents a move when a cable is replugged quickly, or when both nodes lose the same switch: they check every second,
+ * but not at the same moment. A node that is reachable again can receive resources immediately.
+ */
+const UNREACHED_DELAY_MS = 3000;
+
+/** The message by which a node reports whether clients can reach it, like a network monitoring agent would. */
+export const clientsReach = (node: string, isReached: boolean): MessageOf<'attributes'> => ({
+  type: 'attributes',
+  writeId: null,
+  changes: [
+    {
+      scope: 'transient',
+      owner: node,
+      name: REACH,
+      value: isReached ? null : 'broken',
+      delayMs: isReached ? 0 : UNREACHED_DELAY_MS,
+    },
+  ],
+});
+
+/** Whether plans treat the node as unreachable for clients. */
+export const isUnreachableForClients = (table: AttributeTable, node: string): boolean =>
+  plannedValues(table, 'transient', node)[REACH] !== undefined;
+
+/** The values that plans use for one owner's attributes in a scope. */
+export const plannedValues = (
+  table: AttributeTable,
+  scope: AttributeScope,
+  owner: string,
+): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    table.flatMap((entry) =>
+      entry.scope === scope && entry.owner === owner && entry.planned !== null ? [[entry.name, entry.planned]] : [],
+    ),
+  );
+
+/** Like `plannedValues`, but as numbers. Values that are not numeric are omitted. */
+export const plannedNumbers = (
+  table: AttributeTable,
+  scope: AttributeScope,
+  owner: string,
+): Readonly<Record<string, number>> =>
+  Object.fromEntries(
+    Object.entries(plannedValues(table, scope, owner)).flatMap(([name, value]) => {
+      const number = value.trim() === '' ? Number.NaN : Number(value);
+      return Number.isFinite(number) ? [[name, number]] : [];
+    }),
+  );

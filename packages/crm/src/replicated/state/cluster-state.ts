@@ -1,0 +1,439 @@
+/**
+ * The replicated state, which is identical on every caught-up member.
+ *
+ * It changes only when the functions in `replica/` apply a message or a group change in the agreed order. So equal
+ * histories give equal states, and any member can become the DC immediately. It is plain data, which is sent as a
+ * snapshot and written to disk without conversion. Its schema validates both when they are read.
+ */
+
+import type { ClusterConfiguration } from '@nyx/config';
+import { Grants, JournalKind, NO_GRANTS, Override, UserCredentials } from '@nyx/contract';
+import Type, { type Static } from 'typebox';
+import type { StoredEntry } from '../../reporting/catalog.ts';
+import type { CommandSummary } from '../../reporting/command-events.ts';
+import { Phrase } from '../../reporting/phrases.ts';
+import { RecordedGap } from '../../reporting/service-events.ts';
+import {
+  Flag,
+  Nullable,
+  Num,
+  NumOrNull,
+  OneOf,
+  ReadonlyFields,
+  ReadonlyList,
+  Table,
+  Text,
+  TextOrNull,
+} from '../../schema-parts.ts';
+import { AccessRecord } from '../machines/access-region.ts';
+import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
+import { Described } from '../messages/agent-messages.ts';
+import {
+  BootstrapRecord,
+  ComponentRecord,
+  LineageEntry,
+  NotificationProgress,
+  Observed,
+} from '../messages/messages.ts';
+import { AgentAttribute } from './agent-attributes.ts';
+import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
+import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
+import { PendingAlert, ServiceIncident, StoredAcknowledgment, Successor } from './incidents.ts';
+import { Instance } from './instance.ts';
+import { Arbitration } from './witness-terms.ts';
+
+/**
+ * The head of the lineage. `digest` covers sequence, predecessor, ring, author, document and attributes, so two nodes
+ * with the same digest have the same configuration and the same history.
+ */
+export const ConfigurationVersion = ReadonlyFields({
+  sequence: Num,
+  digest: Text,
+  predecessor: Text,
+  /** The ring in which it was proposed, `seq.representative`. */
+  ring: Text,
+  author: Text,
+  /** The user who requested the change. */
+  by: Text,
+  at: Text,
+});
+export type ConfigurationVersion = Static<typeof ConfigurationVersion>;
+
+export const AttributesByNode = Table(Type.Object({ standby: Flag }));
+export type AttributesByNode = Static<typeof AttributesByNode>;
+
+/** Codes and parameters are not checked against the catalog, because a newer release may have written them. */
+const EVENT = { code: Text, parameters: Table(Type.Unknown()) };
+const Entry = Type.Object({
+  ...EVENT,
+  seq: Num,
+  at: Text,
+  by: Text,
+  kind: JournalKind,
+  node: TextOrNull,
+  resource: TextOrNull,
+  cause: NumOrNull,
+  data: Table(Type.Union([Text, Num, Flag, Type.Null()])),
+});
+
+/** A change that waits until every present member has it on disk. */
+export const Proposal = ReadonlyFields({
+  commandId: Text,
+  author: Text,
+  requester: ReadonlyFields({ by: Text, reason: Text, isSelfService: Type.Optional(Flag) }),
+  at: Text,
+  ring: Text,
+  kind: OneOf('bootstrap', 'configuration', 'attributes'),
+  summary: Type.Unsafe<CommandSummary>(Type.Object(EVENT)),
+  /** The name of the document's source, such as a file. Null if the document is unchanged. */
+  origin: TextOrNull,
+  document: Text,
+  documentDigest: Text,
+  attributes: AttributesByNode,
+  overrides: ReadonlyList(Override),
+  /** Absent if the change leaves the users as they are. */
+  users: Type.Optional(ReadonlyList(UserCredentials)),
+  grants: Type.Optional(Grants),
+  /**
+   * The change ends cluster-wide maintenance mode while a lost node may also be making decisions. That node is fenced
+   * before the change is committed.
+   */
+  fencesFirst: Flag,
+  /** The state's revision that includes this proposal. A disk with that revision has the proposal. */
+  revision: Num,
+  /** Members that have it on disk. */
+  durableOn: Type.Array(Text),
+});
+export type Proposal = Static<typeof Proposal>;
+
+export const NodeRecord = Type.Object({
+  name: Type.Readonly(Text),
+  id: Type.Readonly(Num),
+  /** The membership region of its machine in `machines/node-machine.ts`. */
+  condition: OneOf(...NODE_CONDITIONS),
+  incarnation: NumOrNull,
+  /** The order in which the node caught up. The node with the lowest rank is the DC. 0 while it is not caught up. */
+  memberSince: Num,
+  /** The event log entry for the last change of `condition`. */
+  conditionSeq: NumOrNull,
+  /** Why the node cannot write its state, as it reported. */
+  diskError: TextOrNull,
+  /** The node's local network failure, as it reported, with the wall-clock time at which it began. */
+  networkFailure: Nullable(ReadonlyFields({ reason: Text, sinceMs: Num })),
+  /** The alerts that the node could not deliver, as it reported. */
+  alertError: TextOrNull,
+  /** The votes that its ring expects, if the configuration has fewer. The ring reads the nodes from the local file. */
+  ringVotes: NumOrNull,
+  /** The last reported state of its replicated volumes. */
+  replicas: ReadonlyList(Observed.properties.copies.items),
+  /** Its own configuration file, with the digest of the content. */
+  file: Nullable(ReadonlyFields({ path: Text, digest: Text })),
+  /** The boot of its host during which it was last a member, or null if it never was. */
+  boot: TextOrNull,
+  /** The highest feature level that it supported when it last took part; null if that is unknown. */
+  featureLevel: NumOrNull,
+  /** The last configuration version that it is known to have on disk. Absent until that is first recorded. */
+  storedVersion: Type.Optional(Num),
+  /**
+   * A majority of disks record it as a member, so any later primary partition fences it before taking over its
+   * resources.
+   */
+  isOnRecord: Flag,
+  /** It did not join in time. It stays lost until its manager joins, whatever its ring reports. */
+  hasMissedDeadline: Flag,
+  /** The fencing operation that has this node as its target. */
+  fencing: Nullable(FencingOperation),
+  /** The operators' requests to fence its current incarnation, oldest first. */
+  fenceRequests: Type.Array(RequestedFencing),
+  access: AccessRecord,
+  /** The incarnation that was last fenced, and the device that reported it, if any. */
+  lastFenced: Nullable(ReadonlyFields({ incarnation: NumOrNull, device: TextOrNull })),
+  /**
+   * The duration of its last fencing, if that took so long that it hit a later incarnation; otherwise 0. The next
+   * fencing waits this long so that the node can rejoin. Without that wait, each fencing would hit the next
+   * incarnation.
+   */
+  lateFencingMs: Num,
+  /** Present once Nyx has powered the host on. `joinedMs`: when it joined after that. See `apply/nodes/power-on.ts`. */
+  probation: Type.Optional(ReadonlyFields({ joinedMs: NumOrNull, failedStops: ReadonlyList(Text) })),
+  /** The deadline of its announced restart, by the agreed clock. 0 if no restart is announced. */
+  backByMs: Num,
+  /** It was unreachable and may be running unknown resources. Cleared when it has been probed or fenced. */
+  uncertain: Flag,
+  /** The `fenceRaceWeights` of the online nodes (self) and of this node (peer) when it was lost; see `dc/fencing/delay.ts`. */
+  heldAtLoss: ReadonlyFields({ selfHeld: Num, peerHeld: Num }),
+});
+export type NodeRecord = Static<typeof NodeRecord>;
+
+/** The health of a fence device, with the durations of up to {@link OFF_DURATIONS_MAX} recent successful fencings. */
+export const DeviceRecord = Type.Object({
+  state: OneOf('unknown', 'working', 'failing'),
+  /** Why it is failing. */
+  failure: Nullable(Phrase),
+  offDurationsMs: Type.Array(Num),
+  /** The durations of up to {@link CHECK_DURATIONS_MAX} recent successful checks (`monitor`). */
+  checkDurationsMs: ReadonlyList(Num),
+  /** The evidence that the device reports a running node as fenced. While this is set, it is not used for fencing. */
+  distrustReason: Nullable(Phrase),
+  /**
+   * The running members that it reports as off, if that is the only evidence. It is trusted again once it reports them
+   * as *on*.
+   */
+  misreportedNodes: Type.Optional(ReadonlyList(Text)),
+  /**
+   * The targets for which its last test failed. A status reply for them or a cleanup clears the error; a check does
+   * not.
+   */
+  failedTestFor: Type.Optional(ReadonlyList(Text)),
+  /**
+   * It passed its check but still failed to fence. A successful fencing or a cleanup clears the error; a check does
+   * not.
+   */
+  failsDespiteChecks: Type.Optional(Flag),
+});
+export type DeviceRecord = Static<typeof DeviceRecord>;
+export const OFF_DURATIONS_MAX = 10;
+export const CHECK_DURATIONS_MAX = 9;
+
+/** A move in progress: a location preference that ends when the resource has arrived or cannot arrive. */
+const MoveRequest = ReadonlyFields({
+  resource: Text,
+  /** The target node, or null for any node except `from`. */
+  to: TextOrNull,
+  from: Text,
+  seq: Num,
+});
+
+/** A restart in its first phase, in which the resource is stopped. */
+export const RestartRequest = ReadonlyFields({
+  resource: Text,
+  /** The top-level resource (its group or clone, or itself), which returns to its node afterward. */
+  top: Text,
+  /** The node to start it on again, or null for any node. */
+  from: TextOrNull,
+  seq: Num,
+});
+export type RestartRequest = Static<typeof RestartRequest>;
+
+/** A diverged configuration history that was detected and saved. */
+const DivergenceRecord = ReadonlyFields({ node: Text, versions: Phrase, file: Text, seq: Num });
+
+/** The versioned state. It changes only when a proposal is committed (`lineage.ts`). */
+export const CommittedState = Type.Object({
+  bootstrap: Nullable(BootstrapRecord),
+  version: Nullable(ConfigurationVersion),
+  /** Oldest first, the head last: the last {@link LINEAGE_MAX} versions, and those that absent nodes may have. */
+  lineage: Type.Array(LineageEntry),
+  document: Text,
+  documentDigest: Text,
+  /** When, why and by whom the current document was applied. Null before bootstrap. */
+  documentRevision: Nullable(DocumentRevision),
+  /** Earlier documents, oldest first, within the limits in `document-revisions.ts`. Each change replaces the whole array. */
+  earlierRevisions: ReadonlyList(EarlierRevision),
+  attributes: AttributesByNode,
+  /** The maintenance and stop overrides that operators have set. */
+  overrides: ReadonlyList(Override),
+  /** The users who may sign in. Each change replaces the whole array. */
+  users: ReadonlyList(UserCredentials),
+  /** The API tokens and invitations. Each change replaces the whole object. */
+  grants: Grants,
+});
+export type CommittedState = Static<typeof CommittedState>;
+
+/** The last primary partition. It decides whose state wins in a merge, and whether a node may continue alone. */
+const PrimaryRecord = Type.Object({
+  /** The last primary partition that this replica belonged to. */
+  component: ComponentRecord,
+  /** The revision after the last message that was applied in the primary partition. */
+  lastRevision: Num,
+  /** The members that have the primary partition record on disk. */
+  recordedOn: Type.Array(Text),
+  /** The node whose disk records it as the last survivor. It may continue alone when it returns. */
+  survivorOnDisk: TextOrNull,
+});
+
+/** The work in progress. All of it ends together, when the cluster settles or all managers restart. */
+const Transition = Type.Object({
+  /** The event log entry that triggered the current work. */
+  triggerSeq: NumOrNull,
+  /** The trigger of the transition that was announced last. */
+  announcedTriggerSeq: NumOrNull,
+  /** The event log entry of the last announced plan, while its work is in progress. */
+  transitionSeq: NumOrNull,
+  /** The progress of clone notifications. */
+  notifications: Type.Array(NotificationProgress),
+  moves: Type.Array(MoveRequest),
+  restarts: ReadonlyList(RestartRequest),
+  /** Where resources have stopped. Each keeps its stickiness until it or its group starts elsewhere, or the cluster settles. */
+  stopped: ReadonlyList(ReadonlyFields({ resource: Text, node: Text })),
+  /**
+   * The resources that were recorded as running when all members restarted from disk. If one is stopped now, the stop
+   * was unplanned.
+   */
+  ranBefore: ReadonlyList(Text),
+});
+type Transition = Static<typeof Transition>;
+
+/** The incidents and alerts, which a new DC continues with. Plans ignore them. */
+const AlertingState = Type.Object({
+  /** The service incidents for which alerts have been or will be sent; see `alerts/`. */
+  incidents: ReadonlyList(ServiceIncident),
+  /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
+  takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
+  /** Computed with the gaps, for more than two nodes. */
+  successors: ReadonlyList(Successor),
+  acknowledgments: ReadonlyList(StoredAcknowledgment),
+  /** The alerts that are still to be delivered, in event log order. */
+  pendingAlerts: ReadonlyList(PendingAlert),
+  /** The last event log entry that has been checked for alerts. */
+  alertedSeq: Num,
+});
+
+export const ClusterState = Type.Object({
+  /** Increases with each applied message. Members that have stayed together have the same revision. */
+  revision: Num,
+  /**
+   * The number of revisions that changed only alerts or private attributes, which plans ignore, or only transient
+   * attributes, which need not be written to disk immediately.
+   */
+  minorRevisions: Type.Object({ private: Num, transient: Num, alerts: Num }),
+  committed: CommittedState,
+  primary: PrimaryRecord,
+  arbitration: Type.Optional(Arbitration),
+  transition: Transition,
+  alerting: AlertingState,
+  /** The attributes that agents have written. Each change replaces the whole array. */
+  agentAttributes: ReadonlyList(AgentAttribute),
+  /** Oldest first. They are committed in order. */
+  proposals: Type.Array(Proposal),
+  divergences: Type.Array(DivergenceRecord),
+  nodes: Type.Array(NodeRecord),
+  /**
+   * Former members that were removed from the configuration. One may return with its old files and act as the last
+   * survivor. A node that was fabric-fenced when it was removed is still fabric-fenced if it is added again.
+   */
+  formerNodes: Type.Array(ReadonlyFields({ name: Text, id: Num, isFabricFenced: Flag })),
+  /** One record for each resource instance on each node. See `instance.ts`. */
+  instances: Type.Array(Instance),
+  /** Increases with each recorded result, and orders the history records. */
+  callId: Num,
+  /** The node on which each resource last ran, by the resource name in `instances`. */
+  lastNode: Table(Text),
+  /** Where each promotable resource was last promoted. */
+  lastPromoted: Table(Text),
+  devices: Table(DeviceRecord),
+  agents: Described.properties.agents,
+  settled: Flag,
+  /** The resources that were blocked when the cluster last settled, with the reasons. */
+  blocked: Type.Array(ReadonlyFields({ resource: Text, why: Phrase })),
+  lastFailoverTest: Nullable(
+    ReadonlyFields({ node: Text, at: Text, downtimeMs: NumOrNull, rejoined: Flag, failure: Type.Optional(Phrase) }),
+  ),
+  dc: TextOrNull,
+  journal: Type.Array(Type.Unsafe<StoredEntry>(Entry)),
+  lastSeq: Num,
+});
+export type ClusterState = Static<typeof ClusterState>;
+
+export const LINEAGE_MAX = 256;
+export const JOURNAL_MAX = 2000;
+
+/** The transition of a cluster that has no work in progress. */
+export const noTransition = (): Transition => ({
+  triggerSeq: null,
+  announcedTriggerSeq: null,
+  transitionSeq: null,
+  notifications: [],
+  moves: [],
+  restarts: [],
+  stopped: [],
+  ranBefore: [],
+});
+
+/** The state of a cluster before bootstrap. */
+export function emptyState(): ClusterState {
+  return {
+    revision: 0,
+    minorRevisions: { private: 0, transient: 0, alerts: 0 },
+    committed: {
+      bootstrap: null,
+      version: null,
+      lineage: [],
+      document: '',
+      documentDigest: '',
+      documentRevision: null,
+      earlierRevisions: [],
+      attributes: {},
+      overrides: [],
+      users: [],
+      grants: NO_GRANTS,
+    },
+    primary: {
+      component: { recoveries: 0, ringSeq: 0, change: 0, majority: { ringSeq: 0, change: 0 }, members: [] },
+      lastRevision: 0,
+      recordedOn: [],
+      survivorOnDisk: null,
+    },
+    transition: noTransition(),
+    alerting: {
+      incidents: [],
+      takeoverGaps: null,
+      successors: [],
+      acknowledgments: [],
+      pendingAlerts: [],
+      alertedSeq: 0,
+    },
+    agentAttributes: [],
+    proposals: [],
+    divergences: [],
+    nodes: [],
+    formerNodes: [],
+    instances: [],
+    callId: 0,
+    lastNode: {},
+    lastPromoted: {},
+    devices: {},
+    agents: {},
+    settled: false,
+    blocked: [],
+    lastFailoverTest: null,
+    dc: null,
+    journal: [],
+    lastSeq: 0,
+  };
+}
+
+/** A revision counter that increases only with changes that can affect a plan. */
+export const plannedRevision = ({ revision, minorRevisions }: ClusterState): number =>
+  revision - minorRevisions.private - minorRevisions.alerts;
+
+/** Returns a view of the state as if `changes` were committed. It shares its other records with `state`. */
+export const withCommitted = (state: ClusterState, changes: Partial<CommittedState>): ClusterState => ({
+  ...state,
+  committed: { ...state.committed, ...changes },
+});
+
+export const findNode = (state: ClusterState, name: string): NodeRecord | undefined =>
+  state.nodes.find((node) => node.name === name);
+
+/** Whether no agent can be running on the node: it was fenced, shut down gracefully, or was never a member. */
+export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);
+
+export const isIncarnationFenced = (node: NodeRecord | undefined, incarnation: number | null): boolean =>
+  incarnation !== null && node?.lastFenced?.incarnation === incarnation;
+
+export const isNodeOnline = (state: ClusterState, name: string): boolean => isOnline(findNode(state, name));
+
+export const onlineNames = ({ nodes }: ClusterState): string[] => nodes.filter(isOnline).map(({ name }) => name);
+
+export const isInStandby = (state: ClusterState, name: string): boolean =>
+  state.committed.attributes[name]?.standby ?? false;
+
+/** The number of the committed configuration version. 0 before bootstrap. */
+export const versionOf = ({ committed }: ClusterState): number => committed.version?.sequence ?? 0;
+
+/** A state together with its parsed configuration. */
+export interface ConfiguredState {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration;
+}

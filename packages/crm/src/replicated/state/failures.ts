@@ -1,0 +1,41 @@
+/** Lists the failures of instances for the status and for alerts, and cleans them up. */
+
+import { resultWords } from '@nyx/scheduler';
+import { type ClusterState, isNodeOnline } from './cluster-state.ts';
+import { clearFailures, findInstance, type InstanceKey, sendEvent } from './instance.ts';
+import { isoTime } from './journal.ts';
+
+/** The latest failure of one operation and interval of an instance. */
+export interface ListedFailure extends InstanceKey {
+  readonly operation: string;
+  readonly intervalMs: number;
+  /** `null` if the agent did not exit by itself. */
+  readonly exitCode: number | null;
+  readonly reason: string;
+  /** ISO 8601. */
+  readonly at: string;
+}
+
+/** Returns all failures that have not been cleared, oldest first. */
+export const listFailures = ({ instances }: ClusterState): readonly ListedFailure[] =>
+  instances
+    .filter(({ failures }) => failures.length > 0)
+    .flatMap(({ resource, node, failures }) => failures.map(({ latest }) => ({ resource, node, latest })))
+    .sort((left, right) => left.latest.callId - right.latest.callId)
+    .map(({ resource, node, latest }) => ({
+      resource,
+      node,
+      operation: latest.operation,
+      intervalMs: latest.intervalMs,
+      exitCode: latest.status === 'done' ? latest.exitCode : null,
+      reason: resultWords(latest),
+      at: isoTime(latest.lastChangeMs ?? 0),
+    }));
+
+/** Clears the failures of an instance. If its node is online, the instance is also probed again. */
+export function cleanUpInstance(state: ClusterState, resource: string, node: string): void {
+  const instance = findInstance(state, resource, node);
+  if (!instance) return;
+  clearFailures(instance);
+  if (isNodeOnline(state, node)) sendEvent(instance, 'REPROBE');
+}

@@ -1,0 +1,286 @@
+/**
+ * The record of one resource instance on one node, and the only functions that change its state or clear it. A missing
+ * record is the same as a blank one: the state is `unknown`, and Nyx has never started the resource there.
+ */
+
+import { forgetFailures, judgeResult, type OperationRecord } from '@nyx/scheduler';
+import Type, { type Static } from 'typebox';
+import {
+  Flag,
+  Nullable,
+  Num,
+  NumOrNull,
+  OneOf,
+  ReadonlyFields,
+  ReadonlyList,
+  Text,
+  TextOrNull,
+  Texts,
+} from '../../schema-parts.ts';
+import { INSTANCE_STATES, type InstanceEvent, isBusy, nextState } from '../machines/instance-machine.ts';
+import { CloneFacts, type DispatchedOperation, NotifiedEvent, Operation } from '../messages/messages.ts';
+
+/** Identifies an instance. For a globally unique clone, `resource` includes the instance number (`web:1`). */
+export interface InstanceKey {
+  readonly resource: string;
+  readonly node: string;
+}
+
+/** An operation that was dispatched and has no result yet. `startedSeq` is its `operation-started` event. */
+export const OperationInFlight = ReadonlyFields({ ...Operation.properties, startedSeq: Num });
+export type OperationInFlight = Static<typeof OperationInFlight>;
+
+/** The scheduler's `OperationRecord`. */
+const HistoryRecord = ReadonlyFields({
+  id: Text,
+  operation: Text,
+  intervalMs: Num,
+  callId: Num,
+  status: OneOf(
+    ...(['pending', 'done', 'cancelled', 'timed-out', 'not-supported', 'error', 'hard-error', 'fatal-error'] as const),
+    ...(['not-installed', 'not-connected', 'invalid'] as const),
+  ),
+  exitCode: Num,
+  expectedExitCode: Num,
+  exitReason: Type.Optional(Text),
+  lastChangeMs: Type.Optional(Num),
+  lastRunMs: Type.Optional(Num),
+  digests: Type.Optional(
+    ReadonlyFields({
+      all: Type.Optional(Text),
+      restart: Type.Optional(Text),
+      restartParameters: Type.Optional(ReadonlyList(Text)),
+      secure: Type.Optional(Text),
+      secureParameters: Type.Optional(ReadonlyList(Text)),
+    }),
+  ),
+  migrateSource: Type.Optional(Text),
+  migrateTarget: Type.Optional(Text),
+  transition: Type.Optional(ReadonlyFields({ uuid: Text, transition: Num, action: Num })),
+});
+
+/**
+ * The agent and parameters that an instance was started with, or that the probe used that found it running. The instance
+ * is stopped with the same ones, even if the configuration has changed: the node still has the old IP address.
+ */
+export const StartParameters = ReadonlyFields({
+  agent: Text,
+  parameters: Texts,
+  secrets: Texts,
+  meta: Texts,
+  digest: TextOrNull,
+  clone: Nullable(CloneFacts),
+  /**
+   * True if nothing suggests that the instance runs: its host has rebooted, or its probe could not be launched before
+   * its node shut down. It counts as possibly running only until the node is online again.
+   */
+  isAssumed: Flag,
+  /** Set when the resource is removed from the configuration, which then no longer says how to stop it. */
+  removal: Nullable(
+    ReadonlyFields({ stopTimeoutMs: NumOrNull, stopsAfter: ReadonlyList(Text), stopsBefore: ReadonlyList(Text) }),
+  ),
+});
+export type StartParameters = Static<typeof StartParameters>;
+
+/** The failures of one operation and interval since the last cleanup. */
+const InstanceFailure = ReadonlyFields({
+  latest: HistoryRecord,
+  /** The fail count. 0 if the failures did not count, for example because the resource was unmanaged. */
+  count: Num,
+  /**
+   * The failure has left the history, because the state became `unknown` or the monitor succeeded again. The scheduler
+   * then gets it separately, so that an `on-fail` policy such as `block` stays in effect.
+   */
+  predatesProbe: Flag,
+});
+
+/** Whether the node may restart (or promote) the instance while a peer is unreachable. See `rules/ownership.ts`. */
+const Ownership = OneOf('none', 'active', 'released');
+
+/** Why the node could not launch the instance's agent. See `apply/instances/launch-failures.ts`. */
+const LaunchFailure = ReadonlyFields({
+  reason: Text,
+  /** The operation, if it was a probe. */
+  probe: Nullable(OperationInFlight),
+});
+
+export const Instance = Type.Object({
+  resource: Type.Readonly(Text),
+  node: Type.Readonly(Text),
+  state: OneOf(...INSTANCE_STATES),
+  /** Set from `started` or `stopped` on, until anything happens that could promote the instance. */
+  isConfirmedUnpromoted: Flag,
+  /** Whether the instance was promoted when its role was last known. A guess for use while it is probed again. */
+  wasPromoted: Flag,
+  /** `null` once the instance is confirmed stopped, and if it has never run on the node. */
+  startedWith: Nullable(StartParameters),
+  /** At most one operation that is not recurring, and the recurring monitors that await their first result. */
+  pending: ReadonlyList(OperationInFlight),
+  /** The latest result of each operation since the state was last `unknown`. This is the scheduler's input. */
+  history: ReadonlyList(HistoryRecord),
+  failures: ReadonlyList(InstanceFailure),
+  launchFailure: Nullable(LaunchFailure),
+  /** While the instance is busy: what to restore if the operation never reaches its agent. */
+  beforeOperation: Nullable(
+    ReadonlyFields({
+      state: OneOf(...INSTANCE_STATES),
+      isConfirmedUnpromoted: Flag,
+      startedWith: Nullable(StartParameters),
+    }),
+  ),
+  ownership: Type.Object({ start: Ownership, promote: Ownership }),
+  /** The instance ended when its node was fenced, and the other instances of its clone have not been notified yet. */
+  needsStopNotification: Flag,
+  /** The operation that the other instances are notified of if it succeeds. See `rules/post-notifications.ts`. */
+  unannounced: Nullable(NotifiedEvent),
+  /** The post-notifications that the running instance has yet to get, oldest first. */
+  dueNotifications: ReadonlyList(NotifiedEvent),
+  /** How the node detects a crash between monitors, and whether the OCF script or the built-in agent runs the resource. */
+  detection: TextOrNull,
+  implementation: TextOrNull,
+});
+export type Instance = Static<typeof Instance>;
+
+/** The `detection` of an instance that is down while its monitor waits for work that the cluster did not order. */
+export const DETECTION_SUSPENDED = 'suspended';
+
+/** The part of the replicated state that holds the records. */
+interface WithInstances {
+  instances: Instance[];
+}
+
+export const findInstance = (state: WithInstances, resource: string, node: string): Instance | undefined =>
+  state.instances.find((instance) => instance.resource === resource && instance.node === node);
+
+export const instancesOn = (state: WithInstances, node: string): readonly Instance[] =>
+  state.instances.filter((instance) => instance.node === node);
+
+/** Returns the record of an instance, and creates a blank one if there is none. */
+export function instanceRecord(state: WithInstances, { resource, node }: InstanceKey): Instance {
+  const known = findInstance(state, resource, node);
+  if (known) return known;
+  const instance: Instance = {
+    resource,
+    node,
+    state: 'unknown',
+    isConfirmedUnpromoted: false,
+    wasPromoted: false,
+    startedWith: null,
+    pending: [],
+    history: [],
+    failures: [],
+    launchFailure: null,
+    beforeOperation: null,
+    ownership: { start: 'none', promote: 'none' },
+    needsStopNotification: false,
+    unannounced: null,
+    dueNotifications: [],
+    detection: null,
+    implementation: null,
+  };
+  state.instances.push(instance);
+  return instance;
+}
+
+/** Removes the blank records, such as those of resources that were removed from the configuration and have stopped. */
+export function removeBlankInstances(state: WithInstances): void {
+  state.instances = state.instances.filter(
+    ({ state: current, startedWith, pending, failures, launchFailure, ownership, needsStopNotification }) =>
+      current !== 'unknown' ||
+      startedWith !== null ||
+      launchFailure !== null ||
+      pending.length + failures.length > 0 ||
+      ownership.start !== 'none' ||
+      ownership.promote !== 'none' ||
+      needsStopNotification,
+  );
+}
+
+/** After these events, the result of a pending operation either never arrives or is out of date. */
+const ENDS_PENDING: readonly InstanceEvent[] = ['RESULTS_MISSED', 'NODE_JOINED', 'NODE_FENCED', 'NODE_FABRIC_FENCED'];
+
+/** Applies an event to the instance: changes its state, and drops what no longer holds in the new state. */
+export function sendEvent(instance: Instance, event: InstanceEvent): void {
+  const state = nextState(instance.state, event);
+  const { isConfirmedUnpromoted, startedWith } = instance;
+  instance.beforeOperation = isBusy(state)
+    ? (instance.beforeOperation ?? { state: instance.state, isConfirmedUnpromoted, startedWith })
+    : null;
+  // The next probe shows whether the agent can be launched.
+  if (event === 'REPROBE' || ENDS_PENDING.includes(event)) instance.launchFailure = null;
+  instance.state = state;
+  // A start or a stop cannot promote the instance.
+  if (state !== 'starting' && state !== 'stopping') {
+    instance.isConfirmedUnpromoted = state === 'started' || state === 'stopped';
+  }
+  instance.wasPromoted = state === 'promoted' || (instance.wasPromoted && !instance.isConfirmedUnpromoted);
+  if (ENDS_PENDING.includes(event)) instance.pending = [];
+  if (state === 'stopped' || event === 'NODE_FENCED') instance.startedWith = null;
+  // On an online node, the state `unknown` blocks a start elsewhere by itself.
+  if (event === 'NODE_JOINED' && instance.startedWith?.isAssumed) instance.startedWith = null;
+  // A busy instance gets its next state from the result, but a cleanup still has to discard the failures before it.
+  if (state === 'unknown' || state === 'fabricFenced' || (event === 'REPROBE' && isBusy(state))) resetHistory(instance);
+  if (instance.startedWith === null) instance.dueNotifications = [];
+  if (event === 'NODE_FENCED' || event === 'NODE_FABRIC_FENCED') {
+    endOnFailPolicies(instance);
+    instance.unannounced = null;
+  }
+}
+
+/** Returns the instance to its state before `operation`, which never reached its agent. */
+export function revertOperation(instance: Instance, { kind }: OperationInFlight): void {
+  const before = instance.beforeOperation;
+  if (before === null || kind === 'monitor' || kind === 'probe') return;
+  instance.beforeOperation = null;
+  instance.unannounced = null;
+  instance.state = before.state;
+  instance.isConfirmedUnpromoted = before.isConfirmedUnpromoted;
+  if (kind === 'start') instance.startedWith = before.startedWith;
+  // Meanwhile a cleanup may have discarded the evidence for that state, or a live migration may have arrived.
+  const isDoubtful = instance.history.length === 0 || (instance.state === 'stopped' && instance.startedWith !== null);
+  if (isDoubtful || instance.state === 'unknown') sendEvent(instance, 'REPROBE');
+}
+
+/** Whether a probe verifies the operation if its failure is ignored. See `rules/ignored-failures.ts`. */
+export const isVerifiedByProbe = (operation: string): boolean => operation === 'stop' || operation === 'demote';
+
+function resetHistory(instance: Instance): void {
+  const failed = instance.history.filter((record) => judgeResult(record) === 'failed');
+  instance.failures = instance.failures.map((failure) =>
+    (failure.count > 0 || isVerifiedByProbe(failure.latest.operation)) &&
+    failed.some((record) => isSameOperation(record, failure.latest))
+      ? { ...failure, predatesProbe: true }
+      : failure,
+  );
+  instance.history = [];
+  instance.detection = null;
+}
+
+type OperationName = Pick<OperationRecord, 'operation' | 'intervalMs'>;
+
+export const isSameOperation = (one: OperationName, other: OperationName): boolean =>
+  one.operation === other.operation && one.intervalMs === other.intervalMs;
+
+/** Ends the `on-fail` policies of failures from before the latest probe. Their fail counts stay. */
+export function endOnFailPolicies(instance: Instance): void {
+  if (instance.failures.length === 0) return;
+  instance.failures = instance.failures.map((failure) => ({ ...failure, predatesProbe: false }));
+}
+
+/** Clears the failures and fail counts. The state stays: a failed start may have left the resource partly active. */
+export function clearFailures(instance: Instance): void {
+  const { resource, node, history: operations } = instance;
+  const { history } = forgetFailures({ history: [{ resource, node, operations }], failCounts: [] }, {});
+  instance.history = history[0]?.operations ?? [];
+  instance.failures = [];
+}
+
+/** Records the parameters that the instance runs with from now on. */
+export function setStartParameters(
+  instance: Instance,
+  source: DispatchedOperation | StartParameters,
+  isAssumed = false,
+): void {
+  const { agent, parameters, secrets, meta, digest, clone } = source;
+  instance.startedWith = { agent, parameters, secrets, meta, digest, clone, isAssumed, removal: null };
+}

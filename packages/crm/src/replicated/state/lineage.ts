@@ -1,0 +1,69 @@
+/**
+ * The lineage of the configuration: what a version's digest covers, and how two lineages relate.
+ */
+
+import type { LineageEntry } from '../messages/messages.ts';
+import { type ClusterState, type ConfigurationVersion, type Proposal, versionOf } from './cluster-state.ts';
+import { replaceDocument } from './document-revisions.ts';
+
+/** A collision-resistant digest of a text. The shell supplies SHA-256 in hexadecimal. */
+export type Digest = (text: string) => string;
+
+/**
+ * The digest of a document and the data versioned with it. Showing it reveals no passwords, because the user records
+ * contain random secrets.
+ */
+function contentDigest(digest: Digest, { document, attributes, overrides, users, grants }: Proposal): string {
+  const sorted = Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1));
+  return digest(JSON.stringify([document, sorted, overrides, ...[users, grants].filter((part) => part !== undefined)]));
+}
+
+/** Commits a proposal, which becomes the head of the lineage. */
+export function commitVersion(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
+  const { committed } = state;
+  const sequence = versionOf(state) + 1;
+  const predecessor = committed.version?.digest ?? '';
+  const content = contentDigest(digest, proposal);
+  const version: ConfigurationVersion = {
+    sequence,
+    digest: digest(JSON.stringify([sequence, predecessor, proposal.ring, proposal.author, content])),
+    predecessor,
+    ring: proposal.ring,
+    author: proposal.author,
+    by: proposal.requester.by,
+    at: proposal.at,
+  };
+  committed.version = version;
+  committed.lineage.push({ sequence, digest: version.digest });
+  if (proposal.origin !== null) {
+    const { at, origin, requester } = proposal;
+    replaceDocument(committed, proposal.document, { version: sequence, at, origin, ...requester });
+    committed.documentDigest = proposal.documentDigest;
+  }
+  committed.attributes = proposal.attributes;
+  committed.overrides = proposal.overrides;
+  committed.users = proposal.users ?? committed.users;
+  if (proposal.grants) committed.grants = proposal.grants;
+  committed.bootstrap ??= { digest: version.digest, author: proposal.author, documentDigest: proposal.documentDigest };
+  return version;
+}
+
+/**
+ * How `theirs` relates to `ours`: equal, an ancestor, a descendant, or diverged. Only a digest proves ancestry, so a
+ * head that the other lineage has dropped counts as diverged.
+ */
+export function compareLineage(
+  ours: readonly LineageEntry[],
+  theirs: readonly LineageEntry[],
+): 'equal' | 'ancestor' | 'descendant' | 'diverged' {
+  const ourHead = ours.at(-1);
+  const theirHead = theirs.at(-1);
+  if (ourHead?.digest === theirHead?.digest) return 'equal';
+  if (!theirHead || ours.some((entry) => entry.digest === theirHead.digest)) return 'ancestor';
+  if (!ourHead || theirs.some((entry) => entry.digest === ourHead.digest)) return 'descendant';
+  return 'diverged';
+}
+
+/** The versions of `theirs` after the last one that it shares with `ours`, oldest first. */
+export const missingVersions = (ours: readonly LineageEntry[], theirs: readonly LineageEntry[]): LineageEntry[] =>
+  theirs.slice(theirs.findLastIndex((entry) => ours.some((known) => known.digest === entry.digest)) + 1);

@@ -1,0 +1,91 @@
+/** Collects the status from the parts of the manager's core. */
+
+import type { StatusView } from '@nyx/contract';
+import type { ClusterModel } from '@nyx/scheduler';
+import type { DiskHandler } from '../member/disk-handler.ts';
+import type { Freeze } from '../member/freeze.ts';
+import type { LocalRole } from '../member/local-role.ts';
+import type { MemberReports } from '../member/member-reports.ts';
+import type { RingWatch } from '../member/ring-watch.ts';
+import type { UnsentMessages } from '../member/unsent-messages.ts';
+import type { WitnessHandler } from '../member/witness/witness-handler.ts';
+import type { Environment } from '../replicated/apply/context.ts';
+import { requiredFeatureLevel } from '../replicated/apply/feature-level.ts';
+import type { Membership, Replica } from '../replicated/replica.ts';
+import { statusView } from './status-view.ts';
+import type { StatusInput } from './view-input.ts';
+import { localWarnings } from './warnings.ts';
+
+export interface StatusSources {
+  readonly self: Membership;
+  readonly cluster: string;
+  readonly environment: Environment;
+  readonly epochMs: number;
+  /** May throw if the state is inconsistent. */
+  readonly model: () => ClusterModel | null;
+  readonly replica: Replica;
+  readonly localRole: LocalRole;
+  readonly ring: RingWatch;
+  readonly disk: DiskHandler;
+  readonly reports: MemberReports;
+  readonly freeze: Freeze;
+  readonly witness: WitnessHandler;
+  readonly unsent: UnsentMessages;
+}
+
+export function localStatus(sources: StatusSources): StatusView {
+  try {
+    return statusView(statusInputOf(sources));
+  } catch (error) {
+    if (!sources.freeze.isFrozen) throw error;
+    // The status must report the fault even if the scheduler fails on this state.
+    return statusView({ ...inputWithoutPlan(sources), configuration: null, isCurrent: false });
+  }
+}
+
+export function statusInputOf(sources: StatusSources): StatusInput {
+  const model = sources.model();
+  return { ...inputWithoutPlan(sources), plan: model && sources.environment.schedule(model) };
+}
+
+function nyxVersionsOf({ self, environment, replica }: StatusSources): StatusInput['nyxVersions'] {
+  const versions = new Map([[self.name, environment.nyxVersion]]);
+  for (const { name, nyxVersion } of replica.round?.summaries.values() ?? []) versions.set(name, nyxVersion);
+  return versions;
+}
+
+function inputWithoutPlan(sources: StatusSources): StatusInput {
+  const { self, cluster, epochMs, replica, localRole, ring, disk, reports, freeze, witness, unsent } = sources;
+  const { state, configuration, inSync, partitionRole, round, memberNames } = replica;
+  const agreement = round?.agreement ?? null;
+  return {
+    self,
+    cluster,
+    epochMs,
+    localRole: localRole.state,
+    localRoleReason: localRole.reason(inSync),
+    isCurrent: inSync,
+    isFrozen: freeze.isFrozen,
+    state,
+    partitionRole: inSync ? partitionRole : 'non-primary',
+    agreement,
+    isRecovered: replica.isRecovered && replica.isPrimary,
+    members: memberNames,
+    nyxVersions: nyxVersionsOf(sources),
+    requiredFeatureLevel: requiredFeatureLevel(state, sources.environment),
+    configuration,
+    roster: self.roster,
+    membership: ring.membership,
+    links: ring.links,
+    refusedPeers: ring.refusedPeers,
+    plan: null,
+    witness: witness.view,
+    detectionSkewMs: ring.detectionSkewMs,
+    ownNetworkFailure: reports.conditions.networkFailure,
+    localWarnings: [
+      ...freeze.warnings(),
+      ...unsent.warnings,
+      ...localWarnings(self.name, disk.diskError, agreement, ring),
+    ],
+  };
+}
