@@ -450,9 +450,6 @@ importers:
       '@nyx/contract':
         specifier: workspace:*
         version: link:../packages/contract
-      '@nyx/crm':
-        specifier: workspace:*
-        version: link:../packages/crm
       '@nyx/doctor':
         specifier: workspace:*
         version: link:../packages/doctor
@@ -490,9 +487,6 @@ importers:
       '@nyx/contract':
         specifier: workspace:*
         version: link:../packages/contract
-      '@nyx/crm':
-        specifier: workspace:*
-        version: link:../packages/crm
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../packages/foundation

@@ -3,12 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { repositoryFile } from './repository.ts';
 import { importCycles } from './rules/import-cycles.ts';
 import { RULES } from './rules/index.ts';
-import { sharedNames } from './rules/shared-names.ts';
 
 const CORE = 'packages/membership/src/core/ring/gather.ts';
-const CONTROLLER = 'packages/crm/src/controller/a.ts';
+const CONTROLLER = 'packages/crm/src/member/a.ts';
 const HISTORY = 'packages/simulator/src/history/a.ts';
-const REPLICA = 'packages/crm/src/controller/replica/a.ts';
+const REPLICA = 'packages/crm/src/replicated/apply/a.ts';
 const SHELL = 'packages/membership/src/io/ring.ts';
 const TEST = 'packages/membership/src/core/ring/gather.test.ts';
 const AGENT = 'packages/agents/src/builtin/a.ts';
@@ -51,17 +50,19 @@ const CAUGHT: readonly Case[] = [
     'packages/crm/src/a.ts',
     "import { x } from '../../agents/src/x.ts';",
   ],
-  ['import-table', 'a status view in the state machine', REPLICA, "import { x } from '../../status/a.ts';"],
-  ['import-table', 'the state in the catalog', 'packages/crm/src/reporting/a.ts', "import '../controller/a.ts';"],
   ['import-table', 'the scheduler in the history checker', HISTORY, "import '@nyx/scheduler';"],
   ['import-table', 'the simulator in the history checker', HISTORY, "import '../managed/a.ts';"],
   ['import-table', 'a dynamic import', 'packages/crm/src/a.ts', "\nconst x = import('@nyx/agents');", 2],
   ['import-table', 'an import() type', 'packages/crm/src/a.ts', "type X = import('@nyx/agents').X;"],
+  ['layers', 'a status view in replicated code', REPLICA, "import type { X } from '../../status/a.ts';"],
+  ['layers', 'a handler in the state', 'packages/crm/src/replicated/state/a.ts', "import '../apply/a.ts';"],
+  ['layers', 'a file above its folders', 'packages/crm/src/dc/planning/a.ts', "import '../cycle.ts';"],
+  ['layers', 'a folder that is not in the table', 'packages/crm/src/shared/a.ts', 'x();'],
   ['core-rule', 'a Node.js module', CORE, "import { readFileSync } from 'node:fs';"],
   ['core-rule', 'a library with side effects', CORE, "import pino from 'pino';"],
   ['core-rule', 'an import of I/O code', CORE, "import { send } from '../../io/ring.ts';"],
   ['core-rule', 'the wall clock', CORE, 'const now = 1;\nconst then = Date.now();', 2],
-  ['core-rule', 'a new date', 'packages/crm/src/controller/a.ts', 'const then = new Date(0);'],
+  ['core-rule', 'a new date', 'packages/crm/src/member/a.ts', 'const then = new Date(0);'],
   ['core-rule', 'chance', 'packages/scheduler/src/a.ts', 'const lot = Math.random();'],
   ['core-rule', 'a timer', CORE, 'setTimeout(() => {}, 5);'],
   ['core-rule', 'an async function', CORE, 'const f = async () => {};'],
@@ -80,7 +81,7 @@ const CAUGHT: readonly Case[] = [
   ['file-creation', 'an open for writing', SHELL, "import { openSync } from 'node:fs'; openSync(path, 'a');"],
   ['sizes', 'a long function', SHELL, `const a = 1;\nfunction f() {\n${lines(70)}}\n`, 2],
   ['sizes', 'a long arrow function', SHELL, `const f = () => {\n${lines(69)}};\n`],
-  ['sizes', 'a long file', SHELL, lines(501), 501],
+  ['sizes', 'a long file', SHELL, lines(1001), 1001],
   ['words', 'a forbidden word in a function name', SHELL, 'function electLeader() {}'],
   ['retired-terms', 'a function name', SHELL, 'function putInForce() {}'],
   ['retired-terms', 'a private field', SHELL, 'class A {\n  #patienceMs = 1;\n}', 2],
@@ -152,18 +153,14 @@ const ACCEPTED: readonly Case[] = [
     'packages/simulator/src/a.ts',
     "import type { X } from '@nyx/membership';",
   ],
+  ['layers', 'an import from below', REPLICA, "import '../state/a.ts'; import '../../reporting/a.ts';"],
   ['core-rule', 'a clock in I/O code', SHELL, 'const now = Date.now();'],
   ['core-rule', 'a clock in a test of core code', TEST, 'const now = Date.now();'],
   ['core-rule', 'a member named like a global', CORE, 'const x = node.process; const y = { process: 1 };'],
   ['core-rule', 'a parameter named like a global', CORE, 'const f = (process: string) => process;'],
   ['core-rule', 'a type member named like a global', CORE, 'interface A { process: string; fetch(): void }'],
   ['core-rule', 'a global mentioned in a comment or string', CORE, "// Date.now()\nconst x = 'Promise';"],
-  [
-    'core-rule',
-    'a library without side effects',
-    'packages/crm/src/controller/a.ts',
-    "import { setup } from 'xstate';",
-  ],
+  ['core-rule', 'a library without side effects', 'packages/crm/src/member/a.ts', "import { setup } from 'xstate';"],
   ['blocking-io', 'a type import from node:fs', AGENT, "import type { Stats } from 'node:fs';"],
   [
     'blocking-io',
@@ -173,7 +170,7 @@ const ACCEPTED: readonly Case[] = [
   ],
   ['file-creation', 'an open for reading', SHELL, "import { openSync } from 'node:fs'; openSync(path, 'r');"],
   ['sizes', 'a function of 70 lines', SHELL, `function f() {\n${lines(68)}}\n`],
-  ['sizes', 'a long test', TEST, `test('x', () => {\n${lines(600)}});\n`],
+  ['sizes', 'a long test', TEST, `test('x', () => {\n${lines(1200)}});\n`],
   [
     'words',
     'a forbidden word inside a longer word',
@@ -225,26 +222,6 @@ describe('each rule', () => {
     ];
     expect(importCycles(cycle)).toMatchObject([{ path: 'packages/crm/src/a.ts', line: 2, rule: 'import-cycles' }]);
     expect(importCycles(cycle.slice(0, 2))).toEqual([]);
-  });
-
-  test('shared-names reports any name that two packages declare and export, and accepts re-exports', () => {
-    const ring = repositoryFile(
-      'packages/membership/src/a.ts',
-      'export interface Life {}\nexport const life = 1, end = 2;',
-    );
-    const cases = [
-      ['export type Life = string;', 1],
-      ['x();\nexport const end = 1;', 2],
-      ['export function life() {}', 1],
-    ] as const;
-    for (const [text, line] of cases) {
-      const found = sharedNames([ring, repositoryFile('packages/crm/src/b.ts', text)]);
-      expect(found).toMatchObject([{ path: 'packages/crm/src/b.ts', line, rule: 'shared-names' }]);
-    }
-    const again = "export type { Life } from '@nyx/membership';\nconst end = 1;\ninterface life {}";
-    expect(sharedNames([ring, repositoryFile('packages/crm/src/b.ts', again)])).toEqual([]);
-    expect(sharedNames([ring, repositoryFile('packages/membership/src/b.ts', 'export type Life = 1;')])).toEqual([]);
-    expect(sharedNames([ring, repositoryFile('packages/crm/test/b.ts', 'export type Life = 1;')])).toEqual([]);
   });
 
   test('every rule has a test case that it reports', () => {

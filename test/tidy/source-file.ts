@@ -78,7 +78,9 @@ export const isCore = (path: string): boolean =>
   (/^packages\/[^/]+\/src\/(.*\/)?(core|protobuf|protocol)\//.test(path) ||
     path.startsWith('packages/scheduler/src/') ||
     /^packages\/config\/src\/(?!editing\/)/.test(path) ||
-    /^packages\/crm\/src\/((controller|reporting|status)\/|schema-parts\.ts)/.test(path));
+    /^packages\/crm\/src\/(?!(agent-programs|history|io|query-worker|storage)\/|(core|environment|index|ports)\.ts)/.test(
+      path,
+    ));
 
 /** A reference to a module in an import statement, a re-export or an `import()`. */
 export interface ModuleReference {

@@ -34,7 +34,7 @@ interface Section {
 const SECTIONS: readonly Section[] = [
   {
     title: 'Resource instance',
-    source: 'machines/instance-machine.ts',
+    source: 'replicated/machines/instance-machine.ts',
     root: instanceMachine.root,
     introduction: `There is one machine for each resource on each node. When a node's manager restarts, its resources keep running. Once
 the new manager has caught up, \`NODE_JOINED\` makes every instance on that node \`unknown\`, and the DC probes it. An
@@ -44,7 +44,7 @@ previous state.`,
   },
   {
     title: 'Node',
-    source: 'machines/node-machine.ts',
+    source: 'replicated/machines/node-machine.ts',
     root: nodeMachine.root,
     introduction: `Every member keeps this machine for each node. Only a \`lost\` node is fenced for being unreachable, and only by a
 partition that has the [authority](control.md#authority) to fence. A member is fenced only on an operator's request, or
@@ -136,7 +136,7 @@ const text = `${[
     '',
     introduction,
     '',
-    `Source: \`packages/crm/src/controller/${source}\``,
+    `Source: \`packages/crm/src/${source}\``,
     ...(hasDiagramPerRegion
       ? childrenOf(root).flatMap((region) => ['', `### Region \`${region.key}\``, ...figures(region)])
       : figures(root)),

@@ -17,6 +17,8 @@ export type {
   InputBody,
   Reply,
   ResourceAgentWork,
+  WitnessAnswer,
+  WitnessWork,
   Write,
 } from './effects.ts';
 export { cachingEnvironment } from './environment.ts';
@@ -43,4 +45,3 @@ export { renderPhrase } from './reporting/phrases.ts';
 export { withVerdict } from './status/verdict/verdict.ts';
 export { whatIfQuestion } from './status/witness-what-if.ts';
 export { type LogWrite, StateLog } from './storage/state-log.ts';
-export type { WitnessAnswer, WitnessWork } from './witness-work.ts';

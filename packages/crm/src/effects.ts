@@ -1,7 +1,7 @@
 /** The options and inputs of the manager's core, and the effects that each step returns for the shell to carry out. */
 
 import type { AlertPayload, OperationStatus } from '@nyx/agents/contract';
-import type { DeviceUse, NeededSecret } from '@nyx/config';
+import type { DeviceUse, NeededSecret, WitnessLocation } from '@nyx/config';
 import type { ClusterCommand, CommandAcceptance, DeviceTest, JournalEntry, Requester } from '@nyx/contract';
 import type {
   GroupConfiguration,
@@ -11,16 +11,49 @@ import type {
   PeerSilence,
   RingStatus,
 } from '@nyx/membership/client';
-import type { AgentRecommendations, KernelAnswer, LocalNetworkFailure, ReplicatedCopy } from './ports.ts';
+import type { KernelAnswer, LocalNetworkFailure } from './ports.ts';
 import type { ConsequenceOf, Environment } from './replicated/apply/context.ts';
 import type { TimerEffect } from './replicated/machines/machine.ts';
+import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
 import type { AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
+import type { ArmedWatchdog } from './replicated/messages/witness-messages.ts';
 import type { Membership } from './replicated/replica.ts';
 import type { ClusterState } from './replicated/state/cluster-state.ts';
 import type { OperationInFlight } from './replicated/state/instance.ts';
 import type { StoredEntry } from './reporting/catalog.ts';
 import type { Refusal } from './reporting/refusals.ts';
-import type { WitnessAnswer, WitnessWork } from './witness-work.ts';
+
+interface StoreRequest {
+  readonly location: WitnessLocation;
+  readonly key: string;
+}
+
+export type WitnessRequest =
+  /** A linearizable read. Answered by `record`. */
+  | ({ readonly kind: 'read' } & StoreRequest)
+  /** Writes `text` if the record has `version`, or is missing if that is `null`. Answered by `done` or `conflict`. */
+  | ({ readonly kind: 'swap'; readonly version: string | null; readonly text: string } & StoreRequest)
+  /** Proves on the scratch record `key` that the store accepts writes and does compare-and-swap. Answered by `done`. */
+  | ({ readonly kind: 'prove' } & StoreRequest)
+  /** Makes the ring feed this watchdog only while the peer answers, until `disarm` or a reboot. Answered by `armed`. */
+  | { readonly kind: 'arm'; readonly settings: ArmedWatchdog['settings'] }
+  /** Answered by `done`, also if no watchdog was armed. */
+  | { readonly kind: 'disarm' }
+  /** Stops feeding the armed watchdog. Answered by `done`, or by `failed` once the host's reset is overdue. */
+  | { readonly kind: 'reset'; readonly isTest: boolean }
+  /** Asks the ring when it last heard the peer, and to ignore the peer until that is `enforceMs` ago. Answered by `silence`. */
+  | { readonly kind: 'ask-silence'; readonly peer: string; readonly enforceMs: number };
+
+export type WitnessWork = WitnessRequest & { readonly id: number };
+
+export type WitnessAnswer =
+  | { readonly kind: 'record'; readonly stored: { readonly text: string; readonly version: string } | null }
+  | { readonly kind: 'done' | 'conflict' }
+  | { readonly kind: 'armed'; readonly watchdog: ArmedWatchdog }
+  /** For a peer that the ring has never heard, `silentMs` is at most the time since the ring began to listen. */
+  | { readonly kind: 'silence'; readonly silentMs: number }
+  /** Any request can fail or time out. A failed swap may still take effect, at any later time. */
+  | { readonly kind: 'failed'; readonly reason: string };
 
 export interface ManagerCoreOptions {
   readonly self: Membership;

@@ -9,28 +9,13 @@
 import type { AgentExecutor, AlertSender, FenceExecutor } from '@nyx/agents/contract';
 import type { FloatingAddress, ServiceAddress, WitnessLocation } from '@nyx/config';
 import type { ReplicatedVolume } from '@nyx/contract';
+import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
 
 /** Runs resource agents on this node. Actions are serial for one resource and parallel across resources. */
 export type OperationExecutorPort = Omit<AgentExecutor, 'close'>;
 
 /** Runs fence agents on this node, one attempt per call. */
 export type FenceExecutorPort = Omit<FenceExecutor, 'close'>;
-
-/** One action from an agent's metadata. Durations are in milliseconds. */
-export interface AdvertisedOperation {
-  readonly name: string;
-  readonly timeoutMs: number | null;
-  readonly intervalMs: number | null;
-  /** `OCF_CHECK_LEVEL` of a monitor. */
-  readonly depth: number;
-  readonly role: string | null;
-}
-
-/** The timeouts and monitors that an agent's metadata recommends. */
-export interface AgentRecommendations {
-  readonly agent: string;
-  readonly operations: readonly AdvertisedOperation[];
-}
 
 /**
  * Reads the metadata of an agent on this node. Returns `null` if the agent is missing or the metadata is unreadable.
@@ -56,22 +41,6 @@ export interface LocalNetworkFailure {
   readonly reason: string;
   /** True if clients cannot reach the service through this node. */
   readonly affectsClients: boolean;
-}
-
-/** The local state of a DRBD resource. The state names are DRBD's. */
-export interface ReplicatedCopy {
-  /** The DRBD resource name. */
-  readonly name: string;
-  /** The local disk state, such as `UpToDate`, `Inconsistent` (during a resync) or `Diskless`. */
-  readonly disk: string;
-  /** The worst state among the peer connections. `Connected` if all are healthy. */
-  readonly connection: string;
-  /** The progress of a resync, or `null` if none is running. */
-  readonly donePercent: number | null;
-  /** The amount of out-of-sync data known to this node. */
-  readonly differingKib: number;
-  /** True if I/O is suspended because the peer was lost and this node has not yet claimed the up-to-date data. */
-  readonly frozen?: boolean;
 }
 
 /** Reports the state of this node's DRBD resources. */

@@ -102,25 +102,6 @@ const TYPES_TOO: Readonly<Record<string, readonly string[]>> = {
 const HISTORY_CHECKER = /^packages\/simulator\/src\/history\//;
 const INDEPENDENT = 'The history checker shares no code with the programs that it judges. Add the fact to its log.';
 
-/** Imports that are forbidden within a package. */
-const LAYERS = [
-  {
-    files: /^packages\/crm\/src\/reporting\//,
-    forbidden: /\/src\/(controller|status)\//,
-    remedy: 'The message catalog does not read the state. Pass the value as a parameter.',
-  },
-  {
-    files: /^packages\/crm\/src\/controller\/(?!manager-core\.ts|local-status\.ts)/,
-    forbidden: /\/src\/status\//,
-    remedy: 'No decision may depend on a status view. Move the shared code into the controller.',
-  },
-  {
-    files: HISTORY_CHECKER,
-    forbidden: /^(?!packages\/simulator\/src\/history\/)/,
-    remedy: INDEPENDENT,
-  },
-] as const;
-
 const matches = (specifier: string, patterns: readonly string[]): boolean =>
   patterns.some((pattern) =>
     pattern.endsWith('*') ? specifier.startsWith(pattern.slice(0, -1)) : specifier === pattern,
@@ -162,6 +143,6 @@ function relativeProblem(path: string, from: string, { specifier }: ModuleRefere
       remedy: 'Import the other package by its name.',
     };
   }
-  const layer = LAYERS.find(({ files, forbidden }) => files.test(path) && forbidden.test(target));
-  return layer ? { message: `this file may not import ${specifier}`, remedy: layer.remedy } : null;
+  if (!HISTORY_CHECKER.test(path) || HISTORY_CHECKER.test(target)) return null;
+  return { message: `this file may not import ${specifier}`, remedy: INDEPENDENT };
 }

@@ -7,10 +7,10 @@ import { fileCreation } from './file-creation.ts';
 import { fileNames } from './file-names.ts';
 import { importCycles } from './import-cycles.ts';
 import { importTable } from './import-table.ts';
+import { layers } from './layers.ts';
 import { leftovers } from './leftovers.ts';
 import { messageCatalog } from './message-catalog.ts';
 import { retiredTerms } from './retired-terms.ts';
-import { sharedNames } from './shared-names.ts';
 import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
 import { testsWithoutTime } from './tests-without-time.ts';
@@ -22,6 +22,7 @@ export type Rule = (file: RepositoryFile) => readonly Violation[];
 
 export const RULES: Readonly<Record<string, Rule>> = {
   'import-table': importTable,
+  layers,
   'core-rule': coreRule,
   'blocking-io': blockingIo,
   'file-creation': fileCreation,
@@ -41,5 +42,4 @@ export type CommonRule = (files: readonly RepositoryFile[]) => readonly Violatio
 
 export const COMMON_RULES: Readonly<Record<string, CommonRule>> = {
   'import-cycles': importCycles,
-  'shared-names': sharedNames,
 };

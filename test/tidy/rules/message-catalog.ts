@@ -1,9 +1,9 @@
-/** Rejects English text in the parts of the controller that decide. They produce codes, and `reporting` has the text. */
+/** Rejects English text in the parts of the manager that decide. They produce codes, and `reporting` has the text. */
 import { isTest, type RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 import { proseIn } from './untranslated.ts';
 
-const DECIDING = /^packages\/crm\/src\/controller\/(replica|instances|nodes|sync|authority|state|fencing|planning)\//;
+const DECIDING = /^packages\/crm\/src\/(replicated\/(?!state\/invariants)|dc\/(?!alerts\/)|member\/fencing\/)/;
 
 export function messageCatalog({ path, source }: RepositoryFile): readonly Violation[] {
   if (!source || isTest(path) || !DECIDING.test(path)) return [];

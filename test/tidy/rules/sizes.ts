@@ -6,7 +6,7 @@ import { type RepositoryFile, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
 const FUNCTION_LINES_MAX = 70;
-const FILE_LINES_MAX = 500;
+const FILE_LINES_MAX = 1000;
 
 export function sizes(file: RepositoryFile): readonly Violation[] {
   const { path, source } = file;

@@ -8,7 +8,7 @@ const TRANSLATED = [
   /^packages\/api\/src\/(io\/(sessions|passwords|remote-access|(site-)?certificate)|routes\/(?!health|registry|resource-routes))/,
   /^packages\/config\/src\/checks\//,
   /^packages\/contract\/src\/problems/,
-  /^packages\/crm\/src\/(controller|history|query-worker|reporting|status)\/(?!invariants)/,
+  /^packages\/crm\/src\/(?!agent-programs\/|io\/|storage\/|replicated\/state\/invariants)/,
   /^packages\/daemon\/src\/(equipment|network\/)/,
   /^packages\/doctor\/src\/core\/(?!preflight)/,
   /^packages\/membership\/src\/core\/(links|quorum)\//,

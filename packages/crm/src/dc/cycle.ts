@@ -10,7 +10,6 @@ import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
 import { blockedResources } from '../health/resource-waits.ts';
-import { mayRunWhileFrozen } from '../member/freeze.ts';
 import type { PartitionRole } from '../replicated/agreement/primary-component.ts';
 import type { Environment } from '../replicated/apply/context.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
@@ -36,7 +35,7 @@ import { PowerStatusHandler, type PowerStatusReply } from './fencing/power-statu
 import { UnfencingReconciler } from './fencing/unfencing-reconciler.ts';
 import { placementAttributeChanges } from './planning/attribute-changes.ts';
 import { type DispatchInput, dispatchOf } from './planning/dispatch.ts';
-import { hasStoppedAll, runGates } from './planning/gates.ts';
+import { hasStoppedAll, mayRunWhileFrozen, runGates } from './planning/gates.ts';
 import { TargetStops } from './planning/migration-stops.ts';
 import { readyActions } from './planning/next-steps.ts';
 import { stepNotifications } from './planning/notifications.ts';

@@ -16,12 +16,12 @@ import {
 import { type ClusterModel, INFINITY, inject, noTakeoverWords, type Schedule } from '@nyx/scheduler';
 import type { Environment } from '../replicated/apply/context.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import type { Successor } from '../replicated/messages/alert-messages.ts';
 import { endedResources } from '../replicated/model/ended-resources.ts';
 import { votesOf, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { unpromotableVolumes } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, onlineNames } from '../replicated/state/cluster-state.ts';
-import type { Successor } from '../replicated/state/incidents.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
 import { hasPhraseCode, type Phrase, phrase } from '../reporting/phrases.ts';

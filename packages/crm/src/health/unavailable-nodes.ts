@@ -1,8 +1,12 @@
 /** Determines why a node cannot run resources now. */
 
-import { isNodeFabricFenced } from '../replicated/apply/nodes/unfencing.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
-import { type ClusterState, isInStandby, type NodeRecord } from '../replicated/state/cluster-state.ts';
+import {
+  type ClusterState,
+  isInStandby,
+  isNodeFabricFenced,
+  type NodeRecord,
+} from '../replicated/state/cluster-state.ts';
 import type { UnavailableNode } from '../reporting/resource-phrases.ts';
 
 /** Returns the nodes among `nodes` that cannot run resources, each with the reason. */

@@ -13,8 +13,9 @@ import type { ClusterCommand, JournalEntry } from '@nyx/contract';
 import type { Log } from '@nyx/foundation';
 import type { ManagerCore } from '../manager-core.ts';
 import { volumesOfDeadPeer } from '../member/fencing/fenced-replicas.ts';
-import type { ReplicatedCopy, ReplicationPort } from '../ports.ts';
+import type { ReplicationPort } from '../ports.ts';
 import { hasLostDisk } from '../replicated/apply/nodes/observations.ts';
+import type { ReplicatedCopy } from '../replicated/messages/agent-messages.ts';
 
 export interface PromotionClaimsParts {
   readonly self: string;

@@ -6,7 +6,8 @@
 import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
 import { type Log, t } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../effects.ts';
-import type { AgentRecommendations, DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
+import type { DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
+import type { AgentRecommendations } from '../replicated/messages/agent-messages.ts';
 import type { OperationInFlight } from '../replicated/state/instance.ts';
 import { DETECTION_SUSPENDED } from '../replicated/state/instance.ts';
 

@@ -1,6 +1,6 @@
 /** Passes the witness code's watchdog requests to the ring, which operates the device. */
 import type { RingClient } from '@nyx/membership/client';
-import type { WitnessAnswer, WitnessRequest } from '../witness-work.ts';
+import type { WitnessAnswer, WitnessRequest } from '../effects.ts';
 
 type WatchdogWork = Extract<WitnessRequest, { readonly kind: 'arm' | 'disarm' | 'reset' | 'ask-silence' }>;
 

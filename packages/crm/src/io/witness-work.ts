@@ -3,9 +3,8 @@
 import type { WitnessLocation } from '@nyx/config';
 import { isNyxError, joinSentences, withPeriod } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
-import type { InputBody } from '../effects.ts';
+import type { InputBody, WitnessAnswer, WitnessWork } from '../effects.ts';
 import type { OpenWitnessPort, ResolveSecret, WitnessPort } from '../ports.ts';
-import type { WitnessAnswer, WitnessWork } from '../witness-work.ts';
 import { performWatchdogWork } from './watchdog-work.ts';
 
 type StoreWork = Extract<WitnessWork, { readonly location: WitnessLocation }>;

@@ -18,7 +18,6 @@ import {
 } from '@nyx/scheduler';
 import { forecastGates } from '../dc/planning/forecast.ts';
 import type { GateInput } from '../dc/planning/gates.ts';
-import { gateReason } from '../dc/planning/held-actions.ts';
 import { adoptConfiguration, commitProposals } from '../replicated/apply/commands/changes.ts';
 import { recoveryRefusal } from '../replicated/apply/commands/requests.ts';
 import type { ApplyContext, Environment } from '../replicated/apply/context.ts';
@@ -28,6 +27,7 @@ import { clusterModel } from '../replicated/model/cluster-model.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { frozenRefusal, isAllowedWhileFrozen } from './freeze.ts';
+import { gateReason } from './held-actions.ts';
 import { refusalBeforeSending, type SubmissionView } from './submissions.ts';
 
 /** What a member knows about itself when it decides whether to send a command. */

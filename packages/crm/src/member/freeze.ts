@@ -8,14 +8,11 @@
 
 import type { ClusterCommand, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
+import { type FrozenView, mayRunWhileFrozen } from '../dc/planning/gates.ts';
 import type { AgentWork, Effects } from '../effects.ts';
-import { isLeaving } from '../replicated/machines/node-machine.ts';
 import type { Envelope } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
-import type { Partition } from '../replicated/rules/authority.ts';
-import { findNode } from '../replicated/state/cluster-state.ts';
 import { isFencingRequested } from '../replicated/state/fencing-operation.ts';
-import { ticketModels } from '../replicated/state/tickets.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { warning } from '../reporting/warning.ts';
@@ -36,23 +33,6 @@ export const frozenRefusal = (warnings: readonly Warning[], { type }: ClusterCom
   type === 'cleanup'
     ? null
     : { code: 'NYX_CLUSTER_STATE_INCONSISTENT', message: joinClauses(warnings.map(({ message }) => message)) };
-
-type FrozenView = Partition & { readonly quorate: boolean };
-
-/**
- * Whether an action of this kind may run on `node` in a frozen cluster. A resource is stopped only if another node or
- * site may be about to start it: after a loss of quorum or of a ticket, or when its node shuts down.
- */
-export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string | null): boolean {
-  if (kind === 'probe' || kind === 'monitor') return true;
-  if (kind !== 'stop' && kind !== 'demote' && kind !== 'shutdown') return false;
-  const { state, configuration, partitionRole, quorate } = view;
-  if (!quorate || partitionRole === 'non-primary' || (node !== null && isLeaving(findNode(state, node)))) return true;
-  const held = ticketModels(state.agentAttributes).filter(({ granted, standby }) => granted && !standby);
-  return (configuration?.constraints ?? []).some(
-    (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),
-  );
-}
 
 /** A member with a fault also checks its own orders: they may come from the very message that caused the fault. */
 function isSafeWithFault(view: FrozenView, work: AgentWork): boolean {

@@ -20,8 +20,7 @@ import { isMember } from '../replicated/machines/node-machine.ts';
 import { activityOf } from '../replicated/model/activity.ts';
 import { clusterModel } from '../replicated/model/cluster-model.ts';
 import { type EndedResources, endedResources } from '../replicated/model/ended-resources.ts';
-import { type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
-import { commitRefusal } from '../replicated/rules/denials.ts';
+import { commitRefusal, type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { isDurable } from '../replicated/rules/durability.ts';
 import {
   type ConfiguredState,

@@ -28,9 +28,9 @@ import { NyxError } from '@nyx/foundation';
 import { type ClusterModel, inject, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { forecastGates } from '../dc/planning/forecast.ts';
 import { runGates } from '../dc/planning/gates.ts';
-import { heldActionSentences } from '../dc/planning/held-actions.ts';
 import { cachingEnvironment, readDocument } from '../environment.ts';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
+import { heldActionSentences } from '../member/held-actions.ts';
 import { resourceDefinition } from './resource-definition.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */

@@ -19,17 +19,13 @@ import {
   nodeRecord,
   type Presence,
 } from './apply/nodes/presence.ts';
-import {
-  canBeFabricFenced,
-  carryOverUnknownAccess,
-  isNodeFabricFenced,
-  sendAccessEvent,
-} from './apply/nodes/unfencing.ts';
+import { carryOverUnknownAccess, sendAccessEvent } from './apply/nodes/unfencing.ts';
 import { isMember, isOnline } from './machines/node-machine.ts';
 import type { Summary } from './messages/messages.ts';
+import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
 import { expireOwnership } from './rules/ownership.ts';
-import { type ClusterState, findNode } from './state/cluster-state.ts';
+import { type ClusterState, findNode, isNodeFabricFenced } from './state/cluster-state.ts';
 import { writeEntry, writeTrigger } from './state/journal.ts';
 
 export interface PartitionEntry {

@@ -5,18 +5,29 @@
  * operations, start empty, and every node is probed before resources start.
  */
 
-import { type ClusterState, emptyState } from '../replicated/state/cluster-state.ts';
-import { salvageNodes } from './salvage-nodes.ts';
+import { nodeRecord } from '../replicated/apply/nodes/presence.ts';
+import { type AccessRecord, NO_ACCESS } from '../replicated/machines/access-region.ts';
+import { isMember } from '../replicated/machines/node-machine.ts';
+import { type ClusterState, emptyState, type NodeRecord } from '../replicated/state/cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, the changes that may have been acknowledged, and tickets, bans and permanent attributes.
-  ...(['committed', 'proposals', 'divergences', 'agentAttributes'] as const),
+  'committed',
+  'proposals',
+  'divergences',
+  'agentAttributes',
   // These fields decide whose state wins, and whether a node may continue alone.
-  ...(['revision', 'primary', 'arbitration', 'formerNodes'] as const),
+  'revision',
+  'primary',
+  'arbitration',
+  'formerNodes',
   // A fence device that has lied stays untrusted.
   'devices',
   // The event log, and the alerts that are still to be sent.
-  ...(['journal', 'lastSeq', 'alerting', 'lastFailoverTest'] as const),
+  'journal',
+  'lastSeq',
+  'alerting',
+  'lastFailoverTest',
 ];
 
 const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof Whole)[]): Partial<Whole> =>
@@ -28,4 +39,25 @@ export function salvageState(stored: Partial<ClusterState>): ClusterState {
   salvageNodes(state, stored.nodes ?? []);
   state.alerting.takeoverGaps = null;
   return state;
+}
+
+const KEPT_NODE_FIELDS = ['condition', 'conditionSeq', 'incarnation', 'boot', 'isOnRecord', 'lastFenced'] as const;
+
+/** Adds the stored nodes to `state`. A fabric-fenced node stays so, because it must stop its resources before it is unfenced. */
+function salvageNodes(state: ClusterState, nodes: readonly NodeRecord[]): void {
+  for (const old of nodes) {
+    const node = nodeRecord(state, old.name, old.id);
+    for (const key of KEPT_NODE_FIELDS) if (key in old) Object.assign(node, { [key]: old[key] });
+    // No member has caught up with this state yet.
+    if (isMember(node)) node.condition = 'joining';
+    // A node leaves its unmanaged resources running, and the records of those are gone now.
+    if (node.condition === 'left') node.condition = 'pending';
+    node.access = salvageAccess(old.access ?? NO_ACCESS);
+  }
+}
+
+/** Any access that a disk records may have been revoked since. */
+function salvageAccess({ phase, incarnation, unfencedMs }: AccessRecord): AccessRecord {
+  if (phase === 'fabric-fenced') return { ...NO_ACCESS, phase: 'fabric-fenced' };
+  return unfencedMs === null ? NO_ACCESS : { ...NO_ACCESS, phase: 'unknown', incarnation, unfencedMs };
 }

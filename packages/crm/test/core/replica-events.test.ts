@@ -1,10 +1,10 @@
 /** Tests which DRBD state changes that a node reports are written to the event log. */
 
 import { expect, test } from 'vitest';
-import type { ReplicatedCopy } from '../../src/ports.ts';
 import type { ApplyContext } from '../../src/replicated/apply/context.ts';
 import { applyArrival } from '../../src/replicated/apply/nodes/manager-restart.ts';
 import { applyObserved } from '../../src/replicated/apply/nodes/observations.ts';
+import type { ReplicatedCopy } from '../../src/replicated/messages/agent-messages.ts';
 import { messageOf } from '../../src/reporting/catalog.ts';
 import { settledState } from './two-nodes.ts';
 

@@ -4,7 +4,7 @@ import { silentLog } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import type { AgentWork, InputBody } from '../../src/effects.ts';
 import { AgentRunner, type AgentRunnerPorts } from '../../src/io/agent-work.ts';
-import type { AgentRecommendations } from '../../src/ports.ts';
+import type { AgentRecommendations } from '../../src/replicated/messages/agent-messages.ts';
 import type { OperationInFlight } from '../../src/replicated/state/instance.ts';
 
 const AGENT = 'ocf:site:Web';

@@ -8,7 +8,7 @@ import type { ClusterCommand } from '@nyx/contract';
 import { assert, silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PromotionClaims } from '../../src/io/promotion-claims.ts';
-import type { ReplicatedCopy } from '../../src/ports.ts';
+import type { ReplicatedCopy } from '../../src/replicated/messages/agent-messages.ts';
 import { document, settledState } from '../core/two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';

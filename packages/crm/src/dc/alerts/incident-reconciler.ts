@@ -12,15 +12,9 @@ import type { Effects } from '../../effects.ts';
 import { assessServices, OUTAGE, type ServiceHealth, type ServiceView } from '../../health/services.ts';
 import { holdersIn, recordsSuccessors, successorsOf, takeoverGap } from '../../health/takeover.ts';
 import type { Environment } from '../../replicated/apply/context.ts';
-import type { IncidentUpdate } from '../../replicated/messages/alert-messages.ts';
+import type { IncidentUpdate, Successor } from '../../replicated/messages/alert-messages.ts';
 import { plannedRevision } from '../../replicated/state/cluster-state.ts';
-import {
-  isService,
-  type ServiceIncident,
-  type Subject,
-  type Successor,
-  WITNESS_SUBJECT,
-} from '../../replicated/state/incidents.ts';
+import { isService, type ServiceIncident, type Subject, WITNESS_SUBJECT } from '../../replicated/state/incidents.ts';
 import { operationsInFlight } from '../../replicated/state/instance-queries.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { AcknowledgmentReview } from './acknowledgment-review.ts';

@@ -23,7 +23,7 @@ import {
   levelDefect,
   suspicionTimeoutOf,
 } from '@nyx/config';
-import { isFabricDevice } from '../../replicated/apply/nodes/unfencing.ts';
+import { isFabricDevice } from '../../replicated/rules/access.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import type { UnsettledOrder } from '../../replicated/state/fencing-operation.ts';
 import { usesWitness } from '../../replicated/state/witness-terms.ts';

@@ -8,9 +8,9 @@ import type { Schedule } from '@nyx/scheduler';
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../../effects.ts';
 import type { ConsequenceOf } from '../../replicated/apply/context.ts';
-import { isFabricDevice } from '../../replicated/apply/nodes/unfencing.ts';
 import { advance, begin } from '../../replicated/machines/machine.ts';
 import { type Fencing, fencingStep } from '../../replicated/messages/fencing-messages.ts';
+import { isFabricDevice } from '../../replicated/rules/access.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import {
   type FencingOperation,

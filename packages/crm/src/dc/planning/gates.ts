@@ -6,6 +6,7 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { isBusy } from '../../replicated/machines/instance-machine.ts';
+import { isLeaving } from '../../replicated/machines/node-machine.ts';
 import { drainingNodes } from '../../replicated/model/draining.ts';
 import { assumingUnchanged } from '../../replicated/model/instance-model.ts';
 import { awaitsAccess } from '../../replicated/rules/access.ts';
@@ -20,9 +21,10 @@ import {
   startDenialOf,
   unconfirmedInstances,
 } from '../../replicated/rules/safety.ts';
-import { type ConfiguredState, onlineNames } from '../../replicated/state/cluster-state.ts';
+import { type ConfiguredState, findNode, onlineNames } from '../../replicated/state/cluster-state.ts';
 import { type InstanceKey, instancesOn } from '../../replicated/state/instance.ts';
 import { makesRun, mayRunAt, mayRunOn, stateOf } from '../../replicated/state/instance-queries.ts';
+import { ticketModels } from '../../replicated/state/tickets.ts';
 import { readyActions, type Shortcut } from './next-steps.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
 import { awaitsReprobe } from './reprobe-waits.ts';
@@ -147,4 +149,21 @@ function monitorsBehindWithheldProbes(
     const isRunning = ['started', 'promoted'].includes(stateOf(state, recordedAs, node));
     return isRunning && !passed.some((other) => other.recordedAs === recordedAs && other.node === node);
   });
+}
+
+export type FrozenView = Partition & { readonly quorate: boolean };
+
+/**
+ * Whether an action of this kind may run on `node` in a frozen cluster. A resource is stopped only if another node or
+ * site may be about to start it: after a loss of quorum or of a ticket, or when its node shuts down.
+ */
+export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string | null): boolean {
+  if (kind === 'probe' || kind === 'monitor') return true;
+  if (kind !== 'stop' && kind !== 'demote' && kind !== 'shutdown') return false;
+  const { state, configuration, partitionRole, quorate } = view;
+  if (!quorate || partitionRole === 'non-primary' || (node !== null && isLeaving(findNode(state, node)))) return true;
+  const held = ticketModels(state.agentAttributes).filter(({ granted, standby }) => granted && !standby);
+  return (configuration?.constraints ?? []).some(
+    (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),
+  );
 }

@@ -5,11 +5,15 @@
  * twice only if the DC fails between delivering it and reporting the delivery.
  */
 
+import type { AlertPayload } from '@nyx/agents/contract';
+import type { ClusterConfiguration } from '@nyx/config';
+import { joinClauses, t } from '@nyx/foundation';
 import type { Effects } from '../../effects.ts';
-import { alertPayloadOf } from '../../replicated/apply/alert-selection.ts';
+import { eventOf } from '../../replicated/apply/alert-selection.ts';
 import type { Replica } from '../../replicated/replica.ts';
-import type { ClusterState } from '../../replicated/state/cluster-state.ts';
+import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { ALERT_MAX_AGE_MS, type AlertKey, hasAlert, type PendingAlert } from '../../replicated/state/incidents.ts';
+import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { WaitingAlert } from './waiting-alert.ts';
 
 const NOTHING: readonly PendingAlert[] = [];
@@ -57,4 +61,40 @@ export class Alerting {
     const deliveries = this.#delivered.map(({ alert, seq }) => ({ alert, seq }));
     effects.send.push({ type: 'alerts-delivered', deliveries });
   }
+}
+
+/** Returns the content of an alert, or `null` if its event is no longer in the event log. */
+export function alertPayloadOf(
+  state: ClusterState,
+  { cluster }: ClusterConfiguration,
+  { seq }: Pick<PendingAlert, 'seq'>,
+): AlertPayload | null {
+  const { journal } = state;
+  const index = journal.findLastIndex((entry) => entry.seq === seq);
+  const entry = journal[index];
+  if (!entry) return null;
+  const settledBefore = journal.findLastIndex(({ kind }, each) => kind === 'settled' && each < index);
+  const moved = journal.slice(settledBefore + 1, index + 1).filter(({ kind }) => kind === 'failover');
+  return {
+    cluster,
+    kind: entry.kind === 'failover' ? 'failover' : (eventOf(entry) ?? 'operation'),
+    event: entry.kind,
+    seq,
+    at: entry.at,
+    text: entry.kind === 'failover' ? failoverText(moved) : messageOf(entry),
+    node: entry.node,
+    nodeId: entry.node === null ? null : (findNode(state, entry.node)?.id ?? null),
+    resource: entry.resource,
+    data: entry.data,
+  };
+}
+
+function failoverText(entries: readonly StoredEntry[]): string {
+  const routes = Map.groupBy(entries, ({ data }) => `${data.from} ${data.to}`);
+  return joinClauses(
+    [...routes.values()].map((moved) => {
+      const { from, to } = moved[0]?.data ?? {};
+      return t`${moved.map(({ resource }) => resource).join(', ')} moved from ${String(from)} to ${String(to)}`;
+    }),
+  );
 }

@@ -6,11 +6,10 @@
 import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '@nyx/config';
 import { settlingMs } from '../../dc/fencing/delay.ts';
 import type { Effects, InputOf } from '../../effects.ts';
-import { canBeFabricFenced } from '../../replicated/apply/nodes/unfencing.ts';
 import { isMember } from '../../replicated/machines/node-machine.ts';
 import { type Fencing, fencingStep } from '../../replicated/messages/fencing-messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
-import { hasAccess } from '../../replicated/rules/access.ts';
+import { canBeFabricFenced, hasAccess } from '../../replicated/rules/access.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { fencingOf, isFencingRequested } from '../../replicated/state/fencing-operation.ts';
 import type { PowerCheckHandler } from './power-check-handler.ts';

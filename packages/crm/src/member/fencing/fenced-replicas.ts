@@ -1,7 +1,7 @@
 /** Decides which DRBD connections to reset after a fencing, so that DRBD need not time out (decision 0070). */
 import type { ClusterConfiguration } from '@nyx/config';
 import { placedPrimitives, replicatedDisks } from '@nyx/config';
-import { isFabricDevice } from '../../replicated/apply/nodes/unfencing.ts';
+import { isFabricDevice } from '../../replicated/rules/access.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { unmanagedBy } from '../../replicated/state/overrides.ts';
 

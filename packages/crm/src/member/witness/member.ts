@@ -1,13 +1,12 @@
 /** This node, as the witness procedures see it, and the steps that they share. */
 import type { WitnessLocation } from '@nyx/config';
 import type { PowerStatusHandler } from '../../dc/fencing/power-status-handler.ts';
-import type { Effects } from '../../effects.ts';
+import type { Effects, WitnessAnswer } from '../../effects.ts';
+import type { WitnessHealth, WitnessMessage } from '../../replicated/messages/witness-messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import type { ClusterState, NodeRecord } from '../../replicated/state/cluster-state.ts';
 import { fenceRaceWeights } from '../../replicated/state/instance-queries.ts';
-import type { WitnessHealth, WitnessMessage } from '../../replicated/state/witness-terms.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
-import type { WitnessAnswer } from '../../witness-work.ts';
 import type { Steps } from './procedure.ts';
 import { type Reading, readRecord, recordKey, recordText } from './record.ts';
 

@@ -2,8 +2,7 @@
  * Runs a sequence of requests and pauses that is written as a generator. The witness protocol is safe only if its steps
  * happen in order and within one epoch. A generator shows that order, and replacing it voids every pending answer.
  */
-import type { Effects } from '../../effects.ts';
-import type { WitnessAnswer, WitnessRequest } from '../../witness-work.ts';
+import type { Effects, WitnessAnswer, WitnessRequest } from '../../effects.ts';
 
 /** Ends after `ms`, or as soon as `until` returns true. */
 interface Pause {

@@ -1,8 +1,9 @@
 /** The procedures of two nodes that are in contact: both check the witness, and the DC keeps the terms and the record current. */
 import { type ClusterConfiguration, devicesFor } from '@nyx/config';
 import { isLeaving, isOnline } from '../../replicated/machines/node-machine.ts';
+import type { Terms } from '../../replicated/messages/witness-messages.ts';
 import type { ClusterState } from '../../replicated/state/cluster-state.ts';
-import { FENCING_TERMS, isSame, type Terms } from '../../replicated/state/witness-terms.ts';
+import { FENCING_TERMS, isSame } from '../../replicated/state/witness-terms.ts';
 import { busiestNode, hasFailed, type Member, read, sendStep, swap, uniqueId } from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
 import { recordKey } from './record.ts';

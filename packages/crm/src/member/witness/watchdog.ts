@@ -1,17 +1,12 @@
 /** Decides when this node's watchdog is armed (rule 4). The ring feeds it, and keeps it armed while no manager runs. */
 
 import { mayRunExclusive } from '../../health/exclusive.ts';
+import type { ArmedWatchdog, NodeReport } from '../../replicated/messages/witness-messages.ts';
 import { mustResetItself } from '../../replicated/rules/self-reset.ts';
 import { findNode, isNodeOnline } from '../../replicated/state/cluster-state.ts';
 import { failoverTestOf } from '../../replicated/state/fencing-operation.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
-import {
-  type ArmedWatchdog,
-  isSame,
-  type NodeReport,
-  promiseOf,
-  usesWitness,
-} from '../../replicated/state/witness-terms.ts';
+import { isSame, promiseOf, usesWitness } from '../../replicated/state/witness-terms.ts';
 import type { Member } from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
 

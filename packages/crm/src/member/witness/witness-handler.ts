@@ -3,8 +3,9 @@
 import type { Effects, Input, Reply } from '../../effects.ts';
 import { stopsWithoutWin } from '../../health/exclusive.ts';
 import { isLeaving } from '../../replicated/machines/node-machine.ts';
+import type { WitnessHealth } from '../../replicated/messages/witness-messages.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
-import { couldContinue, usesWitness, type WitnessHealth } from '../../replicated/state/witness-terms.ts';
+import { couldContinue, usesWitness } from '../../replicated/state/witness-terms.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import { awaitSelfFencing, contend, limitContest, recordSurvivor } from './alone.ts';

@@ -1,8 +1,9 @@
 import type { AlertConfiguration, ClusterConfiguration } from '@nyx/config';
 import type { JournalEntry, JournalKind } from '@nyx/contract';
 import { expect, test } from 'vitest';
+import { alertPayloadOf } from '../../member/alerts/alerting.ts';
 import { emptyState } from '../state/cluster-state.ts';
-import { alertPayloadOf, alertsCausedBy } from './alert-selection.ts';
+import { alertsCausedBy } from './alert-selection.ts';
 
 const mail = { to: 'mail', recipients: ['root'] } as const;
 const operators: AlertConfiguration = { id: 'people', receiver: mail, events: ['service', 'redundancy'], timeoutMs: 1 };

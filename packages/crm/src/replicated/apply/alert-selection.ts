@@ -1,18 +1,13 @@
+/** Selects the events that each recipient is alerted to. */
+
+import type { AlertConfiguration, AlertEvent } from '@nyx/config';
+import type { StoredEntry } from '../../reporting/catalog.ts';
+import type { AlertKey } from '../state/incidents.ts';
+
 /**
- * Selects the events that each recipient is alerted to, and builds the alerts.
- *
- * Failovers of individual resources are combined into one alert after the cluster has settled. The recipient wants to
- * know that the service moved, and does not need an alert for each of its resources.
+ * Returns the alerts that the new event `entry` causes for one recipient. Failovers are combined into one alert after the
+ * cluster has settled: the recipient wants to know that the service moved, and needs no alert for each resource.
  */
-
-import type { AlertPayload } from '@nyx/agents/contract';
-import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '@nyx/config';
-import { joinClauses, t } from '@nyx/foundation';
-import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import type { AlertKey, PendingAlert } from '../state/incidents.ts';
-
-/** Returns the alerts that the new event `entry` causes for one recipient. */
 export function alertsCausedBy(
   journal: readonly StoredEntry[],
   alert: AlertConfiguration,
@@ -22,32 +17,6 @@ export function alertsCausedBy(
   if (entry.kind !== 'settled' || !alert.events.includes('failover')) return [];
   const last = journal.findLast(({ kind, seq }) => seq < entry.seq && (kind === 'settled' || kind === 'failover'));
   return last?.kind === 'failover' ? [{ alert: alert.id, seq: last.seq }] : [];
-}
-
-/** Returns the content of an alert, or `null` if its event is no longer in the event log. */
-export function alertPayloadOf(
-  state: ClusterState,
-  { cluster }: ClusterConfiguration,
-  { seq }: Pick<PendingAlert, 'seq'>,
-): AlertPayload | null {
-  const { journal } = state;
-  const index = journal.findLastIndex((entry) => entry.seq === seq);
-  const entry = journal[index];
-  if (!entry) return null;
-  const settledBefore = journal.findLastIndex(({ kind }, each) => kind === 'settled' && each < index);
-  const moved = journal.slice(settledBefore + 1, index + 1).filter(({ kind }) => kind === 'failover');
-  return {
-    cluster,
-    kind: entry.kind === 'failover' ? 'failover' : (eventOf(entry) ?? 'operation'),
-    event: entry.kind,
-    seq,
-    at: entry.at,
-    text: entry.kind === 'failover' ? failoverText(moved) : messageOf(entry),
-    node: entry.node,
-    nodeId: entry.node === null ? null : (findNode(state, entry.node)?.id ?? null),
-    resource: entry.resource,
-    data: entry.data,
-  };
 }
 
 /**
@@ -77,7 +46,7 @@ const ALERT_EVENTS: Readonly<Partial<Record<StoredEntry['kind'], AlertEvent>>> =
   'power-on-failed': 'fencing',
 };
 
-function eventOf(entry: StoredEntry): AlertEvent | null {
+export function eventOf(entry: StoredEntry): AlertEvent | null {
   const { kind, data } = entry;
   if (isProbe(entry) && !('alsoOn' in data)) return null;
   // An inconsistent state suspends failover.
@@ -98,13 +67,3 @@ function selects({ receiver, events }: AlertConfiguration, entry: StoredEntry): 
 }
 
 const OUTCOMES: readonly string[] = ['fencing-succeeded', 'fencing-failed'];
-
-function failoverText(entries: readonly StoredEntry[]): string {
-  const routes = Map.groupBy(entries, ({ data }) => `${data.from} ${data.to}`);
-  return joinClauses(
-    [...routes.values()].map((moved) => {
-      const { from, to } = moved[0]?.data ?? {};
-      return t`${moved.map(({ resource }) => resource).join(', ')} moved from ${String(from)} to ${String(to)}`;
-    }),
-  );
-}

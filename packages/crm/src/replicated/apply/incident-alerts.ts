@@ -12,7 +12,6 @@ import {
 } from '../state/incidents.ts';
 import { entriesAfter, writeEntry } from '../state/journal.ts';
 import { alertsCausedBy } from './alert-selection.ts';
-import { endAcknowledgments } from './commands/acknowledgments.ts';
 import type { ApplyContext } from './context.ts';
 
 export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'incidents'>): void {
@@ -31,6 +30,14 @@ export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'in
   if (update.endedAcknowledgments) endAcknowledgments(context, update.endedAcknowledgments);
   if (update.successors) state.alerting.successors = update.successors;
   for (const { event, ...about } of update.entries) writeEntry(state, writer, { ...about, ...event });
+}
+
+/** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */
+export function endAcknowledgments({ state, writer }: ApplyContext, ids: readonly string[]): void {
+  const known = state.alerting.acknowledgments;
+  for (const { id, summary } of known)
+    if (ids.includes(id)) writeEntry(state, writer, { code: 'acknowledgment-ended', parameters: { id, summary } });
+  state.alerting.acknowledgments = known.filter(({ id }) => !ids.includes(id));
 }
 
 export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: MessageOf<'alerts-delivered'>): void {

@@ -1,7 +1,18 @@
 /** The messages in which a node reports on its resource agents and their secrets. `messages.ts` lists all messages. */
 
-import { Type } from 'typebox';
-import { Count, Name, Nullable, ReadonlyList, Table, TextOrNull } from '../../schema-parts.ts';
+import { type Static, Type } from 'typebox';
+import {
+  Count,
+  Flag,
+  Name,
+  Nullable,
+  NumOrNull,
+  ReadonlyFields,
+  ReadonlyList,
+  Table,
+  Text,
+  TextOrNull,
+} from '../../schema-parts.ts';
 
 /** The sender refuses the proposal, because it cannot read a secret that the resource needs there. */
 export const SecretUnreadable = Type.Object({
@@ -15,17 +26,40 @@ export const SecretUnreadable = Type.Object({
 /** The sender can launch the resource's agent again, after a result with the status `not-launched`. */
 export const Launchable = Type.Object({ type: Type.Literal('launchable'), resource: Name });
 
-/** An operation in the metadata of an agent. */
-const AdvertisedOperation = Type.Object({
+/** One action from an agent's metadata. Durations are in milliseconds. */
+const AdvertisedOperation = ReadonlyFields({
   name: Name,
   timeoutMs: Nullable(Count),
   intervalMs: Nullable(Count),
+  /** `OCF_CHECK_LEVEL` of a monitor. */
   depth: Count,
   role: TextOrNull,
 });
+export type AdvertisedOperation = Static<typeof AdvertisedOperation>;
+
+/** The timeouts and monitors that an agent's metadata recommends. */
+const AgentRecommendations = ReadonlyFields({ agent: Name, operations: ReadonlyList(AdvertisedOperation) });
+export type AgentRecommendations = Static<typeof AgentRecommendations>;
 
 /** The metadata of agents on the sender's node. It is null for an agent that is missing or cannot be read. */
 export const Described = Type.Object({
   type: Type.Literal('described'),
-  agents: Table(Nullable(Type.Object({ agent: Name, operations: ReadonlyList(AdvertisedOperation) }))),
+  agents: Table(Nullable(AgentRecommendations)),
 });
+
+/** The local state of a DRBD resource. The state names are DRBD's. */
+export const ReplicatedCopy = ReadonlyFields({
+  /** The DRBD resource name. */
+  name: Text,
+  /** The local disk state, such as `UpToDate`, `Inconsistent` (during a resync) or `Diskless`. */
+  disk: Text,
+  /** The worst state among the peer connections. `Connected` if all are healthy. */
+  connection: Text,
+  /** The progress of a resync, or `null` if none is running. */
+  donePercent: NumOrNull,
+  /** The amount of out-of-sync data known to this node. */
+  differingKib: Type.Number({ minimum: 0 }),
+  /** True if I/O is suspended because the peer was lost and this node has not yet claimed the up-to-date data. */
+  frozen: Type.Optional(Flag),
+});
+export type ReplicatedCopy = Static<typeof ReplicatedCopy>;

@@ -2,8 +2,46 @@
 
 import { type Static, Type } from 'typebox';
 import { RecordedGap, type ServiceEvent } from '../../reporting/service-events.ts';
-import { Count, Epoch, Name, Nullable, OneOf, ReadonlyList } from '../../schema-parts.ts';
-import { INCIDENT, Successor } from '../state/incidents.ts';
+import {
+  Count,
+  Epoch,
+  Flag,
+  Name,
+  Nullable,
+  Num,
+  NumOrNull,
+  OneOf,
+  ReadonlyFields,
+  ReadonlyList,
+  Text,
+} from '../../schema-parts.ts';
+
+/** An incident: a service that should run does not, or no node could take over. */
+export const INCIDENT = {
+  subject: Nullable(Name),
+  /**
+   * When the subject was last known to be healthy, by the wall clock of the node that recorded the incident. `null` if
+   * unknown.
+   */
+  lastHealthyMs: NumOrNull,
+  /** When the incident was recorded, by the same clock. */
+  notedMs: Num,
+  /** Where the service ran. */
+  node: Nullable(Name),
+  /** The event log entry of the cause. */
+  causeSeq: Nullable(Count),
+  /** The incident was unplanned: no operator requested it. */
+  isSudden: Flag,
+  /** The only evidence is that the service's node is unreachable. The service may still be running there. */
+  isUncertain: Flag,
+  isAlerted: Flag,
+  /** When the incident ended, or `null` while it lasts. */
+  endedMs: NumOrNull,
+};
+
+/** The node `to` would take over a top-level resource if the node `from` failed. */
+export const Successor = ReadonlyFields({ resource: Text, from: Text, to: Text });
+export type Successor = Static<typeof Successor>;
 
 /** Updates the incidents and logs their events. Ignored unless `epoch` is current and the sender is the DC. */
 export const IncidentUpdate = Type.Object({

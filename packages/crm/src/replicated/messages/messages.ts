@@ -11,12 +11,12 @@ import { type Static, Type } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
 import { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
 import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, ReadonlyList, Text, Texts } from '../../schema-parts.ts';
-import { WitnessMessage } from '../state/witness-terms.ts';
-import { Described, Launchable, SecretUnreadable } from './agent-messages.ts';
+import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate } from './alert-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './device-messages.ts';
 import { Fencing } from './fencing-messages.ts';
 import { DigestMessage, FaultMessage, ResyncMessage, UnsentMessage } from './integrity-messages.ts';
+import { WitnessMessage } from './witness-messages.ts';
 
 /**
  * A node that is not in the group, as the sender's ring sees it. `without-manager` means that the node is in the ring
@@ -375,18 +375,7 @@ export const Observed = Type.Object({
   /** Describes the alerts that the sender could not deliver, or null if it has delivered all. */
   alertError: Type.Optional(Nullable(Type.String())),
   /** The state of the sender's replicated disks. */
-  copies: Type.Optional(
-    Type.Array(
-      Type.Object({
-        name: Type.String(),
-        disk: Type.String(),
-        connection: Type.String(),
-        donePercent: Nullable(Type.Number()),
-        differingKib: Type.Number({ minimum: 0 }),
-        frozen: Type.Optional(Type.Boolean()),
-      }),
-    ),
-  ),
+  copies: Type.Optional(Type.Array(ReplicatedCopy)),
   /** The votes that the sender's ring expects, or null if the configuration has at least as many. */
   ringVotes: Type.Optional(Nullable(Count)),
   /** The current digest of the sender's own configuration file. */

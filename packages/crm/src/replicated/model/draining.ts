@@ -4,9 +4,9 @@
  */
 
 import type { ClusterModel, MetaAttributes } from '@nyx/scheduler';
-import { isNodeFabricFenced } from '../apply/nodes/unfencing.ts';
 import { isOnline } from '../machines/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { isNodeFabricFenced } from '../state/cluster-state.ts';
 import { withMeta } from './override-model.ts';
 
 /** Returns the online, fabric-fenced nodes, which must stop all their resources. */

@@ -3,9 +3,15 @@
 import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
 import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
-import { PENDING_EXIT_CODE, readDigests } from '../apply/instances/operations.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
-import { findInstance, type Instance, type InstanceKey, type OperationInFlight } from '../state/instance.ts';
+import {
+  findInstance,
+  type Instance,
+  type InstanceKey,
+  type OperationInFlight,
+  PENDING_EXIT_CODE,
+  readDigests,
+} from '../state/instance.ts';
 import { isSuspected, launchFailures, makesRun } from '../state/instance-queries.ts';
 
 /** Parses the agent of a resource. Its name was validated when the configuration was read. */

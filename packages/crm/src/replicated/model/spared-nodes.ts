@@ -15,13 +15,13 @@ import {
   type Schedule,
   schedule,
 } from '@nyx/scheduler';
-import { isOnProbationFor } from '../apply/nodes/power-on.ts';
 import { isOnline } from '../machines/node-machine.ts';
 import { wouldHaveQuorum } from '../rules/authority.ts';
 import { type ClusterState, type ConfiguredState, findNode, isInStandby } from '../state/cluster-state.ts';
 import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../state/fencing-operation.ts';
 import { findInstance, type Instance } from '../state/instance.ts';
 import { instanceHistory } from '../state/instance-queries.ts';
+import { isOnProbationFor } from '../state/probation.ts';
 import { endedResources } from './ended-resources.ts';
 
 interface SparingView extends ConfiguredState {

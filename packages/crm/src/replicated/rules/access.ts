@@ -8,6 +8,8 @@
 
 import {
   type ClusterConfiguration,
+  devicesFor,
+  fencingLevelOf,
   placesOf,
   primitiveOf,
   unfencingDevices,
@@ -15,10 +17,15 @@ import {
 } from '@nyx/config';
 import type { GraphAction } from '@nyx/scheduler';
 import { phraseText } from '../../reporting/phrases.ts';
-import { isBeingFenced, isNodeFabricFenced } from '../apply/nodes/unfencing.ts';
 import { type AccessRecord, isUnfencing, NO_ACCESS } from '../machines/access-region.ts';
 import { isOnline } from '../machines/node-machine.ts';
-import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import {
+  type ClusterState,
+  findNode,
+  isBeingFenced,
+  isNodeFabricFenced,
+  type NodeRecord,
+} from '../state/cluster-state.ts';
 import { listFailures } from '../state/failures.ts';
 import { makesRun, mayRunAt, mayRunOn, operationsInFlight } from '../state/instance-queries.ts';
 import { isProbed } from './safety.ts';
@@ -153,3 +160,17 @@ export const mayUnfenceItself = (state: ClusterState, node: string): boolean =>
   isBeingUnfenced(state, node) &&
   (mayRunOn(state, node).length > 0 ||
     operationsInFlight(state).some((operation) => operation.node === node && makesRun(operation.kind)));
+
+/** Whether the device's fencing level only revokes access, so that its targets keep running. */
+export const isFabricDevice = (configuration: ClusterConfiguration | null, device: string | null): boolean => {
+  const known = configuration?.fencing.devices.find(({ id }) => id === device);
+  return (
+    configuration !== null && known !== undefined && fencingLevelOf(configuration, known).every((each) => each.unfence)
+  );
+};
+
+/**
+ * Whether other nodes can fabric-fence the node. If so, the fact that it runs does not prove that it was not fenced.
+ */
+export const canBeFabricFenced = (configuration: ClusterConfiguration | null, node: string): boolean =>
+  configuration !== null && devicesFor(configuration, node).some(({ id }) => isFabricDevice(configuration, id));

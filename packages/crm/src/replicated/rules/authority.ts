@@ -5,9 +5,12 @@
 
 import { type ClusterConfiguration, weakRequirementOf } from '@nyx/config';
 import { assertNever } from '@nyx/foundation';
+import { type Denial, denialRefusal } from '../../reporting/denials.ts';
+import type { Refusal } from '../../reporting/refusals.ts';
 import type { PartitionRole } from '../agreement/primary-component.ts';
 import { isMember } from '../machines/node-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, lostNames } from '../state/cluster-state.ts';
+import { mayTakeOver } from '../state/overrides.ts';
 import { awaitsWatchdog, promiseOf, usesWitness } from '../state/witness-terms.ts';
 import { isMembershipDurableFor } from './durability.ts';
 import { isOwner } from './ownership.ts';
@@ -30,19 +33,6 @@ export type PartitionIntent =
   | { readonly kind: 'start' | 'promote'; readonly resource: string; readonly node: string }
   /** `commit` is any change to the configuration or the overrides. */
   | { readonly kind: 'query-power' | 'fence' | 'unfence' | 'commit' };
-
-/** Why an intent is denied. `denials.ts` has the text for operators. */
-export type Denial =
-  | 'no-quorum'
-  | 'frozen'
-  /** One of two nodes has lost its peer, which may be running the cluster too. */
-  | 'peer-not-fenced'
-  /** One of two nodes is absent, and the other has not won at the witness. */
-  | 'witness-not-won'
-  /** The node has promised a watchdog, but has not reported it armed. */
-  | 'watchdog-not-armed'
-  /** A later primary partition might not know that it has to fence the node. */
-  | 'membership-not-durable';
 
 /** Returns why the partition may not act on the intent now, or `null` if it may. */
 export function denialOf(partition: Partition, intent: PartitionIntent): Denial | null {
@@ -112,3 +102,11 @@ export function wouldHaveQuorum(configuration: ClusterConfiguration, { voters }:
 /** The votes of the named nodes, or of all configured nodes. */
 export const votesOf = ({ nodes }: ClusterConfiguration, names?: readonly string[]): number =>
   nodes.reduce((sum, { name, votes }) => ((names?.includes(name) ?? true) ? sum + votes : sum), 0);
+
+/** Returns the refusal of a command if the partition may not commit a change, or else `null`. */
+export function commitRefusal(partition: Partition): Refusal | null {
+  const denial = denialOf(partition, { kind: 'commit' });
+  if (denial === null) return null;
+  const { state, configuration } = partition;
+  return denialRefusal(denial, lostNames(state), configuration !== null && !mayTakeOver(state, configuration));
+}

@@ -9,7 +9,7 @@ import {
   pauseAllowanceMs,
 } from '@nyx/config';
 import type { OperationModel } from '@nyx/scheduler';
-import type { AgentRecommendations } from '../../ports.ts';
+import type { AgentRecommendations } from '../messages/agent-messages.ts';
 
 /** The monitor interval if neither the configuration nor the agent's metadata gives one. */
 const MONITOR_INTERVAL_MS = 10_000;

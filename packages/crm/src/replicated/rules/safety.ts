@@ -15,9 +15,9 @@ import {
   withoutNumber,
 } from '@nyx/config';
 import type { GraphAction, OperationRecord, Schedule } from '@nyx/scheduler';
-import { isNodeFabricFenced } from '../apply/nodes/unfencing.ts';
+import type { Denial } from '../../reporting/denials.ts';
 import { isLeaving, isOnline } from '../machines/node-machine.ts';
-import { type ClusterState, isNodeOnline, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, isNodeFabricFenced, isNodeOnline, type NodeRecord } from '../state/cluster-state.ts';
 import { findInstance, type InstanceKey } from '../state/instance.ts';
 import {
   hasLaunchFailure,
@@ -29,7 +29,7 @@ import {
   operationsInFlight,
   stateOf,
 } from '../state/instance-queries.ts';
-import { type Denial, denialOf, type Partition } from './authority.ts';
+import { denialOf, type Partition } from './authority.ts';
 import { awaitsProbe, isDiscoveryDisabled } from './discovery.ts';
 import { isOwner } from './ownership.ts';
 

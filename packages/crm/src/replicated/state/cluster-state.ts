@@ -27,18 +27,13 @@ import {
 } from '../../schema-parts.ts';
 import { AccessRecord } from '../machines/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
-import { Described } from '../messages/agent-messages.ts';
-import {
-  BootstrapRecord,
-  ComponentRecord,
-  LineageEntry,
-  NotificationProgress,
-  Observed,
-} from '../messages/messages.ts';
+import { Described, ReplicatedCopy } from '../messages/agent-messages.ts';
+import { Successor } from '../messages/alert-messages.ts';
+import { BootstrapRecord, ComponentRecord, LineageEntry, NotificationProgress } from '../messages/messages.ts';
 import { AgentAttribute } from './agent-attributes.ts';
 import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
-import { PendingAlert, ServiceIncident, StoredAcknowledgment, Successor } from './incidents.ts';
+import { PendingAlert, ServiceIncident, StoredAcknowledgment } from './incidents.ts';
 import { Instance } from './instance.ts';
 import { Arbitration } from './witness-terms.ts';
 
@@ -125,7 +120,7 @@ export const NodeRecord = Type.Object({
   /** The votes that its ring expects, if the configuration has fewer. The ring reads the nodes from the local file. */
   ringVotes: NumOrNull,
   /** The last reported state of its replicated volumes. */
-  replicas: ReadonlyList(Observed.properties.copies.items),
+  replicas: ReadonlyList(ReplicatedCopy),
   /** Its own configuration file, with the digest of the content. */
   file: Nullable(ReadonlyFields({ path: Text, digest: Text })),
   /** The boot of its host during which it was last a member, or null if it never was. */
@@ -437,3 +432,14 @@ export interface ConfiguredState {
   readonly state: ClusterState;
   readonly configuration: ClusterConfiguration;
 }
+
+export const isNodeFabricFenced = (state: ClusterState, node: string): boolean =>
+  findNode(state, node)?.access.phase === 'fabric-fenced';
+
+/** Whether a fence agent is running against the node. If unfenced now, it could count as fenced and still write. */
+export const isBeingFenced = (state: ClusterState, node: string): boolean =>
+  findNode(state, node)?.fencing?.phase === 'running';
+
+/** The nodes that are unreachable and not fenced. */
+export const lostNames = ({ nodes }: ClusterState): readonly string[] =>
+  nodes.filter(({ condition }) => condition === 'lost').map(({ name }) => name);

@@ -6,36 +6,14 @@
 
 import type { Static } from 'typebox';
 import type { OutagePeriod } from '../../reporting/service-events.ts';
-import { Count, Flag, Name, Nullable, Num, NumOrNull, ReadonlyFields, Text } from '../../schema-parts.ts';
+import { Count, Flag, Num, ReadonlyFields, Text } from '../../schema-parts.ts';
+import { INCIDENT } from '../messages/alert-messages.ts';
 
 /** The subject of an incident: the id of a top-level resource, `WITNESS_SUBJECT`, or `null` for failover readiness. */
 export type Subject = string | null;
 /** No resource has this id, because it contains a space. */
 export const WITNESS_SUBJECT = 'the witness';
 export const isService = (subject: Subject): boolean => subject !== null && subject !== WITNESS_SUBJECT;
-
-/** An incident: a service that should run does not, or no node could take over. */
-export const INCIDENT = {
-  subject: Nullable(Name),
-  /**
-   * When the subject was last known to be healthy, by the wall clock of the node that recorded the incident. `null` if
-   * unknown.
-   */
-  lastHealthyMs: NumOrNull,
-  /** When the incident was recorded, by the same clock. */
-  notedMs: Num,
-  /** Where the service ran. */
-  node: Nullable(Name),
-  /** The event log entry of the cause. */
-  causeSeq: Nullable(Count),
-  /** The incident was unplanned: no operator requested it. */
-  isSudden: Flag,
-  /** The only evidence is that the service's node is unreachable. The service may still be running there. */
-  isUncertain: Flag,
-  isAlerted: Flag,
-  /** When the incident ended, or `null` while it lasts. */
-  endedMs: NumOrNull,
-};
 
 export const ServiceIncident = ReadonlyFields({
   ...INCIDENT,
@@ -76,10 +54,6 @@ export const hasAlert = (list: readonly AlertKey[], { alert, seq }: AlertKey): b
 export const PENDING_ALERTS_MAX = 100;
 /** Events older than this are no longer alerted. */
 export const ALERT_MAX_AGE_MS = 86_400_000;
-
-/** The node `to` would take over a top-level resource if the node `from` failed. */
-export const Successor = ReadonlyFields({ resource: Text, from: Text, to: Text });
-export type Successor = Static<typeof Successor>;
 
 /** An operator's acknowledgment of the problem `id`. `summary` is its English text, for the event log. */
 export const StoredAcknowledgment = ReadonlyFields({

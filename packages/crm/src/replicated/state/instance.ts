@@ -3,7 +3,7 @@
  * record is the same as a blank one: the state is `unknown`, and Nyx has never started the resource there.
  */
 
-import { forgetFailures, judgeResult, type OperationRecord } from '@nyx/scheduler';
+import { forgetFailures, judgeResult, type OperationRecord, type ParameterDigests } from '@nyx/scheduler';
 import Type, { type Static } from 'typebox';
 import {
   Flag,
@@ -283,4 +283,16 @@ export function setStartParameters(
 ): void {
   const { agent, parameters, secrets, meta, digest, clone } = source;
   instance.startedWith = { agent, parameters, secrets, meta, digest, clone, isAssumed, removal: null };
+}
+
+/** The exit code in the history record of an operation that has not finished. */
+export const PENDING_EXIT_CODE = 193;
+
+/** Parses the digests of an operation. They are sent as text, because only the scheduler interprets them. */
+export function readDigests(text: string): ParameterDigests {
+  try {
+    return JSON.parse(text) as ParameterDigests;
+  } catch {
+    return {};
+  }
 }

@@ -2,7 +2,7 @@
 
 import type { ClusterCommand, HealthProblem, Requester } from '@nyx/contract';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
-import { isoTime, writeEntry } from '../../state/journal.ts';
+import { isoTime } from '../../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from '../context.ts';
 
 /** Checked before the command is sent, because the verdict also depends on what only the sender knows. */
@@ -29,12 +29,4 @@ export function decideAcknowledgment(
       state.alerting.acknowledgments = [...known.filter((each) => each.id !== id), ...added];
     },
   };
-}
-
-/** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */
-export function endAcknowledgments({ state, writer }: ApplyContext, ids: readonly string[]): void {
-  const known = state.alerting.acknowledgments;
-  for (const { id, summary } of known)
-    if (ids.includes(id)) writeEntry(state, writer, { code: 'acknowledgment-ended', parameters: { id, summary } });
-  state.alerting.acknowledgments = known.filter(({ id }) => !ids.includes(id));
 }

@@ -3,12 +3,10 @@
  * same name does not inherit them.
  */
 
-import { type ClusterConfiguration, fencingLevelOf, placedPrimitives, primitiveOf } from '@nyx/config';
+import { type ClusterConfiguration, fencingLevelOf, placedPrimitives } from '@nyx/config';
 import { withoutUnconfigured } from '../../state/agent-attributes.ts';
-import { type ClusterState, isGone } from '../../state/cluster-state.ts';
-import { removeBlankInstances } from '../../state/instance.ts';
+import { type ClusterState, isGone, isNodeFabricFenced } from '../../state/cluster-state.ts';
 import { nodeRecord } from '../nodes/presence.ts';
-import { isNodeFabricFenced } from '../nodes/unfencing.ts';
 
 /** Creates a record for each configured node, and deletes the records of removed nodes. */
 export function updateNodeRecords(state: ClusterState, { nodes }: ClusterConfiguration): void {
@@ -58,19 +56,5 @@ export function updateDeviceRecords(
       record.offDurationsMs = [];
       record.checkDurationsMs = [];
     }
-  }
-}
-
-/** Deletes blank instance records, and all records of each removed resource that has stopped everywhere. */
-export function dropRemovedResources(state: ClusterState, configuration: ClusterConfiguration): void {
-  for (const { resource, ownership } of state.instances) {
-    if (!primitiveOf(configuration, resource)) Object.assign(ownership, { start: 'none', promote: 'none' });
-  }
-  removeBlankInstances(state);
-  for (const resource of Object.keys(state.lastNode)) {
-    if (primitiveOf(configuration, resource)) continue;
-    if (state.instances.some((instance) => instance.resource === resource)) continue;
-    delete state.lastNode[resource];
-    delete state.lastPromoted[resource];
   }
 }

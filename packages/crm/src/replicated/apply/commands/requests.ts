@@ -10,8 +10,7 @@ import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { isLeaving, isOnline } from '../../machines/node-machine.ts';
 import type { MessageOf } from '../../messages/messages.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
-import { may, wouldHaveQuorum } from '../../rules/authority.ts';
-import { commitRefusal } from '../../rules/denials.ts';
+import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
 import { withChange, withoutBan } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -26,6 +25,7 @@ import { removedInstances } from '../../state/instance-queries.ts';
 import { writeTrigger } from '../../state/journal.ts';
 import { ticketChanges } from '../../state/tickets.ts';
 import { type ApplyContext, type RequestOutcome, refuseCommand } from '../context.ts';
+import { setMove } from '../instances/moves.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from '../names.ts';
 import { trustDevicesAgain } from '../nodes/device-checks.ts';
 import { markConfirmedOff, pendingAbsentNodes } from '../nodes/presence.ts';
@@ -36,7 +36,7 @@ import { decideFailoverTest, recordFailoverTest } from './failover-tests.ts';
 import { decideFence } from './fence-requests.ts';
 import { handoverRefusal, lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
 import { locationsBeforeCommand } from './locations.ts';
-import { decideRestart, setMove } from './restarts.ts';
+import { decideRestart } from './restarts.ts';
 
 type CommandMessage = MessageOf<'command'>;
 

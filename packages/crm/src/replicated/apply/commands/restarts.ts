@@ -6,10 +6,10 @@
 import { type ClusterConfiguration, isPromotable, namesInState } from '@nyx/config';
 import { refusalFor } from '../../../reporting/refusals.ts';
 import { activityOf } from '../../model/activity.ts';
-import type { ClusterState, RestartRequest } from '../../state/cluster-state.ts';
+import type { RestartRequest } from '../../state/cluster-state.ts';
 import { mayRunAt, operationsInFlight } from '../../state/instance-queries.ts';
-import { writeTrigger } from '../../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from '../context.ts';
+import { startAgain } from '../instances/moves.ts';
 import { primitivesNamed, unknownResource } from '../names.ts';
 import { unmanagedRefusal } from './overrides.ts';
 
@@ -53,19 +53,4 @@ export function followRestarts(context: ApplyContext): void {
     );
   };
   startAgain(context, state.transition.restarts.filter(hasStopped));
-}
-
-/** Ends the stop phase of `restarts`, so that the next plan starts their resources. */
-export function startAgain({ state, writer }: ApplyContext, restarts: readonly RestartRequest[]): void {
-  for (const restart of restarts) {
-    const { resource, top, from, seq } = restart;
-    state.transition.restarts = state.transition.restarts.filter((other) => other !== restart);
-    if (from !== null) setMove(state, { resource: top, to: from, from, seq });
-    writeTrigger(state, writer, { code: 'restart-continued', parameters: { resource }, resource, cause: seq });
-  }
-}
-
-/** Adds a move, in place of any earlier move of the resource. */
-export function setMove({ transition }: ClusterState, move: ClusterState['transition']['moves'][number]): void {
-  transition.moves = [...transition.moves.filter(({ resource }) => resource !== move.resource), move];
 }

@@ -13,7 +13,7 @@ import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { operationModels } from '../../rules/operation-settings.ts';
 import { type ClusterState, type CommittedState, withCommitted } from '../../state/cluster-state.ts';
 import { cleanUpInstance } from '../../state/failures.ts';
-import { clearFailures, type InstanceKey, sendEvent } from '../../state/instance.ts';
+import { clearFailures, type InstanceKey, removeBlankInstances, sendEvent } from '../../state/instance.ts';
 import { mayRun } from '../../state/instance-queries.ts';
 import { effectiveOverrides, maintenanceOf, unmanagedBy } from '../../state/overrides.ts';
 
@@ -121,4 +121,18 @@ export function numberRefusal(state: ClusterState, after: ClusterConfiguration):
   if (!running) return null;
   const id = withoutNumber(running.resource);
   return refusalFor('unique-clone-in-use', { id, instance: running.resource, node: running.node });
+}
+
+/** Deletes blank instance records, and all records of each removed resource that has stopped everywhere. */
+export function dropRemovedResources(state: ClusterState, configuration: ClusterConfiguration): void {
+  for (const { resource, ownership } of state.instances) {
+    if (!primitiveOf(configuration, resource)) Object.assign(ownership, { start: 'none', promote: 'none' });
+  }
+  removeBlankInstances(state);
+  for (const resource of Object.keys(state.lastNode)) {
+    if (primitiveOf(configuration, resource)) continue;
+    if (state.instances.some((instance) => instance.resource === resource)) continue;
+    delete state.lastNode[resource];
+    delete state.lastPromoted[resource];
+  }
 }

@@ -7,10 +7,10 @@ import { noTransition, plannedRevision, versionOf } from '../../state/cluster-st
 import { clearFailures, instanceRecord, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
 import { writeEntry, writeTrigger } from '../../state/journal.ts';
-import { dropRemovedResources } from '../commands/obsolete-records.ts';
-import { startAgain } from '../commands/restarts.ts';
 import type { ApplyContext } from '../context.ts';
+import { dropRemovedResources } from './configuration-changes.ts';
 import { suspectUnprobed } from './launch-failures.ts';
+import { startAgain } from './moves.ts';
 import { beginOperation, cancelMonitor } from './operations.ts';
 
 /** Begins the next actions of a plan. */

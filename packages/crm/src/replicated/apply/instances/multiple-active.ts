@@ -7,11 +7,11 @@ import { placesOf, primitiveOf, restartsIfTwice } from '@nyx/config';
 import { type EndedOperation, hasSurelyStopped, OCF } from '@nyx/scheduler';
 import { isOnline } from '../../machines/node-machine.ts';
 import type { ClusterState, NodeRecord } from '../../state/cluster-state.ts';
+import { isNodeFabricFenced } from '../../state/cluster-state.ts';
 import { findInstance, type Instance } from '../../state/instance.ts';
 import { hasMigratedAway, isPromoted, mayRun } from '../../state/instance-queries.ts';
 import { writeEntry } from '../../state/journal.ts';
 import type { ApplyContext } from '../context.ts';
-import { isNodeFabricFenced } from '../nodes/unfencing.ts';
 
 /** The result of a probe or a monitor. */
 type Finding = Pick<EndedOperation, 'resource' | 'node' | 'status' | 'exitCode'>;

@@ -7,7 +7,6 @@ import {
   judgeResult,
   OCF,
   ON_FAIL_POLICIES,
-  type ParameterDigests,
   plainExitCode,
   recordResult,
 } from '@nyx/scheduler';
@@ -26,6 +25,8 @@ import {
   instanceRecord,
   isSameOperation,
   type OperationInFlight,
+  PENDING_EXIT_CODE,
+  readDigests,
   sendEvent,
   setStartParameters,
 } from '../../state/instance.ts';
@@ -46,9 +47,6 @@ const BEGIN_EVENTS: Readonly<Record<DispatchedOperation['kind'], InstanceEvent |
   notify: null,
   reload: null,
 };
-
-/** The exit code in the history record of an operation that has not finished. */
-export const PENDING_EXIT_CODE = 193;
 
 /**
  * Begins an operation, unless the state has changed since the DC decided on it, so that its node is offline or the
@@ -126,15 +124,6 @@ export function operationParameters(dispatched: DispatchedOperation): OperationP
   const { kind, resource, node, operation, intervalMs, notify } = dispatched;
   const notification = kind === 'notify' ? (notify?.event ?? null) : null;
   return { resource, node, operation, intervalMs, isProbe: kind === 'probe', notification };
-}
-
-/** Parses the digests of an operation. They are sent as text, because only the scheduler interprets them. */
-export function readDigests(text: string): ParameterDigests {
-  try {
-    return JSON.parse(text) as ParameterDigests;
-  } catch {
-    return {};
-  }
 }
 
 export type Ended = EndedOperation & { readonly id: string };

@@ -20,10 +20,10 @@ import {
 import { mayRun, operationsInFlight } from '../../state/instance-queries.ts';
 import { trigger, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { unmanagedBy } from '../../state/overrides.ts';
-import { setMove } from '../commands/restarts.ts';
 import type { ApplyContext } from '../context.ts';
 import { isLaunchFailure, recordLaunchFailure } from './launch-failures.ts';
 import { receptionOf } from './migrations.ts';
+import { setMove } from './moves.ts';
 import { findMultipleActive, type MultipleActive, reportMultipleActive } from './multiple-active.ts';
 import {
   type Blame,

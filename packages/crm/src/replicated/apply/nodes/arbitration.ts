@@ -2,16 +2,10 @@
 
 import type { ClusterConfiguration } from '@nyx/config';
 import { assertNever } from '@nyx/foundation';
+import type { Terms, WitnessMessage } from '../../messages/witness-messages.ts';
 import { findNode, type Proposal } from '../../state/cluster-state.ts';
 import { writeEntry, writeTrigger } from '../../state/journal.ts';
-import {
-  type Arbitration,
-  FENCING_TERMS,
-  possibleWitnesses,
-  type Terms,
-  usesWitness,
-  type WitnessMessage,
-} from '../../state/witness-terms.ts';
+import { type Arbitration, FENCING_TERMS, possibleWitnesses, usesWitness } from '../../state/witness-terms.ts';
 import type { ApplyContext } from '../context.ts';
 import { sendNodeEvent } from './transitions.ts';
 

@@ -9,6 +9,7 @@ import { phrase } from '../../../reporting/phrases.ts';
 import { isOnline } from '../../machines/node-machine.ts';
 import type { Fencing } from '../../messages/fencing-messages.ts';
 import { failedStopsOn } from '../../model/spared-nodes.ts';
+import { isFabricDevice } from '../../rules/access.ts';
 import { mustResetItself } from '../../rules/self-reset.ts';
 import {
   type ClusterState,
@@ -27,20 +28,20 @@ import {
   sendFencingEvent,
 } from '../../state/fencing-operation.ts';
 import { isoTime, type Writer, writeEntry, writeTrigger } from '../../state/journal.ts';
+import { interruptProbation } from '../../state/probation.ts';
 import { selfFencingMs } from '../../state/witness-terms.ts';
 import type { ApplyContext } from '../context.ts';
 import { deviceRecord } from './device-checks.ts';
 import {
   applyPowerOnEnded,
   applyPowerOnStarted,
-  interruptProbation,
   keptPowerOn,
   reasonKeepingPowerOn,
   schedulePowerOn,
 } from './power-on.ts';
 import { determineDc } from './presence.ts';
 import { sendNodeEvent } from './transitions.ts';
-import { isFabricDevice, recordFencedAccess, sendAccessEvent } from './unfencing.ts';
+import { recordFencedAccess, sendAccessEvent } from './unfencing.ts';
 
 export function applyFencing(context: ApplyContext, step: Fencing): void {
   const { state } = context;

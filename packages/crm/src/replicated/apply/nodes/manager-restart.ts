@@ -6,17 +6,23 @@
  */
 
 import { withoutTransientOf } from '../../state/agent-attributes.ts';
-import { type ClusterState, findNode, isIncarnationFenced, noTransition } from '../../state/cluster-state.ts';
+import {
+  type ClusterState,
+  findNode,
+  isIncarnationFenced,
+  isNodeFabricFenced,
+  noTransition,
+} from '../../state/cluster-state.ts';
 import { endFencing } from '../../state/fencing-operation.ts';
 import { clearFailures, instancesOn } from '../../state/instance.ts';
 import { mayRun } from '../../state/instance-queries.ts';
 import { type Writer, writeTrigger } from '../../state/journal.ts';
+import { beginProbation } from '../../state/probation.ts';
 import { noteStateFromDisk } from '../instances/node-events.ts';
 import { disproveFencing } from './fencing.ts';
-import { beginProbation } from './power-on.ts';
 import { determineDc, nodeRecord, type Presence } from './presence.ts';
 import { hasEndedResources, sendNodeEvent } from './transitions.ts';
-import { isNodeFabricFenced, sendAccessEvent } from './unfencing.ts';
+import { sendAccessEvent } from './unfencing.ts';
 
 /** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
 export function applyArrival(state: ClusterState, arrival: Presence, boot: string | undefined): void {

@@ -1,8 +1,8 @@
 /** Applies what nodes report about themselves and their ring, such as links, quorum, absent nodes and local errors. */
 
-import type { ReplicatedCopy } from '../../../ports.ts';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import { renderPhrase } from '../../../reporting/phrases.ts';
+import type { ReplicatedCopy } from '../../messages/agent-messages.ts';
 import type { MessageOf, Observed } from '../../messages/messages.ts';
 import { findNode, type NodeRecord } from '../../state/cluster-state.ts';
 import { listFailures } from '../../state/failures.ts';

@@ -4,11 +4,16 @@ import { assertNever } from '@nyx/foundation';
 import { phrase } from '../../../reporting/phrases.ts';
 import { type ConditionEvent, isMember, isOnline, nextCondition } from '../../machines/node-machine.ts';
 import { withoutTransientOf } from '../../state/agent-attributes.ts';
-import { type ClusterState, isIncarnationFenced, type NodeRecord } from '../../state/cluster-state.ts';
+import {
+  type ClusterState,
+  isIncarnationFenced,
+  isNodeFabricFenced,
+  type NodeRecord,
+} from '../../state/cluster-state.ts';
 import { endFencing, endFencingOfMember, markUnsettled, sendFencingEvent } from '../../state/fencing-operation.ts';
 import { fenceRaceWeights, mayRunOn } from '../../state/instance-queries.ts';
 import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-events.ts';
-import { isNodeFabricFenced, sendAccessEvent } from './unfencing.ts';
+import { sendAccessEvent } from './unfencing.ts';
 
 /** These events have an effect even if the node is already in the condition that they lead to. */
 const REENTERING: readonly ConditionEvent[] = ['ARRIVED', 'FENCED'];

@@ -3,11 +3,11 @@
  * control.
  */
 
-import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '@nyx/config';
 import { type AccessEvent, type AccessRecord, isUnfencing, NO_ACCESS } from '../../machines/access-region.ts';
 import { isOnline, nextAccessPhase } from '../../machines/node-machine.ts';
 import type { Unfencing } from '../../messages/messages.ts';
-import { type ClusterState, findNode, type NodeRecord } from '../../state/cluster-state.ts';
+import { isFabricDevice } from '../../rules/access.ts';
+import { findNode, isBeingFenced, type NodeRecord } from '../../state/cluster-state.ts';
 import { writeTrigger } from '../../state/journal.ts';
 import type { ApplyContext } from '../context.ts';
 import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
@@ -25,10 +25,6 @@ export function sendAccessEvent(
   node.access = { ...(isRevoked ? NO_ACCESS : node.access), ...details, phase };
   if (node.access.unfencedMs === null) sendAccessEvent(node, 'HAD_NO_ACCESS');
 }
-
-/** Whether a fence agent is running against the node. If unfenced now, it could count as fenced and still write. */
-export const isBeingFenced = (state: ClusterState, node: string): boolean =>
-  findNode(state, node)?.fencing?.phase === 'running';
 
 export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
   const { state } = context;
@@ -67,29 +63,12 @@ function applyEnd(
   });
 }
 
-/** Whether the device's fencing level only revokes access, so that its targets keep running. */
-export const isFabricDevice = (configuration: ClusterConfiguration | null, device: string | null): boolean => {
-  const known = configuration?.fencing.devices.find(({ id }) => id === device);
-  return (
-    configuration !== null && known !== undefined && fencingLevelOf(configuration, known).every((each) => each.unfence)
-  );
-};
-
-/**
- * Whether other nodes can fabric-fence the node. If so, the fact that it runs does not prove that it was not fenced.
- */
-export const canBeFabricFenced = (configuration: ClusterConfiguration | null, node: string): boolean =>
-  configuration !== null && devicesFor(configuration, node).some(({ id }) => isFabricDevice(configuration, id));
-
 /** Records that a device has fenced the node. A fabric-fenced node must stop its resources before it is unfenced. */
 export function recordFencedAccess(context: ApplyContext, node: NodeRecord, device: string | null): void {
   if (isFabricDevice(context.configuration, device)) return sendAccessEvent(node, 'FABRIC_FENCED');
   endFabricFencedInstancesOn(context.state, node.name);
   sendAccessEvent(node, 'POWER_FENCED');
 }
-
-export const isNodeFabricFenced = (state: ClusterState, node: string): boolean =>
-  findNode(state, node)?.access.phase === 'fabric-fenced';
 
 /**
  * Carries the phase `unknown` over to the node's next incarnation. Resources survive a restart of nyxd, so only a boot

@@ -2,10 +2,11 @@
 
 import { t } from '@nyx/foundation';
 import type { GraphAction } from '@nyx/scheduler';
-import { denialReason } from '../../replicated/rules/denials.ts';
-import { startDenialOf } from '../../replicated/rules/safety.ts';
-import { describeOperation } from '../../reporting/resource-events.ts';
-import type { GateInput, GateName, GateResult } from './gates.ts';
+import type { GateInput, GateName, GateResult } from '../dc/planning/gates.ts';
+import { startDenialOf } from '../replicated/rules/safety.ts';
+import { lostNames } from '../replicated/state/cluster-state.ts';
+import { denialReason } from '../reporting/denials.ts';
+import { describeOperation } from '../reporting/resource-events.ts';
 
 const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>> => ({
   launch: t`the node cannot launch the agent`,
@@ -18,7 +19,8 @@ const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>>
 });
 
 export function gateReason(input: GateInput, gate: GateName, action: GraphAction): string {
-  return gate === 'authority' ? denialReason(input, startDenialOf(input, action) ?? 'no-quorum') : gateReasons()[gate];
+  if (gate !== 'authority') return gateReasons()[gate];
+  return denialReason(startDenialOf(input, action) ?? 'no-quorum', lostNames(input.state));
 }
 
 function describeNodeAction({ kind, node }: GraphAction): string {

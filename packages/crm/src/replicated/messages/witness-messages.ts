@@ -1,0 +1,81 @@
+/** The messages about the witness and the watchdogs. `apply/nodes/arbitration.ts` applies them. */
+import { WITNESS_BACKENDS } from '@nyx/config';
+import { type Static, Type } from 'typebox';
+import { Phrase } from '../../reporting/phrases.ts';
+import {
+  Count,
+  Epoch,
+  Name,
+  Nullable,
+  Num,
+  OneOf,
+  ReadonlyFields,
+  Table,
+  Text,
+  TextOrNull,
+} from '../../schema-parts.ts';
+
+const Location = ReadonlyFields({
+  backend: OneOf(...WITNESS_BACKENDS),
+  url: Text,
+  secret: TextOrNull,
+  fingerprint: TextOrNull,
+  caFile: TextOrNull,
+  region: TextOrNull,
+  timeoutMs: Num,
+});
+
+/** A watchdog that a node's ring has armed. */
+export const ArmedWatchdog = ReadonlyFields({
+  /** The configured device and timeout. */
+  settings: ReadonlyFields({ device: Text, timeoutMs: Num }),
+  driver: Text,
+  /** The timeout that the driver uses. */
+  timeoutMs: Num,
+  /** The longest time from the last heartbeat that the peer answered to the last feed. */
+  lastFeedWithinMs: Num,
+  /** The time from the last feed to the reset, if a failover test has measured it for this node, driver and timeout. */
+  measuredResetMs: Type.Optional(Num),
+});
+export type ArmedWatchdog = Static<typeof ArmedWatchdog>;
+
+export const Terms = ReadonlyFields({
+  id: Text,
+  /** The witness, or `null` if fencing decides. The configuration may already name another one, or none. */
+  witness: Nullable(Location),
+  /** The node that continues without asking the witness. Its peer never continues. */
+  castingVote: TextOrNull,
+  /** The watchdog promise of each node that has made one. */
+  watchdogs: Table(ArmedWatchdog),
+});
+export type Terms = Static<typeof Terms>;
+
+/** The result of a node's latest use of the witness at `location`. */
+export const WitnessHealth = ReadonlyFields({ location: Location, problem: Nullable(Phrase) });
+export type WitnessHealth = Static<typeof WitnessHealth>;
+
+/** What a node reports about its own equipment. */
+export const NodeReport = ReadonlyFields({
+  /** `null` until the node has tried the witness. */
+  witness: Nullable(WitnessHealth),
+  watchdog: Nullable(ArmedWatchdog),
+  /** Present if the watchdog is armed only because of a promise, from which the node asks to be released. */
+  isWithdrawn: Type.Optional(Type.Literal(true)),
+  watchdogError: TextOrNull,
+});
+export type NodeReport = Static<typeof NodeReport>;
+
+export const WitnessMessage = Type.Object({
+  type: Type.Literal('witness'),
+  epoch: Epoch,
+  step: Type.Union([
+    Type.Object({ kind: Type.Literal('report'), report: NodeReport }),
+    Type.Object({ kind: Type.Literal('propose'), terms: Terms }),
+    Type.Object({ kind: Type.Literal('stored'), id: Text }),
+    /** The sender has written the record. If it names only the sender, the sender has won. */
+    Type.Object({ kind: Type.Literal('written'), generation: Count, members: Type.Array(Name) }),
+    /** The sender has not heard `target` for the time that `target` promised. */
+    Type.Object({ kind: Type.Literal('self-fenced'), target: Name, silentMs: Count }),
+  ]),
+});
+export type WitnessMessage = Static<typeof WitnessMessage>;
