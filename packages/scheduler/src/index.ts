@@ -68,7 +68,6 @@ export {
   type PlacementStrategy,
 } from './model/options.ts';
 export type {
-  BundleModel,
   CloneModel,
   ConditionalMeta,
   GroupModel,

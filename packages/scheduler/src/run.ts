@@ -5,7 +5,6 @@ import { forgetRemovedFailures, handleConfigChanges } from './actions/config-cha
 import { addFencingAndShutdowns } from './actions/fencing.ts';
 import { markInFlight } from './actions/in-flight.ts';
 import { addProbes } from './actions/probes.ts';
-import { orderRemoteActions } from './actions/remote-orders.ts';
 import { assignAll } from './assign/assignment-order.ts';
 import { addColocationConstraints } from './constraints/colocation.ts';
 import { applyCriteria } from './constraints/criteria.ts';
@@ -20,7 +19,6 @@ import { orderProbes } from './ordering/probes.ts';
 import { propagateOrders } from './ordering/propagate.ts';
 import { buildCluster } from './state/build-cluster.ts';
 import type { Cluster, PlacementRules } from './state/cluster.ts';
-import { forgetChangedFailures } from './state/history-replay.ts';
 
 /** Runs all phases and returns the final working state, with assignments, actions and orderings. */
 export function run(model: ClusterModel, placementRules?: PlacementRules): Cluster {
@@ -38,11 +36,9 @@ export function run(model: ClusterModel, placementRules?: PlacementRules): Clust
   handleConfigChanges(cluster);
   assignAll(cluster);
   if (model.keepsOrder) unassignUnpaired(cluster);
-  forgetChangedFailures(cluster, true);
   forgetRemovedFailures(cluster);
   addProbes(cluster);
   for (const resource of cluster.resources) addActions(cluster, resource);
-  orderRemoteActions(cluster);
   addFencingAndShutdowns(cluster);
   markInFlight(cluster);
   applyOrderings(cluster);

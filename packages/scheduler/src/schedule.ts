@@ -5,13 +5,13 @@ import { promotionOf } from './assign/promotable.ts';
 import { emitGraph } from './graph/emit.ts';
 import { checkModel } from './model/check.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
-import type { PrimitiveModel, ResourceModel } from './model/resource.ts';
+import { primitivesIn } from './model/resource-tree.ts';
 import type { Candidate, NodeVerdict, Promotion, ResourceAssignment, Schedule } from './plan/schedule.ts';
 import { assignedRole, summarize } from './report/summary.ts';
 import { nextChange } from './rules/next-change.ts';
 import { run } from './run.ts';
 import { isAvailable } from './state/availability.ts';
-import { type Cluster, outermost, type PlacementRules, primitivesOf, type Resource } from './state/cluster.ts';
+import { type Cluster, type PlacementRules, primitivesOf, type Resource, topOf } from './state/cluster.ts';
 import { contributionsOf } from './state/node-scores.ts';
 
 /**
@@ -63,29 +63,16 @@ function describe(cluster: Cluster): Schedule {
 function recheckAt({ model, nowMs, recheckAtMs }: Cluster): number | null {
   const conditions = [
     ...model.constraints.locations.flatMap(({ rules = [] }) => rules),
-    ...model.resources.flatMap(primitiveModels).flatMap(({ conditionalParameters = [] }) => conditionalParameters),
+    ...model.resources.flatMap(primitivesIn).flatMap(({ conditionalParameters = [] }) => conditionalParameters),
   ].map(({ condition }) => condition);
   const moments = [recheckAtMs, ...conditions.map((condition) => nextChange(condition, nowMs))];
   return moments.reduce((first, moment) => (first === null || (moment !== null && moment < first) ? moment : first));
 }
 
-function primitiveModels(resource: ResourceModel): readonly PrimitiveModel[] {
-  switch (resource.kind) {
-    case 'primitive':
-      return [resource];
-    case 'group':
-      return resource.members;
-    case 'clone':
-      return primitiveModels(resource.child);
-    case 'bundle':
-      return resource.primitive ? [resource.primitive] : [];
-  }
-}
-
 function describeAssignment(resource: Resource): ResourceAssignment {
   return {
     resource: resource.id,
-    top: outermost(resource).id,
+    top: topOf(resource).id,
     managed: resource.managed,
     blocked: resource.blocked,
     currentRole: assignedRole(resource.role),

@@ -4,30 +4,21 @@
  *
  * Uses generated clusters and, if available, a sample of the conformance cases. Set NYX_REASONS=all to use every case.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+
+import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { allNodes, whyBanned, whyNowhere } from '../src/explain/diagnosis/places.ts';
 import { PlanIndex } from '../src/explain/diagnosis/plan-index.ts';
 import { plannedNodes } from '../src/explain/diagnosis/root-causes.ts';
 import { addScores, type ClusterModel, readCib, schedule } from '../src/index.ts';
 import { stripInstance } from '../src/state/names.ts';
-import { clockMs } from '../tools/comparison-shape.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
 import { checkDecisive, newReport } from './decisive-sets.ts';
-
-const cases = resolve(import.meta.dirname, '../../../../shared/scheduler-conformance/cases');
-const hasCases = existsSync(cases);
-if (!hasCases) console.log(`The conformance cases were not found in ${cases}; skipping the tests that need them.`);
+import { hasCases, publishedCases } from './published-cases.ts';
 
 const all = process.env.NYX_REASONS === 'all';
 const EVERY = all ? 1 : 130;
 const SCORES_OF_EVERY = all ? 1 : 8;
-
-function modelOf(name: string): ClusterModel {
-  const { now } = JSON.parse(readFileSync(join(cases, name, 'expected.json'), 'utf8'));
-  return readCib(readFileSync(join(cases, name, 'cib.xml'), 'utf8'), { nowMs: clockMs(now.value) });
-}
 
 it('lists the score attribute of a node as a contribution to a resource score', () => {
   const cib = `<cib><configuration><crm_config/>
@@ -44,9 +35,8 @@ it('lists the score attribute of a node as a contribution to a resource score', 
 it.skipIf(!hasCases)(
   'every score in the conformance cases is the sum of its contributions',
   () => {
-    const names = readdirSync(cases).filter((_, place) => place % SCORES_OF_EVERY === 0);
-    const wrong = names.flatMap((name) =>
-      schedule(modelOf(name)).assignment.resources.flatMap(({ resource, candidates }) =>
+    const wrong = publishedCases(SCORES_OF_EVERY).flatMap(({ name, model }) =>
+      schedule(model).assignment.resources.flatMap(({ resource, candidates }) =>
         candidates
           .filter(
             ({ score, contributions }) => contributions.reduce((sum, part) => addScores(sum, part.score), 0) !== score,
@@ -66,7 +56,7 @@ function unexplainedNodes(name: string, model: ClusterModel): readonly string[] 
   return plan.assignment.resources.flatMap((member) => {
     const lookup = new PlanIndex(model, plan);
     const lineage = lookup.lineage(member.resource);
-    const isConfigured = lineage.length > 0 && lineage.every(({ kind }) => kind !== 'bundle');
+    const isConfigured = lineage.length > 0;
     if (!isConfigured || !member.managed || plannedNodes(lookup, stripInstance(member.resource)).length > 0) return [];
     if (member.nextNode !== null || whyNowhere(lookup, member.resource).some((each) => each.isEverywhere)) return [];
     return allNodes(lookup)
@@ -80,8 +70,7 @@ it('explains for every node why an unplaced resource cannot run there', () => {
     const { cib, nowMs } = generateCluster(index + 1);
     return unexplainedNodes(`seed ${index + 1}`, readCib(cib, { nowMs }));
   });
-  const names = hasCases ? readdirSync(cases).filter((_, place) => place % SCORES_OF_EVERY === 0) : [];
-  const published = names.map((name) => unexplainedNodes(name, modelOf(name)));
+  const published = publishedCases(SCORES_OF_EVERY).map(({ name, model }) => unexplainedNodes(name, model));
   expect([...generated, ...published].flat()).toEqual([]);
 }, 300_000);
 

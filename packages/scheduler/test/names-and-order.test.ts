@@ -4,17 +4,12 @@
  *
  * Uses generated clusters and, if available, a sample of the conformance cases. Set NYX_REASONS=all to use every case.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+
 import { describe, expect, it } from 'vitest';
 import { type ClusterModel, readCib, type Schedule, schedule, withSharedNames } from '../src/index.ts';
-import { clockMs } from '../tools/comparison-shape.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
+import { publishedCases } from './published-cases.ts';
 import { withOtherConstraintIds, withOtherNames, withoutMarks } from './renamed-model.ts';
-
-const cases = resolve(import.meta.dirname, '../../../../shared/scheduler-conformance/cases');
-const hasCases = existsSync(cases);
-if (!hasCases) console.log(`The conformance cases were not found in ${cases}; checking generated clusters only.`);
 
 const all = process.env.NYX_REASONS === 'all';
 
@@ -30,16 +25,7 @@ const generated = (): readonly Document[] =>
     return { name: `seed ${index + 1}`, cib, nowMs };
   });
 
-function conformance(): readonly Document[] {
-  if (!hasCases) return [];
-  const names = readdirSync(cases).filter((_, place) => all || place % 6 === 0);
-  return names.map((name) => {
-    const { now } = JSON.parse(readFileSync(join(cases, name, 'expected.json'), 'utf8'));
-    return { name, cib: readFileSync(join(cases, name, 'cib.xml'), 'utf8'), nowMs: clockMs(now.value) };
-  });
-}
-
-const documents = [...generated(), ...conformance()];
+const documents = [...generated(), ...publishedCases(all ? 1 : 12)];
 const models = documents.map(({ name, cib, nowMs }) => ({ name, model: readCib(cib, { nowMs }) }));
 
 /**
@@ -62,18 +48,6 @@ const different = (
 ): readonly string[] =>
   models.filter(({ model }) => view(schedule(change(model))) !== view(schedule(model))).map(({ name }) => name);
 
-/**
- * Removes parameter digests from the history. A bundle's implicit parameters contain its name, so renaming it would
- * change them.
- */
-const withoutDigests = (model: ClusterModel): ClusterModel => ({
-  ...model,
-  history: model.history.map((entry) => ({
-    ...entry,
-    operations: entry.operations.map(({ digests: _, ...record }) => record),
-  })),
-});
-
 describe('renaming', () => {
   it('constraints does not affect the plan', () => {
     expect(different(withOtherConstraintIds, withoutMarks)).toEqual([]);
@@ -81,7 +55,6 @@ describe('renaming', () => {
 
   it('resources and nodes does not affect the plan if their sort order is kept', () => {
     const changed = models
-      .map(({ name, model }) => ({ name, model: withoutDigests(model) }))
       .filter(({ model }) => withoutMarks(schedule(withOtherNames(model))) !== withoutMarks(schedule(model)))
       .map(({ name }) => name);
     expect(changed).toEqual([]);

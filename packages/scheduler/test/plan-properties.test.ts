@@ -5,12 +5,10 @@
  *
  * Set NYX_PLANS=N to use N generated clusters and every conformance case instead of a sample.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ClusterModel, inject, readCib, schedule } from '../src/index.ts';
-import { clockMs } from '../tools/comparison-shape.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
 import { serviceOn, twoNodes } from './models.ts';
 import {
@@ -23,6 +21,7 @@ import {
   startsDuringInFlight,
   stickyAndSettled,
 } from './plan-properties.ts';
+import { hasCases, publishedCases } from './published-cases.ts';
 
 const asked = Number(process.env.NYX_PLANS ?? 0);
 const RUNS = asked || 120;
@@ -43,21 +42,15 @@ function inGeneratedClusters(violations: (model: ClusterModel) => readonly strin
   );
 }
 
-const suite = resolve(import.meta.dirname, '../../../../shared/scheduler-conformance/cases');
-const hasCases = existsSync(suite);
-if (!hasCases) console.log(`The conformance cases were not found in ${suite}; skipping them.`);
 const EVERY = asked ? 1 : 6;
 
 /**
  * Checks the property on all or a sample of the conformance cases. Returns the violations, prefixed with the case name.
  */
 function inCases(violations: (model: ClusterModel) => readonly string[]): readonly string[] {
-  const names = readdirSync(suite).filter((_, place) => place % EVERY === 0);
-  return names.flatMap((name) => {
-    const { now } = JSON.parse(readFileSync(join(suite, name, 'expected.json'), 'utf8'));
-    const model = readCib(readFileSync(join(suite, name, 'cib.xml'), 'utf8'), { nowMs: clockMs(now.value) });
-    return violations(model).map((violation) => `${name}: ${violation}`);
-  });
+  return publishedCases(EVERY).flatMap(({ name, model }) =>
+    violations(model).map((violation) => `${name}: ${violation}`),
+  );
 }
 
 const moves = (model: ClusterModel): readonly string[] => {

@@ -167,8 +167,7 @@ function metaOf(model: ClusterModel, id: string): Readonly<Record<string, string
 export function waitsForFencing(model: ClusterModel, resource: string): boolean {
   const meta = metaOf(model, resource);
   if (!model.options.fencingEnabled || meta === null || meta.class === 'stonith') return false;
-  const connection = meta.class === 'ocf' && meta.type === 'remote';
-  return (meta.requires === undefined && !connection) || meta.requires === 'fencing' || meta.requires === 'unfencing';
+  return meta.requires === undefined || meta.requires === 'fencing' || meta.requires === 'unfencing';
 }
 
 const BRINGS_UP = new Set(['start', 'promote', 'migrateFrom']);
@@ -178,8 +177,7 @@ const BRINGS_UP = new Set(['start', 'promote', 'migrateFrom']);
  * node is fenced.
  */
 export function recoveredTooEarly(model: ClusterModel, plan: Schedule): readonly string[] {
-  const members = new Set(model.nodes.filter(({ kind }) => kind !== 'remote').map(({ name }) => name));
-  const unclean = plan.nodes.filter((node) => node.unclean && members.has(node.node)).map(({ node }) => node);
+  const unclean = plan.nodes.filter((node) => node.unclean).map(({ node }) => node);
   const before = ancestors(plan);
   const isAffected = ({ resource, currentNodes }: ResourceAssignment): boolean =>
     waitsForFencing(model, resource) && currentNodes.some((node) => unclean.includes(node));
@@ -231,7 +229,7 @@ export function stickyAndSettled(model: ClusterModel): ClusterModel | null {
  * node but its current one.
  */
 export function withMoveIncentives(settled: ClusterModel): ClusterModel {
-  const away = settled.nodes.filter(({ presence, kind }) => presence === 'left' && kind !== 'remote');
+  const away = settled.nodes.filter(({ presence }) => presence === 'left');
   const invited = inject(
     settled,
     away.map(({ name }) => ({ kind: 'node', node: name, state: 'up' })),
@@ -241,7 +239,7 @@ export function withMoveIncentives(settled: ClusterModel): ClusterModel {
     .filter(({ resource, top }) => resource === top)
     .flatMap(({ resource, currentNodes }) =>
       invited.nodes
-        .filter(({ name, kind }) => kind !== 'remote' && !currentNodes.includes(name))
+        .filter(({ name }) => !currentNodes.includes(name))
         .map(({ name }) => ({ id: `prefer-${resource}-${name}`, resource, node: name, score: 1000 })),
     );
   return {

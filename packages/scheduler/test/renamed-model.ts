@@ -88,22 +88,14 @@ const renamedAttributes = (attributes: Readonly<Record<string, string>>): Readon
     Object.entries(attributes).map(([name, value]) => [name.replace(/^master-/, `master-${MARK}`), value]),
   );
 
-const renamedNode = ({ remoteState, ...node }: NodeModel): NodeModel => ({
+const renamedNode = (node: NodeModel): NodeModel => ({
   ...node,
   name: marked(node.name),
   attributes: renamedAttributes(node.attributes),
   transientAttributes: renamedAttributes(node.transientAttributes),
-  ...(remoteState
-    ? {
-        remoteState: {
-          ...remoteState,
-          ...(remoteState.connectionHost === undefined ? {} : { connectionHost: marked(remoteState.connectionHost) }),
-        },
-      }
-    : {}),
 });
 
-const NAMES_IN_META = new Set(['remote-node', 'container']);
+const NAMES_IN_META = new Set(['container']);
 const renamedMeta = (meta: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(meta).map(([name, value]) => [name, NAMES_IN_META.has(name) ? marked(value) : value]),
@@ -141,12 +133,6 @@ function renamedResource(resource: ResourceModel): ResourceModel {
       const renamed = child.kind === 'primitive' ? renamedPrimitive(child) : renamedGroup(child);
       return { ...resource, id: marked(resource.id), meta: renamedMeta(resource.meta), child: renamed };
     }
-    default:
-      return {
-        ...resource,
-        id: marked(resource.id),
-        ...(resource.primitive ? { primitive: renamedPrimitive(resource.primitive) } : {}),
-      };
   }
 }
 

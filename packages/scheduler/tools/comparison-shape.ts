@@ -1,7 +1,10 @@
 /** Converts a plan to the format that the comparator of the conformance cases reads. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isNyxError } from '@nyx/foundation';
 import { readCib } from '../src/cib/read-cib.ts';
+import type { ClusterModel } from '../src/model/cluster-model.ts';
 import type { GraphAction, Schedule, SummaryEntry } from '../src/plan/schedule.ts';
 import { parseMoment } from '../src/rules/calendar.ts';
 import { schedule } from '../src/schedule.ts';
@@ -27,8 +30,17 @@ export function caseClockMs(folder: string | null): number {
 export const clockMs = (value: number | string): number =>
   typeof value === 'number' ? value * 1000 : (parseMoment(value) ?? 0);
 
-export function planForComparison(cib: string, nowMs: number) {
-  const model = readCib(cib, { nowMs });
+/** Returns the model of a CIB, or `null` if the reader refuses it for a bundle, a remote node or a guest node. */
+export function modelInScope(cib: string, nowMs: number): ClusterModel | null {
+  try {
+    return readCib(cib, { nowMs });
+  } catch (error) {
+    if (isNyxError(error) && error.code === 'NYX_SCHEDULER_UNSUPPORTED') return null;
+    throw error;
+  }
+}
+
+export function planForComparison(model: ClusterModel) {
   const plan = schedule(model);
   const after = applyPlan(model, plan, { aftermath: false }).model;
   return { ...comparable(plan), finalStatus: statusForComparison(describeStatus(after)) };
@@ -38,7 +50,7 @@ export function comparable(plan: Schedule) {
   const index = new Map(plan.graph.actions.map((action, place) => [action.id, place]));
   return {
     summary: plan.summary.map(summaryEntry),
-    actions: plan.graph.actions.map((action) => ({ id: actionName(action), via: action.via ?? undefined })),
+    actions: plan.graph.actions.map((action) => ({ id: actionName(action) })),
     edges: plan.graph.edges.map(({ first, then }) => [index.get(first), index.get(then)]),
   };
 }

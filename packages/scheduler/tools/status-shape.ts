@@ -1,14 +1,11 @@
 /** Converts a cluster status to the format that the comparator of the conformance cases reads. */
 import type { ClusterStatus, DescribedNode, DescribedResource } from '../src/status/cluster-status.ts';
 
-const KIND_WORDS: Readonly<Record<DescribedNode['kind'], string>> = { member: '', remote: 'Remote', guest: 'Guest' };
-
-function nodeWords({ kind, state }: DescribedNode): string {
-  const words = state
+function nodeWords({ state }: DescribedNode): string {
+  return state
     .replace(/^online$/, 'Online')
     .replace(/^(offline|unclean)/, (word) => word.toUpperCase())
     .replace(/red|yellow/, (word) => word.toUpperCase());
-  return KIND_WORDS[kind] + words;
 }
 
 export function statusForComparison(status: ClusterStatus) {

@@ -14,6 +14,11 @@ export const SCHEDULER_ERRORS = {
     meaning: 'The input is not a valid Pacemaker CIB (cluster information base).',
     remedy: 'Correct the CIB at the line and column that the message names.',
   },
+  NYX_SCHEDULER_UNSUPPORTED: {
+    meaning: 'The CIB has a bundle, a remote node or a guest node, which the scheduler does not support.',
+    remedy:
+      'Remove it from a copy of the CIB, or use crm_simulate. To list all unsupported settings, run: nyxctl import',
+  },
   NYX_SCHEDULER_UNSETTLED: {
     meaning: 'The scheduler could not compute a plan, because applying the order constraints did not converge.',
     remedy: 'Check the order constraints of the resource that the message names: two of them contradict each other.',

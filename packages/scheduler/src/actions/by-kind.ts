@@ -1,9 +1,8 @@
 /**
- * Dispatches the creation of actions and implicit orderings by resource kind. Groups, clones and bundles call back into
+ * Dispatches the creation of actions and implicit orderings by resource kind. Groups and clones call back into
  * this file for their children.
  */
 import type { Cluster, Resource } from '../state/cluster.ts';
-import { addBundleActions, addBundleOrders } from './bundle.ts';
 import { addCloneActions, addCloneOrders, addGroupActions, addGroupOrders } from './collective.ts';
 import { addPrimitiveActions, addPrimitiveOrders } from './primitive.ts';
 
@@ -19,8 +18,6 @@ export function addInternalOrders(cluster: Cluster, resource: Resource): void {
     case 'clone':
       addCloneOrders(cluster, resource, addInternalOrders);
       break;
-    default:
-      addBundleOrders(cluster, resource, addInternalOrders);
   }
 }
 
@@ -36,7 +33,5 @@ export function addActions(cluster: Cluster, resource: Resource): void {
     case 'clone':
       addCloneActions(cluster, resource, addActions);
       break;
-    default:
-      addBundleActions(cluster, resource, addActions);
   }
 }

@@ -14,7 +14,7 @@ import { ACTION, ORDER } from './flags.ts';
 import { addNotifications } from './notify.ts';
 import { obtainAction } from './obtain.ts';
 
-/** A callback that is invoked for each child of a group, clone or bundle. */
+/** A callback that is invoked for each child of a group or clone. */
 export type ForPart = (cluster: Cluster, part: Resource) => void;
 
 export function addGroupOrders(cluster: Cluster, group: Resource, addInternalOrders: ForPart): void {
@@ -156,7 +156,7 @@ function addPromotableOrders(cluster: Cluster, clone: Resource, ordered: boolean
   }
 }
 
-/** Summarizes the current state and required actions of a clone's or bundle's instances. */
+/** Summarizes the current state and required actions of a clone's instances. */
 interface InstanceActivity {
   starting: boolean;
   stopping: boolean;
@@ -187,45 +187,40 @@ function observe(instance: Resource, activity: InstanceActivity): void {
   activity.restarting ||= starting && stopping;
 }
 
-/** Returns the pseudo-action of a group, clone or bundle for the given task, creating it if needed. */
-export function collectivePseudoAction(
+/** Returns the pseudo-action of a clone for the given task, creating it if needed. */
+function clonePseudoAction(
   cluster: Cluster,
-  collective: Resource,
+  clone: Resource,
   task: string,
   optional: boolean,
   runnable: boolean,
 ): Action {
-  const key = operationKey(collective.id, task);
-  const action = obtainAction(cluster, collective, key, task, null, optional);
+  const key = operationKey(clone.id, task);
+  const action = obtainAction(cluster, clone, key, task, null, optional);
   setFlag(action, ACTION.pseudo);
   if (runnable) setFlag(action, ACTION.runnable);
   return action;
 }
 
 /** Creates the actions of all instances, and the start and stop pseudo-actions that enclose them. */
-export function addInstanceActions(
-  cluster: Cluster,
-  collective: Resource,
-  instances: readonly Resource[],
-  addActions: ForPart,
-): void {
+function addInstanceActions(cluster: Cluster, clone: Resource, addActions: ForPart): void {
   const activity: InstanceActivity = { starting: false, stopping: false, active: false, restarting: false };
-  for (const instance of instances) {
+  for (const instance of clone.children) {
     addActions(cluster, instance);
     observe(instance, activity);
   }
-  collectivePseudoAction(cluster, collective, 'start', !activity.starting, true);
-  const running = collectivePseudoAction(cluster, collective, 'running', !activity.starting, false);
+  clonePseudoAction(cluster, clone, 'start', !activity.starting, true);
+  const running = clonePseudoAction(cluster, clone, 'running', !activity.starting, false);
   running.priority = INFINITY;
   if (activity.active || activity.starting) setFlag(running, ACTION.runnable);
-  const stop = collectivePseudoAction(cluster, collective, 'stop', !activity.stopping, true);
-  const stopped = collectivePseudoAction(cluster, collective, 'stopped', !activity.stopping, true);
+  const stop = clonePseudoAction(cluster, clone, 'stop', !activity.stopping, true);
+  const stopped = clonePseudoAction(cluster, clone, 'stopped', !activity.stopping, true);
   stopped.priority = INFINITY;
   if (!activity.restarting) setFlag(stop, ACTION.migratable);
 }
 
 export function addCloneActions(cluster: Cluster, clone: Resource, addActions: ForPart): void {
-  addInstanceActions(cluster, clone, clone.children, addActions);
+  addInstanceActions(cluster, clone, addActions);
   if (clone.clone?.promotable) {
     let promoting = false;
     let demoting = false;
@@ -236,10 +231,10 @@ export function addCloneActions(cluster: Cluster, clone: Resource, addActions: F
         if (action.task === 'demote') demoting = true;
       }
     }
-    collectivePseudoAction(cluster, clone, 'promote', !promoting, true);
-    collectivePseudoAction(cluster, clone, 'promoted', !promoting, true).priority = INFINITY;
-    collectivePseudoAction(cluster, clone, 'demote', !demoting, true);
-    collectivePseudoAction(cluster, clone, 'demoted', !demoting, true).priority = INFINITY;
+    clonePseudoAction(cluster, clone, 'promote', !promoting, true);
+    clonePseudoAction(cluster, clone, 'promoted', !promoting, true).priority = INFINITY;
+    clonePseudoAction(cluster, clone, 'demote', !demoting, true);
+    clonePseudoAction(cluster, clone, 'demoted', !demoting, true).priority = INFINITY;
   }
   if (clone.notify) addNotifications(cluster, clone);
 }

@@ -7,14 +7,7 @@
 import { order } from '../constraints/order.ts';
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
 import { isAvailable } from '../state/availability.ts';
-import {
-  type Cluster,
-  isAnonymousClone,
-  isContainerConnection,
-  type Node,
-  type Resource,
-  topOf,
-} from '../state/cluster.ts';
+import { type Cluster, isAnonymousClone, type Node, type Resource, topOf } from '../state/cluster.ts';
 import { countFailures } from '../state/failures.ts';
 import { sortRecords } from '../state/history-index.ts';
 import { removedKey } from '../state/history-resource.ts';
@@ -143,10 +136,7 @@ function checkRecord(cluster: Cluster, resource: Resource, node: Node, record: O
   }
   if (intervalMs === 0 && !CHECKED.has(operation)) return;
   if (!differs(cluster, resource, node, record) || countFailures(cluster, resource, node, true).count === 0) return;
-  // The parameters of the connection to a container depend on the container's host, so compare them with the recorded
-  // ones only after the container is assigned.
-  if (isContainerConnection(resource)) cluster.lastFailures.push({ resource, node, record });
-  else clearFailCount(cluster, resource, node, 'action definition changed');
+  clearFailCount(cluster, resource, node, 'action definition changed');
 }
 
 function scheduleCancel(cluster: Cluster, resource: Resource, task: string, intervalMs: number, node: Node): void {

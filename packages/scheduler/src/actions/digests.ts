@@ -63,11 +63,6 @@ export function parametersOn(cluster: Cluster, resource: Resource, node: Node | 
 function operationParameters(cluster: Cluster, resource: Resource, node: Node, name: string, intervalMs: number) {
   const operation = findOperation(resource, name, intervalMs);
   const parameters: Record<string, string> = { ...parametersOn(cluster, resource, node), ...operation?.parameters };
-  if (resource.parent?.kind === 'bundle' && resource.remoteConnection && parameters.addr === '#uname') {
-    const host = resource.container?.assignedTo ?? resource.container?.runningOn[0];
-    // If the container has no host yet, fall back to the node on which the connection's operation ran.
-    parameters.addr = (host ?? node).name;
-  }
   for (const key of Object.keys(parameters)) if (isLeftOut(key)) delete parameters[key];
   if (intervalMs > 0) {
     const timeout = operation?.timeoutMs ?? cluster.model.operationDefaults?.timeoutMs;

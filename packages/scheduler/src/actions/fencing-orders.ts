@@ -3,16 +3,7 @@
  * pseudo-actions.
  */
 
-import {
-  type Action,
-  type Cluster,
-  isBundled,
-  isGuest,
-  type Node,
-  primitivesOf,
-  type Resource,
-  topOf,
-} from '../state/cluster.ts';
+import { type Action, type Cluster, type Node, primitivesOf, type Resource, topOf } from '../state/cluster.ts';
 import { orderActions, setFlag } from './action.ts';
 import { ACTION, ORDER } from './flags.ts';
 import { notifyAfterFencing } from './notify.ts';
@@ -58,21 +49,20 @@ function isKnown(resource: Resource, node: Node): boolean {
 }
 
 function orderStops(cluster: Cluster, resource: Resource, fencing: Action, target: Node): void {
-  const implied = resource.needsFencing || isGuest(target);
   const top = topOf(resource);
   for (const action of resource.actions) {
     if (action.node !== target) continue;
     if (action.task === 'stop') {
       setFlag(action, ACTION.pseudo | ACTION.runnable);
-      if (implied) {
-        if (!isBundled(resource)) orderActions(fencing, action, ORDER.guestAllowed);
+      if (resource.needsFencing) {
+        orderActions(fencing, action, ORDER.afterFencing);
         const parentStop = top.actions.findLast((each) => each.task === 'stop') ?? null;
-        orderActions(fencing, parentStop, ORDER.guestAllowed);
+        orderActions(fencing, parentStop, ORDER.afterFencing);
       }
       if (resource.notify) notifyAfterFencing(cluster, resource, fencing);
     } else if (action.task === 'demote' && (!target.online || target.unclean || resource.failed)) {
       setFlag(action, ACTION.pseudo | ACTION.runnable);
-      if (!isBundled(resource) && implied) orderActions(fencing, action, ORDER.guestAllowed | ORDER.ordered);
+      if (resource.needsFencing) orderActions(fencing, action, ORDER.afterFencing | ORDER.ordered);
     }
   }
 }

@@ -3,12 +3,11 @@
  * after fencing.
  */
 import { order } from '../constraints/order.ts';
-import { type Action, type Cluster, isGuest, isRemoteOrGuest, type Node, type Resource } from '../state/cluster.ts';
+import type { Action, Cluster, Node, Resource } from '../state/cluster.ts';
 import { canFence, fenceAction } from '../state/fencing-need.ts';
 import { clearFlag, orderActions } from './action.ts';
 import { orderAgainstFencing, skipStopsWithoutFencing } from './fencing-orders.ts';
 import { ACTION, ORDER } from './flags.ts';
-import { fenceGuest } from './guest-fencing.ts';
 import { obtainAction } from './obtain.ts';
 
 export function addFencingAndShutdowns(cluster: Cluster): void {
@@ -17,10 +16,6 @@ export function addFencingAndShutdowns(cluster: Cluster): void {
   const shutdowns: Action[] = [];
   let dcDown: Action | null = null;
   for (const node of cluster.nodes) {
-    if (isGuest(node)) {
-      if (node.remoteRequiresReset && managed && canFence(cluster, node)) fenceGuest(cluster, node);
-      continue;
-    }
     if (managed && node.unclean && canFence(cluster, node)) {
       const fencing = fenceAction(cluster, node, null, false, 'node is unclean');
       orderAgainstFencing(cluster, fencing, node);
@@ -28,7 +23,7 @@ export function addFencingAndShutdowns(cluster: Cluster): void {
       else addFencing(cluster, fencings, fencing);
     } else if (node.unclean && !node.online) {
       skipStopsWithoutFencing(cluster, node);
-    } else if (!isRemoteOrGuest(node) && node.online && node.shutdown) {
+    } else if (node.online && node.shutdown) {
       const shutdown = shutdownAction(cluster, node);
       if (node.isDc) dcDown = shutdown;
       else shutdowns.push(shutdown);

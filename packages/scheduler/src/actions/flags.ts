@@ -77,13 +77,8 @@ export const ORDER = {
   /** If `first` is unrunnable, `then` is unrunnable too, unless `then` would not change the resource's state. */
   asymmetric: 131_072,
   serialize: 262_144,
-  /**
-   * The ordering is kept even if the `first` action runs on a guest node and the `then` action belongs to that guest's
-   * container. Such orderings are normally dropped.
-   */
-  guestAllowed: 524_288,
-  /** The `first` action starts a container, and the `then` action probes the remote connection to that container. */
-  nestedRemoteProbe: 1_048_576,
+  /** The `then` action is a stop or demotion that the fencing `first` implies. Neither changes the other's flags. */
+  afterFencing: 524_288,
   /** If `then` is required and is not a live migration, `first` cannot be a live migration either. */
-  thenForbidsMigration: 2_097_152,
+  thenForbidsMigration: 1_048_576,
 } as const;

@@ -136,7 +136,7 @@ function notifyAll(cluster: Cluster, resource: Resource, notification: Notificat
   const { operation } = notification;
   if (operation === 'stop' || operation === 'demote') {
     if (resource.role !== ROLE.stopped) notifyBeforeDown(cluster, resource, notification);
-  } else if (resource.nextRole !== ROLE.stopped && resource.assignedTo && !staysUnreachable(resource.assignedTo)) {
+  } else if (resource.nextRole !== ROLE.stopped && resource.assignedTo) {
     const start = findAction(resource.actions, null, 'start', null);
     if (operation !== 'start' || !start || has(start, ACTION.optional)) {
       notifyOne(cluster, resource, resource.assignedTo, notification, 'pre');
@@ -145,16 +145,10 @@ function notifyAll(cluster: Cluster, resource: Resource, notification: Notificat
   }
 }
 
-/** True for a remote or guest node whose connection cannot start, so that instances there cannot be notified. */
-function staysUnreachable({ remote }: Node): boolean {
-  const start = remote && findAction(remote.actions, null, 'start', null);
-  return start !== null && !has(start, ACTION.runnable);
-}
-
 function notifyBeforeDown(cluster: Cluster, resource: Resource, notification: Notification): void {
   const stop = findAction(resource.actions, null, 'stop', null);
   for (const node of resource.runningOn) {
-    if (stop && has(stop, ACTION.pseudo) && (node.unclean || node.remoteRequiresReset)) continue;
+    if (stop && has(stop, ACTION.pseudo) && node.unclean) continue;
     notifyOne(cluster, resource, node, notification, 'pre');
     if (notification.operation === 'demote' || !stop || has(stop, ACTION.optional)) {
       notifyOne(cluster, resource, node, notification, 'post');

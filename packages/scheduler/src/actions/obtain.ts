@@ -2,8 +2,8 @@
  * Finds or creates actions, and decides whether each is required and runnable, based on quorum, the state of its node,
  * and whether its resource is managed.
  */
-import { type Action, type Cluster, isGuest, type Node, type Resource, ROLE } from '../state/cluster.ts';
-import { canFence, fenceNode } from '../state/fencing-need.ts';
+import { type Action, type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
+import { fenceNode } from '../state/fencing-need.ts';
 import {
   actionsWithKey,
   clearFlag,
@@ -89,14 +89,13 @@ function updateRunnable(cluster: Cluster, action: Action, resource: Resource): v
   if (has(action, ACTION.pseudo)) return;
   if (!node) {
     clearFlag(action, ACTION.runnable);
-  } else if (!has(action, ACTION.onDc) && !node.online && (!isGuest(node) || node.remoteRequiresReset)) {
+  } else if (!has(action, ACTION.onDc) && !node.online) {
     clearFlag(action, ACTION.runnable);
     if (resource.managed && action.task === 'stop' && !node.unclean) fenceNode(cluster, node, 'stop is unrunnable');
   } else if (!has(action, ACTION.onDc) && node.pending) {
     clearFlag(action, ACTION.runnable);
   } else if (action.needs === 'nothing') {
-    if (isGuest(node) && !canFence(cluster, node)) clearFlag(action, ACTION.runnable);
-    else setFlag(action, ACTION.runnable);
+    setFlag(action, ACTION.runnable);
   } else {
     switch (effectiveQuorumPolicy(cluster, resource)) {
       case 'stop':

@@ -7,16 +7,7 @@ import { colocate } from '../constraints/colocation.ts';
 import { orderOperations } from '../constraints/order.ts';
 import { INFINITY } from '../model/score.ts';
 import { isAvailable } from '../state/availability.ts';
-import {
-  type Cluster,
-  isRemoteOrGuest,
-  type Node,
-  type Resource,
-  ROLE,
-  type RoleRank,
-  topOf,
-} from '../state/cluster.ts';
-import { scoreNode } from '../state/node-scores.ts';
+import { type Cluster, type Node, type Resource, ROLE, type RoleRank, topOf } from '../state/cluster.ts';
 import { activeNodes } from '../state/place.ts';
 import { clearFlag, has, setFlag, setNextRole } from './action.ts';
 import { addCapacityOrders } from './capacity.ts';
@@ -52,39 +43,19 @@ export function addPrimitiveOrders(cluster: Cluster, resource: Resource): void {
   requireUnfencingOrders(cluster, resource);
   addCapacityOrders(cluster, resource);
   if (resource.container) tieToContainer(cluster, resource, resource.container);
-  if (resource.remoteConnection || resource.fenceDevice) avoidRemoteNodes(resource);
 }
 
 function tieToContainer(cluster: Cluster, resource: Resource, container: Resource): void {
-  let connection: Resource | null = null;
-  const bundled = resource.parent?.kind === 'bundle';
-  if (resource.remoteConnection) {
-    if (!bundled) avoidRemoteNodes(container);
-    orderOperations(cluster, container, 'monitor', resource, 'stop', ORDER.ordered);
-  } else if (container.remoteConnection) connection = container;
-  else connection = container.contained.find((each) => each.remoteConnection) ?? null;
-  if (connection) {
-    for (const node of resource.scores.keys()) {
-      if (node.remote !== connection) scoreNode(resource, node, -INFINITY, 'other', container.id);
-    }
-    return;
-  }
   const up = ORDER.firstImpliesThen | ORDER.unrunnableFirstBlocks;
   orderOperations(cluster, container, 'start', resource, 'start', up);
   orderOperations(cluster, resource, 'stop', container, 'stop', ORDER.thenImpliesFirst);
   colocate({
     id: '#resource-with-container',
-    score: bundled && resource.remoteConnection ? 10_000 : INFINITY,
+    score: INFINITY,
     dependent: resource,
     primary: container,
     influence: true,
   });
-}
-
-function avoidRemoteNodes(resource: Resource): void {
-  for (const node of resource.scores.keys()) {
-    if (isRemoteOrGuest(node)) scoreNode(resource, node, -INFINITY, 'other', 'no nested remote nodes');
-  }
 }
 
 /** Creates all actions of a primitive. Actions that it needs only if an ordering forces a restart are optional. */

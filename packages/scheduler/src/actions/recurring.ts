@@ -53,7 +53,7 @@ export function addRecurringActions(cluster: Cluster, resource: Resource): void 
 
 /**
  * Makes the recurring operations of a resource that is assigned to no node unrunnable. The resource is being stopped,
- * so rescheduling them (for example after its remote connection restarts) would only produce failures.
+ * so rescheduling them would only produce failures.
  */
 function endWithStop(resource: Resource): void {
   for (const action of resource.actions) {

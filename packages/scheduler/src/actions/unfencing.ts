@@ -22,7 +22,7 @@ export function orderAfterUnfencing(
   const unfence = fenceAction(cluster, node, 'on', true, null);
   orderActions(unfence, action, flags);
   // A stop does not require the node to be unfenced.
-  if (action.task !== 'stop' && (node.model?.unfencedAt ?? 0) === 0)
+  if (action.task !== 'stop' && (node.model.unfencedAt ?? 0) === 0)
     triggerUnfencing(cluster, null, node, `required by ${resource.id}`);
 }
 

@@ -1,27 +1,24 @@
 /**
  * Assigns resources to nodes. A primitive is assigned by its scores and colocations, and a group member by member.
- * Clone instances and bundle containers are spread over the nodes without moving active ones needlessly.
+ * Clone instances are spread over the nodes without moving active ones needlessly.
  *
  * All kinds are in one file because they are mutually recursive: a primitive first assigns its colocation primaries,
  * which can be of any kind.
  */
 import { setNextRole } from '../actions/action.ts';
-import { colocate } from '../constraints/colocation.ts';
 import { INFINITY } from '../model/score.ts';
 import { anyAvailable, isAvailable } from '../state/availability.ts';
 import {
-  type BundleReplica,
+  type CloneState,
   type Cluster,
   type Colocation,
-  isRemoteOrGuest,
   type Node,
   type NodeScores,
   type Resource,
   ROLE,
 } from '../state/cluster.ts';
-import { thresholdReached } from '../state/failures.ts';
 import { metaFlag } from '../state/meta.ts';
-import { addToScore, ban, copyScores, replaceScore } from '../state/node-scores.ts';
+import { addToScore, ban, copyScores } from '../state/node-scores.ts';
 import { currentNode, locationsOf, placeResource } from '../state/place.ts';
 import { applyColocation } from './colocate.ts';
 import { addDependentScores } from './colocated-scores.ts';
@@ -51,9 +48,6 @@ export function assignResource(
     case 'clone':
       assignClone(cluster, resource, stopIfFails);
       return null;
-    default:
-      assignBundle(cluster, resource, stopIfFails);
-      return null;
   }
 }
 
@@ -78,7 +72,6 @@ function assignPrimitive(cluster: Cluster, resource: Resource, prefer: Node | nu
     chooseNode(cluster, resource, prefer, stopIfFails);
   }
   resource.assigning = false;
-  if (resource.remoteConnection) updateRemoteNode(cluster, resource);
   return resource.assignedTo;
 }
 
@@ -141,24 +134,6 @@ function chooseNode(cluster: Cluster, resource: Resource, prefer: Node | null, s
   placeResource(cluster, resource, chosen, false, stopIfFails);
 }
 
-/**
- * Updates a remote node after its connection is assigned: the node is online if the connection has a host, and shuts
- * down otherwise.
- */
-function updateRemoteNode(cluster: Cluster, connection: Resource): void {
-  const node = cluster.nodeByName.get(connection.id);
-  if (!node) return;
-  if (connection.assignedTo && connection.nextRole !== ROLE.stopped) {
-    node.online = true;
-    if (node.unseen) {
-      // The remote node was marked unclean only because the cluster node that hosted its connection was lost. The
-      // connection now has another host.
-      node.unclean = false;
-      node.uncleanReason = null;
-    }
-  } else node.shutdown = true;
-}
-
 // Node assignment for groups
 
 function assignGroup(cluster: Cluster, group: Resource, prefer: Node | null, stopIfFails: boolean): Node | null {
@@ -190,39 +165,33 @@ function assignClone(cluster: Cluster, clone: Resource, stopIfFails: boolean): v
   for (const { primary } of colocationsOf(cluster, clone)) assignResource(cluster, primary, null, stopIfFails);
   addDependentScores(cluster, clone, dependentsOf(clone));
   clone.children = sortInstances(cluster, clone.children);
-  assignInstances(cluster, clone, clone.children, clone.clone.max, clone.clone.nodeMax);
+  assignInstances(cluster, clone, clone.clone);
   if (clone.clone.promotable) setInstanceRoles(cluster, clone);
   clone.provisional = false;
   clone.assigning = false;
 }
 
 /**
- * Assigns the instances of a clone or the containers of a bundle: at most `total` overall and `perNode` on each node.
+ * Assigns the instances of a clone: at most `total` overall and `perNode` on each node.
  * Active instances are first kept on their current nodes where possible, then the rest are assigned.
  */
-function assignInstances(
-  cluster: Cluster,
-  collective: Resource,
-  instances: readonly Resource[],
-  total: number,
-  perNode: number,
-): void {
+function assignInstances(cluster: Cluster, clone: Resource, { max: total, nodeMax: perNode }: CloneState): void {
   let available = 0;
-  for (const [node, score] of collective.scores) {
+  for (const [node, score] of clone.scores) {
     score.count = 0;
     if (isAvailable(node)) available += 1;
   }
   const optimal = available > 0 ? Math.max(1, Math.floor(total / available)) : 1;
   let assigned = 0;
-  for (const instance of instances) {
+  for (const instance of clone.children) {
     if (assigned >= total) break;
     const current = nodeToKeep(instance, optimal);
     if (current && keepInPlace(cluster, instance, current, perNode, total - assigned)) assigned += 1;
   }
-  for (const instance of instances) {
+  for (const instance of clone.children) {
     if (!instance.provisional) continue;
     if (assigned >= total) {
-      ban(instance, null, 'clone-limit', collective.id);
+      ban(instance, null, 'clone-limit', clone.id);
       assignInstance(cluster, instance, null, perNode);
     } else if (assignInstance(cluster, instance, null, perNode)) assigned += 1;
   }
@@ -312,60 +281,4 @@ function banFullNodes(instance: Resource, perNode: number): void {
       if (own) addToScore(own, -INFINITY, 'clone-limit', instance.parent?.id ?? instance.id);
     }
   }
-}
-
-// Node assignment for bundles
-
-/**
- * Assigns the bundle's containers to nodes, then the IP address, connection and bundled instance of each replica.
- * Assigning the first container may recurse into this function through a colocation with the bundle. That inner call
- * assigns the other containers, so that the colocated resource can see the bundle's nodes.
- */
-function assignBundle(cluster: Cluster, bundle: Resource, stopIfFails: boolean): void {
-  const state = bundle.bundle;
-  if (!state || !bundle.provisional) return;
-  bundle.assigning = true;
-  const containers = sortInstances(
-    cluster,
-    state.replicas.map((replica) => replica.container),
-  );
-  assignInstances(cluster, bundle, containers, state.replicas.length, state.perHost);
-  for (const replica of state.replicas) assignReplica(cluster, replica, stopIfFails);
-  if (state.inner) {
-    const own = new Set(state.replicas.map((replica) => replica.node));
-    for (const [node, score] of state.inner.scores) {
-      replaceScore(
-        score,
-        own.has(node) ? 0 : -INFINITY,
-        'other',
-        `the resource in bundle ${bundle.id} can run only in its containers`,
-      );
-    }
-    assignResource(cluster, state.inner, null, stopIfFails);
-  }
-  bundle.provisional = false;
-  bundle.assigning = false;
-}
-
-function assignReplica(cluster: Cluster, replica: BundleReplica, stopIfFails: boolean): void {
-  const { ip, container, remote, child, node } = replica;
-  const host = container.assignedTo;
-  if (ip) assignResource(cluster, ip, host, stopIfFails);
-  if (remote && host && isRemoteOrGuest(host) && host.remote) {
-    // A remote or guest node accepts only one connection, so the connection to a container on it must use the same
-    // host.
-    const id = '#replica-remote-with-host-remote';
-    colocate({ id, score: INFINITY, dependent: remote, primary: host.remote, influence: true });
-  }
-  if (remote) assignResource(cluster, remote, null, stopIfFails);
-  const clone = child?.parent;
-  if (!child || !node || !clone) return;
-  for (const [other, score] of child.scores) {
-    const inside = `it runs in ${container.id}`;
-    if (other !== node) replaceScore(score, -INFINITY, 'other', inside);
-    else if (!thresholdReached(cluster, child, other)) replaceScore(score, INFINITY, 'other', inside);
-  }
-  clone.assigning = true;
-  assignResource(cluster, child, node, stopIfFails);
-  clone.assigning = false;
 }

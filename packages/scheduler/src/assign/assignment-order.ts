@@ -1,10 +1,10 @@
 /**
- * Decides the order in which resources are assigned: remote node connections first, then by priority. With
+ * Decides the order in which resources are assigned: by priority. With
  * utilization-based placement, ties go to the resource with the highest score on its current node.
  */
 import { INFINITY } from '../model/score.ts';
 import type { Cluster, Node, NodeScores, Resource } from '../state/cluster.ts';
-import { firstScore, newScore } from '../state/node-scores.ts';
+import { firstScore } from '../state/node-scores.ts';
 import { currentNode } from '../state/place.ts';
 import { assignResource } from './assign.ts';
 import { withPrimaries } from './colocated-scores.ts';
@@ -15,19 +15,12 @@ import { usesCapacity } from './utilization.ts';
 export function assignAll(cluster: Cluster): void {
   cluster.resources.sort((left, right) => right.priority - left.priority);
   if (usesCapacity(cluster)) sortByScores(cluster);
-  const all = [...cluster.resources];
-  for (const resource of all) {
-    if (resource.remoteConnection) assignResource(cluster, resource, resource.partialTarget, true);
-  }
-  for (const resource of all) {
-    if (!resource.remoteConnection) assignResource(cluster, resource, null, true);
-  }
+  for (const resource of cluster.resources) assignResource(cluster, resource, null, true);
 }
 
 /** Sorts resources of equal priority by their scores on their current nodes, then by their scores on the best nodes. */
 function sortByScores(cluster: Cluster): void {
-  // Sort bundle nodes after all other nodes, because almost no resource may run on them.
-  const entries = cluster.nodes.map((node) => [node, node.ofBundle ? newScore(-INFINITY) : firstScore(node)] as const);
+  const entries = cluster.nodes.map((node) => [node, firstScore(node)] as const);
   const nodes = sortNodes(cluster, entries, null).map(([node]) => node);
   const scores = new Map<Resource, NodeScores>();
   for (const resource of cluster.resources) scores.set(resource, withPrimaries(cluster, resource));

@@ -33,9 +33,6 @@ export function applyColocation(
     case 'clone':
       applyWithClone(cluster, dependent, primary, colocation);
       return;
-    case 'bundle':
-      applyWithBundle(cluster, dependent, primary, colocation);
-      return;
     default:
   }
   const effect = effectOf(cluster, dependent, primary, colocation);
@@ -54,22 +51,12 @@ function effectOf(
   if (colocation.dependentRole >= ROLE.unpromoted && isPlacedInstance(dependent)) return 'role';
   if (!dependent.provisional) return 'nothing';
   const mismatch = (role: number, resource: Resource): boolean =>
-    role !== ROLE.unknown && role !== nextRoleOf(roleHolder(resource));
-  // A resource inside a bundle is tied to its bundle node, so a role colocation cannot change where it runs, only which
-  // role it gets.
-  const avoids = cluster.placementRules.placesInAnyRole(colocation) && roleHolder(dependent) === dependent;
+    role !== ROLE.unknown && role !== nextRoleOf(resource);
+  const avoids = cluster.placementRules.placesInAnyRole(colocation);
   if (!avoids && mismatch(colocation.dependentRole, dependent)) return 'nothing';
   if (mismatch(colocation.primaryRole, primary)) return 'nothing';
   return 'location';
 }
-
-/**
- * Returns the resource whose role a colocation refers to. For a bundle or its container, that is the bundled resource.
- */
-const roleHolder = (resource: Resource): Resource => {
-  const replica = resource.parent?.bundle?.replicas.find((each) => each.container === resource);
-  return resource.bundle?.inner ?? replica?.child ?? resource;
-};
 
 /**
  * Returns the group members that represent the group's location. One member is enough unless the group has
@@ -105,7 +92,7 @@ function applyToPromotion(cluster: Cluster, dependent: Resource, primary: Resour
     }
     return;
   }
-  if (colocation.primaryRole !== ROLE.unknown && colocation.primaryRole !== nextRoleOf(roleHolder(primary))) return;
+  if (colocation.primaryRole !== ROLE.unknown && colocation.primaryRole !== nextRoleOf(primary)) return;
   addToPromotion(cluster, dependent, colocation);
 }
 
@@ -203,28 +190,4 @@ function keepOnly(dependent: Resource, colocation: Colocation, places: ReadonlyM
     const value = placeOf(colocation, node);
     addToScore(score, scores.get(value) ?? -INFINITY, 'colocation', colocation.id);
   }
-}
-
-function applyWithBundle(cluster: Cluster, dependent: Resource, bundle: Resource, colocation: Colocation): void {
-  if (bundle.provisional) return;
-  const replicas = bundle.bundle?.replicas ?? [];
-  if ((colocation.dependent.clone || colocation.dependent.bundle) && isPairwise(colocation)) {
-    const own = dependent.parent?.parent?.bundle?.replicas.find((replica) => replica.child === dependent);
-    const container = findCompatibleInstance(cluster, own?.container ?? dependent, bundle, ROLE.unknown, false);
-    if (container) applyColocation(cluster, dependent, container, colocation);
-    else if (colocation.score >= INFINITY) placeResource(cluster, dependent, null, true, true);
-    return;
-  }
-  const places = new Map<Node, number>();
-  for (const replica of replicas) {
-    const { container, child } = replica;
-    const place = container.assignedTo;
-    if (colocation.score < INFINITY) {
-      applyColocation(cluster, dependent, container, colocation);
-    } else if (place && !isBlocked(container)) {
-      if (colocation.primaryRole >= ROLE.promoted && (!child || child.nextRole < ROLE.promoted)) continue;
-      places.set(place, 0);
-    }
-  }
-  if (colocation.score >= INFINITY) keepOnly(dependent, colocation, places);
 }

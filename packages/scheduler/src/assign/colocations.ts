@@ -1,21 +1,17 @@
 /**
- * Collects the colocations that apply to a resource: its own, and those that it inherits from its group, clone or
- * bundle.
+ * Collects the colocations that apply to a resource: its own, and those that it inherits from its group or clone.
  */
 import { compareColocations, hasInfluence } from '../constraints/colocation.ts';
 import { attributeOf } from '../constraints/location.ts';
 import { INFINITY } from '../model/score.ts';
-import { hostOfBundleNode } from '../state/build-bundle.ts';
-import { type Cluster, type Colocation, isClone, type Node, type Resource, topOf } from '../state/cluster.ts';
+import { type Cluster, type Colocation, isClone, type Node, type Resource } from '../state/cluster.ts';
 
 /**
  * Returns the value that a colocation compares to decide whether two nodes are the same location: the node name, or the
- * value of the colocation's node attribute (two nodes with `rack=1` are equivalent). For a bundle's resources the host
- * is used, because no other resource runs on a bundle node.
+ * value of the colocation's node attribute (two nodes with `rack=1` are equivalent).
  */
 export function placeOf(colocation: Colocation, node: Node): string | null {
-  const place = colocation.dependent.kind === 'bundle' ? hostOfBundleNode(node) : node;
-  return colocation.nodeAttribute === '#uname' ? place.name : attributeOf(place, colocation.nodeAttribute);
+  return colocation.nodeAttribute === '#uname' ? node.name : attributeOf(node, colocation.nodeAttribute);
 }
 
 /** Returns the colocations in which the resource or one of its parents is the dependent, most important first. */
@@ -36,7 +32,6 @@ function collectAsDependent(cluster: Cluster, resource: Resource, original: Reso
     }
     return;
   }
-  if (resource.kind === 'bundle' && !concernsBundle(resource, original)) return;
   for (const each of resource.colocationsAsDependent) found.add(each);
   if (resource.kind === 'group') for (const each of cluster.placementRules.memberColocations(resource)) found.add(each);
   if (resource.parent) collectAsDependent(cluster, resource.parent, original, found);
@@ -63,21 +58,8 @@ function allDependentsOf(resource: Resource): readonly Colocation[] {
 
 function collectAsPrimary(resource: Resource, original: Resource, found: Set<Colocation>): void {
   if (resource.kind === 'group' && resource !== original && original !== resource.children.at(-1)) return;
-  if (resource.kind === 'bundle' && !concernsBundle(resource, original)) return;
   for (const each of resource.colocationsAsPrimary) found.add(each);
   if (resource.parent) collectAsPrimary(resource.parent, original, found);
-}
-
-/**
- * True if a bundle's colocations apply to `original`, one of the bundle's parts. They always apply to its containers,
- * and apply to the instances inside them only for choosing which to promote.
- */
-function concernsBundle(bundle: Resource, original: Resource): boolean {
-  const inner = bundle.bundle?.inner;
-  if (bundle === original || bundle.bundle?.replicas.some((replica) => replica.container === original)) return true;
-  if (!inner?.clone?.promotable) return false;
-  if (original === inner) return inner.clone.promotionOrdered;
-  return topOf(original) === inner && !original.provisional;
 }
 
 /** A colocation together with the resource at its other end. */

@@ -5,21 +5,14 @@
 import { hasInfluence } from '../constraints/colocation.ts';
 import { INFINITY } from '../model/score.ts';
 import { isAvailable } from '../state/availability.ts';
-import {
-  type Cluster,
-  isRemoteOrGuest,
-  type Node,
-  type NodeScore,
-  type NodeScores,
-  type Resource,
-} from '../state/cluster.ts';
+import type { Cluster, Node, NodeScore, NodeScores, Resource } from '../state/cluster.ts';
 import { newScore } from '../state/node-scores.ts';
 import { activeNodes, currentNode } from '../state/place.ts';
 import { withNeighborScores } from './colocated-scores.ts';
 import { colocationsOf, dependentNeighbor, dependentsOf } from './colocations.ts';
 
 /**
- * Returns the node's score entry for the instance's clone or bundle. That entry also counts the instances on the node.
+ * Returns the node's score entry for the instance's clone. That entry also counts the instances on the node.
  */
 export const parentScore = (instance: Resource, node: Node): NodeScore | undefined =>
   (instance.parent ?? instance).scores.get(node);
@@ -98,11 +91,7 @@ function compareInstances(left: Resource, right: Resource, scoreOf: ScoreOf): nu
   return compareActive(left, nodeLeft, right, nodeRight, scoreOf);
 }
 
-/**
- * True if the node is online and not shutting down. An online remote or guest node always qualifies, even if it is
- * marked as shutting down because its connection stops.
- */
-const staysOnline = (node: Node): boolean => node.online && (!node.shutdown || isRemoteOrGuest(node));
+const staysOnline = (node: Node): boolean => node.online && !node.shutdown;
 
 function compareActive(left: Resource, nodeLeft: Node, right: Resource, nodeRight: Node, scoreOf: ScoreOf): number {
   const available = prefer(isAvailable(nodeLeft), isAvailable(nodeRight));

@@ -1,11 +1,7 @@
-/** Pairs the instances of two interleaved clones or bundles by the node that they run on. */
+/** Pairs the instances of two interleaved clones by the node that they run on. */
 import { type Cluster, type Node, type Resource, ROLE, type RoleRank } from '../state/cluster.ts';
 import { currentRoleOf, locationOf, nextRoleOf } from '../state/place.ts';
 import { sortNodes } from './node-order.ts';
-
-/** The instances of a clone, or the containers of a bundle. */
-export const instancesOf = (collective: Resource): readonly Resource[] =>
-  collective.bundle ? collective.bundle.replicas.map((replica) => replica.container) : collective.children;
 
 /** True if the resource or any of its descendants is blocked. */
 export const isBlocked = (resource: Resource): boolean => resource.blocked || resource.children.some(isBlocked);
@@ -22,17 +18,17 @@ function placeInRole(instance: Resource, role: RoleRank, current: boolean): Node
 }
 
 /**
- * Returns the instance of `collective` on the current node (if `current`) or assigned node of `resource`. If `resource`
+ * Returns the instance of `clone` on the current node (if `current`) or assigned node of `resource`. If `resource`
  * has no node yet, uses its best-scoring node that has an instance.
  */
 export function findCompatibleInstance(
   cluster: Cluster,
   resource: Resource,
-  collective: Resource,
+  clone: Resource,
   role: RoleRank,
   current: boolean,
 ): Resource | null {
-  const instances = instancesOf(collective);
+  const instances = clone.children;
   const place = locationOf(resource, current);
   if (place) return instances.find((instance) => placeInRole(instance, role, current) === place) ?? null;
   const candidates = new Map<Node, Resource>();

@@ -9,7 +9,7 @@ import { hasInfluence } from '../constraints/colocation.ts';
 import { ticketForbidsPromotion } from '../constraints/ticket.ts';
 import { addScores, INFINITY, parseScore } from '../model/score.ts';
 import type { Promotion, ScoreContribution } from '../plan/schedule.ts';
-import { isAvailable, isAvailableWithGuest } from '../state/availability.ts';
+import { isAvailable } from '../state/availability.ts';
 import {
   type CloneState,
   type Cluster,
@@ -31,9 +31,6 @@ import { instanceOrder, mergeSort } from './instance-order.ts';
  * instance.
  */
 export function addPromotionScores(clone: Resource): void {
-  const state = clone.clone as CloneState;
-  if (state.addedPromotion) return;
-  state.addedPromotion = true;
   for (const instance of clone.children) {
     for (const [node, score] of instance.scores) {
       if (!isAvailable(node) || score.value < 0) continue;
@@ -57,26 +54,11 @@ function promotionScore(clone: Resource, instance: Resource, node: Node): number
   if (!scoreApplies(clone, instance, node)) return null;
   const names = [instance.historyName ?? instance.id, ...(instance.unique ? [] : [instance.baseId])];
   for (const name of names) {
-    const value = promotionAttribute(instance, node, name);
+    const value = node.attributes.get(`master-${name}`);
     if (value !== undefined) return parseScore(value) ?? 0;
   }
   return null;
 }
-
-/**
- * Reads a promotion score attribute. With `container-attribute-target=host`, it is stored on the container's host
- * instead of the guest node.
- */
-function promotionAttribute(instance: Resource, node: Node, name: string): string | undefined {
-  const host = instance.meta['container-attribute-target'] === 'host' ? hostOf(node) : null;
-  return (host ?? node).attributes.get(`master-${name}`);
-}
-
-const hostOf = (node: Node): Node | null => {
-  const container = node.remote?.container;
-  if (!container) return null;
-  return (container.runningOn.length === 1 ? container.runningOn[0] : container.assignedTo) ?? null;
-};
 
 function sameMember(clone: Resource, member: Resource): readonly Resource[] {
   return clone.children.flatMap((instance) => primitivesOf(instance).filter((each) => each.baseId === member.baseId));
@@ -177,9 +159,6 @@ export function promotionOf(clone: Resource, instance: Resource): Promotion | nu
 }
 
 function sortByPromotion(cluster: Cluster, clone: Resource): void {
-  const state = clone.clone as CloneState;
-  if (state.promotionOrdered) return;
-  state.promotionOrdered = true;
   for (const instance of clone.children) {
     instance.sortScore = instance.promotionPriority;
     // The promotion score becomes the instance's priority, which breaks ties between equally scored nodes. An instance
@@ -230,7 +209,7 @@ function placeToPromote(clone: Resource, instance: Resource): Node | null {
   if (!place) return null;
   if (!instance.managed) {
     if (currentRoleOf(instance) !== ROLE.promoted) return null;
-  } else if (instance.sortScore < 0 || !isAvailableWithGuest(place)) return null;
+  } else if (instance.sortScore < 0 || !isAvailable(place)) return null;
   const score = clone.scores.get(place);
   if (!score) return null;
   const state = clone.clone as CloneState;

@@ -35,7 +35,6 @@ describe('an error names the limit that is exceeded:', () => {
       cib(`<clone id="c">${meta('clone-max', '1000000000')}${dummy('a')}</clone>`),
       '"c" would have',
     ],
-    ['replicas', cib('<bundle id="b"><podman image="x" replicas="4294967296"/></bundle>'), '"b" would have'],
     [
       'pairs of ordered resources',
       cib(many(400).map(dummy).join(''), `<rsc_order id="o">${everybody(400)}</rsc_order>`),

@@ -37,6 +37,32 @@ describe('errors', () => {
   });
 });
 
+describe.each([
+  ['"shop" is a bundle', cib('<bundle id="shop"><podman image="shop"/></bundle>')],
+  ['"far" is a remote node', cib('<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>')],
+  ['"far" is a remote node', cib('').replace('</nodes>\n', '\n<node id="far" uname="far" type="remote"/></nodes>')],
+  [
+    '"inner" is a guest node',
+    cib(
+      `<primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain"><meta_attributes id="m"><nvpair id="n" name="remote-node" value="inner"/></meta_attributes></primitive>`,
+    ),
+  ],
+])('a CIB in which %s', (problem, text) => {
+  it('is refused with the location and a remedy', () => {
+    expect(() => readCib(text, { nowMs: 0 })).toThrow(
+      expect.objectContaining({
+        code: 'NYX_SCHEDULER_UNSUPPORTED',
+        message: expect.stringMatching(`^line 3, column \\d+: ${problem}`),
+        remedy: expect.stringContaining('nyxctl import'),
+      }),
+    );
+  });
+
+  it('is read with only its cluster nodes on request', () => {
+    expect(readCib(text, { nowMs: 0, omitsUnsupported: true }).nodes).toMatchObject([{ name: 'node1' }]);
+  });
+});
+
 describe('the model read from a CIB', () => {
   it('is the same for the old and the new name of an option', () => {
     const withOption = (name: string): string =>

@@ -3,11 +3,11 @@
  * clock.
  *
  * Supports schemas 1.x to 4.0, including old and new names of options, roles and meta attributes, as well as templates,
- * tags and references. Features that current Pacemaker has dropped (the nagios and upstart resource classes, rkt
- * containers) are omitted together with everything that refers to them.
+ * tags and references. Features that current Pacemaker has dropped (the nagios and upstart resource classes) are omitted together with everything that refers to them.
  */
+
 import type { ClusterModel, FencingLevel } from '../model/cluster-model.ts';
-import type { ResourceModel } from '../model/resource.ts';
+import { configuredTree } from '../model/resource-tree.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
 import { type CibDocument, readBoolean } from './document.ts';
 import { parseXml } from './parse-xml.ts';
@@ -17,6 +17,7 @@ import { readConditionalOnFail, readSettings } from './read-operations.ts';
 import { readOptions, readWrittenOptions } from './read-options.ts';
 import { readResources } from './read-resources.ts';
 import { readFailCounts, readHistory, readTickets } from './read-status.ts';
+import { refuseUnsupported } from './unsupported.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
 export interface ReadCibOptions {
@@ -24,14 +25,21 @@ export interface ReadCibOptions {
   readonly nowMs: number;
   /** If true, use the time at which the CIB was saved (`execution-date`), if present, as the current time. */
   readonly asSaved?: boolean;
+  /**
+   * If true, bundles and remote nodes are left out of the model instead of being refused, and the resources that define
+   * remote and guest nodes are read as ordinary primitives. A plan for such a model is not what Pacemaker would do.
+   */
+  readonly omitsUnsupported?: boolean;
 }
 
 /**
- * Parses a CIB into a cluster model. Throws `NYX_SCHEDULER_INVALID_CIB`, with line and column, if the CIB is invalid.
+ * Parses a CIB into a cluster model. Throws `NYX_SCHEDULER_INVALID_CIB`, with line and column, if the CIB is invalid, and
+ * `NYX_SCHEDULER_UNSUPPORTED` if it has a bundle, a remote node or a guest node.
  */
 export function readCib(text: string, options: ReadCibOptions): ClusterModel {
   const root = parseXml(text);
   if (root.name !== 'cib') throw errorAt(root, `the root element is <${root.name}>, not <cib>`);
+  if (!options.omitsUnsupported) refuseUnsupported(root);
   return modelOf(root, (options.asSaved ? savedAtMs(root) : null) ?? options.nowMs);
 }
 
@@ -46,9 +54,9 @@ function modelOf(root: XmlElement, nowMs: number): ClusterModel {
   const written = readWrittenOptions(document);
   const options = readOptions(document, written);
   const nodes = readNodes(document, options);
-  const { resources, defaults, conditionalDefaults, agentDefaults } = readResources(document, written);
+  const { resources, defaults, conditionalDefaults } = readResources(document, written);
   const known = {
-    all: new Set(resources.flatMap(idsOf)),
+    all: new Set(resources.flatMap(configuredTree).map(({ id }) => id)),
     top: resources.map((resource) => resource.id),
   };
   const dcId = root.attributes['dc-uuid'];
@@ -71,7 +79,6 @@ function modelOf(root: XmlElement, nowMs: number): ClusterModel {
     resources,
     resourceDefaults: defaults,
     ...(conditionalDefaults.length > 0 ? { conditionalDefaults } : {}),
-    ...(agentDefaults.length > 0 ? { agentDefaults } : {}),
     operationDefaults: readSettings(operationDefaults),
     ...(conditionalOnFail.length === 0 ? {} : { conditionalOnFail }),
     constraints: readConstraints(document, known),
@@ -81,19 +88,6 @@ function modelOf(root: XmlElement, nowMs: number): ClusterModel {
     failCounts: readFailCounts(nodes),
     inFlight: [],
   };
-}
-
-function idsOf(resource: ResourceModel): readonly string[] {
-  switch (resource.kind) {
-    case 'primitive':
-      return [resource.id];
-    case 'group':
-      return [resource.id, ...resource.members.map((member) => member.id)];
-    case 'clone':
-      return [resource.id, ...idsOf(resource.child)];
-    default:
-      return [resource.id, ...(resource.primitive ? [resource.primitive.id] : [])];
-  }
 }
 
 function indexDocument(root: XmlElement, nowMs: number): CibDocument {

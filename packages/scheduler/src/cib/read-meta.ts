@@ -25,9 +25,7 @@ export interface ResourceContext {
   readonly document: CibDocument;
   /** The blocks of resource defaults. Some may apply only to certain agents. */
   readonly blocks: readonly AttributeBlock[];
-  /**
-   * The default meta attributes that apply to every resource, including those that the scheduler creates implicitly.
-   */
+  /** The default meta attributes that apply to every resource. */
   readonly defaults: Meta;
   readonly operationDefaults: readonly AttributeBlock[];
   readonly writtenOptions: Readonly<Record<string, string>>;

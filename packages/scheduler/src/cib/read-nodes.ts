@@ -1,5 +1,5 @@
 /** Reads nodes from a CIB: their configuration from `<nodes>` and their membership from `<node_state>`. */
-import type { NodeKind, NodeModel, NodePresence } from '../model/node.ts';
+import type { NodeModel, NodePresence } from '../model/node.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import { parseScore } from '../model/score.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
@@ -86,51 +86,29 @@ function readPresence(
     : presenceWithoutFencing(state, shutdown);
 }
 
-function readKind(element: XmlElement | undefined, state: XmlElement | undefined): NodeKind {
-  const type = element?.attributes.type;
-  if (type === 'remote' || (element === undefined && readBoolean(state?.attributes.remote_node, false)))
-    return 'remote';
-  return type === 'ping' ? 'ping' : 'member';
-}
-
 function readNode(
   document: CibDocument,
   options: ClusterOptions,
-  element: XmlElement | undefined,
+  element: XmlElement,
   state: XmlElement | undefined,
 ): NodeModel {
-  const id = element?.attributes.id ?? state?.attributes.id ?? '';
-  const name = element?.attributes.uname ?? state?.attributes.uname ?? id;
+  const { id = '', uname: name = id } = element.attributes;
   const attributes = readAttributes(document, element);
   const transientAttributes = readAttributes(document, childOf(state, 'transient_attributes'));
   const effective = { ...attributes, ...transientAttributes };
-  const kind = readKind(element, state);
   const utilization = Object.fromEntries(
     Object.entries(readAttributes(document, element, 'utilization'))
       .concat(Object.entries(readAttributes(document, childOf(state, 'transient_attributes'), 'utilization')))
       .map(([key, value]) => [key, Number.parseInt(value, 10) || 0]),
   );
-  const score = parseScore(element?.attributes.score ?? '');
+  const score = parseScore(element.attributes.score ?? '');
   const shutdownAt = Number(effective.shutdown ?? 0);
   const unfencedAt = Number.parseInt(effective['#node-unfenced'] ?? '', 10);
   return {
     id,
     name,
-    kind,
-    ...(element === undefined ? { implied: true } : {}),
+    kind: element.attributes.type === 'ping' ? 'ping' : 'member',
     ...readPresence(options, state, transientAttributes, attributes),
-    ...(kind === 'remote'
-      ? {
-          remoteState: {
-            fenced: readBoolean(state?.attributes.node_fenced, false) || Number(state?.attributes.node_fenced ?? 0) > 0,
-            maintenance: readBoolean(state?.attributes.node_in_maintenance, false),
-            seen: state !== undefined,
-            ...(state?.attributes.connection_host === undefined
-              ? {}
-              : { connectionHost: state.attributes.connection_host }),
-          },
-        }
-      : {}),
     standby: readBoolean(effective.standby, false),
     maintenance: readBoolean(effective.maintenance, false),
     shutdownRequested: shutdownAt > 0,
@@ -144,12 +122,10 @@ function readNode(
       ...(effective['#digests-secure'] === undefined ? {} : { unfencingSecure: effective['#digests-secure'] }),
     },
     ...(Number.isNaN(unfencedAt) ? {} : { unfencedAt }),
-    ...(kind === 'remote' || effective['resource-discovery-enabled'] === undefined ? {} : {}),
-    ...(readBoolean(effective['resource-discovery-enabled'], true) ? {} : { discovery: false }),
   };
 }
 
-/** Returns all nodes: the configured ones first, then those that appear only in the status section. */
+/** Returns the configured cluster nodes. The status section may still list nodes that were removed. */
 export function readNodes(document: CibDocument, options: ClusterOptions): readonly NodeModel[] {
   const configured = childrenOf(childOf(childOf(document.root, 'configuration'), 'nodes'), 'node');
   const states = new Map<string, XmlElement>();
@@ -163,20 +139,10 @@ export function readNodes(document: CibDocument, options: ClusterOptions): reado
   for (const element of configured) {
     const { id, uname } = element.attributes;
     if (id === undefined || uname === undefined) throw errorAt(element, '<node> needs an id and a uname');
-    if (seen.has(uname)) continue;
+    if (seen.has(uname) || element.attributes.type === 'remote') continue;
     seen.add(uname);
     const state = states.get(id) ?? [...states.values()].find((candidate) => candidate.attributes.uname === uname);
     nodes.push(readNode(document, options, element, state));
-  }
-  for (const state of states.values()) {
-    const name = state.attributes.uname ?? state.attributes.id ?? '';
-    const id = state.attributes.id ?? name;
-    if (seen.has(name) || nodes.some((node) => node.id === id)) continue;
-    // The status section may still list cluster nodes that were removed from the configuration. Keep only remote and
-    // guest nodes.
-    if (!readBoolean(state.attributes.remote_node, false)) continue;
-    seen.add(name);
-    nodes.push(readNode(document, options, undefined, state));
   }
   return nodes;
 }

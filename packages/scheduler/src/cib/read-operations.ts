@@ -3,7 +3,6 @@
  */
 
 import { isOnFail } from '../history/on-fail.ts';
-import { impliedMonitorMs } from '../model/implied-agents.ts';
 import type { ConditionalOnFail, OperationModel, ResourceAgent, Role } from '../model/resource.ts';
 import { parseMoment } from '../rules/calendar.ts';
 import type { RuleContext } from '../rules/evaluate.ts';
@@ -87,18 +86,6 @@ function impliedOperations(
     const isGeneral = Object.entries(settings).every(([key, value]) => general[key] === value);
     return isGeneral ? [] : [{ name, intervalMs: 0, ...readSettings(settings) }];
   });
-}
-
-/** Returns the operations that the defaults define for an implicit resource. Empty if no default has a rule. */
-export function readOperationsOfImplied(context: ResourceContext, agent: ResourceAgent): readonly OperationModel[] {
-  const { document, operationDefaults } = context;
-  if (operationDefaults.every(({ condition }) => condition === null)) return [];
-  const operation = { name: 'monitor', intervalMs: impliedMonitorMs(agent) };
-  const settings: Record<string, string> = {};
-  mergeDefaults(settings, operationDefaults, { nowMs: document.nowMs, agent, operation });
-  for (const own of OWN_SETTINGS) delete settings[own];
-  const monitor = { ...operation, ...readSettings(settings) };
-  return [monitor, ...impliedOperations(context, agent, [monitor])];
 }
 
 /** Returns the `on-fail` defaults in order of precedence. Empty if none of them has a rule. */

@@ -91,7 +91,6 @@ export function readOptions(document: CibDocument, written: Readonly<Record<stri
     watchdogTimeoutMs: duration('fencing-watchdog-timeout', 0),
     haveWatchdog: flag('have-watchdog', false),
     priorityFencingDelayMs: duration('priority-fencing-delay', 0),
-    fenceRemoteWithoutQuorum: flag('fence-remote-without-quorum', false),
     nodePendingTimeoutMs: duration('node-pending-timeout', 0),
     startFailureIsFatal: flag('start-failure-is-fatal', true),
     notConfiguredIsFatal: DEFAULT_OPTIONS.notConfiguredIsFatal,

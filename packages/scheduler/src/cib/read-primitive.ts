@@ -6,7 +6,7 @@ import { attributeBlocks, mergeBlocks, splitByNode, splitByTime } from './attrib
 import { requiredAttribute, resolveReference } from './document.ts';
 import { completeMeta, type Meta, type ResourceContext, readConditionalMeta, readOwnMeta } from './read-meta.ts';
 import { readOperations } from './read-operations.ts';
-import { childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
+import { errorAt, type XmlElement } from './xml-tree.ts';
 
 const REMOVED_CLASSES = new Set(['nagios', 'upstart']);
 
@@ -24,17 +24,6 @@ function readAgent(element: XmlElement, template: XmlElement | undefined): Resou
   const type = element.attributes.type ?? requiredAttribute(source, 'type');
   const provider = element.attributes.provider ?? source.attributes.provider;
   return { class: agentClass, type, ...(provider === undefined ? {} : { provider }) };
-}
-
-/**
- * Drops the `remote-node` meta attribute unless the primitive sets it directly. A value that comes from a template or
- * an `id-ref` does not create a guest node.
- */
-function withOwnGuestOnly(element: XmlElement, meta: Meta): Meta {
-  const pairs = childrenOf(element, 'meta_attributes').flatMap((set) => childrenOf(set, 'nvpair'));
-  if (pairs.some((pair) => pair.attributes.name === 'remote-node')) return meta;
-  const { 'remote-node': _unseen, ...rest } = meta;
-  return rest;
 }
 
 export function readPrimitive(
@@ -68,10 +57,9 @@ export function readPrimitive(
     kind: 'primitive',
     id: requiredAttribute(element, 'id'),
     agent,
-    ...(element.attributes.type === undefined ? { agentInherited: true } : {}),
     parameters,
     ...(conditionalParameters.length > 0 ? { conditionalParameters } : {}),
-    meta: withOwnGuestOnly(element, completeMeta(context, readOwnMeta(context, sources, agent), inherited, agent)),
+    meta: completeMeta(context, readOwnMeta(context, sources, agent), inherited, agent),
     ...readConditionalMeta(context, sources, agent),
     operations: readOperations(context, element, template, agent),
     utilization: Object.fromEntries(

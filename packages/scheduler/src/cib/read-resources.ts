@@ -1,10 +1,7 @@
-/** Reads primitives, groups, clones and bundles from a CIB. */
-import type { AgentDefaults } from '../model/cluster-model.ts';
-import { IMPLIED_AGENTS } from '../model/implied-agents.ts';
+/** Reads primitives, groups and clones from a CIB. */
 import type { CloneModel, ConditionalMeta, GroupModel, MetaAttributes, ResourceModel } from '../model/resource.ts';
 import { attributeBlocks, splitByTime } from './attribute-blocks.ts';
 import { type CibDocument, requiredAttribute, resolveReference } from './document.ts';
-import { readBundle } from './read-bundle.ts';
 import {
   asConditionalMeta,
   completeMeta,
@@ -14,7 +11,6 @@ import {
   readConditionalMeta,
   readOwnMeta,
 } from './read-meta.ts';
-import { readOperationsOfImplied } from './read-operations.ts';
 import { readPrimitive } from './read-primitive.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
@@ -24,7 +20,6 @@ export interface ResourcesRead {
   readonly defaults: MetaAttributes;
   /** The default meta attributes that have time-based rules. */
   readonly conditionalDefaults: readonly ConditionalMeta[];
-  readonly agentDefaults: readonly AgentDefaults[];
 }
 
 export function readResources(document: CibDocument, writtenOptions: Readonly<Record<string, string>>): ResourcesRead {
@@ -44,17 +39,10 @@ export function readResources(document: CibDocument, writtenOptions: Readonly<Re
     if (resource) refuseDuplicates(resource, element, seen);
     return resource ? [resource] : [];
   });
-  const agentDefaults = IMPLIED_AGENTS.flatMap((agent) => {
-    const meta = completeMeta(context, {}, {}, agent);
-    const operations = readOperationsOfImplied(context, agent);
-    if (operations.length > 0) return [{ agent, meta, operations }];
-    return Object.keys(meta).length > 0 ? [{ agent, meta }] : [];
-  });
   return {
     resources,
     defaults: context.defaults,
     conditionalDefaults: timed.map(asConditionalMeta),
-    agentDefaults,
   };
 }
 
@@ -64,7 +52,6 @@ function refuseDuplicates(resource: ResourceModel, element: XmlElement, seen: Ma
   seen.set(resource.id, element);
   if (resource.kind === 'group') for (const member of resource.members) refuseDuplicates(member, element, seen);
   if (resource.kind === 'clone') refuseDuplicates(resource.child, element, seen);
-  if (resource.kind === 'bundle' && resource.primitive) refuseDuplicates(resource.primitive, element, seen);
 }
 
 function readResource(context: ResourceContext, element: XmlElement): ResourceModel | null {
@@ -76,8 +63,6 @@ function readResource(context: ResourceContext, element: XmlElement): ResourceMo
     case 'clone':
     case 'master':
       return readClone(context, element);
-    case 'bundle':
-      return readBundle(context, element);
     default:
       return null;
   }

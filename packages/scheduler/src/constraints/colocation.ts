@@ -42,7 +42,7 @@ export function colocate(pair: Pair): void {
 }
 
 /** Resource kinds ranked by how hard they are to move. A promotable clone ranks above a plain clone. */
-const RANK = { primitive: 0, group: 1, clone: 2, bundle: 4 } as const;
+const RANK = { primitive: 0, group: 1, clone: 2 } as const;
 const rankOfKind = (resource: Resource): number => RANK[resource.kind] + (resource.clone?.promotable ? 1 : 0);
 
 /**
@@ -68,14 +68,8 @@ export function insertSorted(list: Colocation[], colocation: Colocation, other: 
  * True if the dependent may influence the placement of the primary, or of `resource`, one of the primary's children.
  */
 export function hasInfluence(colocation: Colocation, resource: Resource = colocation.primary): boolean {
-  // Moving a bundle's remote connection is cheap but moving its container is not, so the connection's preferences never
-  // move a healthy container.
-  if (isBundleConnection(colocation.dependent) && !resource.failed && resource.runningOn.length === 1) return false;
   return colocation.influence || resource.runningOn.length === 0;
 }
-
-const isBundleConnection = (resource: Resource): boolean =>
-  resource.remoteConnection && resource.parent?.kind === 'bundle';
 
 export function addColocationConstraints(cluster: Cluster): void {
   for (const constraint of cluster.model.constraints.colocations) {

@@ -61,15 +61,14 @@ function applyDiscovery(resource: Resource, node: Node): void {
 
 /**
  * Applies `shutdown-lock`: a resource that was active on a node during a graceful shutdown stays locked to that node
- * for the configured time. Clone and bundle instances are never locked.
+ * for the configured time. Clone instances are never locked.
  */
 function applyShutdownLock(cluster: Cluster, resource: Resource): void {
   if (resource.kind === 'group') {
     for (const child of resource.children) applyShutdownLock(cluster, child);
     return;
   }
-  const isRemoteNode = resource.remoteConnection && !resource.container;
-  if (resource.fenceDevice || isRemoteNode || resource.kind !== 'primitive') return;
+  if (resource.fenceDevice || resource.kind !== 'primitive') return;
   if (resource.lockNode) {
     if (resource.runningOn.length > 0) {
       forgetShutdownLock(cluster, resource, resource.lockNode);
@@ -90,5 +89,5 @@ function lockIfShuttingDown(cluster: Cluster, resource: Resource): void {
   const node = resource.runningOn.length === 1 ? resource.runningOn[0] : undefined;
   if (!node?.shutdown || node.unclean || !resource.managed) return;
   resource.lockNode = node;
-  resource.lockSinceMs = node.model?.shutdownSinceMs ?? cluster.nowMs;
+  resource.lockSinceMs = node.model.shutdownSinceMs ?? cluster.nowMs;
 }

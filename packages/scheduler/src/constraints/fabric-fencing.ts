@@ -11,7 +11,7 @@ const needsUnfencing = (resource: Resource): boolean =>
 
 /** Bans the resources that require unfencing from a fabric-fenced node. */
 export function applyFabricFencing(cluster: Cluster, node: Node): void {
-  const reason = node.model?.fabricFencedReason;
+  const reason = node.model.fabricFencedReason;
   if (reason === undefined) return;
   for (const resource of cluster.resources) if (needsUnfencing(resource)) ban(resource, node, 'fabric-fenced', reason);
 }

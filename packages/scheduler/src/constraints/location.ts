@@ -1,4 +1,4 @@
-/** Converts location constraints into node scores, and passes them on to the children of groups, clones and bundles. */
+/** Converts location constraints into node scores, and passes them on to the children of groups and clones. */
 import { parametersOn } from '../actions/digests.ts';
 import type { LocationConstraint } from '../model/constraint.ts';
 import { INFINITY, parseScore } from '../model/score.ts';
@@ -56,9 +56,7 @@ function unfold(cluster: Cluster, constraint: LocationConstraint, resource: Reso
         meta: resource.meta,
       };
       if (!holds(rule.condition, context)) continue;
-      // A rule with `boolean-op="or"` never allows a resource on a bundle node.
-      if (node.ofBundle && rule.condition.kind === 'or') scores.set(node, -INFINITY);
-      else if (rule.scoreAttribute === undefined) scores.set(node, rule.score);
+      if (rule.scoreAttribute === undefined) scores.set(node, rule.score);
       else scores.set(node, parseScore(attributeOf(node, rule.scoreAttribute) ?? '') ?? -INFINITY);
     }
     return {
@@ -100,10 +98,7 @@ export function applyLocation(location: Location, resource: Resource = location.
     }
   }
   resource.children.forEach((child, index) => {
-    if (resource.kind === 'bundle') {
-      const inside = child.kind === 'clone';
-      if (inside ? location.role !== null : !child.remoteConnection) applyLocation(location, child, factor);
-    } else applyLocation(location, child, index > 0 && isTogether(resource) ? 0 : factor);
+    applyLocation(location, child, index > 0 && isTogether(resource) ? 0 : factor);
   });
 }
 

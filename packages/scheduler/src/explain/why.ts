@@ -8,7 +8,7 @@
 import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ResourceAssignment } from '../plan/schedule.ts';
-import { nodeNames, requireNode, unknownName } from '../simulate/model-names.ts';
+import { requireNode, unknownName } from '../simulate/model-names.ts';
 import { stripInstance } from '../state/names.ts';
 import { memberReasons, promotionReasons } from './candidates.ts';
 import { causesToReasons, remedyOf } from './diagnosis/cause.ts';
@@ -97,7 +97,7 @@ function* explained(
 function requireResource({ model, lookup }: Explainer, resource: string): readonly ResourceAssignment[] {
   const members = lookup.members(resource);
   if (members.length > 0) return members;
-  if (nodeNames(model).includes(resource)) {
+  if (lookup.node(resource)) {
     throw new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', t`${resource} is a node, not a resource`, {
       data: { what: 'resource', name: resource },
       remedy: t`To see the state of the node, run: nyxctl status`,

@@ -252,17 +252,14 @@ const REASONS: readonly (readonly [RegExp, (...names: string[]) => string])[] = 
   [/^peer process is no longer available$/, () => t`peer process is no longer available`],
   [/^peer is no longer part of the cluster$/, () => t`peer is no longer part of the cluster`],
   [/^node has not been seen/, () => t`node has not been seen since the cluster started`],
-  [/^(?:node|guest) is unclean$/, () => t`node is unclean`],
+  [/^node is unclean$/, () => t`node is unclean`],
   [/^(\S+) is thought to be active there$/, (id) => t`${id} is thought to be active there`],
   [/^(\S+) failed there$/, (id) => t`${id} failed there`],
-  [/connection is unrecoverable$|^its connection failed$/, () => t`the connection to the remote node has failed`],
   [/^stop is unrunnable$/, () => t`a resource on the node cannot be stopped`],
   [/^deadman ticket was lost$/, () => t`a required ticket was lost`],
   [/^fencing was requested$/, () => t`fencing was requested`],
   // Failures
   [/^it failed$/, () => t`it failed`],
-  [/^container failed$/, () => t`its container failed`],
-  [/^(\S+) failed$/, (id) => t`${id} has failed`],
   [/^failure on (\S+)$/, (node) => t`failure on ${node}`],
   [/^failed stop on (\S+)$/, (node) => t`failed stop on ${node}`],
   [
@@ -274,7 +271,6 @@ const REASONS: readonly (readonly [RegExp, (...names: string[]) => string])[] = 
     (task, id) => t`${task} of ${id} failed, so it must stay stopped`,
   ],
   [/^the failure expired$/, () => t`the failure expired`],
-  [/^reconnect interval is set$/, () => t`reconnect interval is set`],
   [
     /^its parameters have changed since the failure$|^action definition changed$/,
     () => t`its parameters have changed since the failure`,
@@ -282,10 +278,6 @@ const REASONS: readonly (readonly [RegExp, (...names: string[]) => string])[] = 
   // Placement
   [/^(?:it is )?no longer configured$/, () => t`it is no longer configured`],
   [/^unmanaged$/, () => t`unmanaged`],
-  [/^its node is shutting down$/, () => t`its node is shutting down`],
-  [/^no nested remote nodes$/, () => t`remote nodes cannot be nested`],
-  [/^the resource in bundle (\S+) /, (id) => t`the resource in bundle ${id} can run only in its containers`],
-  [/^it runs in (\S+)$/, (id) => t`it runs in ${id}`],
   // The IDs of constraints that the manager generates
   [/^move of (\S+)$/, (id) => t`move of ${id}`],
   [/^ban of (\S+)$/, (id) => t`ban of ${id}`],

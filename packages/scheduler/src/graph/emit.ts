@@ -11,7 +11,6 @@ import { failureHandling, HANDLING, settingsOf } from '../state/operations.ts';
 import { inFlightPredecessors } from './in-flight-predecessors.ts';
 import { breakLoops } from './loops.ts';
 import type { Pair } from './pair.ts';
-import { relayOf } from './relay.ts';
 import { isInGraph, isOrderingEffective, waitsForMigrated } from './select.ts';
 
 /** Returns all actions, resource by resource, followed by the cluster-level actions. */
@@ -38,9 +37,9 @@ function mergeRelations(action: Action): void {
   action.before = [...merged.values()].sort((left, right) => left.action.index - right.action.index);
 }
 
-/** Updates the flags of clone and bundle pseudo-actions, and creates their notify operations. */
+/** Updates the flags of clone pseudo-actions, and creates their notify operations. */
 function settle(cluster: Cluster, resource: Resource): void {
-  if (resource.kind === 'clone' || resource.kind === 'bundle') {
+  if (resource.kind === 'clone') {
     for (const action of resource.actions) flagsOf(action, null);
   }
   addNotifyOperations(cluster, resource);
@@ -182,7 +181,6 @@ function describe(cluster: Cluster, action: Action, id: string): GraphAction {
     resource: resource?.id ?? null,
     recordedAs: resource ? recordedName(cluster, resource, node) : null,
     node: node?.name ?? null,
-    via: relayOf(action),
     intervalMs: action.intervalMs,
     timeoutMs: timeoutOf(cluster, action),
     expectedExitCode: action.expectedExitCode,

@@ -2,7 +2,7 @@
 
 import { has } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
-import { type Action, isGuest, type Node, type Relation } from '../state/cluster.ts';
+import type { Action, Relation } from '../state/cluster.ts';
 
 /** True if the action belongs in the transition graph. */
 export function isInGraph(action: Action): boolean {
@@ -16,18 +16,8 @@ export function isInGraph(action: Action): boolean {
   // History is deleted even for an offline node, so that a shutdown lock can end without the node coming back.
   if (action.task === 'lrm_delete') return true;
   // Fencing a node clears its fail counts, so no separate action is needed for an unclean node.
-  if (has(action, ACTION.onDc)) return !node.unclean && !goesWithGuest(action, node);
-  if (isGuest(node) && !node.remoteRequiresReset) return true;
+  if (has(action, ACTION.onDc)) return !node.unclean;
   return node.online && !node.unclean;
-}
-
-/**
- * True if the guest node is being restarted, which clears its fail counts. The fail counts of removed resources still
- * need an explicit action.
- */
-function goesWithGuest({ resource }: Action, node: Node): boolean {
-  const runs = isGuest(node) && (node.remote?.container?.runningOn.length ?? 0) > 0;
-  return runs && node.remoteRequiresReset && resource?.removed === false;
 }
 
 const ENTAILS_NOTHING = ORDER.ordered | ORDER.firstImpliesThenGraphed | ORDER.thenImpliesFirstGraphed;
@@ -37,10 +27,6 @@ export function isOrderingEffective(then: Action, relation: Relation): boolean {
   const first = relation.action;
   const flags = relation.flags;
   if (flags === ORDER.none) return false;
-  if (!(flags & ORDER.guestAllowed) && then.resource && first.resource && first.node && isGuest(first.node)) {
-    // A resource on a guest node cannot be ordered before that guest's own container.
-    if (first.node.remote?.container === then.resource) return false;
-  }
   // An operation in flight is running, even if this plan could not begin it.
   const runnable = first.inFlight || has(first, ACTION.runnable);
   if (!runnable && (flags & ~ENTAILS_NOTHING) === 0) return false;

@@ -80,7 +80,5 @@ function idsOf(resource: ResourceModel): readonly string[] {
       return [resource.id, ...resource.members.flatMap(idsOf)];
     case 'clone':
       return [resource.id, ...idsOf(resource.child).slice(resource.child.id === resource.id ? 1 : 0)];
-    default:
-      return [resource.id, ...(resource.primitive ? [resource.primitive.id] : [])];
   }
 }

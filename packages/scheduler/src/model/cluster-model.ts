@@ -8,14 +8,7 @@ import type { ConstraintsModel, TicketModel } from './constraint.ts';
 import type { FailCount, InFlightAction, ResourceHistory } from './history.ts';
 import type { NodeModel } from './node.ts';
 import type { ClusterOptions } from './options.ts';
-import type {
-  ConditionalMeta,
-  ConditionalOnFail,
-  MetaAttributes,
-  OperationModel,
-  ResourceAgent,
-  ResourceModel,
-} from './resource.ts';
+import type { ConditionalMeta, ConditionalOnFail, MetaAttributes, OperationModel, ResourceModel } from './resource.ts';
 
 /** A fence device that is not managed as a cluster resource. */
 export interface FenceDeviceModel {
@@ -35,20 +28,6 @@ export interface FencingLevel {
   readonly target: string;
   readonly level: number;
   readonly devices: readonly string[];
-}
-
-/**
- * The default settings for resources that the scheduler creates implicitly, such as a bundle's containers, and that use
- * the given agent.
- */
-export interface AgentDefaults {
-  readonly agent: ResourceAgent;
-  readonly meta: MetaAttributes;
-  /**
-   * The default operations of implicit resources with this agent. Present only if the operation defaults depend on the
-   * agent or the operation.
-   */
-  readonly operations?: readonly OperationModel[];
 }
 
 /** A constraint's reference to a resource that does not exist, because it is misspelled or was removed. */
@@ -96,8 +75,6 @@ export interface ClusterModel {
   /** The default meta attributes, used if neither a resource nor its parents set them. */
   readonly resourceDefaults?: MetaAttributes;
   readonly conditionalDefaults?: readonly ConditionalMeta[];
-  /** Additional defaults per agent. Needed only for implicit resources, such as the parts of a bundle. */
-  readonly agentDefaults?: readonly AgentDefaults[];
   /** The default settings for operations. */
   readonly operationDefaults?: Omit<Partial<OperationModel>, 'name' | 'intervalMs' | 'id'>;
   /**

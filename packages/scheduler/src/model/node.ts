@@ -18,31 +18,16 @@
  */
 export type NodePresence = 'member' | 'joining' | 'failed' | 'lost' | 'left' | 'neverSeen';
 
-export type NodeKind = 'member' | 'remote' | 'ping';
+export type NodeKind = 'member' | 'ping';
 
 export interface NodeModel {
   /** The node's unique ID. In Nyx this is the node number as a string; in Pacemaker it is the node's `id`. */
   readonly id: string;
   /** The node's unique name, by which the rest of the model refers to it. */
   readonly name: string;
-  /**
-   * The kind of node. Defaults to `member`, a full cluster node. Remote and guest nodes are defined by resources and
-   * their meta attributes.
-   */
+  /** Defaults to `member`. A `ping` node of an old Pacemaker configuration never runs resources. */
   readonly kind?: NodeKind;
   readonly presence: NodePresence;
-  /**
-   * True if the node is not configured as a node but created by a resource. Until it has been seen, rules can read its
-   * kind and its own attributes, but not `#uname`, `#id`, `#is_dc` or `#site-name`.
-   */
-  readonly implied?: boolean;
-  /** The recorded state of a remote node, such as whether it was fenced. Unused for cluster nodes. */
-  readonly remoteState?: {
-    readonly fenced: boolean;
-    readonly maintenance: boolean;
-    readonly seen: boolean;
-    readonly connectionHost?: string;
-  };
   /**
    * True if the node is known to run nothing except the resources in its history and in `suspected`. No other resource
    * is probed there, so none waits for the node to join.
@@ -90,9 +75,4 @@ export interface NodeModel {
    * the reason. Resources that require unfencing are banned from the node.
    */
   readonly fabricFencedReason?: string;
-  /**
-   * False if the node has `resource-discovery-enabled=false`, which disables probes on a remote or guest node. Defaults
-   * to true.
-   */
-  readonly discovery?: boolean;
 }

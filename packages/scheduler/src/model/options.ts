@@ -22,7 +22,6 @@ export interface ClusterOptions {
   readonly watchdogTimeoutMs: number;
   readonly haveWatchdog: boolean;
   readonly priorityFencingDelayMs: number;
-  readonly fenceRemoteWithoutQuorum: boolean;
   /** How long a node may stay `joining` before it is fenced. 0 means no limit. */
   readonly nodePendingTimeoutMs: number;
   readonly startFailureIsFatal: boolean;
@@ -60,7 +59,6 @@ export const DEFAULT_OPTIONS: ClusterOptions = {
   watchdogTimeoutMs: 0,
   haveWatchdog: false,
   priorityFencingDelayMs: 0,
-  fenceRemoteWithoutQuorum: false,
   nodePendingTimeoutMs: 0,
   startFailureIsFatal: true,
   notConfiguredIsFatal: true,

@@ -1,10 +1,10 @@
 /**
- * The configured resources: a tree of primitives, groups, clones and bundles.
+ * The configured resources: a tree of primitives, groups and clones.
  *
  * Meta attributes keep their Pacemaker names, which operators know: `target-role`, `is-managed`, `migration-threshold`,
  * `failure-timeout`, `resource-stickiness`, `priority`, `multiple-active`, `requires`, `allow-migrate`, `critical`,
  * `maintenance`; for clones `clone-max`, `clone-node-max`, `clone-min`, `promoted-max`, `promoted-node-max`,
- * `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`; for guest nodes `remote-node`, `remote-addr`, ...
+ * `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`.
  * Durations in meta attributes are strings with a unit.
  */
 import type { OnFail } from '../history/on-fail.ts';
@@ -81,8 +81,6 @@ export interface PrimitiveModel {
   readonly kind: 'primitive';
   readonly id: string;
   readonly agent: ResourceAgent;
-  /** True if the agent comes only from a template. A remote connection defined that way does not create a node. */
-  readonly agentInherited?: boolean;
   readonly parameters: Parameters;
   /** Parameters that depend on the node or the time. They override `parameters`. */
   readonly conditionalParameters?: readonly ConditionalParameters[];
@@ -118,38 +116,4 @@ export interface CloneModel {
   readonly child: PrimitiveModel | GroupModel;
 }
 
-/** A bundle: a set of containers, each with an optional IP address and an optional primitive that runs inside it. */
-export interface BundleModel {
-  readonly kind: 'bundle';
-  readonly id: string;
-  readonly meta: MetaAttributes;
-  readonly conditionalMeta?: readonly ConditionalMeta[];
-  readonly container: {
-    /** The container technology: `docker` or `podman`. */
-    readonly technology: string;
-    readonly image: string;
-    readonly replicas: number;
-    readonly replicasPerHost: number;
-    readonly promotedMax: number;
-    readonly runCommand?: string;
-    readonly options?: string;
-    readonly network?: string;
-  };
-  readonly network: {
-    readonly ipRangeStart?: string;
-    readonly hostInterface?: string;
-    readonly hostNetmask?: string;
-    readonly controlPort?: string;
-    readonly addHost: boolean;
-    readonly ports: readonly { readonly port?: string; readonly internalPort?: string; readonly range?: string }[];
-  };
-  readonly storage: readonly {
-    readonly sourceDir?: string;
-    readonly sourceDirRoot?: string;
-    readonly targetDir: string;
-    readonly options?: string;
-  }[];
-  readonly primitive?: PrimitiveModel;
-}
-
-export type ResourceModel = PrimitiveModel | GroupModel | CloneModel | BundleModel;
+export type ResourceModel = PrimitiveModel | GroupModel | CloneModel;

@@ -3,7 +3,7 @@
 import { clearFlag, findAction, has } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
 import { INFINITY } from '../model/score.ts';
-import { type Action, outermost, type Resource, ROLE } from '../state/cluster.ts';
+import { type Action, type Resource, ROLE, topOf } from '../state/cluster.ts';
 
 import { type Propagation, revisitAfter } from './propagation.ts';
 
@@ -14,8 +14,8 @@ export function blockColocated(propagation: Propagation, action: Action): void {
   // An active unmanaged resource stays on its node. Its start action has no node and is only a placeholder for
   // orderings, so being unrunnable must not block colocated resources.
   if (resource.kind === 'primitive' && !resource.managed && resource.runningOn.length > 0 && !action.node) return;
-  // The dependents of a group, clone or bundle are blocked only if the action is unrunnable for all its children.
-  const primary = outermost(resource);
+  // The dependents of a group or clone are blocked only if the action is unrunnable for all its children.
+  const primary = topOf(resource);
   for (const child of primary.children) {
     const own = findAction(child.actions, null, task, null);
     if (!own || has(own, ACTION.runnable)) return;

@@ -1,11 +1,10 @@
 /**
- * Derives the flags of a group's, clone's or bundle's pseudo-action from the actions of its members, and selects the
+ * Derives the flags of a group's or clone's pseudo-action from the actions of its members, and selects the
  * pseudo-action that other resources are ordered against.
  */
 
 import { clearFlag, findAction, notifyKey, operationKey } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
-import { instancesOf } from '../assign/interleave.ts';
 import type { Action, Node, Resource } from '../state/cluster.ts';
 import { locationOf, locationsOf } from '../state/place.ts';
 
@@ -26,8 +25,6 @@ const BEGIN = new Map<string, string>(
   }),
 );
 
-const PROMOTION = new Set(['promote', 'promoted', 'demote', 'demoted', 'notify', 'notified']);
-
 /** Returns the member operation that a pseudo-action's task represents, such as `start` for `running`. */
 export const memberTask = (task: string): string => BEGIN.get(task) ?? task;
 
@@ -38,7 +35,7 @@ export function originalTask(action: Action): string {
 }
 
 /**
- * Returns the effective flags of an action. For a group, clone or bundle they are derived from its members' actions.
+ * Returns the effective flags of an action. For a group or clone they are derived from its members' actions.
  */
 export function flagsOf(action: Action, node: Node | null): number {
   const resource = action.resource;
@@ -46,20 +43,10 @@ export function flagsOf(action: Action, node: Node | null): number {
     case 'group':
       return groupFlags(action, resource, node);
     case 'clone':
-    case 'bundle':
-      return collectiveFlags(action, instancesFor(action, resource), node);
+      return cloneFlags(action, resource, node);
     default:
       return action.flags;
   }
-}
-
-/**
- * Returns the instances that execute the operation. In a bundle, the bundled instances are promoted and demoted, and
- * the containers do everything else.
- */
-function instancesFor(action: Action, collective: Resource): readonly Resource[] {
-  const inner = PROMOTION.has(action.task) ? collective.bundle?.inner : null;
-  return inner?.children ?? instancesOf(collective);
 }
 
 function groupFlags(action: Action, group: Resource, node: Node | null): number {
@@ -85,11 +72,11 @@ function groupFlags(action: Action, group: Resource, node: Node | null): number 
 /** True if the action marks the completion of an operation or is a post-notification. */
 const isDone = ({ task, notify }: Action): boolean => (notify ? notify.type === 'post' : BEGIN.has(task));
 
-function collectiveFlags(action: Action, instances: readonly Resource[], node: Node | null): number {
+function cloneFlags(action: Action, clone: Resource, node: Node | null): number {
   let flags: number = ACTION.optional | ACTION.runnable | ACTION.pseudo;
   let anyRunnable = false;
   const task = originalTask(action);
-  for (const instance of instances) {
+  for (const instance of clone.children) {
     const instanceNode = instance.kind === 'primitive' ? node : null;
     // For a cloned group, use its completion pseudo-action: a group is started only when all its members are.
     const own = instance.kind === 'group' && isDone(action) ? (DONE.get(task) ?? task) : task;
@@ -116,7 +103,7 @@ function collectiveFlags(action: Action, instances: readonly Resource[], node: N
 export function flagsForOrdering(action: Action, node: Node | null): number {
   if (!action.resource) return action.flags;
   const flags = flagsOf(action, null);
-  if (!node || (action.resource.kind !== 'clone' && action.resource.kind !== 'bundle')) return flags;
+  if (!node || action.resource.kind !== 'clone') return flags;
   const onNode = flagsOf(action, node);
   return flags & ACTION.runnable ? onNode | ACTION.runnable : onNode;
 }
@@ -127,12 +114,12 @@ export function flagsForOrdering(action: Action, node: Node | null): number {
  * promoted again.
  */
 export function restartsAllInstances(done: Action, node: Node): boolean {
-  const collective = done.resource;
-  if ((collective?.kind !== 'clone' && collective?.kind !== 'bundle') || !isDone(done)) return false;
+  const clone = done.resource;
+  if (clone?.kind !== 'clone' || !isDone(done)) return false;
   const task = originalTask(done);
   if (task !== 'start' && task !== 'promote') return false;
   let isAnyActive = false;
-  for (const instance of instancesFor(done, collective)) {
+  for (const instance of clone.children) {
     const begin = findAction(instance.actions, null, task, null);
     const place = locationOf(instance, false);
     if (!begin || !place) continue;

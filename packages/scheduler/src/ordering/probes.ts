@@ -64,7 +64,7 @@ function concernedAfter(cluster: Cluster, probe: Action, after: Action): Action[
     if (flags & ORDER.firstImpliesThen) return true;
     const next = action.resource;
     if (!resource || resource.kind === 'primitive' || probe.resource?.parent === resource || !next) return false;
-    if (next.kind === 'clone' || next.kind === 'bundle' || next.parent !== resource) return false;
+    if (next.parent !== resource) return false;
     return !interleave || partner === next;
   };
   return after.after.filter(isConcerned).map((relation) => relation.action);

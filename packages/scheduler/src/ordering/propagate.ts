@@ -5,7 +5,7 @@
 import { NyxError, t } from '@nyx/foundation';
 import { clearFlag, has, orderActions, setFlag } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
-import { type Action, type Cluster, outermost, type Relation, type Resource } from '../state/cluster.ts';
+import { type Action, type Cluster, type Relation, type Resource, topOf } from '../state/cluster.ts';
 import { locationOf } from '../state/place.ts';
 import { blockColocated } from './block-colocated.ts';
 import { actionForOrdering, flagsForOrdering, originalTask, restartsAllInstances } from './collective.ts';
@@ -137,7 +137,7 @@ function update(propagation: Propagation, then: Action): void {
  */
 function revisionOf({ action: first }: Relation, then: Action): number | null {
   if (!first.resource || !then.resource) return null;
-  return outermost(first.resource).revision + outermost(then.resource).revision;
+  return topOf(first.resource).revision + topOf(then.resource).revision;
 }
 
 const nodeOf = (action: Action): Action['node'] =>
@@ -212,11 +212,6 @@ function entail(
     onThen(firstFlags & ACTION.optional, ACTION.optional, ORDER.promotedThenImpliesFirst);
   }
   if (flags & ORDER.minRunnable) countRunnable(then, firstFlags, changes, onThen);
-  if (flags & ORDER.nestedRemoteProbe && then.resource) {
-    if (!(firstFlags & ACTION.runnable) && first.resource && first.resource.runningOn.length > 0) {
-      relation.flags = ORDER.none;
-    } else onThen(firstFlags, ACTION.runnable, ORDER.unrunnableFirstBlocks);
-  }
   if (flags & ORDER.unrunnableFirstBlocks) {
     if (then.resource) onThen(firstFlags, ACTION.runnable, ORDER.unrunnableFirstBlocks);
     else if (!(firstFlags & ACTION.runnable) && has(then, ACTION.runnable)) {

@@ -5,7 +5,7 @@
 
 import { clearFlag, findAction, has, orderActions } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
-import { findCompatibleInstance, instancesOf } from '../assign/interleave.ts';
+import { findCompatibleInstance } from '../assign/interleave.ts';
 import { type Action, type Node, type Resource, ROLE } from '../state/cluster.ts';
 import { currentRoleOf, placeResource } from '../state/place.ts';
 import { flagsOf, originalTask } from './collective.ts';
@@ -47,15 +47,14 @@ export function updateOrdered(
       }
       break;
     case 'clone':
-    case 'bundle':
-      updateCollective(propagation, step, changes);
+      updateClone(propagation, step, changes);
       break;
     default:
       updateOne(propagation, step, changes);
   }
 }
 
-function updateCollective(propagation: Propagation, step: OrderStep, changes: Changes): void {
+function updateClone(propagation: Propagation, step: OrderStep, changes: Changes): void {
   const collective = step.then.resource;
   if (!collective) return;
   if (isInterleaved(step.first, step.then)) {
@@ -63,8 +62,8 @@ function updateCollective(propagation: Propagation, step: OrderStep, changes: Ch
     return;
   }
   updateOne(propagation, step, changes);
-  if (collective.kind !== 'clone' && collective.kind !== 'bundle') return;
-  for (const instance of instancesOf(collective)) updateInstance(propagation, step, changes, instance);
+  if (collective.kind !== 'clone') return;
+  for (const instance of collective.children) updateInstance(propagation, step, changes, instance);
 }
 
 function updateInstance(propagation: Propagation, step: OrderStep, changes: Changes, instance: Resource): void {
@@ -79,11 +78,9 @@ function updateInstance(propagation: Propagation, step: OrderStep, changes: Chan
   }
 }
 
-const isCollective = (resource: Resource | null): resource is Resource =>
-  resource?.kind === 'clone' || resource?.kind === 'bundle';
-
 function isInterleaved(first: Action, then: Action): boolean {
-  if (!isCollective(first.resource) || !isCollective(then.resource) || first.resource === then.resource) return false;
+  if (first.resource?.kind !== 'clone' || then.resource?.kind !== 'clone' || first.resource === then.resource)
+    return false;
   const down = then.key.endsWith('_stop_0') || then.key.endsWith('_demote_0');
   const deciding = down ? first.resource : then.resource;
   const word = deciding.meta.interleave?.toLowerCase();
@@ -92,25 +89,19 @@ function isInterleaved(first: Action, then: Action): boolean {
 
 function updateInterleaved(propagation: Propagation, step: OrderStep, changes: Changes, collective: Resource): void {
   const { first, then, node, type } = step;
-  const firstCollective = first.resource as Resource;
+  const firstClone = first.resource as Resource;
   const current = first.key.endsWith('_stopped_0') || first.key.endsWith('_demoted_0');
   const firstTask = originalTask(first);
-  for (const thenInstance of instancesOf(collective)) {
-    const firstInstance = findCompatibleInstance(
-      propagation.cluster,
-      thenInstance,
-      firstCollective,
-      ROLE.unknown,
-      current,
-    );
+  for (const thenInstance of collective.children) {
+    const firstInstance = findCompatibleInstance(propagation.cluster, thenInstance, firstClone, ROLE.unknown, current);
     if (!firstInstance) {
       const mandatory = (type & (ORDER.unrunnableFirstBlocks | ORDER.firstImpliesThen)) !== 0;
       if (!current && mandatory && placeResource(propagation.cluster, thenInstance, null, true, true))
         changes.then = true;
       continue;
     }
-    const firstAction = instanceAction(first, firstInstance, firstTask, node, true);
-    const thenAction = firstAction ? instanceAction(then, thenInstance, then.task, node, false) : null;
+    const firstAction = findAction(firstInstance.actions, null, firstTask, node);
+    const thenAction = findAction(thenInstance.actions, null, then.task, node);
     if (!firstAction || !thenAction) continue;
     if (orderActions(firstAction, thenAction, type)) {
       changes.first = true;
@@ -119,28 +110,6 @@ function updateInterleaved(propagation: Propagation, step: OrderStep, changes: C
     const flags = flagsOf(firstAction, node);
     updateOrdered(propagation, { ...step, first: firstAction, then: thenAction, flags }, changes);
   }
-}
-
-const PROMOTION = new Set(['promote', 'promoted', 'demote', 'demoted']);
-
-/**
- * Returns the action of a clone instance or bundle replica. For a replica, that is the action of either the container
- * or the bundled primitive, depending on the operation.
- */
-function instanceAction(
-  action: Action,
-  instance: Resource,
-  task: string,
-  node: Node | null,
-  isFirst: boolean,
-): Action | null {
-  const inside = isFirst ? action.task !== 'stop' && action.task !== 'stopped' : PROMOTION.has(action.task);
-  const replica =
-    instance.parent?.kind === 'bundle'
-      ? instance.parent.bundle?.replicas.find((each) => each.container === instance)
-      : undefined;
-  const contained = inside ? (replica?.child ?? null) : null;
-  return findAction((contained ?? instance).actions, null, task, contained ? null : node);
 }
 
 /** Applies the ordering to the two actions themselves, without descending into members. */

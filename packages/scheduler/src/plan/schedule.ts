@@ -55,7 +55,7 @@ export interface Promotion {
 /** The current and assigned node and role of one primitive or clone instance (`id:N`). */
 export interface ResourceAssignment {
   readonly resource: string;
-  /** The ID of the outermost group, clone or bundle that contains the resource, or its own ID if there is none. */
+  /** The ID of the outermost group or clone that contains the resource, or its own ID if there is none. */
   readonly top: string;
   readonly managed: boolean;
   readonly blocked: boolean;
@@ -107,7 +107,7 @@ export interface GraphAction {
    * `fence` it is `reboot`, `off` or `on`.
    */
   readonly operation: string;
-  /** The primitive or instance (`id:N`). A pseudo-action may belong to a group, clone or bundle instead. */
+  /** The primitive or instance (`id:N`). A pseudo-action may belong to a group or clone instead. */
   readonly resource: string | null;
   /**
    * The name under which the node's history records the resource. An anonymous clone instance has no instance number
@@ -116,8 +116,6 @@ export interface GraphAction {
   readonly recordedAs: string | null;
   /** The node that executes the action, or the target node for `fence`. `null` for most pseudo-actions. */
   readonly node: string | null;
-  /** The cluster node that relays the action to a remote or guest node. */
-  readonly via: string | null;
   /** The interval of a recurring monitor or of the monitor to `cancel`; otherwise 0. */
   readonly intervalMs: number;
   readonly timeoutMs: number;

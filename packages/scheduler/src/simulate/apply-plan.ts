@@ -16,8 +16,7 @@ export interface ApplyOptions {
   /** The nodes whose fencing fails. */
   readonly fencingFails?: readonly string[];
   /**
-   * Whether to also apply the effects that have no action of their own: nodes that were shut down leave, guest nodes go
-   * down with their containers, and pending operations succeed. Defaults to true. Use `false` to get the state just as
+   * Whether to also apply the effects that have no action of their own: nodes that were shut down leave, and pending operations succeed. Defaults to true. Use `false` to get the state just as
    * the last action finishes.
    */
   readonly aftermath?: boolean;

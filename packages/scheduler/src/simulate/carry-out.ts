@@ -27,7 +27,6 @@ interface Assumptions {
 export function carryOut(model: ClusterModel, action: GraphAction, assumptions: Assumptions): Carried {
   switch (action.kind) {
     case 'pseudo':
-      return { model: assumptions.aftermath === false ? model : forgetGuest(model, action), failed: false };
     case 'notify':
       return { model, failed: false };
     case 'fence':
@@ -56,45 +55,17 @@ function fence(model: ClusterModel, { node: target, operation }: GraphAction, fa
   if (target === null || failing.includes(target)) return { model, failed: true };
   if (operation === 'on') {
     const unfencedAt = Math.floor(model.nowMs / 1000);
-    return { model: remember(model, target, (node) => ({ ...node, unfencedAt })), failed: false };
+    return { model: withNode(model, target, (node) => ({ ...node, unfencedAt })), failed: false };
   }
   return { model: leave(model, target), failed: false };
-}
-
-/**
- * Clears the state of a guest node after its fencing pseudo-action. Stopping its container has stopped all its
- * resources.
- */
-const forgetGuest = (model: ClusterModel, { operation, node }: GraphAction): ClusterModel =>
-  node !== null && FENCING_MARKERS.has(operation) ? withoutNodeState(model, node) : model;
-
-const FENCING_MARKERS = new Set(['stonith', 'reboot', 'off']);
-
-/**
- * Applies a change to a node in the simulated model. If a remote node is defined only by its connection resource, first
- * adds a node entry for it.
- */
-function remember(model: ClusterModel, name: string, change: (node: NodeModel) => NodeModel): ClusterModel {
-  if (model.nodes.some((node) => node.name === name)) return withNode(model, name, change);
-  const made: NodeModel = {
-    id: name,
-    name,
-    kind: 'remote',
-    presence: 'left',
-    remoteState: { fenced: false, maintenance: false, seen: true },
-    attributes: {},
-    transientAttributes: {},
-  };
-  return { ...model, nodes: [...model.nodes, change(made)] };
 }
 
 /** Marks the node as cleanly down, after a shutdown or successful fencing, and clears its state. */
 function leave(model: ClusterModel, name: string | null): ClusterModel {
   if (name === null) return model;
-  return remember(withoutNodeState(model, name), name, (node) => {
+  return withNode(withoutNodeState(model, name), name, (node) => {
     const { fenceRequested: _request, joiningSinceMs: _joining, shutdownSinceMs: _shutdown, ...rest } = node;
-    const remote = node.remoteState ? { remoteState: { ...node.remoteState, fenced: true } } : {};
-    return { ...rest, ...remote, presence: 'left', shutdownRequested: false };
+    return { ...rest, presence: 'left', shutdownRequested: false };
   });
 }
 

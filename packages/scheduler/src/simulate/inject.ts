@@ -2,15 +2,16 @@
  * Injects simulated events, such as a node failure, into a cluster model. The functions are pure and do not run the
  * scheduler.
  */
+
 import { assertNever } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { TicketModel } from '../model/constraint.ts';
 import type { NodeModel } from '../model/node.ts';
-import type { CloneModel, GroupModel, PrimitiveModel, ResourceModel } from '../model/resource.ts';
+import { changeResource } from '../model/resource-tree.ts';
 import { withoutNodeState } from './forget-node.ts';
 import { historyName } from './history-name.ts';
 import type { InjectedNodeState, Injection, OperationOutcome } from './injection.ts';
-import { findPrimitive, requireClusterNode, requireNode, requirePrimitive, requireTicket } from './model-names.ts';
+import { findPrimitive, requireNode, requirePrimitive, requireTicket } from './model-names.ts';
 import { cleanUp, endOperation } from './simulated-results.ts';
 
 /**
@@ -23,7 +24,7 @@ export const inject = (model: ClusterModel, injections: readonly Injection[]): C
 function injectOne(model: ClusterModel, injection: Injection): ClusterModel {
   switch (injection.kind) {
     case 'node':
-      requireClusterNode(model, injection.node);
+      requireNode(model, injection.node);
       return injectNode(model, injection.node, injection.state);
     case 'quorum':
       return { ...model, quorate: injection.quorate };
@@ -31,7 +32,7 @@ function injectOne(model: ClusterModel, injection: Injection): ClusterModel {
       requireTicket(model, injection.ticket);
       return injectTicket(model, injection.ticket, injection.state);
     case 'attribute':
-      requireClusterNode(model, injection.node);
+      requireNode(model, injection.node);
       return withNode(model, injection.node, (node) => withAttribute(node, injection));
     case 'utilization':
       return injectUtilization(model, injection.of, injection.name, injection.value);
@@ -117,36 +118,10 @@ function injectUtilization(model: ClusterModel, of: string, name: string, value:
     return withNode(model, of, (node) => ({ ...node, utilization: { ...node.utilization, [name]: value } }));
   }
   requirePrimitive(model, of);
-  return { ...model, resources: model.resources.map((resource) => withNeed(resource, of, name, value)) };
+  return changeResource(model, of, (each) =>
+    each.kind === 'primitive' ? { ...each, utilization: { ...each.utilization, [name]: value } } : each,
+  );
 }
-
-function withNeed(resource: ResourceModel, of: string, name: string, value: number): ResourceModel {
-  switch (resource.kind) {
-    case 'primitive':
-      return primitiveWithNeed(resource, of, name, value);
-    case 'group':
-      return groupWithNeed(resource, of, name, value);
-    case 'clone': {
-      const child: CloneModel['child'] =
-        resource.child.kind === 'group'
-          ? groupWithNeed(resource.child, of, name, value)
-          : primitiveWithNeed(resource.child, of, name, value);
-      return { ...resource, child };
-    }
-    default:
-      return resource.primitive
-        ? { ...resource, primitive: primitiveWithNeed(resource.primitive, of, name, value) }
-        : resource;
-  }
-}
-
-const primitiveWithNeed = (primitive: PrimitiveModel, of: string, name: string, value: number): PrimitiveModel =>
-  primitive.id === of ? { ...primitive, utilization: { ...primitive.utilization, [name]: value } } : primitive;
-
-const groupWithNeed = (group: GroupModel, of: string, name: string, value: number): GroupModel => ({
-  ...group,
-  members: group.members.map((member) => primitiveWithNeed(member, of, name, value)),
-});
 
 function injectOutcome(model: ClusterModel, outcome: OperationOutcome): ClusterModel {
   const resource = historyName(model, outcome.resource, outcome.node);

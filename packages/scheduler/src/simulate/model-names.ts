@@ -1,7 +1,9 @@
 /** Looks up nodes, resources and tickets by name in a cluster model, and rejects unknown names. */
+
 import { NyxError, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { CloneModel, PrimitiveModel, ResourceModel } from '../model/resource.ts';
+import type { CloneModel, PrimitiveModel } from '../model/resource.ts';
+import { primitivesIn } from '../model/resource-tree.ts';
 import { stripInstance } from '../state/names.ts';
 
 /** A configured primitive, and the clone that contains it, if any. */
@@ -10,22 +12,11 @@ export interface ConfiguredPrimitive {
   readonly clone: CloneModel | null;
 }
 
-/** Returns all configured primitives in order. Includes bundled primitives, but not the implicit containers. */
+/** Returns all configured primitives in order. */
 export function configuredPrimitives(model: ClusterModel): readonly ConfiguredPrimitive[] {
-  return model.resources.flatMap((resource) => primitivesBelow(resource, null));
-}
-
-function primitivesBelow(resource: ResourceModel, clone: CloneModel | null): readonly ConfiguredPrimitive[] {
-  switch (resource.kind) {
-    case 'primitive':
-      return [{ primitive: resource, clone }];
-    case 'group':
-      return resource.members.map((primitive) => ({ primitive, clone }));
-    case 'clone':
-      return primitivesBelow(resource.child, resource);
-    default:
-      return resource.primitive ? [{ primitive: resource.primitive, clone }] : [];
-  }
+  return model.resources.flatMap((resource) =>
+    primitivesIn(resource).map((primitive) => ({ primitive, clone: resource.kind === 'clone' ? resource : null })),
+  );
 }
 
 /** Returns the primitive with the given ID, which may have an instance number, or `null`. */
@@ -33,17 +24,6 @@ export function findPrimitive(model: ClusterModel, id: string): ConfiguredPrimit
   const all = configuredPrimitives(model);
   const base = stripInstance(id);
   return all.find(({ primitive }) => primitive.id === id) ?? all.find(({ primitive }) => primitive.id === base) ?? null;
-}
-
-/** Returns the names of all nodes, including guest and bundle nodes. */
-export function nodeNames(model: ClusterModel): readonly string[] {
-  const made = configuredPrimitives(model).flatMap(({ primitive }) => primitive.meta['remote-node'] ?? []);
-  const inBundles = model.resources.flatMap((resource) =>
-    resource.kind === 'bundle' && resource.primitive
-      ? Array.from({ length: resource.container.replicas }, (_, index) => `${resource.id}-${index}`)
-      : [],
-  );
-  return [...new Set([...model.nodes.map((node) => node.name), ...made, ...inBundles])];
 }
 
 /** Creates the error for an unknown name. It suggests the closest known name or lists the known names. */
@@ -58,15 +38,6 @@ export function unknownName(what: string, name: string, known: readonly string[]
 
 /** Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the model has no such node. */
 export function requireNode(model: ClusterModel, name: string): void {
-  const known = nodeNames(model);
-  if (!known.includes(name)) throw unknownName('node', name, known);
-}
-
-/**
- * Like {@link requireNode}, but accepts only nodes that have their own entry in the model. A guest node has no state to
- * change.
- */
-export function requireClusterNode(model: ClusterModel, name: string): void {
   const known = model.nodes.map((node) => node.name);
   if (!known.includes(name)) throw unknownName('node', name, known);
 }

@@ -1,13 +1,9 @@
 /** Checks whether a node can currently run resources. */
-import { isGuest, type Node, type NodeScores } from './cluster.ts';
+import type { Node, NodeScores } from './cluster.ts';
 
 /** True if the node is online and is not shutting down, unclean, in standby or in maintenance mode. */
 export const isAvailable = (node: Node): boolean =>
   node.online && !node.shutdown && !node.unclean && !node.standby && !node.maintenance;
-
-/** Like `isAvailable`, but a guest node also needs its container to be assigned to a host. */
-export const isAvailableWithGuest = (node: Node): boolean =>
-  isAvailable(node) && !(isGuest(node) && !node.remote?.container?.assignedTo);
 
 /** True if at least one available node has a non-negative score. */
 export function anyAvailable(scores: NodeScores): boolean {

@@ -1,43 +1,25 @@
 /** Builds the scheduler's working state from the model: first nodes, then resources, then history. */
+
 import { withPendingRecords } from '../actions/in-flight.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PrimitiveModel, ResourceModel } from '../model/resource.ts';
-import { buildBundle } from './build-bundle.ts';
+import { configuredTree, primitivesIn } from '../model/resource-tree.ts';
 import { buildNodes, judgeNodes } from './build-nodes.ts';
-import { addRemoteNodes, linkConnections } from './build-remote.ts';
-import { buildClone, buildGroup, buildPrimitive, giveInitialNodes, withOperationDefaults } from './build-resources.ts';
-import type { Cluster, PlacementRules, Resource } from './cluster.ts';
+import { buildClone, buildGroup, buildPrimitive, giveInitialNodes } from './build-resources.ts';
+import { type Cluster, type PlacementRules, primitivesOf, type Resource } from './cluster.ts';
 import { indexFailCounts } from './failures.ts';
 import { applyHistory } from './history-apply.ts';
 import { indexHistory } from './history-index.ts';
 import { PLACEMENT_RULES } from './placement-rules.ts';
 import { nextSettingsChange, withPresentSettings } from './present-settings.ts';
 
-function primitivesIn(resource: ResourceModel): readonly PrimitiveModel[] {
-  switch (resource.kind) {
-    case 'primitive':
-      return [resource];
-    case 'group':
-      return resource.members;
-    case 'clone':
-      return primitivesIn(resource.child);
-    default:
-      return resource.primitive ? [resource.primitive] : [];
-  }
-}
-
 /** True if any fence device provides unfencing or any resource requires it. */
 function usesUnfencing(model: ClusterModel, fenceDevices: readonly PrimitiveModel[]): boolean {
-  const requires = (resource: ResourceModel): boolean =>
-    resource.meta.requires === 'unfencing' ||
-    (resource.kind === 'group' && resource.members.some(requires)) ||
-    (resource.kind === 'clone' && requires(resource.child)) ||
-    (resource.kind === 'bundle' && resource.primitive !== undefined && requires(resource.primitive));
   return (
     fenceDevices.some((device) => /\bunfencing\b/.test(device.meta.provides ?? '')) ||
     model.fenceDevices.some(({ provides }) => provides === 'unfencing') ||
     model.resourceDefaults?.requires === 'unfencing' ||
-    model.resources.some(requires)
+    model.resources.flatMap(configuredTree).some(({ meta }) => meta.requires === 'unfencing')
   );
 }
 
@@ -48,9 +30,7 @@ function buildResource(cluster: Cluster, model: ResourceModel): Resource {
     case 'group':
       return buildGroup(cluster, model, null, {}, '');
     case 'clone':
-      return buildClone(cluster, model, null, {});
-    default:
-      return buildBundle(cluster, model);
+      return buildClone(cluster, model);
   }
 }
 
@@ -83,27 +63,31 @@ export function buildCluster(written: ClusterModel, placementRules: PlacementRul
     orderings: [],
     actions: [],
     singletons: new Map(),
-    containersToStop: [],
     lastFailures: [],
     digests: new Map(),
     recheckAtMs: nextSettingsChange(written),
     resourceCount: 0,
     scoreSteps: 0,
     actionCount: 0,
-    haveRemoteNodes: false,
-    dcNode: null,
   };
   buildNodes(cluster);
-  const connections = addRemoteNodes(cluster);
   for (const resource of model.resources) cluster.resources.push(buildResource(cluster, resource));
-  for (const connection of connections) {
-    cluster.resources.push(buildPrimitive(cluster, withOperationDefaults(cluster, connection), null, {}, ''));
-  }
   for (const resource of cluster.resources) {
     giveInitialNodes(cluster, resource);
-    linkConnections(cluster, resource);
+    linkContainers(cluster, resource);
   }
   judgeNodes(cluster);
   applyHistory(cluster);
   return cluster;
+}
+
+/** Links each primitive that has the meta attribute `container` with the resource that it names. */
+function linkContainers(cluster: Cluster, resource: Resource): void {
+  for (const primitive of primitivesOf(resource)) {
+    const { container: id } = primitive.meta;
+    const container = id === undefined ? undefined : cluster.byId.get(id);
+    if (!container || container === primitive) continue;
+    primitive.container = container;
+    container.contained.push(primitive);
+  }
 }

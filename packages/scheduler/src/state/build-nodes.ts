@@ -1,17 +1,17 @@
 /** Builds the working state of each node from the model, and determines whether it is online, unclean or pending. */
+import type { ClusterModel } from '../model/cluster-model.ts';
 import type { NodeModel } from '../model/node.ts';
 import type { Cluster, Node } from './cluster.ts';
 import { fenceNode } from './fencing-need.ts';
 import { compareNames } from './names.ts';
 
-export function addNode(cluster: Cluster, model: NodeModel, kind: Node['kind']): Node {
-  const attributes = attributesOf(cluster, model, kind);
+function addNode(cluster: Cluster, model: NodeModel): void {
   const node: Node = {
     id: model.id,
     name: model.name,
-    kind,
+    kind: model.kind ?? 'member',
     model,
-    attributes,
+    attributes: attributesOf(cluster.model, model),
     utilization: new Map(Object.entries(model.utilization ?? {})),
     online: false,
     unclean: false,
@@ -22,15 +22,7 @@ export function addNode(cluster: Cluster, model: NodeModel, kind: Node['kind']):
     standbyOnFail: false,
     maintenance: model.maintenance ?? false,
     shutdown: model.shutdownRequested ?? false,
-    discovery: model.discovery ?? true,
     isDc: cluster.model.dc === model.name,
-    historyRead: false,
-    remote: null,
-    remoteRequiresReset: false,
-    remoteWasFenced: model.remoteState?.fenced ?? false,
-    remoteMaintenance: model.remoteState?.maintenance ?? false,
-    configured: model.implied !== true,
-    ofBundle: false,
     running: [],
     assignedCount: 0,
     baseScore: model.score ?? 0,
@@ -40,52 +32,30 @@ export function addNode(cluster: Cluster, model: NodeModel, kind: Node['kind']):
   const place = cluster.nodes.findIndex((other) => compareNames(other.name, node.name) > 0);
   if (place < 0) cluster.nodes.push(node);
   else cluster.nodes.splice(place, 0, node);
-  return node;
 }
-
-const KIND_WORDS = { member: 'cluster', ping: 'cluster', remote: 'remote', guest: 'container' } as const;
 
 /** Returns the node attributes that rules can read: the node's own and the built-in ones. */
-export function attributesOf(
-  cluster: Pick<Cluster, 'model'>,
-  model: NodeModel,
-  kind: Node['kind'],
-): Map<string, string> {
+export function attributesOf({ dc, clusterName }: ClusterModel, model: NodeModel): Map<string, string> {
   const attributes = new Map<string, string>(Object.entries({ ...model.attributes, ...model.transientAttributes }));
-  attributes.set('#kind', KIND_WORDS[kind]);
-  if (!model.implied) addBuiltIn(cluster, model, attributes);
-  return attributes;
-}
-
-/** Adds the built-in node attributes, such as `#uname`. */
-export function addBuiltIn(cluster: Pick<Cluster, 'model'>, model: NodeModel, attributes: Map<string, string>): void {
+  attributes.set('#kind', 'cluster');
   attributes.set('#uname', model.name);
   attributes.set('#id', model.id);
-  attributes.set('#is_dc', String(cluster.model.dc === model.name));
-  const { clusterName } = cluster.model;
+  attributes.set('#is_dc', String(dc === model.name));
   if (clusterName !== undefined) attributes.set('#cluster-name', clusterName);
   const site = attributes.get('site-name') ?? clusterName;
   if (site !== undefined) attributes.set('#site-name', site);
+  return attributes;
 }
 
-/** Adds the configured nodes. A remote node that appears only in the status is added later if a resource defines it. */
+/** Adds the configured nodes, sorted by name. */
 export function buildNodes(cluster: Cluster): void {
-  for (const model of cluster.model.nodes) {
-    if (model.implied && model.kind === 'remote') continue;
-    const node = addNode(cluster, model, model.kind === 'remote' ? 'remote' : (model.kind ?? 'member'));
-    if (node.isDc) cluster.dcNode = node;
-  }
+  for (const model of cluster.model.nodes) addNode(cluster, model);
 }
 
-/**
- * Applies the membership state of each cluster node. The state of remote and guest nodes is derived later from their
- * connections.
- */
+/** Applies the membership state of each node. */
 export function judgeNodes(cluster: Cluster): void {
   const { options } = cluster.model;
   for (const node of cluster.nodes) {
-    if (node.kind === 'remote' && node.remote && !node.model?.remoteState?.seen) neverSeen(cluster, node);
-    if (node.kind === 'remote' || node.kind === 'guest') continue;
     judgePresence(cluster, node);
     if (node.kind === 'ping') node.online = false;
   }
@@ -98,7 +68,7 @@ export function judgeNodes(cluster: Cluster): void {
 
 function judgePresence(cluster: Cluster, node: Node): void {
   const { options } = cluster.model;
-  const model = node.model as NodeModel;
+  const { model } = node;
   switch (model.presence) {
     case 'member':
       node.online = true;
@@ -129,11 +99,8 @@ function judgePresence(cluster: Cluster, node: Node): void {
   }
 }
 
-/**
- * Marks a node that has no status as unseen, and as unclean if startup fencing is enabled. A remote node becomes clean
- * again once its connection is assigned.
- */
-export function neverSeen(cluster: Cluster, node: Node): void {
+/** Marks a node that has no status as unseen, and as unclean if startup fencing is enabled. */
+function neverSeen(cluster: Cluster, node: Node): void {
   node.unseen = true;
   const { fencingEnabled, startupFencing } = cluster.model.options;
   if (!fencingEnabled || !startupFencing) return;

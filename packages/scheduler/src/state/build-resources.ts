@@ -1,23 +1,22 @@
 /**
  * Builds the working state of primitives, groups and clones from the configuration: flags, inherited meta attributes
- * and clone instances. Bundles and guest nodes are expanded in `build-bundle.ts` and `build-remote.ts`.
+ * and clone instances.
  */
 import { NyxError, t } from '@nyx/foundation';
-import { isSameAgent } from '../model/implied-agents.ts';
-import type { CloneModel, GroupModel, MetaAttributes, PrimitiveModel, ResourceAgent } from '../model/resource.ts';
+import type { CloneModel, GroupModel, MetaAttributes, PrimitiveModel } from '../model/resource.ts';
 import { INFINITY } from '../model/score.ts';
 import {
   type CloneState,
   type Cluster,
-  outermost,
   type Resource,
   type ResourceKind,
   ROLE,
   type RoleRank,
+  topOf,
 } from './cluster.ts';
 import { metaDurationMs, metaFlag, metaNumber, metaScore } from './meta.ts';
 import { stripInstance } from './names.ts';
-import { copyScores, firstScore, newScore } from './node-scores.ts';
+import { copyScores, firstScore } from './node-scores.ts';
 import { applyTarget } from './target.ts';
 
 const MULTIPLE_ACTIVE = ['stop_start', 'stop_only', 'block', 'stop_unexpected'] as const;
@@ -35,9 +34,7 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
   const { options } = cluster.model;
   const agent = model?.agent ?? null;
   const maintenance = options.maintenanceMode || metaFlag(meta, 'maintenance', false);
-  const remoteConnection = isConnection(model);
-  const inClone = parent !== null && outermost(parent).kind === 'clone';
-  const reconnectMs = remoteConnection ? metaDurationMs(model?.parameters ?? {}, 'reconnect_interval') : 0;
+  const inClone = parent !== null && topOf(parent).kind === 'clone';
   const index = cluster.resourceCount;
   cluster.resourceCount += 1;
   if (cluster.resourceCount > RESOURCES_MAX)
@@ -53,28 +50,20 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
     index,
     parent,
     clone: null,
-    bundle: null,
     managed: !maintenance && metaFlag(meta, 'is-managed', true),
     maintenance,
-    unique:
-      inClone && parent
-        ? parent.unique
-        : kind !== 'clone' && !(parent && !parent.unique && kind === 'primitive' && parent.kind !== 'group'),
+    unique: inClone ? parent.unique : kind !== 'clone',
     notify: metaFlag(meta, 'notify', false),
     critical: metaFlag(meta, 'critical', true),
-    // A guest node's connection ends with its container, so it is live-migrated only if that is explicitly allowed.
-    migratable: metaFlag(meta, 'allow-migrate', remoteConnection && meta.container === undefined),
+    migratable: metaFlag(meta, 'allow-migrate', false),
     fenceDevice: agent?.class === 'stonith',
-    ...requirements(cluster, meta, agent?.class === 'stonith', remoteConnection),
-    remoteConnection,
+    ...requirements(cluster, meta, agent?.class === 'stonith'),
     priority: metaScore(meta, 'priority', 0),
     // Treat negative stickiness as 0. Otherwise the resource would leave every node as soon as it started there,
     // forever.
     stickiness: Math.max(0, metaScore(meta, 'resource-stickiness', 0)),
     migrationThreshold: readThreshold(meta),
-    // With a reconnect interval, a failed connection is retried after that interval, so its failure expires then.
-    failureTimeoutMs: reconnectMs > 0 ? reconnectMs : metaDurationMs(meta, 'failure-timeout'),
-    reconnectMs,
+    failureTimeoutMs: metaDurationMs(meta, 'failure-timeout'),
     multipleActive: MULTIPLE_ACTIVE.find((word) => word === meta['multiple-active']) ?? 'stop_start',
     nextRole: ROLE.unknown,
     utilization: new Map(Object.entries(model?.utilization ?? {})),
@@ -89,7 +78,7 @@ const RESOURCES_MAX = 100_000;
 const INSTANCES_MAX = 1000;
 
 /** Throws if the number of instances is so large that it must be a configuration error. */
-export function checkInstances(resource: string, count: number): void {
+function checkInstances(resource: string, count: number): void {
   if (count > INSTANCES_MAX)
     refuse(resource, t`"${resource}" would have ${count} instances; the limit is ${INSTANCES_MAX}`);
 }
@@ -103,9 +92,6 @@ const readThreshold = (meta: MetaAttributes): number => {
   return threshold < 0 ? INFINITY : threshold;
 };
 
-const isConnection = (model: PrimitiveModel | null): boolean =>
-  model?.agent.class === 'ocf' && model.agent.provider === 'pacemaker' && model.agent.type === 'remote';
-
 function blankState() {
   return {
     children: [] as Resource[],
@@ -114,7 +100,6 @@ function blankState() {
     historyName: null,
     blocked: false,
     removed: false,
-    removedFromContainer: false,
     failed: false,
     stopIfFailed: false,
     failureIgnored: false,
@@ -127,7 +112,6 @@ function blankState() {
     exclusiveDiscovery: false,
     provisional: true,
     assigning: false,
-    removedProcessed: false,
     role: ROLE.stopped as RoleRank,
     nextRoleReason: null,
     lacksPartnerBy: null,
@@ -160,19 +144,17 @@ function blankState() {
  * Resolves the `requires` meta attribute: whether a start needs quorum, fencing of unclean nodes, or unfencing of its
  * node.
  */
-function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boolean, connection: boolean) {
+function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boolean) {
   const { options, startsDespiteLostNodes = false } = cluster.model;
   let requires = meta.requires?.toLowerCase();
   const known = ['nothing', 'quorum', 'fencing', 'unfencing'];
   if (requires === undefined || !known.includes(requires)) {
     if (fenceDevice) requires = 'quorum';
-    else if (cluster.haveUnfencing && !connection) requires = 'unfencing';
-    // A remote connection may start elsewhere before its previous host is fenced, because a duplicate connection is
-    // harmless.
-    else if (options.fencingEnabled && !connection) requires = 'fencing';
+    else if (cluster.haveUnfencing) requires = 'unfencing';
+    else if (options.fencingEnabled) requires = 'fencing';
     else requires = 'quorum';
   }
-  if (requires === 'unfencing' && (fenceDevice || connection)) requires = connection ? 'fencing' : 'quorum';
+  if (requires === 'unfencing' && fenceDevice) requires = 'quorum';
   if ((requires === 'fencing' || requires === 'unfencing') && !options.fencingEnabled) requires = 'quorum';
   return {
     needsUnfencing: requires === 'unfencing',
@@ -183,14 +165,8 @@ function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boole
   };
 }
 
-const effectiveMeta = (
-  { model }: Cluster,
-  own: MetaAttributes,
-  inherited: MetaAttributes,
-  agent?: ResourceAgent,
-): MetaAttributes => ({
+const effectiveMeta = ({ model }: Cluster, own: MetaAttributes, inherited: MetaAttributes): MetaAttributes => ({
   ...model.resourceDefaults,
-  ...(agent && model.agentDefaults?.find((each) => isSameAgent(each.agent, agent))?.meta),
   ...inherited,
   ...own,
 });
@@ -202,20 +178,11 @@ export function buildPrimitive(
   inherited: MetaAttributes,
   suffix: string,
 ): Resource {
-  const meta = effectiveMeta(cluster, model.meta, inherited, model.agent);
+  const meta = effectiveMeta(cluster, model.meta, inherited);
   const resource = newResource(cluster, { id: model.id + suffix, kind: 'primitive', model, meta, parent });
   applyTarget(resource);
   cluster.byId.set(resource.id, resource);
   return resource;
-}
-
-/** Returns an implicit primitive with the operation defaults filled in where its operations set nothing. */
-export function withOperationDefaults({ model }: Cluster, implied: PrimitiveModel): PrimitiveModel {
-  const defaults = model.agentDefaults?.find((each) => isSameAgent(each.agent, implied.agent))?.operations;
-  if (!defaults) return implied;
-  const own = implied.operations.map((each) => ({ ...defaults.find(({ name }) => name === each.name), ...each }));
-  const others = defaults.filter(({ name }) => own.every((each) => each.name !== name));
-  return { ...implied, operations: [...own, ...others] };
 }
 
 export function buildGroup(
@@ -245,15 +212,10 @@ const onlyAnonymous = (model: CloneModel): boolean => {
 export const isUniqueClone = (model: CloneModel, meta: MetaAttributes = model.meta): boolean =>
   metaFlag(meta, 'globally-unique', metaNumber(meta, 'clone-node-max', 1) > 1) && !onlyAnonymous(model);
 
-export function buildClone(
-  cluster: Cluster,
-  model: CloneModel,
-  parent: Resource | null,
-  inherited: MetaAttributes,
-): Resource {
-  const base = effectiveMeta(cluster, model.meta, inherited);
+export function buildClone(cluster: Cluster, model: CloneModel): Resource {
+  const base = effectiveMeta(cluster, model.meta, {});
   const meta = { 'resource-stickiness': '1', ...base };
-  const clone = newResource(cluster, { id: model.id, kind: 'clone', model: null, meta, parent });
+  const clone = newResource(cluster, { id: model.id, kind: 'clone', model: null, meta, parent: null });
   clone.unique = isUniqueClone(model, meta);
   clone.clone = readCloneState(cluster, model, meta, clone.unique);
   applyTarget(clone);
@@ -270,9 +232,7 @@ function readCloneState(cluster: Cluster, model: CloneModel, meta: MetaAttribute
   const nodeMax = metaNumber(meta, 'clone-node-max', 1);
   return {
     model,
-    // `clone-max` defaults to the number of nodes. That count includes the guest nodes of bundles that come before this
-    // clone in the configuration.
-    max: metaNumber(meta, 'clone-max', Math.max(1, cluster.nodes.filter((node) => node.configured).length)),
+    max: metaNumber(meta, 'clone-max', Math.max(1, cluster.nodes.length)),
     nodeMax: unique ? nodeMax : Math.min(nodeMax, 1),
     min: metaNumber(meta, 'clone-min', 0),
     promotable,
@@ -281,8 +241,6 @@ function readCloneState(cluster: Cluster, model: CloneModel, meta: MetaAttribute
     interleave: metaFlag(meta, 'interleave', false),
     ordered: metaFlag(meta, 'ordered', false),
     created: 0,
-    promotionOrdered: false,
-    addedPromotion: false,
   };
 }
 
@@ -312,17 +270,7 @@ export function createInstance(cluster: Cluster, clone: Resource): Resource {
  * them.
  */
 export function giveInitialNodes(cluster: Cluster, resource: Resource): void {
-  const { symmetricCluster } = cluster.model.options;
-  if (symmetricCluster || (resource.remoteConnection && resource.meta.container !== undefined)) {
-    for (const node of cluster.nodes) {
-      if (node.ofBundle) continue;
-      resource.scores.set(node, firstScore(node));
-    }
-  }
+  if (!cluster.model.options.symmetricCluster) return;
+  for (const node of cluster.nodes) resource.scores.set(node, firstScore(node));
   for (const child of resource.children) giveInitialNodes(cluster, child);
-  for (const { child, node } of resource.bundle?.replicas ?? []) {
-    if (!child || !node) continue;
-    child.scores = new Map([[node, { ...newScore(500), probe: 'exclusive' as const }]]);
-    resource.bundle?.inner?.scores.set(node, newScore(-INFINITY));
-  }
 }

@@ -7,8 +7,8 @@
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { TicketModel } from '../model/constraint.ts';
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
-import type { NodeModel } from '../model/node.ts';
-import type { BundleModel, CloneModel, MetaAttributes, PrimitiveModel, ResourceAgent } from '../model/resource.ts';
+import type { NodeKind, NodeModel } from '../model/node.ts';
+import type { CloneModel, MetaAttributes, PrimitiveModel, ResourceAgent } from '../model/resource.ts';
 import { INFINITY } from '../model/score.ts';
 import type { ScoreContribution } from '../plan/schedule.ts';
 
@@ -20,8 +20,8 @@ export type RoleRank = (typeof ROLE)[keyof typeof ROLE];
 export interface Node {
   readonly id: string;
   readonly name: string;
-  readonly kind: 'member' | 'remote' | 'guest' | 'ping';
-  readonly model: NodeModel | null;
+  readonly kind: NodeKind;
+  readonly model: NodeModel;
   attributes: Map<string, string>;
   /** The remaining capacity. Assigning a resource reduces it. */
   utilization: Map<string, number>;
@@ -34,22 +34,7 @@ export interface Node {
   standbyOnFail: boolean;
   maintenance: boolean;
   shutdown: boolean;
-  discovery: boolean;
   isDc: boolean;
-  /** True once the node's history has been applied in this run. */
-  historyRead: boolean;
-  /** The connection resource of a remote or guest node. */
-  remote: Resource | null;
-  remoteRequiresReset: boolean;
-  remoteWasFenced: boolean;
-  remoteMaintenance: boolean;
-  /**
-   * True if the node is defined in the configuration, either directly or by a remote connection, guest or bundle
-   * resource that has been processed so far.
-   */
-  configured: boolean;
-  /** True for a guest node that a bundle creates. Other resources run there only if a constraint allows it. */
-  ofBundle: boolean;
   running: Resource[];
   /** The number of primitives assigned to the node so far in this run. Used to break ties. */
   assignedCount: number;
@@ -103,9 +88,9 @@ export interface TicketNeed {
   readonly lossPolicy: 'stop' | 'demote' | 'fence' | 'freeze';
 }
 
-export type ResourceKind = 'primitive' | 'group' | 'clone' | 'bundle';
+export type ResourceKind = 'primitive' | 'group' | 'clone';
 
-/** The state specific to a clone, including the implicit clone inside a bundle. */
+/** The state specific to a clone. */
 export interface CloneState {
   /** The configuration from which instances are created. */
   readonly model: CloneModel;
@@ -119,32 +104,9 @@ export interface CloneState {
   ordered: boolean;
   /** The number of instances created so far. Instances beyond `max` are marked as removed. */
   created: number;
-  promotionOrdered: boolean;
-  addedPromotion: boolean;
 }
 
-/** One replica of a bundle: a container with its IP address, connection and bundled instance. */
-export interface BundleReplica {
-  readonly offset: number;
-  readonly container: Resource;
-  readonly ip: Resource | null;
-  readonly remote: Resource | null;
-  child: Resource | null;
-  /** The guest node that the connection creates. */
-  readonly node: Node | null;
-  address: string | null;
-}
-
-export interface BundleState {
-  readonly model: BundleModel;
-  replicas: BundleReplica[];
-  /** The implicit clone of the bundled primitive. */
-  inner: Resource | null;
-  readonly perHost: number;
-  readonly promotedMax: number;
-}
-
-/** A resource of any kind in this run. `kind` gives the kind; `clone` and `bundle` hold kind-specific state. */
+/** A resource of any kind in this run. `kind` gives the kind; `clone` holds the state of a clone. */
 export interface Resource {
   readonly id: string;
   /** The ID without the instance number. */
@@ -157,10 +119,9 @@ export interface Resource {
   parent: Resource | null;
   children: Resource[];
   clone: CloneState | null;
-  bundle: BundleState | null;
-  /** The container resource that this resource runs in or connects to. */
+  /** The container resource that this resource runs in (meta attribute `container`). */
   container: Resource | null;
-  /** For a container: the resources that run in it, and its connection. */
+  /** For a container: the resources that run in it. */
   contained: Resource[];
   /** The name under which the history records this instance, if it differs from `id`. */
   historyName: string | null;
@@ -169,7 +130,6 @@ export interface Resource {
   blocked: boolean;
   maintenance: boolean;
   removed: boolean;
-  removedFromContainer: boolean;
   failed: boolean;
   stopIfFailed: boolean;
   failureIgnored: boolean;
@@ -190,11 +150,9 @@ export interface Resource {
   /** See `ClusterModel.startsDespiteLostNodes`. */
   ignoresLostNodes: boolean;
   needsUnfencing: boolean;
-  remoteConnection: boolean;
   /** True until the resource has been assigned in this run. */
   provisional: boolean;
   assigning: boolean;
-  removedProcessed: boolean;
 
   role: RoleRank;
   nextRole: RoleRank;
@@ -221,7 +179,6 @@ export interface Resource {
   stickiness: number;
   migrationThreshold: number;
   failureTimeoutMs: number;
-  reconnectMs: number;
   multipleActive: 'stop_start' | 'stop_only' | 'block' | 'stop_unexpected';
   promotionPriority: number;
   /** The contributions to `promotionPriority`. */
@@ -412,7 +369,6 @@ export interface Cluster {
   /** All actions in creation order. */
   readonly actions: Action[];
   readonly singletons: Map<string, Action>;
-  readonly containersToStop: Resource[];
   /**
    * The failures to clear if their resource's parameters have changed since. They are checked after all history has
    * been read.
@@ -425,26 +381,10 @@ export interface Cluster {
   /** The number of steps taken so far to add the scores of colocated resources. Used to limit the running time. */
   scoreSteps: number;
   actionCount: number;
-  haveRemoteNodes: boolean;
-  dcNode: Node | null;
 }
 
-export const isGuest = (node: Node): boolean => node.remote?.container != null;
-export const isRemote = (node: Node): boolean => node.kind === 'remote' && !isGuest(node);
-export const isRemoteOrGuest = (node: Node): boolean => node.kind === 'remote' || node.kind === 'guest';
-
-/**
- * Returns the resource's outermost ancestor below any bundle, or the resource itself. For a bundled instance, that is
- * the implicit clone.
- */
+/** Returns the resource's outermost ancestor, or the resource itself. */
 export function topOf(resource: Resource): Resource {
-  let top = resource;
-  while (top.parent && top.parent.kind !== 'bundle') top = top.parent;
-  return top;
-}
-
-/** Returns the resource's outermost ancestor, including a bundle, or the resource itself. */
-export function outermost(resource: Resource): Resource {
   let top = resource;
   while (top.parent) top = top.parent;
   return top;
@@ -452,7 +392,7 @@ export function outermost(resource: Resource): Resource {
 
 /** Records that an action flag or the assignment of the resource has changed. */
 export const noteChange = (resource: Resource): void => {
-  outermost(resource).revision += 1;
+  topOf(resource).revision += 1;
 };
 
 /** True if the colocation's score is INFINITY or -INFINITY. */
@@ -460,15 +400,6 @@ export const isMandatory = (colocation: Colocation): boolean => Math.abs(colocat
 
 export const isClone = (resource: Resource | null): boolean => resource?.kind === 'clone';
 export const isAnonymousClone = (resource: Resource): boolean => resource.kind === 'clone' && !resource.unique;
-/** True if the resource is a bundle or belongs to one. */
-export const isBundled = (resource: Resource): boolean => {
-  for (let parent: Resource | null = resource; parent; parent = parent.parent)
-    if (parent.kind === 'bundle') return true;
-  return false;
-};
-
-/** True if the resource is the connection to a bundle's container. Its node depends on the container's node. */
-export const isContainerConnection = (resource: Resource): boolean => isBundled(resource) && resource.remoteConnection;
 
 /** Returns the primitives in the resource, in order, or the resource itself if it is a primitive. */
 export function primitivesOf(resource: Resource): readonly Resource[] {

@@ -4,43 +4,21 @@
 
 import { obtainClusterAction } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
-import { type Action, type Cluster, isGuest, isRemote, isRemoteOrGuest, type Node } from './cluster.ts';
+import type { Action, Cluster, Node } from './cluster.ts';
 
 /** True if this partition is both able and allowed to fence the node. */
-export function canFence(cluster: Cluster, node: Node | null): boolean {
+export function canFence(cluster: Cluster, node: Node): boolean {
   const { options } = cluster.model;
-  if (node && isGuest(node)) {
-    const hosts = node.remote?.container?.runningOn ?? [];
-    return hosts.every((host) => host.online || canFence(cluster, host));
-  }
   if (!options.fencingEnabled || !cluster.haveFencing) return false;
-  if (cluster.quorate || options.noQuorumPolicy === 'ignore') return true;
-  if (!node) return false;
-  if (node.online) return true;
-  return isRemote(node) && options.fenceRemoteWithoutQuorum;
+  return cluster.quorate || options.noQuorumPolicy === 'ignore' || node.online;
 }
 
-/** Marks the node as unclean so that it is fenced. For a guest node, marks its container for a restart instead. */
+/** Marks the node as unclean so that it is fenced. */
 export function fenceNode(cluster: Cluster, node: Node, reason: string): void {
-  if (isGuest(node)) {
-    const container = node.remote?.container;
-    if (container && !container.failed && container.managed) {
-      node.remoteRequiresReset = true;
-      container.failed = true;
-      container.stopIfFailed = true;
-    }
-  } else if (isRemoteOrGuest(node) && node.remote?.removedFromContainer) {
-    node.remoteRequiresReset = true;
-  } else if (isRemote(node)) {
-    if (!node.remote || node.remote.managed) node.remoteRequiresReset = true;
-    node.unclean = true;
-    node.uncleanReason ??= reason;
-    fenceAction(cluster, node, null, true, reason);
-  } else if (!node.unclean) {
-    node.unclean = true;
-    node.uncleanReason = reason;
-    fenceAction(cluster, node, null, true, reason);
-  }
+  if (node.unclean) return;
+  node.unclean = true;
+  node.uncleanReason = reason;
+  fenceAction(cluster, node, null, true, reason);
 }
 
 /**

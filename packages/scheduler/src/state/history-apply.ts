@@ -8,105 +8,24 @@ import { ACTION } from '../actions/flags.ts';
 import { demoteAction, forgetShutdownLock, obtainAction, stopAction } from '../actions/obtain.ts';
 import { hasExpired } from '../history/result.ts';
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
-import { addBuiltIn } from './build-nodes.ts';
-import {
-  type Action,
-  type Cluster,
-  isBundled,
-  isGuest,
-  isRemote,
-  isRemoteOrGuest,
-  type Node,
-  type Resource,
-  ROLE,
-} from './cluster.ts';
-import { forgetFailCounts } from './failures.ts';
+import { type Action, type Cluster, type Node, type Resource, ROLE } from './cluster.ts';
 import { fenceNode } from './fencing-need.ts';
 import { sortRecords } from './history-index.ts';
 import { forgetChangedFailures, type Replay, replayEarlierFailure, replayRecord, setActive } from './history-replay.ts';
 import { findHistoryResource, linkRemovedContainer } from './history-resource.ts';
 import { ban } from './node-scores.ts';
 import { HANDLING } from './operations.ts';
-import { applyRemoteRequests, judgeGuestNode, judgeRemoteNode } from './remote-presence.ts';
 import { addRunning } from './running.ts';
 import { targetRole } from './target.ts';
 
-/** Applies all history: cluster nodes first, then remote and guest nodes as their connections are found to be up. */
+/** Applies the history of all nodes. That of an offline node counts only for fencing and for shutdown locks. */
 export function applyHistory(cluster: Cluster): void {
-  while (readNodes(cluster, false)) {
-    // Each pass may find more remote connections running, which lets the next pass read the history of their nodes.
-  }
-  readNodes(cluster, cluster.model.options.fencingEnabled);
-  forgetChangedFailures(cluster, false);
-  for (const container of cluster.containersToStop) {
-    for (const node of container.runningOn) stopAction(cluster, container, node, false);
-  }
-  for (const node of cluster.nodes) {
-    nameImplied(cluster, node);
-    if (isRemoteOrGuest(node)) forgetUnread(cluster, node);
-    applyRemoteRequests(node);
-    if (isGuest(node)) judgeGuestNode(cluster, node);
-    else if (isRemote(node)) judgeRemoteNode(cluster, node);
-  }
-}
-
-/**
- * Adds the built-in attributes, such as `#uname`, to a node that is defined only by a resource, once its status is
- * read.
- */
-function nameImplied(cluster: Cluster, node: Node): void {
-  const { model } = node;
-  if (!model?.implied || !model.remoteState?.seen) return;
-  if (cluster.model.options.fencingEnabled || isReadable(cluster, node)) addBuiltIn(cluster, model, node.attributes);
-}
-
-/**
- * Ignores the stale status of a remote or guest node. Unless the node has a usable status, its standby, maintenance and
- * shutdown requests are dropped. If it is not up and fencing is disabled, its transient attributes and fail counts are
- * dropped too.
- */
-function forgetUnread(cluster: Cluster, node: Node): void {
-  const isRead = cluster.model.options.fencingEnabled || isReadable(cluster, node);
-  if (!node.model || (isRead && node.model.remoteState?.seen)) return;
-  node.standby = false;
-  node.maintenance = false;
-  node.shutdown = false;
-  if (isRead) return;
-  forgetFailCounts(cluster, node);
-  const { attributes, transientAttributes } = node.model;
-  for (const name of Object.keys(transientAttributes)) {
-    const permanent = attributes[name];
-    if (permanent === undefined) node.attributes.delete(name);
-    else node.attributes.set(name, permanent);
-  }
-}
-
-/**
- * True if the scheduler can already process this node's operation history. For example, a guest node's history must
- * wait until its container and connection are known to be started.
- */
-function isReadable(cluster: Cluster, node: Node): boolean {
-  if (isGuest(node)) {
-    return node.remote?.role === ROLE.started && node.remote.container?.role === ROLE.started;
-  }
-  if (isRemoteOrGuest(node)) return cluster.model.options.shutdownLock || node.remote?.role === ROLE.started;
   const { fencingEnabled, shutdownLock } = cluster.model.options;
-  return fencingEnabled || shutdownLock || node.online;
-}
-
-function readNodes(cluster: Cluster, all: boolean): boolean {
-  let progress = false;
   for (const name of cluster.history.keys()) {
     const node = cluster.nodeByName.get(name);
-    if (!node || node.historyRead || (!all && !isReadable(cluster, node))) continue;
-    node.historyRead = true;
-    progress = true;
-    applyRemoteRequests(node);
-    if (isGuest(node)) judgeGuestNode(cluster, node);
-    else if (isRemote(node)) judgeRemoteNode(cluster, node);
-    readNode(cluster, node);
+    if (node && (fencingEnabled || shutdownLock || node.online)) readNode(cluster, node);
   }
-  return progress;
+  forgetChangedFailures(cluster);
 }
 
 function readNode(cluster: Cluster, node: Node): void {
@@ -205,15 +124,12 @@ function markKnown(resource: Resource, node: Node): void {
 /** Applies the replayed role and failure handling to the resource on the node. */
 function applyState(cluster: Cluster, resource: Resource, node: Node, replay: Replay): void {
   markKnown(resource, node);
-  if (resource.role > ROLE.stopped && !node.online && !node.maintenance && resource.managed) {
-    fenceForActive(cluster, resource, node);
+  const isLost = resource.role > ROLE.stopped && !node.online && !node.maintenance && resource.managed;
+  if (isLost && cluster.model.options.fencingEnabled) {
+    fenceNode(cluster, node, `${resource.id} is thought to be active there`);
   }
   const handling = node.unclean ? HANDLING.ignore : replay.handling;
   applyHandling(cluster, resource, node, handling);
-  if (resource.failed && resource.remoteConnection) {
-    const connected = cluster.nodeByName.get(resource.id);
-    if (connected?.unclean) connected.unseen = false;
-  }
   if (resource.role !== ROLE.stopped && resource.role !== ROLE.unknown) {
     addRunning(cluster, resource, node);
     if (handling !== HANDLING.ignore) {
@@ -230,19 +146,6 @@ function applyState(cluster: Cluster, resource: Resource, node: Node, replay: Re
   if (resource.role === ROLE.stopped && resource.partialSource === node && resource.partialTarget) {
     resource.role = ROLE.started;
   }
-}
-
-function fenceForActive(cluster: Cluster, resource: Resource, node: Node): void {
-  let fence = false;
-  if (isGuest(node)) {
-    resource.failed = true;
-    resource.stopIfFailed = true;
-    fence = true;
-  } else if (cluster.model.options.fencingEnabled) {
-    if (isRemote(node) && node.remote && !node.remote.failed) node.unseen = true;
-    fence = true;
-  }
-  if (fence) fenceNode(cluster, node, `${resource.id} is thought to be active there`);
 }
 
 const markFailed = (resource: Resource): void => {
@@ -282,28 +185,12 @@ function applyHandling(cluster: Cluster, resource: Resource, node: Node, handlin
       break;
     case HANDLING.restartContainer:
       markFailed(resource);
-      if (resource.container && isBundled(resource)) cluster.containersToStop.push(resource.container);
-      else if (resource.container) stopAction(cluster, resource.container, node, false);
+      if (resource.container) stopAction(cluster, resource.container, node, false);
       else if (active) stopAction(cluster, resource, node, false);
-      break;
-    case HANDLING.resetRemote:
-      resetRemote(cluster, resource, node);
       break;
     case HANDLING.ignore:
       break;
     default:
       assertNever(handling, 'unhandled failure handling');
   }
-}
-
-function resetRemote(cluster: Cluster, resource: Resource, node: Node): void {
-  markFailed(resource);
-  if (cluster.model.options.fencingEnabled) {
-    const connected = resource.remoteConnection ? cluster.nodeByName.get(resource.id) : undefined;
-    if (connected && isRemote(connected) && !connected.remoteWasFenced) {
-      fenceNode(cluster, connected, 'remote connection is unrecoverable');
-    }
-  }
-  if (resource.role > ROLE.stopped) stopAction(cluster, resource, node, false);
-  if (resource.reconnectMs > 0) setNextRole(resource, ROLE.stopped, 'its connection failed');
 }

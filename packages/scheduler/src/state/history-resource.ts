@@ -4,19 +4,8 @@
  */
 import type { ResourceHistory } from '../model/history.ts';
 import type { PrimitiveModel } from '../model/resource.ts';
-import { neverSeen } from './build-nodes.ts';
-import { ensureRemoteNode } from './build-remote.ts';
 import { createInstance, newResource } from './build-resources.ts';
-import {
-  type Cluster,
-  isAnonymousClone,
-  isBundled,
-  isGuest,
-  type Node,
-  primitivesOf,
-  type Resource,
-  topOf,
-} from './cluster.ts';
+import { type Cluster, isAnonymousClone, type Node, primitivesOf, type Resource, topOf } from './cluster.ts';
 import { stripInstance } from './names.ts';
 import { ban, firstScore, newScore } from './node-scores.ts';
 
@@ -31,17 +20,11 @@ export function findHistoryResource(cluster: Cluster, node: Node, entry: Resourc
     if (zero?.kind === 'primitive' && !zero.unique) resource = zero;
   }
   if (resource && isAnonymousClone(topOf(resource))) {
-    const clone = topOf(resource);
-    resource = isBundled(clone) ? instanceOnGuest(clone, node) : instanceFor(cluster, clone, node, base);
+    resource = instanceFor(cluster, topOf(resource), node, base);
   }
   resource ??= removedResource(cluster, node, entry);
   if (resource && resource.id !== id) resource.historyName = id;
   return resource;
-}
-
-function instanceOnGuest(clone: Resource, node: Node): Resource | null {
-  const replica = clone.parent?.bundle?.replicas.find((each) => each.node === node);
-  return replica?.child ?? null;
 }
 
 const memberOf = (instance: Resource, base: string): Resource | null =>
@@ -83,7 +66,7 @@ function instanceFor(cluster: Cluster, clone: Resource, node: Node, base: string
   }
   if (!found && useFree && free) found = free;
   const universal = (clone.clone?.max ?? 0) >= cluster.nodes.filter((each) => each.kind === 'member').length;
-  if (found && !found.needsFencing && (!node.online || node.unclean) && !isGuest(node) && !universal) found = null;
+  if (found && !found.needsFencing && (!node.online || node.unclean) && !universal) found = null;
   if (found) return found;
   const extra = createInstance(cluster, clone);
   for (const each of [extra, ...extra.children]) each.removed = true;
@@ -92,7 +75,7 @@ function instanceFor(cluster: Cluster, clone: Resource, node: Node, base: string
 
 /**
  * Returns the key under which a resource that is no longer configured (an orphan) is indexed. This is its ID, unless a
- * group, clone or bundle now uses that ID.
+ * group or clone now uses that ID.
  */
 export function removedKey(cluster: Cluster, id: string): string {
   const holder = cluster.byId.get(id);
@@ -108,7 +91,6 @@ export function linkRemovedContainer(cluster: Cluster, entry: ResourceHistory): 
   const resource = cluster.byId.get(removedKey(cluster, entry.resource));
   if (!resource?.removed || resource.container) return;
   const container = cluster.byId.get(entry.container);
-  resource.removedFromContainer = container === undefined;
   if (!container) return;
   resource.container = container;
   container.contained.push(resource);
@@ -139,12 +121,6 @@ function removedResource(cluster: Cluster, node: Node, entry: ResourceHistory): 
   cluster.resources.push(resource);
   for (const each of cluster.nodes) {
     if (cluster.model.options.symmetricCluster) resource.scores.set(each, firstScore(each));
-  }
-  if (resource.remoteConnection) {
-    const connected = ensureRemoteNode(cluster, resource.id, 'remote');
-    connected.remote ??= resource;
-    if (!connected.model?.remoteState?.seen) neverSeen(cluster, connected);
-    connected.shutdown = true;
   }
   if (cluster.model.options.stopRemovedResources) {
     for (const each of resource.scores.keys()) ban(resource, each, 'other', 'no longer configured');

@@ -12,13 +12,12 @@ export const HANDLING = {
   ignore: 0,
   demote: 1,
   restart: 2,
-  resetRemote: 3,
-  restartContainer: 4,
-  ban: 5,
-  block: 6,
-  stop: 7,
-  standby: 8,
-  fence: 9,
+  restartContainer: 3,
+  ban: 4,
+  block: 5,
+  stop: 6,
+  standby: 7,
+  fence: 8,
 } as const;
 export type Handling = (typeof HANDLING)[keyof typeof HANDLING];
 
@@ -117,18 +116,12 @@ function handlingOf(cluster: Cluster, resource: Resource, name: string, interval
   if (onFail === 'fence' && !fencingEnabled) return HANDLING.stop;
   if (onFail !== undefined && onFail !== 'restart-container') return HANDLING_OF[onFail];
   if (resource.container) return HANDLING.restartContainer;
-  // A connection whose agent comes only from a template has no remote node to reset.
-  const hasNode = resource.remoteConnection && !resource.model?.agentInherited;
-  if (hasNode && !(name === 'monitor' && intervalMs === 0) && name !== 'start') {
-    return resource.managed ? HANDLING.resetRemote : HANDLING.stop;
-  }
   if (name === 'stop') return fencingEnabled ? HANDLING.fence : HANDLING.block;
   return HANDLING.restart;
 }
 
 function roleAfterFailure(resource: Resource, name: string, handling: Handling): RoleRank {
   if (handling === HANDLING.stop) return ROLE.stopped;
-  if (handling === HANDLING.resetRemote && resource.reconnectMs > 0) return ROLE.stopped;
   const operation = resource.model?.operations.find((each) => each.name === name);
   const configured = rankOf(operation?.meta?.['role-after-failure'] ?? operation?.meta?.role_after_failure);
   if (configured !== ROLE.unknown) return configured;

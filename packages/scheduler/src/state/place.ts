@@ -5,7 +5,7 @@
 import { clearFlag, setNextRole } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
 import { isAvailable } from './availability.ts';
-import { type Cluster, isGuest, type Node, noteChange, type Resource, ROLE, type RoleRank } from './cluster.ts';
+import { type Cluster, type Node, noteChange, type Resource, ROLE, type RoleRank } from './cluster.ts';
 
 /**
  * Returns the node where the resource is active. If there are several, prefers the migration source, or a clean node if
@@ -41,12 +41,10 @@ export function activeNodes(resource: Resource): ActiveNodes {
 }
 
 function activeList(resource: Resource): readonly Node[] {
-  if (resource.kind !== 'clone' && resource.kind !== 'bundle') return resource.runningOn;
+  if (resource.kind !== 'clone') return resource.runningOn;
   const nodes: Node[] = [];
-  // A bundle is active where its containers are. Its bundled instances run on the bundle nodes.
-  const parts = resource.bundle?.replicas.map(({ container }) => container) ?? resource.children;
-  for (const part of parts) {
-    for (const node of activeList(part)) if (!nodes.includes(node)) nodes.push(node);
+  for (const instance of resource.children) {
+    for (const node of instance.runningOn) if (!nodes.includes(node)) nodes.push(node);
   }
   return nodes;
 }
@@ -70,13 +68,13 @@ export function locationsOf(resource: Resource, current: boolean): readonly Node
   return nodes;
 }
 
-/** Returns the resource's current role. For a group, clone or bundle, that is the highest role of its children. */
+/** Returns the resource's current role. For a group or clone, that is the highest role of its children. */
 export function currentRoleOf(resource: Resource): RoleRank {
   if (resource.children.length === 0) return resource.role;
   return highest(resource.children.map(currentRoleOf));
 }
 
-/** Returns the resource's next role. For a group, clone or bundle, that is the highest next role of its children. */
+/** Returns the resource's next role. For a group or clone, that is the highest next role of its children. */
 export function nextRoleOf(resource: Resource): RoleRank {
   if (resource.children.length === 0) return resource.nextRole;
   return highest(resource.children.map(nextRoleOf));
@@ -116,9 +114,7 @@ export function placeResource(
   let place = node;
   if (place && !force) {
     const refused = (resource.scores.get(place)?.value ?? 0) < 0;
-    // A resource may be assigned to an offline guest node, because the guest may start in this transition. If it does
-    // not, the resource's start is unrunnable and the plan reports it as blocked.
-    if (refused || (!isAvailable(place) && !isGuest(place))) {
+    if (refused || !isAvailable(place)) {
       if (stopIfFails) setNextRole(resource, ROLE.stopped);
       place = null;
     }

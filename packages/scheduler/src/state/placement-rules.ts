@@ -4,7 +4,7 @@
  * cases behind them.
  */
 import { INFINITY } from '../model/score.ts';
-import { type Colocation, isMandatory, outermost, type PlacementRules, type Resource, ROLE } from './cluster.ts';
+import { type Colocation, isMandatory, type PlacementRules, type Resource, ROLE, topOf } from './cluster.ts';
 import { isPlacedInstance, unplaceResource } from './place.ts';
 
 const isOptional = (colocation: Colocation): boolean => !isMandatory(colocation);
@@ -71,7 +71,7 @@ export const PLACEMENT_RULES: PlacementRules = {
   // just inserted into the group. This applies whether or not they are managed.
   mustStopFirst: (previous, member) => previous.runningOn.length === 0 && member.runningOn.length > 0,
 
-  blockingColocations: (resource) => outermost(resource).colocationsAsPrimary,
+  blockingColocations: (resource) => topOf(resource).colocationsAsPrimary,
 
   expiredStopBlocks: false,
 

@@ -1,6 +1,8 @@
 /** Resolves time-based meta attributes: which values apply at the model's time, and when they may next change. */
+
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ConditionalMeta, MetaAttributes, ResourceModel } from '../model/resource.ts';
+import { partsOf } from '../model/resource-tree.ts';
 import { holds } from '../rules/evaluate.ts';
 import { nextChange } from '../rules/next-change.ts';
 
@@ -40,19 +42,6 @@ const conditionsOf = (resource: ResourceModel): Conditions => [
   ...partsOf(resource).flatMap(conditionsOf),
 ];
 
-function partsOf(resource: ResourceModel): readonly ResourceModel[] {
-  switch (resource.kind) {
-    case 'primitive':
-      return [];
-    case 'group':
-      return resource.members;
-    case 'clone':
-      return [resource.child];
-    case 'bundle':
-      return resource.primitive ? [resource.primitive] : [];
-  }
-}
-
 function settled<Model extends ResourceModel>(resource: Model, nowMs: number, isSettled: Selection): Model {
   const { conditionalMeta, ...rest } = resource;
   const own = {
@@ -67,8 +56,6 @@ function settled<Model extends ResourceModel>(resource: Model, nowMs: number, is
       return { ...own, members: own.members.map((member) => settled(member, nowMs, isSettled)) };
     case 'clone':
       return { ...own, child: settled(own.child, nowMs, isSettled) };
-    case 'bundle':
-      return own.primitive ? { ...own, primitive: settled(own.primitive, nowMs, isSettled) } : own;
   }
 }
 

@@ -49,7 +49,7 @@ function recoverMultiplyActive(cluster: Cluster, resource: Resource): void {
     resource.managed = false;
     resource.blocked = true;
     const parent = resource.parent;
-    if (parent && (parent.kind === 'group' || parent.kind === 'bundle') && parent.multipleActive === 'block') {
+    if (parent?.kind === 'group' && parent.multipleActive === 'block') {
       for (const sibling of parent.children) {
         sibling.managed = false;
         sibling.blocked = true;

@@ -2,7 +2,6 @@
 
 export interface DescribedNode {
   readonly node: string;
-  readonly kind: 'member' | 'remote' | 'guest';
   /**
    * The node state in Pacemaker's terms: `online`, `offline`, `standby`, `pending`, `maintenance`, `unclean (offline)`,
    * ...
@@ -39,14 +38,12 @@ export interface InstancesStatus {
 }
 
 export interface CollectiveStatus {
-  readonly kind: 'group' | 'clone' | 'bundle';
+  readonly kind: 'group' | 'clone';
   readonly id: string;
-  /**
-   * For a clone, the ID of the cloned resource if it differs from the clone's ID. For a bundle, the container image.
-   */
+  /** For a clone, the ID of the cloned resource if it differs from the clone's ID. */
   readonly of: string | null;
   readonly flags: readonly string[];
-  /** Group members, bundle replicas, and the clone instances that are listed individually. */
+  /** Group members, and the clone instances that are listed individually. */
   readonly parts: readonly DescribedResource[];
   /** The clone instances that are not listed individually, grouped by role. */
   readonly instances: readonly InstancesStatus[];

@@ -13,13 +13,13 @@ import type {
   InstancesStatus,
   PrimitiveStatus,
 } from './cluster-status.ts';
-import { describeNode, isForgotten, isUnclean } from './node-state.ts';
+import { describeNode, isUnclean } from './node-state.ts';
 
 /** Returns the current cluster status. Does not throw; anything that cannot be determined is omitted. */
 export function describeStatus(model: ClusterModel): ClusterStatus {
   const cluster = buildCluster(model);
   return {
-    nodes: cluster.nodes.filter((node) => node.kind !== 'ping').flatMap((node) => describeNode(cluster, node)),
+    nodes: cluster.nodes.filter((node) => node.kind !== 'ping').map((node) => describeNode(cluster, node)),
     resources: cluster.resources.filter(isShown).map((resource) => describe(cluster, resource)),
   };
 }
@@ -27,11 +27,7 @@ export function describeStatus(model: ClusterModel): ClusterStatus {
 const isActive = (resource: Resource): boolean => resource.role > ROLE.stopped;
 
 /** A resource that was removed from the configuration is shown only while it is active. */
-const isShown = (resource: Resource): boolean =>
-  !isImplied(resource) && (!resource.removed || primitivesOf(resource).some(isActive));
-
-/** True for the implicit connection resource of a guest node. The status shows its container and node instead. */
-const isImplied = (resource: Resource): boolean => resource.meta['internal-rsc'] === 'true';
+const isShown = (resource: Resource): boolean => !resource.removed || primitivesOf(resource).some(isActive);
 
 function describe(cluster: Cluster, resource: Resource): DescribedResource {
   switch (resource.kind) {
@@ -45,8 +41,6 @@ function describe(cluster: Cluster, resource: Resource): DescribedResource {
       );
     case 'clone':
       return describeClone(cluster, resource);
-    default:
-      return describeBundle(cluster, resource);
   }
 }
 
@@ -56,23 +50,24 @@ function collective(
   parts: readonly DescribedResource[],
   instances: readonly InstancesStatus[] = [],
 ): CollectiveStatus {
-  return { kind: kindOf(resource), id: resource.id, of, flags: collectiveFlags(resource), parts, instances };
+  return {
+    kind: resource.clone ? 'clone' : 'group',
+    id: resource.id,
+    of,
+    flags: collectiveFlags(resource),
+    parts,
+    instances,
+  };
 }
-
-const kindOf = (resource: Resource): CollectiveStatus['kind'] =>
-  resource.kind === 'primitive' ? 'group' : resource.kind;
 
 function collectiveFlags(resource: Resource): readonly string[] {
   return [
     ...(resource.clone?.promotable ? ['promotable'] : []),
-    ...(resource.kind !== 'group' && isUnique(resource) ? ['unique'] : []),
+    ...(resource.clone && resource.unique ? ['unique'] : []),
     ...(targetRole(resource) === ROLE.stopped ? ['disabled'] : []),
     ...(resource.maintenance ? ['maintenance'] : resource.managed ? [] : ['unmanaged']),
   ];
 }
-
-const isUnique = (resource: Resource): boolean =>
-  resource.kind === 'bundle' ? (resource.bundle?.perHost ?? 1) > 1 : resource.unique;
 
 const agentOf = ({ agent }: Resource): string =>
   agent === null ? '' : [agent.class, agent.provider, agent.type].filter((part) => part !== undefined).join(':');
@@ -80,17 +75,13 @@ const agentOf = ({ agent }: Resource): string =>
 const ROLE_NAMES = ['Stopped', 'Stopped', 'Started', 'Unpromoted', 'Promoted'] as const;
 
 function describePrimitive(cluster: Cluster, resource: Resource): PrimitiveStatus {
-  const locked = resource.runningOn.length === 0 && resource.lockNode !== null ? resource.lockNode : null;
-  return primitiveAt(cluster, resource, resource.id, locked ? [locked] : resource.runningOn);
-}
-
-function primitiveAt(cluster: Cluster, resource: Resource, id: string, nodes: readonly Node[]): PrimitiveStatus {
+  const locked = resource.runningOn.length === 0 ? resource.lockNode : null;
+  const nodes = locked ? [locked] : resource.runningOn;
   const only = nodes.length === 1 ? (nodes[0] ?? null) : null;
   const role = resource.role === ROLE.started && promotableTop(resource) ? ROLE.unpromoted : resource.role;
-  const locked = only !== null && only === resource.lockNode && resource.runningOn.length === 0;
   return {
     kind: 'primitive',
-    id,
+    id: resource.id,
     agent: agentOf(resource),
     role: ROLE_NAMES[role],
     failed: resource.failed,
@@ -190,18 +181,9 @@ function stoppedInstances(cluster: Cluster, clone: Resource): readonly Instances
   const missing: Node[] = [];
   const stopped: Node[] = [];
   for (const node of nodes) {
-    if (active.has(node) || isForgotten(node)) continue;
+    if (active.has(node)) continue;
     const isMissing = clone.children.some((child) => probedAsMissing(cluster, child, node));
     (isMissing ? missing : stopped).push(node);
   }
   return [...named('Stopped', flags, stopped), ...named('Stopped', ['Not installed'], missing)];
-}
-
-function describeBundle(cluster: Cluster, bundle: Resource): CollectiveStatus {
-  const replicas = bundle.bundle?.replicas ?? [];
-  const parts = replicas.map((replica): PrimitiveStatus => {
-    const shown = replica.child ?? replica.container;
-    return primitiveAt(cluster, shown, replica.remote?.id ?? replica.container.id, replica.container.runningOn);
-  });
-  return collective(bundle, bundle.bundle?.model.container.image ?? null, parts);
 }

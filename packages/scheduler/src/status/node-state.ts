@@ -1,23 +1,12 @@
 /** Describes the state of a node in Pacemaker's terms. If several states apply, the first match wins. */
 import { healthOf } from '../constraints/health.ts';
-import { type Cluster, isGuest, isRemote, type Node } from '../state/cluster.ts';
+import type { Cluster, Node } from '../state/cluster.ts';
 import type { DescribedNode } from './cluster-status.ts';
 
-/**
- * Returns the status of a node. Returns nothing for an offline guest node, whose container is shown instead, or for a
- * remote node that is no longer configured.
- */
-export function describeNode(cluster: Cluster, node: Node): readonly DescribedNode[] {
-  const kind = isGuest(node) ? 'guest' : isRemote(node) ? 'remote' : 'member';
+export function describeNode(cluster: Cluster, node: Node): DescribedNode {
   const state = stateOf(cluster, node);
-  if (kind === 'guest' && state.startsWith('offline')) return [];
-  if (isForgotten(node)) return [];
-  return [{ node: node.name, kind, state, plain: state === 'online' || state === 'offline' }];
+  return { node: node.name, state, plain: state === 'online' || state === 'offline' };
 }
-
-/** True if a remote node no longer has a connection resource, so that only its old state remains. */
-export const isForgotten = (node: Node): boolean =>
-  node.kind === 'remote' && node.remote === null && node.model?.remoteState?.seen === true;
 
 /**
  * True if the node is lost and not known to be down. With fencing disabled the scheduler does not act on this, but the
@@ -25,7 +14,7 @@ export const isForgotten = (node: Node): boolean =>
  */
 export function isUnclean(cluster: Cluster, node: Node): boolean {
   if (cluster.model.options.fencingEnabled) return node.unclean;
-  return node.unclean ? !node.unseen : node.model?.presence === 'lost';
+  return node.unclean ? !node.unseen : node.model.presence === 'lost';
 }
 
 function stateOf(cluster: Cluster, node: Node): string {

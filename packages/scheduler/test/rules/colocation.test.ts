@@ -56,12 +56,6 @@ it('a dependent stays with an unmanaged promoted instance on a banned node', () 
   expect(plan({ resources, constraints, history: { n1: promoted + on('web') } })).toEqual([]);
 });
 
-it('a dependent of a bundle uses its own preferences to choose among the hosts of the bundle', () => {
-  const resources = `<bundle id="b"><docker image="i" replicas="2"/></bundle>${primitive('web')}`;
-  const constraints = likes('b', 'n1', '100') + likes('web', 'n2', '50') + together('web', 'b', 'INFINITY');
-  expect(plan({ resources, constraints })).toContain('Start web n2');
-});
-
 it('an instance of an interleaved cloned group pairs with the primary instance on its node', () => {
   const interleave = { interleave: 'true' };
   const resources =
@@ -117,14 +111,6 @@ it('promotes anti-colocated clones on different nodes, regardless of the promoti
     'Promote a:1 Unpromoted n2 Promoted',
     'Promote b:0 Unpromoted n1 Promoted',
   ]);
-});
-
-it('an anti-colocation of the promoted role of a bundle does not ban its container', () => {
-  const inside = `<bundle id="b">${metaOf('b', { promotable: 'true' })}<docker image="i" replicas="1" promoted-max="1"/>
-    <network control-port="3121"/>${primitive('app')}</bundle>`;
-  const constraints =
-    together('b', 'web', '-INFINITY', 'rsc-role="Promoted"') + likes('web', 'n1', '100') + likes('b', 'n1', '50');
-  expect(plan({ resources: inside + primitive('web'), constraints })).toContain('Start b-docker-0 n1');
 });
 
 it('assigns a promotable clone before a plain clone, so that a dependent of both can run', () => {
@@ -219,12 +205,10 @@ it('applies a colocation with a template or tag on one side, and ignores one wit
   expect(placed('t', 'u')).toEqual(['Start a n1', 'Start b n2']);
 });
 
-it('an anti-colocated interleaved clone or bundle avoids every instance of its primary', () => {
+it('an anti-colocated interleaved clone avoids every instance of its primary', () => {
   const constraints = together('d', 'c', '-INFINITY');
   const clones = clone('c', primitive('a')) + clone('d', primitive('b'), { interleave: 'true' });
   expect(plan({ resources: clones, constraints })).toEqual(['Start a:0 n1', 'Start a:1 n2']);
-  const bundles = ['c', 'd'].map((id) => `<bundle id="${id}"><docker image="i" replicas="2"/></bundle>`).join('');
-  expect(plan({ resources: bundles, constraints })).toEqual(['Start c-docker-0 n1', 'Start c-docker-1 n2']);
 });
 
 it('an interleaved clone needs an instance of its primary, even if colocated with a role that it lacks', () => {

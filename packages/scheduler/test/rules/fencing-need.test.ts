@@ -43,41 +43,6 @@ describe('an orphaned fence device', () => {
   });
 });
 
-describe('a remote node that was never seen', () => {
-  const remote = '<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>';
-  const plan = (resources: string, transient: Record<string, string>, options = {}): readonly string[] =>
-    changesOf(
-      smallCib({
-        nodes: ['n1'],
-        options: { ...FENCING, ...options },
-        resources: DEVICE + resources,
-        transient: { n1: transient },
-      }),
-    );
-
-  it('is fenced if its connection cannot start on any node', () => {
-    expect(plan(remote, { standby: 'true' })).toEqual(['Fence reboot far']);
-  });
-
-  it('is not fenced if its connection can start', () => {
-    expect(plan(remote, {})).toEqual(['Start power n1', 'Start far n1']);
-  });
-
-  it('is not fenced with startup-fencing=false', () => {
-    expect(plan(remote, { standby: 'true' }, { 'startup-fencing': 'false' })).toEqual([]);
-  });
-
-  it('is ignored if it has no connection resource', () => {
-    const cib = smallCib({
-      nodes: ['n1'],
-      options: FENCING,
-      resources: DEVICE,
-      otherNodes: '<node id="far" uname="far" type="remote"/>',
-    });
-    expect(changesOf(cib)).toEqual(['Start power n1']);
-  });
-});
-
 describe('a pending node', () => {
   const changes = (state: string, history = ''): readonly string[] =>
     changesOf(
@@ -116,4 +81,18 @@ describe('a pending node', () => {
       expect.arrayContaining(['Fence reboot n2', 'Move web n2 n1']),
     );
   });
+});
+
+it('counts an orphaned fence device as a fence device while it has operation history', () => {
+  const agent = 'class="stonith" type="fence_dummy"';
+  const cib = (history: string): string =>
+    smallCib({
+      nodes: ['n1'],
+      options: { 'stonith-enabled': 'true' },
+      resources: '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>',
+      history: { n1: did('web', [PROBED]) + history },
+    });
+  expect(changesOf(cib(''))).toEqual([]);
+  expect(changesOf(cib(did('power', [], agent)))).toEqual([]);
+  expect(changesOf(cib(did('power', [PROBED], agent)))).toEqual(['Start web n1']);
 });

@@ -170,7 +170,7 @@ it('a unique clone has one instance per configured node, ignoring nodes that app
   const cib = smallCib({
     nodes: ['n1'],
     resources: `<clone id="c">${metaOf('c', { 'globally-unique': 'true' })}${dummy('a')}</clone>`,
-    otherStates: '<node_state id="gone" uname="gone" remote_node="true"/>',
+    otherStates: '<node_state id="gone" uname="gone"/>',
   });
   expect(changesOf(cib)).toEqual(['Start a:0 n1']);
   expect(actionsOf(cib).filter((action) => action.includes('monitor'))).toEqual(['a:0_monitor_0@n1']);
@@ -247,24 +247,6 @@ it('gives the last free node to an instance on a standby node before one on a no
     transient: { n1: { shutdown: '1782863990' }, n2: { standby: 'true' } },
   });
   expect(changesOf(cib)).toEqual(['Stop a:0 n1', 'Move a:1 n2 n3']);
-});
-
-it('gives the last free node to an instance on a disconnecting remote node before one on a lost node', () => {
-  const remote = 'class="ocf" provider="pacemaker" type="remote"';
-  const lost = 'in_ccm="false" crmd="offline" join="member" expected="member"';
-  const stateOf = (id: string, attributes: string, history: string): string =>
-    `<node_state id="${id}" uname="${id}" ${attributes}><lrm id="${id}"><lrm_resources>${history}</lrm_resources></lrm></node_state>`;
-  const cib = smallCib({
-    nodes: ['n1'],
-    options: { 'stonith-enabled': 'true' },
-    resources: `<primitive id="power" class="stonith" type="fence_dummy"/>
-      <primitive id="far" ${remote}>${metaOf('far', { 'target-role': 'Stopped' })}</primitive>
-      <clone id="c">${metaOf('c', { 'globally-unique': 'true', 'clone-max': '2' })}${dummy('a')}</clone>`,
-    history: { n1: did('far', [STARTED], remote) },
-    otherNodes: '<node id="n9" uname="n9"/>',
-    otherStates: stateOf('n9', lost, on('a:0')) + stateOf('far', 'remote_node="true"', on('a:1')),
-  });
-  expect(changesOf(cib)).toEqual(expect.arrayContaining(['Stop a:0 n9', 'Move a:1 far n1']));
 });
 
 it('assigns instances in merge sort order when their comparison is not transitive', () => {

@@ -70,24 +70,3 @@ it('notifies an instance whose own start is blocked of the starts of other insta
     'b:1_post_notify_start_0@n2',
   ]);
 });
-
-it('sends no notification to a remote node whose connection is stopping', () => {
-  const agent = 'class="ocf" provider="pacemaker" type="Stateful"';
-  const remote = 'class="ocf" provider="pacemaker" type="remote"';
-  const meta = (id: string, name: string, value: string): string =>
-    `<meta_attributes id="${id}"><nvpair id="${id}-v" name="${name}" value="${value}"/></meta_attributes>`;
-  const notifications = (targetRole: string): readonly string[] =>
-    actionsOf(
-      smallCib({
-        nodes: ['n1'],
-        resources: `<primitive id="far" ${remote}>${meta('f', 'target-role', targetRole)}</primitive>
-          <clone id="c">${meta('p', 'promotable', 'true')}${meta('n', 'notify', 'true')}<primitive id="a" ${agent}/></clone>`,
-        constraints: '<rsc_location id="l" rsc="c" node="n1" role="Promoted" score="10"/>',
-        history: { n1: did('far', [STARTED], remote) + did('a', [STARTED], agent) },
-        otherStates: `<node_state id="far" uname="far" remote_node="true"><lrm id="far"><lrm_resources>
-          ${did('a', [STARTED], agent)}</lrm_resources></lrm></node_state>`,
-      }),
-    ).filter((action) => action.includes('post_notify_promote'));
-  expect(notifications('Started').map((action) => action.split('@')[1])).toEqual(['n1', 'far']);
-  expect(notifications('Stopped').map((action) => action.split('@')[1])).toEqual(['n1']);
-});

@@ -1,6 +1,6 @@
 /** Tests how operation settings are resolved from attributes, meta attributes and defaults. */
 import { describe, expect, it } from 'vitest';
-import { actionsOf, changesOf, type Done, did, planOf, STARTED, smallCib } from '../small-cib.ts';
+import { actionsOf, changesOf, type Done, did, STARTED, smallCib } from '../small-cib.ts';
 
 const web = (operation: string): string =>
   `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><operations>${operation}</operations></primitive>`;
@@ -82,24 +82,4 @@ it('a failed demote uses on-fail of the promoted monitor, unless it is set as a 
   const meta = '<meta_attributes id="o"><nvpair id="f" name="on-fail" value="stop"/></meta_attributes>';
   expect(planWith('on-fail="stop"', '')).toEqual(['Stop db:0 Unpromoted n1']);
   expect(planWith('', meta)).toEqual(['Recover db:0 Unpromoted n1 Unpromoted']);
-});
-
-it('conditional operation defaults apply to implicit bundle resources that do not set their own value', () => {
-  const timeoutsWith = (expression: string): readonly string[] => {
-    const defaults = `<op_defaults><meta_attributes id="d"><rule id="r" score="INFINITY">${expression}</rule>
-      <nvpair id="d-1" name="timeout" value="77s"/></meta_attributes></op_defaults>`;
-    const resources = `<bundle id="b"><docker image="i"/><network ip-range-start="10.0.0.1"/>${web('')}</bundle>`;
-    return planOf(smallCib({ nodes: ['n1'], resources }).replace('</configuration>', `${defaults}</configuration>`))
-      .graph.actions.filter((action) => action.kind !== 'probe' && action.timeoutMs === 77_000)
-      .map(({ id }) => id)
-      .sort();
-  };
-  expect(timeoutsWith('<op_expression id="e" name="monitor"/>')).toEqual([
-    'b-docker-0_monitor_60000@n1',
-    'b-ip-10.0.0.1_monitor_60000@n1',
-  ]);
-  expect(timeoutsWith('<rsc_expression id="e" type="docker"/>')).toEqual([
-    'b-docker-0_monitor_60000@n1',
-    'b-docker-0_start_0@n1',
-  ]);
 });

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { actionsOf, changesOf, type Done, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
 
-const REMOTE = 'class="ocf" provider="pacemaker" type="remote"';
 const metaOf = (id: string, values: Readonly<Record<string, string>>): string =>
   `<meta_attributes id="${id}-meta">${Object.entries(values)
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
@@ -40,63 +39,6 @@ describe('consecutive resource sets in an ordering constraint', () => {
 
   it('order only the adjacent members with an explicit sequential=true', () => {
     expect(stopping('sequential="true"')).toEqual([]);
-  });
-});
-
-describe('a resource that may be active on a guest node', () => {
-  const starting = (known: string): readonly string[] =>
-    beforeOf(
-      smallCib({
-        nodes: ['n1'],
-        resources: dummy('vm', { 'remote-node': 'guest', 'target-role': 'Stopped' }) + dummy('web'),
-        history: { n1: on('vm') + did('guest', [PROBED, STARTED], REMOTE) + off('web') },
-        otherStates: `<node_state id="guest" uname="guest" remote_node="true" in_ccm="true" crmd="online" join="member">
-          <lrm id="guest"><lrm_resources>${known}</lrm_resources></lrm></node_state>`,
-      }),
-      'web_start_0@n1',
-    );
-
-  it('starts elsewhere only after the unprobed guest has stopped', () => {
-    expect(starting('')).toContain('vm_stop_0@n1');
-  });
-
-  it('starts immediately if it is known to be stopped on the guest', () => {
-    expect(starting(off('web'))).toEqual([]);
-  });
-
-  it('waits for the probes of the container, unless the container is known to be stopped on its assigned node', () => {
-    const waitsForProbe = (score: string): boolean =>
-      beforeOf(
-        smallCib({
-          nodes: ['n1', 'n2'],
-          resources: dummy('vm', { 'remote-node': 'guest' }) + dummy('web'),
-          constraints: `<rsc_location id="vm-n1" rsc="vm" node="n1" score="${score}"/>
-            <rsc_location id="web-n1" rsc="web" node="n1" score="INFINITY"/>`,
-          history: { n1: off('vm') },
-        }),
-        'web_start_0@n1',
-      ).includes('vm_monitor_0@n2');
-    expect(waitsForProbe('100')).toBe(false);
-    expect(waitsForProbe('-INFINITY')).toBe(true);
-  });
-});
-
-describe('containers of a bundle', () => {
-  const starting = (perHost: number): readonly string[] =>
-    beforeOf(
-      smallCib({
-        nodes: ['n1', 'n2'],
-        resources: `<bundle id="b"><docker image="i" replicas="2" replicas-per-host="${perHost}"/></bundle>`,
-      }),
-      'b-docker-0_start_0@n1',
-    ).filter((id) => id.startsWith('b-docker-1'));
-
-  it('wait for the probes of the other replicas on their own node only', () => {
-    expect(starting(1)).toEqual(['b-docker-1_monitor_0@n1']);
-  });
-
-  it('do not wait for each other if a node may run several replicas', () => {
-    expect(starting(2)).toEqual([]);
   });
 });
 

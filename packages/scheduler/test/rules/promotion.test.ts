@@ -72,25 +72,6 @@ it('applies a location constraint for role Unpromoted to all roles, because inst
   expect(plan({ resources: promotable('c', stateful('a')), constraints })).toEqual(['Promote a:0 Stopped Promoted n2']);
 });
 
-it.each([
-  ['counts if its connection is up', true, 'Promote a:0 r'],
-  ['does not count before its connection is up', false, 'Start a:0 r'],
-])('the recorded promotion score of a remote node %s', (_, up, change) => {
-  const connection = 'class="ocf" provider="pacemaker" type="remote"';
-  const cib = smallCib({
-    nodes: ['n1'],
-    resources: `<primitive id="r" ${connection}/><clone id="c"><meta_attributes id="m">
-      <nvpair id="p" name="promotable" value="true"/></meta_attributes>
-      <primitive id="a" class="ocf" provider="pacemaker" type="Stateful"/></clone>`,
-    history: { n1: did('r', up ? [STARTED] : [PROBED], connection) },
-    otherStates: `<node_state id="r" uname="r" remote_node="true"><transient_attributes id="r">
-      <instance_attributes id="i"><nvpair id="s" name="master-a" value="100"/></instance_attributes>
-      </transient_attributes></node_state>`,
-  });
-  const verbs = planOf(cib).summary.map(({ verb, resource, toNode }) => `${verb} ${resource} ${toNode}`);
-  expect(verbs).toContain(change);
-});
-
 describe('a member in role Started in a promotable group with a failed promoted member', () => {
   const failed = { operation: 'promote', code: 1 };
   const history = { n1: did('a', [STARTED, failed], STATEFUL) + did('b', [STARTED], STATEFUL) };

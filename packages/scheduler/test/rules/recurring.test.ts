@@ -159,16 +159,4 @@ describe('a monitor in a disabled cloned group', () => {
       'web:0_stop_0@n1',
     ]);
   });
-
-  it('is not rescheduled when the connection to its remote node restarts', () => {
-    const remote = 'class="ocf" provider="pacemaker" type="remote"';
-    const cib = smallCib({
-      nodes: ['n1'],
-      resources: `<primitive id="far" ${remote}/>${resources}`,
-      history: { n1: did('far', [{ ...STARTED, ...changed }], remote) + did('web', [PROBED]) },
-      otherStates: `<node_state id="far" uname="far" remote_node="true">
-        <lrm id="far"><lrm_resources>${did('web', [STARTED, MONITORED])}</lrm_resources></lrm></node_state>`,
-    });
-    expect(actionsOf(cib)).toEqual(['far_start_0@n1', 'far_stop_0@n1', 'web:0_stop_0@far']);
-  });
 });

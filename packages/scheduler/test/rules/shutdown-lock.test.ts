@@ -64,26 +64,6 @@ it('does not lock clone instances', () => {
   expect(actionsOf(cib)).toEqual([]);
 });
 
-it('locks a guest node connection, but not a remote node connection', () => {
-  const remote = 'class="ocf" provider="pacemaker" type="remote"';
-  const forgotten = (resources: string): readonly string[] =>
-    actionsOf(
-      smallCib({
-        nodes: ['n1'],
-        options: { 'shutdown-lock': 'true' },
-        resources,
-        history: {
-          n1: did('far', [STARTED], remote).replace('<lrm_resource ', '<lrm_resource shutdown-lock="1782860000" '),
-        },
-      }),
-    ).filter((action) => action.includes('lrm_delete'));
-  const guest = '<meta_attributes id="m"><nvpair id="r" name="remote-node" value="far"/></meta_attributes>';
-  expect(forgotten(`<primitive id="vm" class="ocf" provider="heartbeat" type="Dummy">${guest}</primitive>`)).toEqual([
-    'far_lrm_delete_0@n1',
-  ]);
-  expect(forgotten(`<primitive id="far" ${remote}/>`)).toEqual([]);
-});
-
 it('a lock expires at the recheck time of the plan', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],

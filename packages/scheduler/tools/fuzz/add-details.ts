@@ -1,6 +1,6 @@
 /**
  * Adds less common features to a generated cluster: templates, tags, attribute sets with rules, legacy role names and
- * additional node status.
+ * shutdown locks.
  *
  * These are drawn last, so they do not change the rest of the cluster for a given seed.
  */
@@ -23,7 +23,6 @@ export function addDetails(document: Document): void {
   addOperationMeta(document);
   addDefaultsByRule(document);
   addHealthOptions(document);
-  addNodeDetails(document);
   addShutdownLocks(document);
   addTags(document);
   makeTemplates(document);
@@ -126,23 +125,6 @@ function addHealthOptions({ draw, configuration }: Document): void {
   }
 }
 
-/**
- * Randomly sets the fenced and maintenance flags of remote nodes in the generated CIB, and disables resource discovery
- * on some nodes.
- */
-function addNodeDetails({ draw, configuration, status }: Document): void {
-  for (const state of all(status, 'node_state')) {
-    if (state.attributes.remote_node !== 'true') continue;
-    if (draw.feature('remote node fenced', 15, 50)) state.attributes.node_fenced = draw.pick(['1', '0']);
-    if (draw.feature('remote node in maintenance', 10, 50))
-      state.attributes.node_in_maintenance = draw.pick(['1', '0']);
-  }
-  for (const node of all(configuration, 'node')) {
-    if (!draw.feature('discovery refused', 5, 40)) continue;
-    node.children.unshift(...pairs(draw, 'instance_attributes', { 'resource-discovery-enabled': 'false' }));
-  }
-}
-
 function addShutdownLocks({ draw, status, nowSeconds }: Document): void {
   for (const entry of all(status, 'lrm_resource')) {
     if (!draw.feature('shutdown lock on record', 4, 20)) continue;
@@ -168,15 +150,8 @@ function addTags({ draw, configuration }: Document): void {
  */
 function makeTemplates({ draw, configuration }: Document): void {
   const section = all(configuration, 'resources')[0];
-  const bundled = new Set(all(configuration, 'bundle').flatMap((bundle) => bundle.children));
   for (const [place, primitive] of all(configuration, 'primitive').entries()) {
-    if (
-      !section ||
-      bundled.has(primitive) ||
-      primitive.attributes.class === 'stonith' ||
-      !draw.feature('template', 12, 30)
-    )
-      continue;
+    if (!section || primitive.attributes.class === 'stonith' || !draw.feature('template', 12, 30)) continue;
     const { id, ...agent } = primitive.attributes;
     const own = primitive.children.filter(() => draw.chance(30));
     const shared = primitive.children.filter((child) => !own.includes(child));

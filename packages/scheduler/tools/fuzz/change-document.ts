@@ -14,7 +14,7 @@ type Change = (root: Element, draw: Draw) => string | null;
 const named = (root: Element, ...names: readonly string[]): Element[] =>
   [...walk(root)].filter(({ name }) => names.includes(name));
 
-const RESOURCES = ['primitive', 'group', 'clone', 'master', 'bundle'] as const;
+const RESOURCES = ['primitive', 'group', 'clone', 'master'] as const;
 const resourcesOf = (root: Element): Element[] =>
   named(root, ...RESOURCES).filter(({ attributes }) => attributes.id !== undefined && attributes.class !== 'stonith');
 
@@ -44,7 +44,7 @@ const NODE_STATES: readonly [Element['attributes'], ...Element['attributes'][]] 
 ];
 
 const changeNodeState: Change = (root, draw) => {
-  const node = draw.one(named(root, 'node_state').filter(({ attributes }) => attributes.remote_node !== 'true'));
+  const node = draw.one(named(root, 'node_state'));
   if (!node) return null;
   const state = draw.pick(NODE_STATES);
   Object.assign(node.attributes, state);
@@ -261,8 +261,6 @@ const doubleResource: Change = (root, draw) => {
   const suffix = draw.id('-again');
   for (const { attributes } of walk(copy)) {
     if (attributes.id !== undefined) attributes.id += suffix;
-    // Guest node names must be unique.
-    if (attributes.name === 'remote-node') attributes.value += suffix;
   }
   named(root, 'resources')[0]?.children.push(copy);
   return `${resource.attributes.id}`;

@@ -7,15 +7,12 @@ type Role = 'Promoted' | 'Unpromoted';
 
 export interface Activity {
   readonly layout: Layout;
-  /** The nodes that have a history, including connected remote, guest and bundle nodes. */
+  /** The nodes that have a history. */
   readonly hosts: readonly GeneratedNode[];
   run(id: string, primitive: GeneratedPrimitive, node: GeneratedNode, role?: Role): void;
-  runPlainly(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void;
   runPromoted(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void;
   rest(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void;
   migrate(id: string, primitive: GeneratedPrimitive, home: GeneratedNode, hosts: readonly GeneratedNode[]): void;
-  provide(primitive: GeneratedPrimitive, home: GeneratedNode): void;
-  open(node: GeneratedNode): void;
 }
 
 export function makeActivity(layout: Layout, histories: Map<string, NodeHistory>): Activity {
@@ -25,16 +22,14 @@ export function makeActivity(layout: Layout, histories: Map<string, NodeHistory>
 class Histories implements Activity {
   readonly layout: Layout;
   readonly #histories: Map<string, NodeHistory>;
-  readonly #closed: Set<GeneratedNode>;
 
   constructor(layout: Layout, histories: Map<string, NodeHistory>) {
     this.layout = layout;
     this.#histories = histories;
-    this.#closed = new Set(layout.nodes.filter((node) => node.kind !== 'member'));
   }
 
   get hosts(): readonly GeneratedNode[] {
-    return this.layout.nodes.filter((node) => this.#histories.has(node.name) && !this.#closed.has(node));
+    return this.layout.nodes.filter((node) => this.#histories.has(node.name));
   }
 
   get #draw(): Draw {
@@ -48,39 +43,6 @@ class Histories implements Activity {
       this.#histories.set(node.name, history);
     }
     return history;
-  }
-
-  open(node: GeneratedNode): void {
-    if (!this.layout.nodes.includes(node)) this.layout.nodes.push(node);
-    this.#history(node);
-    this.#closed.delete(node);
-  }
-
-  /**
-   * Marks the remote or guest node that `primitive` defines as connected in the generated status, with its connection
-   * running on the node `home`.
-   */
-  provide(primitive: GeneratedPrimitive, home: GeneratedNode): void {
-    const node = primitive.provides;
-    if (node?.state !== 'online') return;
-    if (node.kind === 'guest') {
-      const agent = { class: 'ocf', provider: 'pacemaker', type: 'remote' };
-      const connection = {
-        id: node.name,
-        agent,
-        parameters: {},
-        monitors: [{ intervalMs: 30_000, timeoutMs: 30_000 }],
-        migratable: false,
-      };
-      this.runPlainly(node.name, connection, home);
-    }
-    this.open(node);
-  }
-
-  runPlainly(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void {
-    this.#record(node, id, primitive, 'monitor', { code: 7, expected: 7 });
-    this.#record(node, id, primitive, 'start');
-    this.#monitors(id, primitive, node, undefined);
   }
 
   run(id: string, primitive: GeneratedPrimitive, node: GeneratedNode, role?: Role): void {

@@ -32,7 +32,6 @@ export function makeConstraints(
   repeat('colocation', 45, 4, () => makeColocation(layout));
   repeat('order', 45, 4, () => makeOrder(layout));
   if (draw.special('chain of promotions', 100)) made.push(...chainPromotions(layout));
-  if (draw.special('connection moves', 100)) made.push(...moveConnections(layout));
   repeat('colocation set', 10, 2, () => makeColocationSet(layout));
   repeat('order set', 10, 2, () => makeOrderSet(layout));
   repeat('ticket', 10, 2, () => {
@@ -69,7 +68,7 @@ function role(layout: Layout, id: string): string | undefined {
 function makeLocation(layout: Layout): Element | undefined {
   const { draw } = layout;
   const rsc = target(layout);
-  const node = draw.one(layout.nodes.filter(({ kind }) => kind !== 'bundle'));
+  const node = draw.one(layout.nodes);
   if (rsc === undefined || !node) return undefined;
   const made = prefer(layout, rsc, node.name, draw.pick(SCORES));
   const bound = role(layout, rsc);
@@ -136,21 +135,6 @@ function chainPromotions(layout: Layout): readonly Element[] {
     });
     return [...(draw.chance(80) ? [order] : []), ...(draw.chance(60) ? [together] : [])];
   });
-}
-
-/**
- * Generates random negative location constraints that push remote connections and guest containers off cluster nodes.
- */
-function moveConnections(layout: Layout): readonly Element[] {
-  const { draw } = layout;
-  const members = layout.nodes.filter((node) => node.kind === 'member' && node.state === 'online');
-  return layout.resources
-    .filter(({ members: [first] }) => first?.provides !== undefined)
-    .flatMap(({ id }) =>
-      draw
-        .some(members, Math.max(1, members.length - 1))
-        .map(({ name }) => prefer(layout, id, name, draw.pick(['-INFINITY', '-INFINITY', '-100']))),
-    );
 }
 
 const KINDS = ['Mandatory', 'Mandatory', 'Optional', 'Serialize'] as const;
@@ -246,7 +230,7 @@ export function makeTopology(layout: Layout): readonly Element[] {
   const device = draw.one(devices);
   if (!device || !draw.feature('fencing topology', 10, 100)) return [];
   const levels = layout.nodes
-    .filter((node) => node.kind === 'member' && draw.chance(60))
+    .filter(() => draw.chance(60))
     .map((node) => element('fencing-level', { id: draw.id('level'), target: node.name, index: 1, devices: device.id }));
   return levels.length > 0 ? [element('fencing-topology', {}, levels)] : [];
 }

@@ -18,7 +18,6 @@ export function makeNodes(draw: Draw, placement: boolean): NodesMade {
     const node: GeneratedNode = {
       id: String(number),
       name: `n${number}`,
-      kind: 'member',
       state: number === 1 ? 'online' : stateOf(draw),
       transient: new Map(),
     };
@@ -42,7 +41,7 @@ function stateOf(draw: Draw): NodeState {
 }
 
 /** Returns random permanent attributes for the node, and adds transient attributes to `node.transient`. */
-export function attributesOf(draw: Draw, node: GeneratedNode): Record<string, string> {
+function attributesOf(draw: Draw, node: GeneratedNode): Record<string, string> {
   const values: Record<string, string> = {};
   if (draw.feature('node attributes', 30, 70)) values.site = draw.pick(['east', 'west']);
   if (draw.feature('numeric node attribute', 15, 70)) values.rank = String(draw.between(0, 20));
@@ -50,12 +49,12 @@ export function attributesOf(draw: Draw, node: GeneratedNode): Record<string, st
   if (draw.feature('node maintenance', 8)) values.maintenance = 'true';
   if (draw.feature('node terminate', 3)) node.transient.set('terminate', 'true');
   if (draw.feature('transient standby', 5)) node.transient.set('standby', 'true');
-  if (node.kind === 'member' && draw.feature('node shutdown', 12)) node.transient.set('shutdown', '1782860000');
+  if (draw.feature('node shutdown', 12)) node.transient.set('shutdown', '1782860000');
   if (draw.feature('health attribute', 10)) node.transient.set('#health-disk', draw.pick(['red', 'yellow', 'green']));
   return values;
 }
 
-export const capacityOf = (draw: Draw): Record<string, string> => {
+const capacityOf = (draw: Draw): Record<string, string> => {
   draw.note('node capacity');
   // Give every node the same kinds of capacity. Otherwise nodes cannot be consistently ordered by free capacity.
   const ram = draw.feature('second kind of capacity', 50, 100) ? { ram: String(draw.between(512, 4096)) } : {};

@@ -1,25 +1,21 @@
-/** Generates random resources: primitives, groups, clones, bundles, and connections for remote and guest nodes. */
+/** Generates random resources: fence devices, primitives, groups and clones. */
 
 import { type Element, element } from './element.ts';
-import { attributesOf, capacityOf } from './generate-nodes.ts';
 import { operationsOf } from './generate-operations.ts';
-import { type GeneratedNode, type GeneratedPrimitive, type Layout, type NodeState, pairs } from './layout.ts';
+import { type GeneratedPrimitive, type Layout, pairs } from './layout.ts';
 
 type Wanted = 'plain' | 'stateful' | 'unique';
 
-/** Adds resources, and any nodes that they provide, to `layout`. Returns the XML elements of the resources. */
+/** Adds resources to `layout`. Returns the XML elements of the resources. */
 export function makeResources(layout: Layout, placement: boolean): readonly Element[] {
   const { draw } = layout;
   if (layout.fencing && !draw.feature('no fence device', 5, 100)) makeFenceDevices(layout);
-  if (draw.feature('remote node', 12, 100)) makeRemoteNode(layout, placement);
-  if (draw.feature('guest node', 12, 100)) makeGuestNode(layout, placement);
   if (draw.special('long chain', 100)) for (let link = 0; link < 3; link += 1) makeClone(layout, placement, true);
   const count = draw.pick([1, 2, 2, 3, 3, 4, 5, 7]);
   for (let number = 0; number < count; number += 1) {
     if (draw.feature('group', 35)) makeGroup(layout, placement);
     else if (draw.feature('promotable clone', 30)) makeClone(layout, placement, true);
     else if (draw.feature('clone', 35)) makeClone(layout, placement, false);
-    else if (draw.feature('bundle', 12)) makeBundle(layout, placement);
     else {
       const { laid, written } = makePrimitive(layout, name(layout, 'p'), 'plain', placement);
       layout.resources.push({ id: laid.id, kind: 'primitive', members: [laid], element: written });
@@ -138,7 +134,7 @@ function makeClone(layout: Layout, placement: boolean, promotable: boolean): voi
     meta.promotable = 'true';
     if (draw.feature('promoted-max', 20, 60)) meta['promoted-max'] = draw.pick(['2', '3', '0']);
   }
-  let max = layout.nodes.filter((node) => node.kind !== 'bundle').length;
+  let max = layout.nodes.length;
   if (draw.feature('clone-max', 30, 60)) {
     max = draw.between(1, max + 1);
     meta['clone-max'] = String(max);
@@ -162,81 +158,3 @@ function makeClone(layout: Layout, placement: boolean, promotable: boolean): voi
 }
 
 const wrap = ({ laid, written }: Made) => ({ laid: [laid], written });
-
-function makeBundle(layout: Layout, placement: boolean): void {
-  const { draw } = layout;
-  const id = name(layout, 'b');
-  const replicas = draw.between(1, 3);
-  const promotable = draw.feature('promotable bundle', 40, 50);
-  const inside = draw.chance(85);
-  const made = inside
-    ? makePrimitive(
-        layout,
-        `${id}-r`,
-        promotable ? 'stateful' : 'unique',
-        placement && draw.special('need inside a bundle', 100),
-      )
-    : null;
-  const addresses = draw.feature('bundle addresses', 50, 60);
-  const nodes: GeneratedNode[] = [];
-  for (let replica = 0; replica < replicas && made; replica += 1) {
-    nodes.push({
-      id: `${id}-${replica}`,
-      name: `${id}-${replica}`,
-      kind: 'bundle',
-      state: 'online',
-      transient: new Map(),
-    });
-  }
-  const promotedMax = promotable ? { 'promoted-max': 1 } : {};
-  const perHost = draw.special('several replicas a host', 60) ? { 'replicas-per-host': 2 } : {};
-  const written = element('bundle', { id }, [
-    element('docker', { image: `${id}:latest`, replicas, ...promotedMax, ...perHost }),
-    element('network', addresses ? { 'ip-range-start': '192.168.122.131' } : { 'control-port': 3121 }),
-    ...(made ? [made.written] : []),
-  ]);
-  const meta = draw.feature('bundle unmanaged', 5) ? pairs(draw, 'meta_attributes', { 'is-managed': 'false' }) : [];
-  written.children.push(...meta);
-  layout.resources.push({
-    id,
-    kind: 'bundle',
-    members: made ? [made.laid] : [],
-    bundle: { replicas, nodes },
-    element: written,
-  });
-}
-
-function makeRemoteNode(layout: Layout, placement: boolean): void {
-  const { draw } = layout;
-  const id = 'r1';
-  const state: NodeState = draw.chance(85) ? 'online' : 'offline';
-  const node: GeneratedNode = { id, name: id, kind: 'remote', state, transient: new Map() };
-  attributesOf(draw, node);
-  layout.nodes.push(node);
-  const agent = { class: 'ocf', provider: 'pacemaker', type: 'remote' };
-  const meta: Record<string, string> = draw.chance(30) ? { 'reconnect-interval': '60s' } : {};
-  const parameters = { server: 'r1.example' };
-  const operations = operationsOf(draw, false, layout.timeoutMs);
-  const written = element('primitive', { id, ...agent }, [
-    ...pairs(draw, 'instance_attributes', {
-      ...parameters,
-      ...(meta['reconnect-interval'] ? { reconnect_interval: '60s' } : {}),
-    }),
-    element('operations', {}, operations.elements),
-  ]);
-  const migratable = draw.special('connection may be half moved', 100);
-  const laid = { id, agent, parameters, monitors: operations.monitors, migratable, provides: node };
-  layout.resources.push({ id, kind: 'primitive', members: [laid], element: written });
-  if (placement) capacityOf(draw);
-}
-
-function makeGuestNode(layout: Layout, placement: boolean): void {
-  const { draw } = layout;
-  const state: NodeState = draw.chance(85) ? 'online' : 'offline';
-  const node: GeneratedNode = { id: 'guest1', name: 'guest1', kind: 'guest', state, transient: new Map() };
-  const made = makePrimitive(layout, 'vm1', 'plain', placement);
-  made.written.children.unshift(...pairs(draw, 'meta_attributes', { 'remote-node': 'guest1' }));
-  layout.nodes.push(node);
-  const laid = { ...made.laid, provides: node };
-  layout.resources.push({ id: 'vm1', kind: 'primitive', members: [laid], element: made.written });
-}

@@ -1,6 +1,5 @@
 /** Generates a random status section: node membership and the operation history of each resource. */
 
-import { replicaParts } from './bundle-parts.ts';
 import { type Element, element } from './element.ts';
 import { type Activity, makeActivity } from './generate-activity.ts';
 import { NodeHistory } from './history.ts';
@@ -41,8 +40,7 @@ function stateOf(layout: Layout, node: GeneratedNode, histories: ReadonlyMap<str
     ...(history ? [history.written()] : []),
     ...(attributes.length > 0 ? [element('transient_attributes', { id: node.id }, attributes)] : []),
   ];
-  const presence = node.kind === 'member' ? presenceOf(layout, node) : { remote_node: 'true' };
-  if (node.kind !== 'member' && children.length === 0) return [];
+  const presence = presenceOf(layout, node);
   return [element('node_state', { id: node.id, uname: node.name, ...presence }, children)];
 }
 
@@ -72,10 +70,6 @@ function ticketStates(layout: Layout, tickets: readonly string[]): readonly Elem
   return states.length > 0 ? [element('tickets', {}, states)] : [];
 }
 
-/** Returns the nodes on which the primitive may have history. */
-const hostsOf = (activity: Activity, primitive: GeneratedPrimitive): readonly GeneratedNode[] =>
-  activity.hosts.filter((node) => primitive.provides === undefined || node.kind === 'member');
-
 function placeResource(activity: Activity, resource: GeneratedResource): void {
   switch (resource.kind) {
     case 'primitive':
@@ -84,17 +78,12 @@ function placeResource(activity: Activity, resource: GeneratedResource): void {
       return;
     case 'clone':
       placeClone(activity, resource);
-      return;
-    case 'bundle':
-      placeBundle(activity, resource);
   }
 }
 
 function placeTogether(activity: Activity, resource: GeneratedResource): void {
   const { draw } = activity.layout;
-  const first = resource.members[0];
-  if (!first) return;
-  const hosts = hostsOf(activity, first);
+  const { hosts } = activity;
   const running = draw.chance(75);
   const home = running ? draw.one(hosts) : undefined;
   const until = draw.feature('group partly active', 15, 50) ? draw.between(0, resource.members.length) : Infinity;
@@ -110,7 +99,6 @@ function placeTogether(activity: Activity, resource: GeneratedResource): void {
       else activity.rest(member.id, member, node);
     }
     if (member.migratable && home) activity.migrate(member.id, member, home, hosts);
-    if (member.provides && home && active.length > 0) activity.provide(member, home);
   }
 }
 
@@ -118,7 +106,7 @@ function placeClone(activity: Activity, resource: GeneratedResource): void {
   const { draw } = activity.layout;
   const clone = resource.clone;
   if (!clone) return;
-  const hosts = activity.hosts.filter((node) => node.kind !== 'bundle');
+  const { hosts } = activity;
   const running = draw.chance(85);
   const chosen = draw.some(
     hosts,
@@ -153,31 +141,6 @@ function scorePromotion(
     : draw.pick(['5', '5', '10', '0', '-10', '-INFINITY', 'INFINITY']);
   for (const member of resource.members) node.transient.set(`master-${member.id}`, score);
   draw.note('promotion score');
-}
-
-function placeBundle(activity: Activity, resource: GeneratedResource): void {
-  const { draw } = activity.layout;
-  const bundle = resource.bundle;
-  if (!bundle) return;
-  const members = activity.hosts.filter((node) => node.kind === 'member');
-  const homes = draw.some(members, bundle.replicas);
-  for (let replica = 0; replica < bundle.replicas; replica += 1) {
-    const home = draw.chance(80) ? homes[replica] : undefined;
-    const node = bundle.nodes[replica];
-    for (const part of replicaParts(activity.layout, resource, replica, home?.name ?? '')) {
-      for (const host of members) {
-        if (host === home) activity.runPlainly(part.id, part, host);
-        else activity.rest(part.id, part, host);
-      }
-    }
-    const inner = resource.members[0];
-    if (home && node && inner && draw.chance(90)) {
-      activity.open(node);
-      const promoted = inner.agent.type === 'Stateful' && replica === 0 && draw.chance(70);
-      if (promoted) activity.runPromoted(inner.id, inner, node);
-      else activity.run(inner.id, inner, node, inner.agent.type === 'Stateful' ? 'Unpromoted' : undefined);
-    }
-  }
 }
 
 /** In some generated clusters, adds history for an orphan: a running resource that is not in the configuration. */

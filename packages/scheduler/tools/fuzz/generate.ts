@@ -35,7 +35,7 @@ export function generateCluster(seed: number, theme: Theme | null = null): Gener
   const layout: Layout = {
     draw,
     nowSeconds: GENERATED_NOW_MS / 1000,
-    nodes: [...laid],
+    nodes: laid,
     resources: [],
     fencing: options.fencing,
     timeoutMs: options.timeoutMs,

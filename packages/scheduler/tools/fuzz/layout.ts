@@ -7,7 +7,6 @@ export type NodeState = 'online' | 'offline' | 'unclean' | 'pending' | 'joining'
 export interface GeneratedNode {
   readonly id: string;
   readonly name: string;
-  readonly kind: 'member' | 'remote' | 'guest' | 'bundle';
   readonly state: NodeState;
   /** Transient attributes, filled in during generation. */
   readonly transient: Map<string, string>;
@@ -26,8 +25,6 @@ export interface GeneratedPrimitive {
   /** The recurring monitors of the primitive. */
   readonly monitors: readonly GeneratedMonitor[];
   readonly migratable: boolean;
-  /** The remote or guest node that the primitive provides, if any. */
-  readonly provides?: GeneratedNode;
 }
 
 export interface GeneratedClone {
@@ -39,17 +36,16 @@ export interface GeneratedClone {
 /** A top-level resource. */
 export interface GeneratedResource {
   readonly id: string;
-  readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
+  readonly kind: 'primitive' | 'group' | 'clone';
   readonly members: readonly GeneratedPrimitive[];
   readonly clone?: GeneratedClone;
-  readonly bundle?: { readonly replicas: number; readonly nodes: readonly GeneratedNode[] };
   readonly element: Element;
 }
 
 export interface Layout {
   readonly draw: Draw;
   readonly nowSeconds: number;
-  readonly nodes: GeneratedNode[];
+  readonly nodes: readonly GeneratedNode[];
   readonly resources: GeneratedResource[];
   readonly fencing: boolean;
   /** The default operation timeout. */

@@ -11,6 +11,7 @@ import {
   type PlacementRules,
   type Resource,
   ROLE,
+  topOf,
 } from '../../src/state/cluster.ts';
 import { placeResource, unplaceResource } from '../../src/state/place.ts';
 import { PLACEMENT_RULES } from '../../src/state/placement-rules.ts';
@@ -68,23 +69,13 @@ export const OLDER_RULES: PlacementRules = {
   needsSomeInstance: false,
 };
 
-/** Returns the clone or bundle that the resource belongs to as an instance, a member of an instance, or a container. */
-function collectiveOf(resource: Resource): Resource | null {
-  const parent = resource.parent?.kind === 'group' ? resource.parent.parent : resource.parent;
-  // The primitive inside a bundle is tied to its container, so it has no choice of node.
-  if (parent?.kind === 'clone') return parent.parent ? null : parent;
-  return parent?.bundle?.replicas.some((replica) => replica.container === resource) ? parent : null;
-}
-
 /**
- * True if the resource's clone or bundle has an instance for every available node. Positive preferences then cannot
+ * True if the resource's clone has an instance for every available node. Positive preferences then cannot
  * change which nodes are used.
  */
 function isOnEveryNode(resource: Resource): boolean {
-  const collective = collectiveOf(resource);
-  const wanted = collective?.clone?.max ?? collective?.bundle?.replicas.length;
-  if (!collective || wanted === undefined) return false;
-  return [...collective.scores.keys()].filter(isAvailable).length <= wanted;
+  const { clone, scores } = topOf(resource);
+  return clone !== null && [...scores.keys()].filter(isAvailable).length <= clone.max;
 }
 
 function actingAsDependent(resource: Resource, all: ColocationRound['asDependent']): Colocation[] {
@@ -94,13 +85,9 @@ function actingAsDependent(resource: Resource, all: ColocationRound['asDependent
 
 function actingAsPrimary(resource: Resource, all: ColocationRound['asPrimary']): readonly Colocation[] {
   if (all.length === 0 || !isOnEveryNode(resource)) return all;
-  // Even if its clone or bundle runs on every node, a container avoids nodes that its connection cannot use, and a
-  // group member avoids nodes that the next member cannot use.
+  // Even if its clone runs on every node, a group member avoids nodes that the next member cannot use.
   return all.filter(
-    (each) =>
-      each.score < 0 ||
-      each.dependent.container === resource ||
-      (resource.parent?.kind === 'group' && each.dependent.parent === resource.parent),
+    (each) => each.score < 0 || (resource.parent?.kind === 'group' && each.dependent.parent === resource.parent),
   );
 }
 

@@ -22,7 +22,6 @@ export const THEMES = {
     'promotable clone': 50,
     'live migration': 50,
     notify: 30,
-    'remote node': 20,
   },
   /** A fuzzer theme with nodes that are joining or must be fenced, and devices that provide unfencing. */
   joining: {
@@ -35,27 +34,8 @@ export const THEMES = {
     requires: 30,
     clone: 50,
   },
-  /** A fuzzer theme with node capacities and bundles that have utilization. */
-  capacity: {
-    'placement strategy': 100,
-    bundle: 100,
-    'need inside a bundle': 70,
-    'bundle addresses': 50,
-    'several replicas a host': 40,
-    colocation: 70,
-  },
-  /** A fuzzer theme with remote nodes whose connection moves while clone instances run on them. */
-  remote: {
-    ...PROMOTION,
-    'remote node': 100,
-    'guest node': 30,
-    'connection moves': 100,
-    'connection may be half moved': 100,
-    'migration under way': 40,
-    notify: 40,
-    'live migration': 30,
-    clone: 30,
-  },
+  /** A fuzzer theme with node capacities, and colocated resources that must fit on a node together. */
+  capacity: { 'placement strategy': 100, colocation: 70, group: 35, clone: 35 },
 } satisfies Readonly<Record<string, Rates>>;
 
 export type Theme = keyof typeof THEMES;

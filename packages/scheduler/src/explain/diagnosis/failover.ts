@@ -19,12 +19,9 @@ export function whyNoFailover(
   resource: string,
   here: readonly string[],
 ): readonly Cause[] | null {
-  const known = new Set(model.nodes.map(({ name }) => name));
-  // Skip guest nodes: the model has no entry for them, so they cannot be marked as down.
-  const gone = here.filter((node) => known.has(node));
   const assumed = inject(
     model,
-    gone.map((node) => ({ kind: 'node', node, state: 'down' })),
+    here.map((node) => ({ kind: 'node', node, state: 'down' })),
   );
   const lookup = new PlanIndex(assumed, schedule(assumed));
   const members = new Set(lookup.members(resource).map((member) => member.resource));
@@ -32,7 +29,7 @@ export function whyNoFailover(
   if (!waits && plannedNodes(lookup, resource).length > 0) return null;
   const absent = lookup.members(resource).find(({ nextNode }) => nextNode === null);
   const causes = waits ? whyChanged(lookup, resource) : whyNowhere(lookup, absent?.resource ?? resource);
-  return withoutNodes(causes, new Set(gone));
+  return withoutNodes(causes, new Set(here));
 }
 
 /** Removes the causes that apply only to the nodes that the failover check assumed to be down. */

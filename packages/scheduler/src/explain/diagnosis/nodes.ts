@@ -33,16 +33,10 @@ function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, na
     };
   }
   if (verdict && !verdict.online) {
-    return node === undefined
-      ? {
-          say: (nodes) =>
-            nodes.length > 1 ? t`${listed(nodes)} are not connected` : t`${listed(nodes)} is not connected`,
-          remedy: back,
-        }
-      : {
-          say: (nodes) => (nodes.length > 1 ? t`${listed(nodes)} are offline` : t`${listed(nodes)} is offline`),
-          remedy: back,
-        };
+    return {
+      say: (nodes) => (nodes.length > 1 ? t`${listed(nodes)} are offline` : t`${listed(nodes)} is offline`),
+      remedy: back,
+    };
   }
   if (node?.shutdownRequested)
     return {

@@ -48,7 +48,7 @@ export function whyBanned(lookup: PlanIndex, member: ResourceAssignment, node: s
     if (own) return mergeCauses(own);
     const lacking = missingInterleavedInstance(lookup, member, node);
     if (lacking.length > 0) return lacking;
-    return mergeCauses(against(lookup, member, candidate, () => true) ?? disconnected(member, candidate));
+    return mergeCauses(against(lookup, member, candidate, () => true) ?? []);
   });
 }
 
@@ -86,16 +86,6 @@ function lowering(
   if (part.kind === 'location') return preferringLocation(lookup, part.source, member.resource, node);
   if (part.source.startsWith('#')) return besideMembers(lookup, member, node);
   return [plainCause(t`${contributionWords(part)} lowers the score of ${node} (${formatScore(part.score)})`)];
-}
-
-/**
- * Explains why a resource cannot run on a remote node whose connection is being stopped. The node's score does not show
- * this.
- */
-function disconnected(member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
-  return member.nextNode === null && !available
-    ? [plainCause(t`the connection to the remote node ${node} will be stopped`)]
-    : [];
 }
 
 /**

@@ -6,11 +6,11 @@ import { t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { NodeModel } from '../../model/node.ts';
 import type { ResourceModel } from '../../model/resource.ts';
+import { partsOf } from '../../model/resource-tree.ts';
 import type { NodeVerdict, ResourceAssignment, Schedule } from '../../plan/schedule.ts';
 import { attributesOf } from '../../state/build-nodes.ts';
 import { metaFlag } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
-import { configuredTree } from '../facts/fact.ts';
 import { type Members, membersIn } from '../members.ts';
 import { nameInFile } from '../setting-names.ts';
 import { Questions } from './questions.ts';
@@ -45,7 +45,7 @@ export class PlanIndex {
     this.#members = membersIn(model);
     const add = (resource: ResourceModel, around: readonly ResourceModel[]): void => {
       const lineage = [resource, ...around];
-      for (const child of configuredTree(resource).slice(1)) if (isChildOf(child, resource)) add(child, lineage);
+      for (const child of partsOf(resource)) add(child, lineage);
       this.#lineage.set(resource.id, lineage);
       if (resource.kind === 'primitive') this.#ofPrimitives.set(resource.id, lineage);
     };
@@ -95,10 +95,7 @@ export class PlanIndex {
 
   /** True if the resource has instances that can be promoted. */
   isPromotable(resource: string): boolean {
-    const isBundled = this.lineage(resource).some((each) => each.kind === 'bundle' && each.container.promotedMax > 0);
-    return (
-      isBundled || metaFlag({ promotable: this.setting(resource, 'promotable')?.value ?? '' }, 'promotable', false)
-    );
+    return metaFlag({ promotable: this.setting(resource, 'promotable')?.value ?? '' }, 'promotable', false);
   }
 
   /** Returns the effective value of a meta attribute for the resource, and where it is set. */
@@ -132,16 +129,11 @@ export class PlanIndex {
   attribute(name: string, attribute: string): string | null {
     const node = this.node(name);
     if (!node) return null;
-    const known = this.#attributes.get(name) ?? attributesOf({ model: this.model }, node, node.kind ?? 'member');
+    const known = this.#attributes.get(name) ?? attributesOf(this.model, node);
     this.#attributes.set(name, known);
     return known.get(attribute) ?? null;
   }
 }
-
-const isChildOf = (child: ResourceModel, parent: ResourceModel): boolean => {
-  if (parent.kind === 'clone') return parent.child === child;
-  return parent.kind === 'group' ? parent.members.some((each) => each === child) : true;
-};
 
 /** Describes a setting as a clause, such as `is-managed of web is false`. */
 export const settingWords = ({ name, value, owner }: Setting): string =>
