@@ -6,22 +6,18 @@ export { type ReadCibOptions, readCib } from './cib/read-cib.ts';
 export type { XmlElement } from './cib/xml-tree.ts';
 export { ASSUMPTION_FORMS } from './explain/assumption.ts';
 export { type Consequences, consequences } from './explain/consequences.ts';
-export type { Paused } from './explain/paused.ts';
 export { failureWords, noTakeoverWords, placementWords } from './explain/placement-words.ts';
 export type {
   ActionReason,
-  Because,
   CandidateReasons,
   MemberReasons,
-  ReasonFact,
-  ReasonSet,
   ScorePart,
   WhatIfAnswer,
   WhyAnswer,
   WhyNotAnswer,
 } from './explain/reasons.ts';
 export { whatIf } from './explain/what-if.ts';
-export { askWhy, askWhyNot, why, whyNot } from './explain/why.ts';
+export { why, whyNot } from './explain/why.ts';
 export { intervalWords, operationWords, resultWords } from './explain/words.ts';
 export { ON_FAIL_POLICIES, type OnFail } from './history/on-fail.ts';
 export {

@@ -1,11 +1,10 @@
 /**
- * Checks that explanations are correct and complete: score contributions add up to the score, decisive sets are minimal
- * and do change the decision, and a resource that cannot run has a reason for every node.
+ * Checks that explanations are correct and complete: score contributions add up to the score, and a resource
+ * that cannot run has a reason for every node.
  *
  * Uses generated clusters and, if available, a sample of the conformance cases. Set NYX_REASONS=all to use every case.
  */
 
-import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { allNodes, whyBanned, whyNowhere } from '../src/explain/diagnosis/places.ts';
 import { PlanIndex } from '../src/explain/diagnosis/plan-index.ts';
@@ -13,11 +12,9 @@ import { plannedNodes } from '../src/explain/diagnosis/root-causes.ts';
 import { addScores, type ClusterModel, readCib, schedule } from '../src/index.ts';
 import { stripInstance } from '../src/state/names.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
-import { checkDecisive, newReport } from './decisive-sets.ts';
 import { hasCases, publishedCases } from './published-cases.ts';
 
 const all = process.env.NYX_REASONS === 'all';
-const EVERY = all ? 1 : 130;
 const SCORES_OF_EVERY = all ? 1 : 8;
 
 it('lists the score attribute of a node as a contribution to a resource score', () => {
@@ -73,33 +70,3 @@ it('explains for every node why an unplaced resource cannot run there', () => {
   const published = publishedCases(SCORES_OF_EVERY).map(({ name, model }) => unexplainedNodes(name, model));
   expect([...generated, ...published].flat()).toEqual([]);
 }, 300_000);
-
-it.skipIf(!hasCases)(
-  'decisive sets of the conformance cases are minimal',
-  () => {
-    const report = newReport();
-    const names = readdirSync(cases).filter((_, place) => place % EVERY === 0);
-    for (const name of names) checkDecisive(name, modelOf(name), all ? 4 : 2, report);
-    if (all)
-      console.log(`decisive sets by size: ${JSON.stringify([...report.bySize])}, not proven: ${report.unproven}`);
-    expect(report.wrong).toEqual([]);
-    expect(report.bySize.size).toBeGreaterThan(0);
-  },
-  all ? 3_600_000 : 120_000,
-);
-
-it(
-  'decisive sets of generated clusters are minimal',
-  () => {
-    const report = newReport();
-    for (let seed = 1; seed <= (all ? 300 : 8); seed += 1) {
-      const { cib, nowMs } = generateCluster(seed);
-      checkDecisive(`seed ${seed}`, readCib(cib, { nowMs }), 2, report);
-    }
-    if (all)
-      console.log(`decisive sets by size: ${JSON.stringify([...report.bySize])}, not proven: ${report.unproven}`);
-    expect(report.wrong).toEqual([]);
-    expect(report.bySize.size).toBeGreaterThan(0);
-  },
-  all ? 3_600_000 : 120_000,
-);

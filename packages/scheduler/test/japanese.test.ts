@@ -1,12 +1,13 @@
 /** Renders the explanations of varied clusters in Japanese, and looks for English that was not marked for translation. */
+
 import { translated } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { expect, it } from 'vitest';
 import { causesToReasons, remedyOf } from '../src/explain/diagnosis/cause.ts';
 import { diagnose, diagnoseAbsence } from '../src/explain/diagnosis/diagnose.ts';
 import { ineffectiveConstraints } from '../src/explain/diagnosis/ineffective-constraints.ts';
+import { indexedPlan } from '../src/explain/diagnosis/plan-index.ts';
 import { orderWords } from '../src/explain/diagnosis/steps.ts';
-import { Explainer } from '../src/explain/explainer.ts';
 import { purposeOf } from '../src/explain/purposes.ts';
 import { actionWords, contributionWords, nextWords } from '../src/explain/words.ts';
 import { type ClusterModel, consequences, placementWords, readCib, schedule } from '../src/index.ts';
@@ -29,9 +30,10 @@ function placements(model: ClusterModel): string[] {
   return plan.assignment.resources.map(({ resource }) => placementWords(model, plan, resource));
 }
 
-/** Everything that `why`, `why-not` and a preview can say, without their expensive search for decisive facts. */
+/** Everything that `why`, `why-not` and a preview can say. */
 function explanations(model: ClusterModel): string[] {
-  const { plan, lookup, facts } = new Explainer(model);
+  const lookup = indexedPlan(model);
+  const { plan } = lookup;
   const members = plan.assignment.resources;
   const tops = [...new Set(members.map(({ top }) => top))];
   const diagnoses = tops.flatMap((id) => [
@@ -41,7 +43,7 @@ function explanations(model: ClusterModel): string[] {
   const { changes, blocked } = consequences({ ...model, options: { ...model.options, maintenanceMode: true } }, model);
   const reasons = diagnoses.flatMap(({ causes }) => causesToReasons(causes));
   return [
-    ...[...diagnoses, ...reasons, ...facts, ...changes, ...blocked, ...ineffectiveConstraints(lookup)].map(
+    ...[...diagnoses, ...reasons, ...changes, ...blocked, ...ineffectiveConstraints(lookup)].map(
       ({ sentence }) => sentence,
     ),
     ...diagnoses.flatMap(({ causes }) => remedyOf(causes)?.instructions ?? []),

@@ -25,7 +25,7 @@ const generated = (): readonly Document[] =>
     return { name: `seed ${index + 1}`, cib, nowMs };
   });
 
-const documents = [...generated(), ...publishedCases(all ? 1 : 12)];
+const documents = [...generated(), ...publishedCases(all ? 1 : 6)];
 const models = documents.map(({ name, cib, nowMs }) => ({ name, model: readCib(cib, { nowMs }) }));
 
 /**

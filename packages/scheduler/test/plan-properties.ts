@@ -3,6 +3,7 @@
  *
  * The checks use only the scheduler's output, not its internal state.
  */
+
 import {
   type ClusterModel,
   type GraphAction,
@@ -14,6 +15,7 @@ import {
   schedule,
   settle,
 } from '../src/index.ts';
+import { configuredTree } from '../src/model/resource-tree.ts';
 import { withPresentSettings } from '../src/state/present-settings.ts';
 
 const ROUNDS_MAX = 5;
@@ -155,8 +157,6 @@ function metaOf(model: ClusterModel, id: string): Readonly<Record<string, string
         return resource.members.map((member) => find(member, meta)).find((found) => found !== null) ?? null;
       case 'clone':
         return find(resource.child, meta);
-      default:
-        return resource.primitive ? find(resource.primitive, meta) : null;
     }
   };
   const defaults = model.resourceDefaults ?? {};
@@ -217,7 +217,6 @@ export function stickyAndSettled(model: ClusterModel): ClusterModel | null {
   const sticky: ClusterModel = {
     ...present,
     resourceDefaults: { ...present.resourceDefaults, 'resource-stickiness': 'INFINITY' },
-    agentDefaults: [],
     resources: present.resources.map(withoutStickiness),
   };
   const { model: end, settled } = settle(sticky, {}, ROUNDS_MAX);
@@ -331,15 +330,4 @@ const reaches = (links: readonly (readonly [string, string])[], from: string, to
 const pairsInOrder = (ids: readonly string[]): (readonly [string, string])[] =>
   ids.flatMap((left, place) => ids.slice(place + 1).map((right) => [left, right] as const));
 
-const idsOf = (resource: ResourceModel): readonly string[] => {
-  switch (resource.kind) {
-    case 'primitive':
-      return [resource.id];
-    case 'group':
-      return [resource.id, ...resource.members.map(({ id }) => id)];
-    case 'clone':
-      return [resource.id, ...idsOf(resource.child)];
-    default:
-      return [resource.id, ...(resource.primitive ? [resource.primitive.id] : [])];
-  }
-};
+const idsOf = (resource: ResourceModel): readonly string[] => configuredTree(resource).map(({ id }) => id);

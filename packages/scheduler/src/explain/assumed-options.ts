@@ -14,7 +14,7 @@ const WORDS: Partial<Readonly<Record<keyof ClusterOptions, readonly string[]>>> 
 };
 
 /** Converts an option's key in the model (`noQuorumPolicy`) to its configuration name (`no-quorum-policy`). */
-export const optionName = (key: string): string =>
+const optionName = (key: string): string =>
   key.replace(/Ms$/, '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
 /** Returns the model with the cluster option set. Throws `NYX_SCHEDULER_UNKNOWN_NAME` or `NYX_SCHEDULER_ASSUMPTION`. */

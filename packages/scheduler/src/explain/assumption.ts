@@ -3,12 +3,12 @@
 import { NyxError, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ConstraintsModel } from '../model/constraint.ts';
+import { changeResource, configuredTree } from '../model/resource-tree.ts';
 import { INFINITY } from '../model/score.ts';
 import { inject } from '../simulate/inject.ts';
 import type { Injection } from '../simulate/injection.ts';
-import { findPrimitive, requireClusterNode, unknownName } from '../simulate/model-names.ts';
+import { findPrimitive, requireNode, unknownName } from '../simulate/model-names.ts';
 import { withOption } from './assumed-options.ts';
-import { changeResource, configuredTree } from './facts/fact.ts';
 import { nameInModel } from './setting-names.ts';
 import { operationWords } from './words.ts';
 
@@ -163,7 +163,7 @@ function assumeFailure(model: ClusterModel, resource: string, operation: string,
 }
 
 function assumeMove(model: ClusterModel, resource: string, node: string): Assumed {
-  requireClusterNode(model, node);
+  requireNode(model, node);
   requireConfigured(model, resource);
   // Moving a promotable clone moves only the promoted role. Its instances already run on every allowed node.
   const clone = model.resources.find((each) => configuredTree(each).some(({ id }) => id === resource));

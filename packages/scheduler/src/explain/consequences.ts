@@ -1,6 +1,7 @@
 /** Predicts the effect of a change by comparing the plan with the change against the plan without it. */
 import { t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { configuredTree } from '../model/resource-tree.ts';
 import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import { stripInstance } from '../state/names.ts';
@@ -8,7 +9,6 @@ import { attributesSet } from './diagnosis/attribute-sources.ts';
 import { causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
-import { configuredTree } from './facts/fact.ts';
 import { changeWords, reasonWords } from './words.ts';
 
 export interface Consequences {

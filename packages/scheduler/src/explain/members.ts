@@ -1,8 +1,8 @@
 /** Maps a configured resource ID to the primitives and instances that represent it in a plan. */
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { configuredTree } from '../model/resource-tree.ts';
 import type { Schedule } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
-import { configuredTree } from './facts/fact.ts';
 
 /** Returns the plan's IDs for the primitives and instances that make up a resource. Empty if there are none. */
 export type Members = (plan: Schedule, resource: string) => ReadonlySet<string>;

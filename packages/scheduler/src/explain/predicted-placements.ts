@@ -1,10 +1,10 @@
 /** Predicts where each resource runs once the cluster has settled, and whether its clients notice the way there. */
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { configuredTree } from '../model/resource-tree.ts';
 import type { ActionKind } from '../plan/schedule.ts';
 import { type Settled, settle } from '../simulate/settle.ts';
 import { stripInstance } from '../state/names.ts';
 import { resourceActivity } from '../status/resource-activity.ts';
-import { configuredTree } from './facts/fact.ts';
 
 interface Place {
   readonly node: string;

@@ -1,7 +1,7 @@
 /**
  * Describes the purpose of each planned action: the change that it belongs to, or the condition that requires it.
  *
- * `decisive.ts` finds the causes of the change itself.
+ * `diagnosis/changes.ts` finds the causes of the change itself.
  */
 
 import { t } from '@nyx/foundation';

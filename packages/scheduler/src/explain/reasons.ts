@@ -3,44 +3,7 @@
  * the configured names and have no final period.
  */
 import type { ActionKind, AssignedRole, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
-import type { FactKind } from './facts/fact.ts';
 import type { PredictedPlacement } from './predicted-placements.ts';
-
-/** A fact that contributes to a scheduling decision. */
-export interface ReasonFact {
-  readonly id: string;
-  readonly kind: FactKind;
-  /** The fact as a clause, such as `nyx-primary is in standby`. */
-  readonly sentence: string;
-  readonly resources: readonly string[];
-  readonly nodes: readonly string[];
-}
-
-/** A minimal set of facts that together determine a decision: removing all of them changes the decision. */
-export interface ReasonSet {
-  readonly facts: readonly ReasonFact[];
-  /** The outcome without these facts, such as `res_nginx runs on nyx-primary`. */
-  readonly otherwise: string;
-  /**
-   * How minimality was verified. `each-fact` means that the set was too large to try every subset, so it is only known
-   * that no single fact can be dropped.
-   */
-  readonly minimal: 'every-subset' | 'each-fact';
-}
-
-/** The facts that determine a scheduling decision. */
-export interface Because {
-  /**
-   * Alternative explanations: removing the facts of any one set changes the scheduling decision. Empty if the search
-   * found no such set.
-   */
-  readonly sets: readonly ReasonSet[];
-  /**
-   * False if the search for the facts behind a decision stopped early, because a large cluster allows only a limited
-   * number of scheduler runs.
-   */
-  readonly complete: boolean;
-}
 
 /** One contribution to a score, with its description. */
 export interface ScorePart extends ScoreContribution {
@@ -106,11 +69,6 @@ interface Explanation {
    */
   readonly sentence: string;
   readonly reasons: readonly Reason[];
-  /**
-   * The input facts whose removal would change the decision. They are searched for only if the plan gave no direct
-   * reason; otherwise this is `null`.
-   */
-  readonly because: Because | null;
   /** Warnings about constraints on the resource that have no effect. */
   readonly remarks: readonly string[];
   readonly suggestion: Remedy | null;

@@ -1,6 +1,6 @@
 /** Tests that `why` and `why-not` give the reason that an operator would give, on the two-node reference cluster. */
 import { describe, expect, it } from 'vitest';
-import { MEMBERS, member, serviceOn, twoNodes } from '../../test/models.ts';
+import { dummy, MEMBERS, member, runningOn, serviceOn, stoppedOn, twoNodes } from '../../test/models.ts';
 import { addScores, type ClusterModel, why, whyNot } from '../index.ts';
 import type { WhyAnswer } from './reasons.ts';
 
@@ -24,7 +24,7 @@ const failing = (count: number): Partial<ClusterModel> => ({
 describe('why', () => {
   it('describes a healthy resource in one sentence', () => {
     const answer = why(twoNodes({ history: serviceOn('nyx-primary') }), 'nyx-service');
-    expect(answer).toMatchObject({ reasons: [], because: null, remarks: [], suggestion: null });
+    expect(answer).toMatchObject({ reasons: [], remarks: [], suggestion: null });
     expect(answer.sentence).toBe(
       'nyx-service runs on nyx-primary, and its constraints allow a failover to nyx-secondary',
     );
@@ -106,6 +106,32 @@ describe('why', () => {
     expect(reasons(answer).join()).toContain('no quorum');
   });
 
+  it('names the lost node and the missing quorum when a resource that needs no quorum cannot be stopped', () => {
+    const model = twoNodes({
+      nodes: [{ ...member('nyx-primary', '1'), presence: 'lost' }, member('nyx-secondary', '2')],
+      resources: [dummy('web', { requires: 'nothing' })],
+      history: [runningOn('nyx-primary', 'web'), stoppedOn('nyx-secondary', 'web')],
+      quorate: false,
+    });
+    expect(reasons(why(model, 'web'))).toEqual([
+      'nyx-primary must be fenced first (peer is no longer part of the cluster)',
+      'this partition has no quorum because nyx-primary is offline (no-quorum-policy is stop)',
+    ]);
+  });
+
+  it('names the failed resource inside a container that is restarted', () => {
+    const resources = [dummy('res_filesystem'), dummy('res_ip'), dummy('res_nginx', { container: 'res_ip' })];
+    const answer = why(
+      twoNodes({ ...failing(1), resources, resourceDefaults: { 'resource-stickiness': '100' } }),
+      'res_ip',
+    );
+    expect(answer.sentence).toBe('res_ip will be restarted on nyx-primary');
+    expect(reasons(answer)).toEqual([
+      'res_nginx is recovered by restarting its container res_ip',
+      'res_nginx failed on nyx-primary (monitor: not running)',
+    ]);
+  });
+
   it('gives scores as sums of named parts', () => {
     const { members } = why(twoNodes({ history: serviceOn('nyx-primary') }), 'nyx-service');
     expect(members.map(({ resource }) => resource)).toEqual(MEMBERS);
@@ -121,5 +147,40 @@ describe('why', () => {
     expect(() => whyNot(twoNodes(), 'res_ip', 'nyx-secondry')).toThrow(
       expect.objectContaining({ remedy: 'Did you mean "nyx-secondary"?' }),
     );
+  });
+});
+
+describe('why, for the dependent of a stopped resource with symmetrical=false,', () => {
+  const order = { id: 'after', first: 'res_ip', firstAction: 'start', then: 'res_nginx', thenAction: 'start' } as const;
+  const WAITS = [
+    'res_nginx starts only after res_ip (constraint after), and res_ip cannot start',
+    'target-role of res_ip is Stopped',
+  ];
+  const answerFor = (parts: Partial<ClusterModel>): WhyAnswer => {
+    const model = twoNodes({
+      resources: [dummy('res_ip', { 'target-role': 'Stopped' }), dummy('res_nginx', { 'resource-stickiness': '100' })],
+      ...parts,
+    });
+    const orders = [{ ...order, kind: 'mandatory', symmetrical: false } as const];
+    return why({ ...model, constraints: { ...model.constraints, orders } }, 'res_nginx');
+  };
+
+  it('names the order that blocks the start', () => {
+    const history = serviceOn('nyx-primary').map(({ node, resource }) => stoppedOn(node, resource));
+    expect(reasons(answerFor({ history }))).toEqual(WAITS);
+  });
+
+  it('names the failure and the order that prevents the recovery', () => {
+    expect(reasons(answerFor(failing(1)))).toEqual([
+      'res_nginx failed on nyx-primary (monitor: not running)',
+      ...WAITS,
+    ]);
+  });
+
+  it('reports a stop instead of a move that cannot end', () => {
+    const nodes = [{ ...member('nyx-primary', '1'), standby: true }, member('nyx-secondary', '2')];
+    const answer = answerFor({ nodes, history: serviceOn('nyx-primary') });
+    expect(answer.sentence).toBe('res_nginx runs on nyx-primary, and will be stopped');
+    expect(reasons(answer)).toEqual(['nyx-primary is in standby', ...WAITS]);
   });
 });

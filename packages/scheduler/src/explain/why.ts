@@ -2,11 +2,12 @@
  * Implements `why` and `why-not`. The answer points the operator to the root cause, and gives no reasons if the
  * resource is healthy.
  *
- * Reasons are derived from the plan, which records every contribution to each score. Only if that yields no reason is
- * the scheduler run repeatedly to find the facts that change its decision (`decisive.ts`).
+ * Reasons are derived from the plan, which records every contribution to each score.
  */
+
 import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { configuredTree } from '../model/resource-tree.ts';
 import type { ResourceAssignment } from '../plan/schedule.ts';
 import { requireNode, unknownName } from '../simulate/model-names.ts';
 import { stripInstance } from '../state/names.ts';
@@ -14,27 +15,19 @@ import { memberReasons, promotionReasons } from './candidates.ts';
 import { causesToReasons, remedyOf } from './diagnosis/cause.ts';
 import { type Diagnosis, diagnose, diagnoseAbsence } from './diagnosis/diagnose.ts';
 import { ineffectiveConstraints } from './diagnosis/ineffective-constraints.ts';
+import { indexedPlan, type PlanIndex } from './diagnosis/plan-index.ts';
 import { orderWords, stepsOf } from './diagnosis/steps.ts';
-import { Explainer } from './explainer.ts';
-import { configuredTree } from './facts/fact.ts';
-import { type Paused, runToCompletion } from './paused.ts';
-import type { Question } from './question.ts';
 import type { WhyAnswer, WhyNotAnswer } from './reasons.ts';
 
 /**
  * Explains the placement and planned actions of a resource of any kind, or of an instance (`id:N`). Throws
  * `NYX_SCHEDULER_UNKNOWN_NAME` if the resource does not exist.
  */
-export const why = (model: ClusterModel, resource: string): WhyAnswer => runToCompletion(askWhy(model, resource));
-
-/** The pausable form of {@link why}. */
-export function* askWhy(model: ClusterModel, resource: string): Paused<WhyAnswer> {
-  const explainer = new Explainer(model);
-  const members = requireResource(explainer, resource);
-  const { lookup } = explainer;
-  const question = { about: 'change', resource } as const;
+export function why(model: ClusterModel, resource: string): WhyAnswer {
+  const lookup = indexedPlan(model);
+  const members = requireResource(lookup, resource);
   return {
-    ...(yield* explained(explainer, resource, diagnose(lookup, resource), question)),
+    ...explained(lookup, resource, diagnose(lookup, resource)),
     actions: stepsOf(lookup, new Set(members.map((member) => member.resource))),
     orders: orderWords(lookup, resource),
   };
@@ -44,45 +37,32 @@ export function* askWhy(model: ClusterModel, resource: string): Paused<WhyAnswer
  * Explains why the resource is not assigned to the node (in `role`, if given) or, if it is assigned there, why it is.
  * Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the resource or node does not exist.
  */
-export const whyNot = (
+export function whyNot(
   model: ClusterModel,
   resource: string,
   node: string,
   role: 'Promoted' | null = null,
-): WhyNotAnswer => runToCompletion(askWhyNot(model, resource, node, role));
-
-/** The pausable form of {@link whyNot}. */
-export function* askWhyNot(
-  model: ClusterModel,
-  resource: string,
-  node: string,
-  role: 'Promoted' | null,
-): Paused<WhyNotAnswer> {
+): WhyNotAnswer {
   requireNode(model, node);
-  const explainer = new Explainer(model);
-  const members = requireResource(explainer, resource);
+  const lookup = indexedPlan(model);
+  const members = requireResource(lookup, resource);
   const isAssigned = members.some(
     ({ nextNode, nextRole }) => nextNode === node && nextRole !== 'Stopped' && (role === null || nextRole === role),
   );
-  const { lookup } = explainer;
   const diagnosis = isAssigned ? diagnose(lookup, resource) : diagnoseAbsence(lookup, resource, node, role);
-  const question = { about: 'presence', resource, node, ...(role === null ? {} : { role }) } as const;
-  return { ...(yield* explained(explainer, resource, diagnosis, question)), node, role, isAssigned };
+  return { ...explained(lookup, resource, diagnosis), node, role, isAssigned };
 }
 
-function* explained(
-  explainer: Explainer,
+function explained(
+  lookup: PlanIndex,
   resource: string,
-  { sentence, causes, isHealthy, isDecidedByScore }: Diagnosis,
-  question: Question,
-): Paused<Omit<WhyAnswer, 'actions' | 'orders'>> {
-  const { lookup } = explainer;
+  { sentence, causes, isDecidedByScore }: Diagnosis,
+): Omit<WhyAnswer, 'actions' | 'orders'> {
   const members = lookup.members(resource);
   return {
     resource,
     sentence,
     reasons: causesToReasons(causes),
-    because: isHealthy || causes.length > 0 ? null : yield* explainer.because(question, resource),
     remarks: ineffectiveConstraints(lookup)
       .filter(({ resources }) => resources.some((id) => members.some((member) => lookup.refersTo(id, member.resource))))
       .map((ineffective) => ineffective.sentence),
@@ -94,7 +74,7 @@ function* explained(
 }
 
 /** Returns the members of the resource. If it does not exist, throws an error that suggests the closest name. */
-function requireResource({ model, lookup }: Explainer, resource: string): readonly ResourceAssignment[] {
+function requireResource(lookup: PlanIndex, resource: string): readonly ResourceAssignment[] {
   const members = lookup.members(resource);
   if (members.length > 0) return members;
   if (lookup.node(resource)) {
@@ -104,7 +84,7 @@ function requireResource({ model, lookup }: Explainer, resource: string): readon
     });
   }
   const known = new Set([
-    ...model.resources.flatMap(configuredTree).map(({ id }) => id),
+    ...lookup.model.resources.flatMap(configuredTree).map(({ id }) => id),
     ...lookup.plan.assignment.resources.map((each) => stripInstance(each.resource)),
   ]);
   throw unknownName('resource', resource, [...known]);

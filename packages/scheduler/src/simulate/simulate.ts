@@ -29,10 +29,7 @@ export interface SimulationInput {
 
 /** One action of a plan, without the parameters and meta attributes for its agent. */
 export interface SimulatedAction
-  extends Pick<
-    GraphAction,
-    'id' | 'kind' | 'operation' | 'resource' | 'node' | 'via' | 'intervalMs' | 'notify' | 'reason'
-  > {
+  extends Pick<GraphAction, 'id' | 'kind' | 'operation' | 'resource' | 'node' | 'intervalMs' | 'notify' | 'reason'> {
   /**
    * The action's simulated outcome. It is `planned` if the plan was only computed and not executed, or if the action
    * was already in flight.
@@ -112,6 +109,6 @@ function transition(plan: Schedule, executions: readonly Execution[] | null): Si
 }
 
 const simulated = (
-  { id, kind, operation, resource, node, via, intervalMs, notify, reason }: GraphAction,
+  { id, kind, operation, resource, node, intervalMs, notify, reason }: GraphAction,
   outcome: SimulatedAction['outcome'],
-): SimulatedAction => ({ id, kind, operation, resource, node, via, intervalMs, notify, reason, outcome });
+): SimulatedAction => ({ id, kind, operation, resource, node, intervalMs, notify, reason, outcome });

@@ -27,7 +27,9 @@ export function whyChanged(lookup: PlanIndex, resource: string): readonly Cause[
       mergeCauses(
         entries.flatMap((entry) => {
           const member = members.get(entry.resource ?? '');
-          return member ? causesOf(lookup, member, entry) : [];
+          if (!member) return [];
+          const causes = causesOf(lookup, member, entry);
+          return causes.length > 0 ? causes : unrecordedCauses(lookup, member, entry);
         }),
       ),
     );
@@ -61,6 +63,53 @@ function causesOf(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryE
     return causes.length === 0 && !lookup.model.quorate ? [withoutQuorum(lookup)] : causes;
   }
   return verb === 'Start' && toNode !== null ? preferencesFor(lookup, member, toNode) : [];
+}
+
+/** Finds the causes of a change for which the plan records neither a reason nor a score. */
+function unrecordedCauses(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryEntry): readonly Cause[] {
+  const { verb, fromNode, blocked } = entry;
+  if (verb === 'Restart' && fromNode !== null) return failuresInside(lookup, member, fromNode);
+  if (verb !== 'Stop' && !blocked) return [];
+  const prerequisites = absentPrerequisites(lookup, member);
+  if (fromNode === null) return prerequisites;
+  const banned = whyBanned(lookup, member, fromNode);
+  if (lookup.verdict(fromNode)?.unclean) return lookup.model.quorate ? banned : [...banned, withoutQuorum(lookup)];
+  const failure = banned.length === 0 ? failureOn(lookup, member.resource, fromNode) : null;
+  return [...(failure ? [failureCause(failure)] : banned), ...prerequisites];
+}
+
+/** An order with `symmetrical=false` lets its dependent keep running without the prerequisite, but not start again. */
+function absentPrerequisites(lookup: PlanIndex, { resource }: ResourceAssignment): readonly Cause[] {
+  return lookup.model.constraints.orders.flatMap((order) => {
+    if ('sets' in order || order.kind !== 'mandatory' || order.symmetrical !== false) return [];
+    if (order.firstAction !== 'start' || !lookup.refersTo(order.then, resource)) return [];
+    const primitives = lookup.members(order.first).map((each) => stripInstance(each.resource));
+    const absent = primitives.find((id) => plannedNodes(lookup, id).length === 0);
+    if (absent === undefined) return [];
+    const what = t`${order.first} cannot start`;
+    return [
+      plainCause(t`${orderWords(lookup, order.first, resource)}, and ${what}`, { behind: whyNowhere(lookup, absent) }),
+    ];
+  });
+}
+
+/** A resource that names another as its `container` is recovered by restarting that container. */
+function failuresInside(
+  lookup: PlanIndex,
+  { resource: container }: ResourceAssignment,
+  node: string,
+): readonly Cause[] {
+  return lookup.plan.assignment.resources.flatMap(({ resource }) => {
+    const isInside = resource !== container && lookup.setting(resource, 'container')?.value === container;
+    const failure = isInside ? failureOn(lookup, resource, node) : null;
+    return failure
+      ? [
+          plainCause(t`${resource} is recovered by restarting its container ${container}`, {
+            behind: [failureCause(failure)],
+          }),
+        ]
+      : [];
+  });
 }
 
 const changedParameters = ({ resource }: ResourceAssignment): Cause =>
@@ -171,7 +220,9 @@ function notProbed(lookup: PlanIndex, resource: string): Cause {
   const sentence =
     away.length === 0
       ? t`${stripInstance(resource)} cannot yet be probed everywhere`
-      : t`${stripInstance(resource)} cannot yet be probed on ${listed(away)}, which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
+      : away.length === 1
+        ? t`${stripInstance(resource)} cannot yet be probed on ${listed(away)}, which has not joined yet`
+        : t`${stripInstance(resource)} cannot yet be probed on ${listed(away)}, which have not joined yet`;
   return plainCause(sentence, {
     remedy: remedy({ command: 'status' }),
   });
@@ -209,7 +260,9 @@ function withoutQuorum(lookup: PlanIndex): Cause {
   return plainCause(
     away.length === 0
       ? t`this partition has no quorum (${option} is ${noQuorumPolicy})`
-      : t`this partition has no quorum because ${listed(away)} ${away.length === 1 ? 'is' : 'are'} offline (${option} is ${noQuorumPolicy})`,
+      : away.length === 1
+        ? t`this partition has no quorum because ${listed(away)} is offline (${option} is ${noQuorumPolicy})`
+        : t`this partition has no quorum because ${listed(away)} are offline (${option} is ${noQuorumPolicy})`,
     {
       remedy: remedy({
         instructions:

@@ -22,8 +22,6 @@ import { explainInaction } from './unmanaged.ts';
 export interface Diagnosis {
   readonly sentence: string;
   readonly causes: readonly Cause[];
-  /** True if there is no problem to explain. */
-  readonly isHealthy: boolean;
   /** True if node scores decided the outcome, so they are worth displaying. */
   readonly isDecidedByScore: boolean;
 }
@@ -31,13 +29,11 @@ export interface Diagnosis {
 const problemDiagnosis = (sentence: string, causes: readonly Cause[]): Diagnosis => ({
   sentence,
   causes: mergeCauses(causes),
-  isHealthy: false,
   isDecidedByScore: anyWeighed(causes),
 });
 const healthyDiagnosis = (sentence: string): Diagnosis => ({
   sentence,
   causes: [],
-  isHealthy: true,
   isDecidedByScore: false,
 });
 
@@ -54,9 +50,7 @@ export function diagnose(lookup: PlanIndex, resource: string): Diagnosis {
   const ids = new Set(members.map((member) => member.resource));
   const changes = lookup.plan.summary.filter((entry) => entry.resource !== null && ids.has(entry.resource));
   if (changes.length > 0) {
-    const causes = whyChanged(lookup, resource);
-    const isStart = changes.every(({ verb, blocked }) => ['Start', 'Promote'].includes(verb) && !blocked);
-    return causes.length > 0 || !isStart ? problemDiagnosis(outcome, causes) : healthyDiagnosis(outcome);
+    return problemDiagnosis(outcome, whyChanged(lookup, resource));
   }
   const absent = absentOf(lookup, resource, members);
   if (absent !== null) return problemDiagnosis(outcome, whyNowhere(lookup, absent));

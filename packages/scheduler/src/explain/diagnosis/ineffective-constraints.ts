@@ -7,8 +7,7 @@
 import { joinClauses, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { LocationConstraint } from '../../model/constraint.ts';
-import { nodeNames } from '../../simulate/model-names.ts';
-import { configuredTree } from '../facts/fact.ts';
+import { configuredTree } from '../../model/resource-tree.ts';
 import { allNodes } from './places.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { conditionWords, describeMatchingValues, holdsOn } from './rules.ts';
@@ -49,12 +48,13 @@ function unknownResources({ unknownReferences = [], resources }: ClusterModel): 
 }
 
 function unknownNode(model: ClusterModel, { id, resource, node }: LocationConstraint): IneffectiveConstraint | null {
-  const known = [...nodeNames(model), ...model.nodes.map((each) => each.id)];
+  const names = model.nodes.map(({ name }) => name);
+  const known = [...names, ...model.nodes.map((each) => each.id)];
   if (node === undefined || known.includes(node)) return null;
   return {
     constraint: id,
     resources: [resource],
-    sentence: t`constraint ${id} has no effect: there is no node ${node}${guess(node, nodeNames(model))}`,
+    sentence: t`constraint ${id} has no effect: there is no node ${node}${guess(node, names)}`,
   };
 }
 

@@ -138,7 +138,10 @@ function sentenceAbout(lookup: PlanIndex, members: readonly ResourceAssignment[]
   const isPromotable = members.some(({ resource }) => lookup.isPromotable(resource));
   const subject = { name: listed(names), isPlural: names.length > 1, isPromotable };
   const now = placesNow(members);
-  const next = placesNext(members);
+  // A resource that cannot start on its assigned node only stops, so it does not move there.
+  const staysDown = ({ resource, nextNode }: ResourceAssignment): boolean =>
+    entries.some((entry) => entry.resource === resource && entry.verb === 'Stop' && entry.fromNode !== nextNode);
+  const next = placesNext(members.filter((member) => !staysDown(member)));
   if (entries.some(({ verb, blocked }) => verb === 'Stop' && blocked)) {
     // While a node's cluster manager is down, the plan shows a blocked stop there. The resource will in fact stay once
     // the manager is back, so do not report a stop.

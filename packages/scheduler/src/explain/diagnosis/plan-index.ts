@@ -2,15 +2,18 @@
  * Wraps a cluster model and its plan with the cached lookups that explanations need: members, settings and node
  * attributes.
  */
+
 import { t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { NodeModel } from '../../model/node.ts';
 import type { ResourceModel } from '../../model/resource.ts';
 import { partsOf } from '../../model/resource-tree.ts';
 import type { NodeVerdict, ResourceAssignment, Schedule } from '../../plan/schedule.ts';
+import { schedule } from '../../schedule.ts';
 import { attributesOf } from '../../state/build-nodes.ts';
 import { metaFlag } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
+import { withPresentSettings } from '../../state/present-settings.ts';
 import { type Members, membersIn } from '../members.ts';
 import { nameInFile } from '../setting-names.ts';
 import { Questions } from './questions.ts';
@@ -133,6 +136,12 @@ export class PlanIndex {
     this.#attributes.set(name, known);
     return known.get(attribute) ?? null;
   }
+}
+
+/** Runs the scheduler on the model, with time-based settings resolved. Throws the same errors as `schedule`. */
+export function indexedPlan(written: ClusterModel): PlanIndex {
+  const model = withPresentSettings(written);
+  return new PlanIndex(model, schedule(model));
 }
 
 /** Describes a setting as a clause, such as `is-managed of web is false`. */

@@ -107,7 +107,9 @@ export function nodeMaintenance({ model }: Pick<PlanIndex, 'model'>, node: strin
   if (override) {
     return {
       say: (nodes: readonly string[]) =>
-        t`${listed(nodes)} ${nodes.length > 1 ? 'were' : 'was'} put in maintenance mode ${describeRequester(override)}`,
+        nodes.length > 1
+          ? t`${listed(nodes)} were put in maintenance mode ${describeRequester(override)}`
+          : t`${listed(nodes)} was put in maintenance mode ${describeRequester(override)}`,
       remedy: remedy({ command: `maintenance off ${node}`, assumption }),
     };
   }
