@@ -395,6 +395,9 @@ importers:
 
   packages/scheduler:
     dependencies:
+      '@noble/hashes':
+        specifier: 2.5.1
+        version: 2.5.1
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation

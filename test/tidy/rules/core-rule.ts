@@ -21,6 +21,8 @@ const PURE_LIBRARIES: readonly string[] = [
   'typebox',
   'typebox/value',
   'saxes',
+  '@noble/hashes/legacy.js',
+  '@noble/hashes/utils.js',
   'protobufjs/minimal.js',
 ];
 

@@ -1,9 +1,10 @@
 /** Uses parameter digests to detect whether a recorded operation ran with the currently configured parameters. */
+import { md5 } from '@noble/hashes/legacy.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { OperationRecord, ParameterDigests } from '../model/history.ts';
 import { holds } from '../rules/evaluate.ts';
 import type { Cluster, Node, Resource } from '../state/cluster.ts';
 import { findOperation } from '../state/operations.ts';
-import { md5 } from './md5.ts';
 
 export type ParameterChange = 'none' | 'restart' | 'reload';
 
@@ -25,8 +26,11 @@ function digestedText(parameters: Readonly<Record<string, string>>): string {
   return ` <parameters${pairs}/>\n`;
 }
 
+/** Pacemaker's history has MD5 digests. They only detect changes, and protect nothing. */
+const hashOf = (text: string): string => bytesToHex(md5(utf8ToBytes(text)));
+
 /** Returns the digest of the parameters as it is stored in the operation history. */
-export const digestOf = (parameters: Readonly<Record<string, string>>): string => md5(digestedText(parameters));
+export const digestOf = (parameters: Readonly<Record<string, string>>): string => hashOf(digestedText(parameters));
 
 /**
  * Like {@link digestOf}, but cached for the scheduler run, because a resource has the same parameters on most nodes.
@@ -35,7 +39,7 @@ function knownDigestOf(cluster: Cluster, parameters: Readonly<Record<string, str
   const text = digestedText(parameters);
   let digest = cluster.digests.get(text);
   if (digest === undefined) {
-    digest = md5(text);
+    digest = hashOf(text);
     cluster.digests.set(text, digest);
   }
   return digest;

@@ -6,18 +6,13 @@
  */
 import { NyxError } from '@nyx/foundation';
 import { SaxesParser } from 'saxes';
-import { parsePlainXml } from './plain-xml.ts';
 import type { XmlElement } from './xml-tree.ts';
 
-const BOUNDS = { depthMax: 100, elementsMax: 5_000_000 };
+const DEPTH_MAX = 100;
+const ELEMENTS_MAX = 5_000_000;
 
 /** Returns the root element. Throws `NYX_SCHEDULER_INVALID_CIB` if the XML is not well-formed. */
 export function parseXml(text: string): XmlElement {
-  return parsePlainXml(text, BOUNDS) ?? parseStrictly(text);
-}
-
-/** Like `parseXml`, but always uses the strict parser. */
-export function parseStrictly(text: string): XmlElement {
   const parser = new SaxesParser({ xmlns: false, position: true });
   const open: XmlElement[] = [];
   let root: XmlElement | null = null;
@@ -37,8 +32,8 @@ export function parseStrictly(text: string): XmlElement {
   });
   parser.on('opentag', (tag) => {
     count += 1;
-    if (count > BOUNDS.elementsMax) fail(`the document has more than ${BOUNDS.elementsMax} elements`);
-    if (open.length >= BOUNDS.depthMax) fail(`elements are nested more than ${BOUNDS.depthMax} deep`);
+    if (count > ELEMENTS_MAX) fail(`the document has more than ${ELEMENTS_MAX} elements`);
+    if (open.length >= DEPTH_MAX) fail(`elements are nested more than ${DEPTH_MAX} deep`);
     const element: XmlElement = {
       name: tag.name,
       attributes,

@@ -15,6 +15,7 @@ describe('errors', () => {
   it.each([
     ['<cib><unclosed>', 'line 1'],
     ['<!DOCTYPE cib [<!ENTITY a "b">]><cib/>', 'a DOCTYPE declaration is not allowed'],
+    ['<a>'.repeat(101), 'line 1, column 303: elements are nested more than 100 deep'],
     ['<other/>', 'the root element is <other>, not <cib>'],
     [cib('<primitive class="ocf" type="Dummy"/>'), 'line 3'],
     [cib(DUMMY + DUMMY), 'the id "web" is already used at line 3'],
