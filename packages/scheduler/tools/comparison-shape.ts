@@ -1,4 +1,4 @@
-/** Converts a plan to the format that the comparator of the conformance cases reads. */
+/** Converts a plan and a cluster status to the format that the comparator of the conformance cases reads. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,8 +9,8 @@ import type { GraphAction, Schedule, SummaryEntry } from '../src/plan/schedule.t
 import { parseMoment } from '../src/rules/calendar.ts';
 import { schedule } from '../src/schedule.ts';
 import { applyPlan } from '../src/simulate/apply-plan.ts';
+import type { ClusterStatus, DescribedNode, DescribedResource } from '../src/status/cluster-status.ts';
 import { describeStatus } from '../src/status/describe-status.ts';
-import { statusForComparison } from './status-shape.ts';
 
 /** The current time for a case that does not specify one. */
 const PINNED_CLOCK_MS = Date.UTC(2026, 6, 1);
@@ -94,4 +94,49 @@ export function actionName(action: GraphAction): string {
       return `rsc ${action.resource} ${action.operation}${interval} @${action.node}`;
     }
   }
+}
+
+function nodeWords({ state }: DescribedNode): string {
+  return state
+    .replace(/^online$/, 'Online')
+    .replace(/^(offline|unclean)/, (word) => word.toUpperCase())
+    .replace(/red|yellow/, (word) => word.toUpperCase());
+}
+
+function statusForComparison(status: ClusterStatus) {
+  return {
+    nodes: Object.fromEntries(status.nodes.map((node) => [node.node, nodeWords(node)])),
+    placements: status.resources.flatMap((resource) => placements(resource, [])),
+  };
+}
+
+interface Placement {
+  readonly path: readonly string[];
+  readonly rsc: string;
+  readonly role: string;
+  readonly flags: string;
+  readonly nodes: readonly string[];
+}
+
+function placements(resource: DescribedResource, path: readonly string[]): readonly Placement[] {
+  if (resource.kind === 'primitive') {
+    const role = [
+      ...(resource.removed ? ['ORPHANED'] : []),
+      ...(resource.failed ? ['FAILED'] : []),
+      ...(resource.failed && resource.role !== 'Promoted' ? [] : [resource.role]),
+    ].join(' ');
+    const flags = resource.flags.join(', ');
+    return [{ path, rsc: resource.id, role, flags, nodes: [...resource.nodes].sort() }];
+  }
+  const below = [...path, resource.id];
+  return [
+    ...resource.parts.flatMap((part) => placements(part, below)),
+    ...resource.instances.map(({ role, flags, nodes }) => ({
+      path: below,
+      rsc: '*',
+      role,
+      flags: flags.join(', '),
+      nodes: [...nodes].sort(),
+    })),
+  ];
 }

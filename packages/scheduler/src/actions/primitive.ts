@@ -3,18 +3,18 @@
  * assigned ones, including moves, restarts and recoveries.
  */
 
+import { sortNodes } from '../assign/node-order.ts';
+import { usesCapacity } from '../assign/utilization.ts';
 import { colocate } from '../constraints/colocation.ts';
-import { orderOperations } from '../constraints/order.ts';
+import { order, orderOperations } from '../constraints/order.ts';
 import { INFINITY } from '../model/score.ts';
 import { isAvailable } from '../state/availability.ts';
-import { type Cluster, type Node, type Resource, ROLE, type RoleRank, topOf } from '../state/cluster.ts';
-import { activeNodes } from '../state/place.ts';
-import { clearFlag, has, setFlag, setNextRole } from './action.ts';
-import { addCapacityOrders } from './capacity.ts';
+import { type Action, type Cluster, type Node, type Resource, ROLE, type RoleRank, topOf } from '../state/cluster.ts';
+import { activeNodes, currentNode } from '../state/place.ts';
+import { clearFlag, has, operationKey, setFlag, setNextRole } from './action.ts';
 import { scheduleCleanup } from './cleanup.ts';
 import { ACTION, ORDER } from './flags.ts';
-import { addMigrationActions } from './migration.ts';
-import { demoteAction, promoteAction, startAction, stopAction } from './obtain.ts';
+import { demoteAction, obtainAction, promoteAction, pseudoAction, startAction, stopAction } from './obtain.ts';
 import { addRecurringActions } from './recurring.ts';
 import { orderAfterUnfencing, requireUnfencingOrders } from './unfencing.ts';
 
@@ -223,4 +223,63 @@ function promote(cluster: Cluster, resource: Resource, node: Node | null, option
   for (const action of resource.actions) {
     if (action.task === 'promote' && action.node === node) clearFlag(action, ACTION.runnable);
   }
+}
+
+/**
+ * Schedules a live migration: `migrate_to` on the source, `migrate_from` on the target, then a stop on the source. The
+ * start on the target becomes a pseudo-action.
+ */
+function addMigrationActions(cluster: Cluster, resource: Resource, source: Node): void {
+  const target = resource.assignedTo;
+  const start = startAction(cluster, resource, target, true);
+  const stop = stopAction(cluster, resource, source, true);
+  const resumed = resource.partialTarget !== null;
+  const of = (task: string) => ({ resource, task });
+  const from = obtainAction(cluster, resource, operationKey(resource.id, 'migrate_from'), 'migrate_from', target, true);
+  setFlag(start, ACTION.migratable | ACTION.pseudo);
+  setFlag(stop, ACTION.migratable);
+  setFlag(from, ACTION.migratable);
+  from.migrateSource = source;
+  from.migrateTarget = target;
+  if (resumed) {
+    from.needs = start.needs;
+    order(cluster, of('monitor'), of('migrate_from'), ORDER.ordered);
+  } else {
+    const to = obtainAction(cluster, resource, operationKey(resource.id, 'migrate_to'), 'migrate_to', source, true);
+    setFlag(to, ACTION.migratable);
+    to.needs = start.needs;
+    to.migrateSource = source;
+    to.migrateTarget = target;
+    order(cluster, of('monitor'), of('migrate_to'), ORDER.ordered);
+    order(cluster, of('migrate_to'), of('migrate_from'), ORDER.ordered | ORDER.unmigratableThenBlocks);
+  }
+  order(cluster, of('migrate_from'), of('stop'), ORDER.ordered | ORDER.unmigratableThenBlocks);
+  const toStart = ORDER.ordered | ORDER.unmigratableThenBlocks | ORDER.firstElseThen;
+  order(cluster, of('migrate_from'), of('start'), toStart);
+}
+
+/**
+ * Creates the orderings for utilization-based placement: a start waits for the stops that free capacity on its node.
+ */
+function addCapacityOrders(cluster: Cluster, resource: Resource): void {
+  if (!usesCapacity(cluster) || resource.utilization.size === 0) return;
+  for (const node of resource.runningOn) {
+    const emptied = loadStoppedAction(cluster, node);
+    order(cluster, { resource, task: 'stop' }, { action: emptied }, ORDER.ifOnSameNodeOrTarget);
+  }
+  for (const [node] of sortNodes(cluster, resource.scores, currentNode(resource))) {
+    const emptied = loadStoppedAction(cluster, node);
+    order(cluster, { action: emptied }, { resource, task: 'start' }, ORDER.ifOnSameNodeOrTarget);
+    order(cluster, { action: emptied }, { resource, task: 'migrate_to' }, ORDER.ifOnSameNodeOrTarget);
+  }
+}
+
+/** Returns the pseudo-action that follows all stops on the node. */
+function loadStoppedAction(cluster: Cluster, node: Node): Action {
+  const emptied = pseudoAction(cluster, `load_stopped_${node.name}`);
+  if (!emptied.node) {
+    emptied.node = node;
+    clearFlag(emptied, ACTION.optional);
+  }
+  return emptied;
 }

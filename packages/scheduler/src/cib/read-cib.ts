@@ -6,6 +6,7 @@
  * tags and references. Features that current Pacemaker has dropped (the nagios and upstart resource classes) are omitted together with everything that refers to them.
  */
 
+import { NyxError } from '@nyx/foundation';
 import type { ClusterModel, FencingLevel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
@@ -17,7 +18,6 @@ import { readConditionalOnFail, readSettings } from './read-operations.ts';
 import { readOptions, readWrittenOptions } from './read-options.ts';
 import { readResources } from './read-resources.ts';
 import { readFailCounts, readHistory, readTickets } from './read-status.ts';
-import { refuseUnsupported } from './unsupported.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
 export interface ReadCibOptions {
@@ -120,4 +120,33 @@ function readFencingLevels(configuration: XmlElement | undefined): readonly Fenc
     level: Number.parseInt(attributes.index ?? '1', 10) || 1,
     devices: (attributes.devices ?? '').split(',').map((device) => device.trim()),
   }));
+}
+
+/**
+ * Refuses the first bundle, remote node or guest node at or below `element`. The scheduler has no rules for them, and a
+ * plan that ignored them would look valid and be wrong.
+ */
+function refuseUnsupported(element: XmlElement, parent?: XmlElement): void {
+  const problem = problemOf(element, parent);
+  if (problem !== null) {
+    const { line, column, name } = element;
+    throw new NyxError('NYX_SCHEDULER_UNSUPPORTED', `line ${line}, column ${column}: ${problem}`, {
+      data: { line, column, element: name },
+    });
+  }
+  for (const child of element.children) refuseUnsupported(child, element);
+}
+
+function problemOf({ name, attributes }: XmlElement, parent: XmlElement | undefined): string | null {
+  const { id = '', type } = attributes;
+  if (name === 'bundle') return `"${id}" is a bundle, which Nyx does not support`;
+  // The agent identifies a connection in the configuration, and also in the history after it has been removed.
+  const isConnection = attributes.class === 'ocf' && attributes.provider === 'pacemaker' && type === 'remote';
+  if (isConnection || (name === 'node' && type === 'remote')) {
+    return `"${id}" is a remote node, which Nyx does not support`;
+  }
+  if (parent?.name === 'meta_attributes' && attributes.name === 'remote-node') {
+    return `"${attributes.value ?? ''}" is a guest node, which Nyx does not support`;
+  }
+  return null;
 }

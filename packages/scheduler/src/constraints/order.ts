@@ -16,10 +16,8 @@ import type {
   ResourceSet,
 } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
-import { type Cluster, type Colocation, type Resource, ROLE } from '../state/cluster.ts';
-import { addOrdering, type OrderEnd } from './add-ordering.ts';
+import { type Action, type Cluster, type Colocation, type OrderedEnd, type Resource, ROLE } from '../state/cluster.ts';
 import { namedResource } from './named-resource.ts';
-import { addMigrationOrders } from './order-migration.ts';
 
 type Symmetry = 'symmetric' | 'asymmetric' | 'inverse';
 
@@ -240,5 +238,64 @@ export function orderAntiColocated(cluster: Cluster): void {
       add(dependent, dependentRole, primary, primaryRole);
       add(primary, primaryRole, dependent, dependentRole);
     }
+  }
+}
+
+/** One side of an ordering: an existing action, or a resource operation whose actions are looked up later. */
+interface OrderEnd {
+  readonly resource?: Resource | null;
+  readonly task?: string;
+  readonly intervalMs?: number;
+  readonly action?: Action | null;
+}
+
+const orderedEnd = (end: OrderEnd, resource: Resource | null): OrderedEnd => ({
+  resource,
+  task: end.resource ? (end.task ?? null) : null,
+  intervalMs: end.intervalMs ?? 0,
+  action: end.action ?? null,
+});
+
+/** Queues an ordering to be applied after all actions have been created. */
+function addOrdering(cluster: Cluster, first: OrderEnd, then: OrderEnd, flags: number, id: string): void {
+  cluster.orderings.push({
+    id,
+    first: orderedEnd(first, first.resource ?? first.action?.resource ?? null),
+    then: orderedEnd(then, then.resource ?? then.action?.resource ?? null),
+    flags,
+  });
+}
+
+function contains(outer: Resource, inner: Resource): boolean {
+  for (let parent = inner.parent; parent; parent = parent.parent) if (parent === outer) return true;
+  return false;
+}
+
+/** Extends an ordering between two resources to their live migration actions, which replace a stop and a start. */
+function addMigrationOrders(
+  cluster: Cluster,
+  first: Resource,
+  firstTask: string,
+  then: Resource,
+  thenTask: string,
+): void {
+  if (first === then || contains(first, then) || contains(then, first)) return;
+  if (!first.migratable && !then.migratable) return;
+  const add = (from: string, to: string, flags: number): void =>
+    addOrdering(cluster, { resource: first, task: from }, { resource: then, task: to }, flags, 'internal');
+  const unlessFirstMigrates = ORDER.ordered | (first.migratable ? ORDER.ifFirstUnmigratable : 0);
+  if (firstTask === 'start' && thenTask === 'start') {
+    if (first.migratable && then.migratable) add('migrate_from', 'migrate_to', ORDER.ordered);
+    if (then.migratable) add('start', 'migrate_to', unlessFirstMigrates);
+  } else if (!then.migratable) {
+    return;
+  } else if (firstTask === 'stop' && thenTask === 'stop') {
+    add('stop', 'migrate_to', unlessFirstMigrates);
+    if (then.partialTarget) add('stop', 'migrate_from', unlessFirstMigrates);
+  } else if (firstTask === 'promote' && thenTask === 'start') {
+    add('promote', 'migrate_to', ORDER.ordered);
+  } else if (firstTask === 'demote' && thenTask === 'stop') {
+    add('demote', 'migrate_to', ORDER.ordered);
+    if (then.partialTarget) add('demote', 'migrate_from', ORDER.ordered);
   }
 }

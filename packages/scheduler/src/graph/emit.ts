@@ -8,7 +8,6 @@ import { flagsOf } from '../ordering/collective.ts';
 import type { ActionKind, GraphAction, GraphEdge, TransitionGraph } from '../plan/schedule.ts';
 import type { Action, Cluster, Node, Relation, Resource } from '../state/cluster.ts';
 import { failureHandling, HANDLING, settingsOf } from '../state/operations.ts';
-import { inFlightPredecessors } from './in-flight-predecessors.ts';
 import { breakLoops } from './loops.ts';
 import type { Pair } from './pair.ts';
 import { isInGraph, isOrderingEffective, waitsForMigrated } from './select.ts';
@@ -200,3 +199,30 @@ function describe(cluster: Cluster, action: Action, id: string): GraphAction {
     reason: action.reason,
   };
 }
+
+/**
+ * Returns the in-flight operations that precede `then` through pseudo-actions that are not in the graph.
+ *
+ * An action ordered after a group or clone waits for its pseudo-action (`group_running_0`), which waits for each
+ * member. If all members are running except one whose start is in flight, the group needs no further actions. The
+ * pseudo-action is then omitted, which would lose the dependency on that start.
+ */
+function inFlightPredecessors(then: Action): readonly Action[] {
+  const found = new Set<Action>();
+  const seen = new Set<Action>();
+  const open: Action[] = omittedPseudoActionsBefore(then);
+  for (let marker = open.pop(); marker; marker = open.pop()) {
+    if (seen.has(marker)) continue;
+    seen.add(marker);
+    for (const { action, flags } of marker.before) {
+      if (flags !== ORDER.none && action.inFlight && action !== then) found.add(action);
+    }
+    open.push(...omittedPseudoActionsBefore(marker));
+  }
+  return [...found].sort((left, right) => left.index - right.index);
+}
+
+const omittedPseudoActionsBefore = (then: Action): Action[] =>
+  then.before
+    .filter(({ action, flags }) => flags !== ORDER.none && has(action, ACTION.pseudo) && !action.inGraph)
+    .map(({ action }) => action);

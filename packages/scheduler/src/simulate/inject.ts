@@ -8,8 +8,9 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { TicketModel } from '../model/constraint.ts';
 import type { NodeModel } from '../model/node.ts';
 import { changeResource } from '../model/resource-tree.ts';
+import { isUniqueClone } from '../state/build-resources.ts';
+import { stripInstance } from '../state/names.ts';
 import { withoutNodeState } from './forget-node.ts';
-import { historyName } from './history-name.ts';
 import type { InjectedNodeState, Injection, OperationOutcome } from './injection.ts';
 import { findPrimitive, requireNode, requirePrimitive, requireTicket } from './model-names.ts';
 import { cleanUp, endOperation } from './simulated-results.ts';
@@ -148,4 +149,18 @@ function expectedExitCode(model: ClusterModel, { resource, operation, intervalMs
     (each) => each.name === 'monitor' && each.intervalMs === intervalMs,
   );
   return configured?.role === 'Promoted' ? 8 : 0;
+}
+
+/**
+ * Determines the name under which a node's history records a resource. Anonymous clone instances are recorded without
+ * an instance number, unless the history already uses a numbered name.
+ */
+function historyName(model: ClusterModel, id: string, node: string): string {
+  const found = findPrimitive(model, id);
+  if (!found || (!found.clone && found.primitive.id === id)) return id;
+  if (found.clone && isUniqueClone(found.clone, { ...model.resourceDefaults, ...found.clone.meta })) return id;
+  const base = stripInstance(id);
+  const known = model.history.filter((entry) => entry.node === node && stripInstance(entry.resource) === base);
+  const exact = known.find((entry) => entry.resource === id);
+  return (exact ?? known[0])?.resource ?? base;
 }

@@ -2,6 +2,8 @@
  * Describes the current state of nodes and resources from the model's membership and operation history, without
  * scheduling anything.
  */
+
+import { healthOf } from '../constraints/health.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { buildCluster } from '../state/build-cluster.ts';
 import { type Cluster, type Node, primitivesOf, type Resource, ROLE, wholeTree } from '../state/cluster.ts';
@@ -9,11 +11,11 @@ import { promotableTop, targetRole } from '../state/target.ts';
 import type {
   ClusterStatus,
   CollectiveStatus,
+  DescribedNode,
   DescribedResource,
   InstancesStatus,
   PrimitiveStatus,
 } from './cluster-status.ts';
-import { describeNode, isUnclean } from './node-state.ts';
 
 /** Returns the current cluster status. Does not throw; anything that cannot be determined is omitted. */
 export function describeStatus(model: ClusterModel): ClusterStatus {
@@ -187,3 +189,33 @@ function stoppedInstances(cluster: Cluster, clone: Resource): readonly Instances
   }
   return [...named('Stopped', flags, stopped), ...named('Stopped', ['Not installed'], missing)];
 }
+
+/** Describes the state of a node in Pacemaker's terms. If several states apply, the first match wins. */
+function describeNode(cluster: Cluster, node: Node): DescribedNode {
+  const state = stateOf(cluster, node);
+  return { node: node.name, state, plain: state === 'online' || state === 'offline' };
+}
+
+/**
+ * True if the node is lost and not known to be down. With fencing disabled the scheduler does not act on this, but the
+ * status still shows it.
+ */
+function isUnclean(cluster: Cluster, node: Node): boolean {
+  if (cluster.model.options.fencingEnabled) return node.unclean;
+  return node.unclean ? !node.unseen : node.model.presence === 'lost';
+}
+
+function stateOf(cluster: Cluster, node: Node): string {
+  if (isUnclean(cluster, node)) return `unclean (${node.online ? (node.pending ? 'pending' : 'online') : 'offline'})`;
+  if (node.pending) return 'pending';
+  if (node.standbyOnFail && node.online) return 'standby (on-fail)';
+  // For a node that was never seen, report plain `offline`, since nothing else is known about it.
+  if (node.unseen && !node.online) return 'offline';
+  if (node.standby) return node.online ? standby(node) : 'offline (standby)';
+  if (node.maintenance) return node.online ? 'maintenance' : 'offline (maintenance)';
+  if (!node.online) return 'offline';
+  const health = healthOf(cluster, node);
+  return health === 'green' ? 'online' : `online (health is ${health})`;
+}
+
+const standby = (node: Node): string => (node.running.length > 0 ? 'standby (with active resources)' : 'standby');
