@@ -17,6 +17,18 @@ import type { Theme } from './themes.ts';
 /** The current time in every generated cluster. */
 export const GENERATED_NOW_MS = Date.UTC(2026, 6, 1);
 
+/** The attributes of the `cib` element in a generated cluster that has quorum. */
+export const CIB_ATTRIBUTES = {
+  crm_feature_set: '3.16.1',
+  'validate-with': 'pacemaker-3.9',
+  epoch: 1,
+  num_updates: 1,
+  admin_epoch: 0,
+  'have-quorum': 1,
+  'dc-uuid': 1,
+  'execution-date': GENERATED_NOW_MS / 1000,
+};
+
 export interface GeneratedCluster {
   readonly seed: number;
   /** The CIB as a tree, which `write` serializes. */
@@ -53,19 +65,6 @@ export function generateCluster(seed: number, theme: Theme | null = null): Gener
     ...options.defaults,
   ]);
   addDetails({ draw, configuration, status, nowSeconds: layout.nowSeconds });
-  const root = element(
-    'cib',
-    {
-      crm_feature_set: '3.16.1',
-      'validate-with': 'pacemaker-3.9',
-      epoch: 1,
-      num_updates: 1,
-      admin_epoch: 0,
-      'have-quorum': options.quorate ? '1' : '0',
-      'dc-uuid': '1',
-      'execution-date': GENERATED_NOW_MS / 1000,
-    },
-    [configuration, status],
-  );
+  const root = element('cib', { ...CIB_ATTRIBUTES, 'have-quorum': options.quorate ? 1 : 0 }, [configuration, status]);
   return { seed, root, cib: write(root), nowMs: GENERATED_NOW_MS, features: [...draw.features].sort() };
 }
