@@ -6,8 +6,8 @@ import { planForComparison } from '../tools/comparison-shape.ts';
 import { hasCases, publishedCases, SUITE } from './published-cases.ts';
 
 /** Keeps a reader that refuses too much from passing. */
-const IN_SCOPE_AT_LEAST = 554;
-const FINAL_STATUS_AT_LEAST = 544;
+const IN_SCOPE_AT_LEAST = 557;
+const FINAL_STATUS_AT_LEAST = 555;
 
 it.skipIf(!hasCases)(
   'matches the expected summary, actions, ordering and final status of the conformance cases',

@@ -249,15 +249,17 @@ export function withMoveIncentives(settled: ClusterModel): ClusterModel {
 
 /**
  * Checks that no resource with infinite stickiness moves because other nodes join or are preferred. A move is allowed
- * only if the current node scores -INFINITY, for example because it lacks capacity.
+ * only if the current node scores -INFINITY, for example because it lacks capacity, or if that node is unavailable:
+ * an order can block the stop on a standby node until another node joins.
  */
 export function needlessMoves(settled: ClusterModel): readonly string[] {
   const { summary, assignment } = schedule(withMoveIncentives(settled));
   const isExcluded = (resource: string | null, node: string | null): boolean =>
     assignment.resources
       .find((assigned) => assigned.resource === resource)
-      ?.candidates.find((candidate) => candidate.node === node)
-      ?.contributions.some(({ score }) => score <= -INFINITY) === true;
+      ?.candidates.some(
+        (each) => each.node === node && (!each.available || each.contributions.some(({ score }) => score <= -INFINITY)),
+      ) === true;
   return summary
     .filter(
       ({ verb, resource, fromNode }) => (verb === 'Move' || verb === 'Migrate') && !isExcluded(resource, fromNode),
