@@ -14,49 +14,6 @@ const text = (description: string) => Type.String({ description });
 const texts = Type.Array(Type.String());
 const Role = words('Stopped', 'Started', 'Unpromoted', 'Promoted');
 
-/** The sets of facts that cause a scheduler decision. */
-export const BecauseSchema = Type.Object(
-  {
-    sets: Type.Array(
-      Type.Object(
-        {
-          facts: Type.Array(
-            Type.Object(
-              {
-                id: text('The unique id of this fact (an input to scheduling, such as a constraint or a failure).'),
-                kind: text('The type of this scheduling input: `failure`, `standby`, `location`, ...'),
-                sentence: text('A sentence that describes this cause of the scheduling decision.'),
-                resources: texts,
-                nodes: texts,
-              },
-              CLOSED,
-            ),
-            {
-              minItems: 1,
-              description:
-                'The facts (such as constraints or failures) that must all be removed to change the scheduling decision.',
-            },
-          ),
-          otherwise: text(
-            'What the scheduler would decide if the listed facts (such as constraints or failures) were removed.',
-          ),
-          minimal: words('every-subset', 'each-fact'),
-        },
-        CLOSED,
-      ),
-      {
-        description:
-          'Minimal sets of facts (such as constraints or failures). Removing any one set changes the scheduling decision. Empty if none was found.',
-      },
-    ),
-    complete: Type.Boolean({
-      description:
-        'False if the search for the causes of the decision stopped early because it reached its limit of scheduler runs.',
-    }),
-  },
-  { $id: 'Because', ...CLOSED },
-);
-
 /** A node's score and verdict as a candidate for running or promoting one primitive or clone instance. */
 export const CandidateReasonsSchema = Type.Object(
   {
@@ -92,11 +49,6 @@ const EXPLANATION = {
       CLOSED,
     ),
   ),
-  because: Type.Union([Type.Ref('Because'), Type.Null()], {
-    description:
-      'The facts (such as constraints or failures) whose removal would change the scheduling decision. ' +
-      'Null if `reasons` is not empty or there is no problem to explain.',
-  }),
   remarks: Type.Array(Type.String(), { description: 'Constraints on the resource that have no effect, and why.' }),
   suggestion: Nullable(
     Type.Object(

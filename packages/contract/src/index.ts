@@ -38,7 +38,6 @@ export {
 } from './equipment.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
 export {
-  BecauseSchema,
   CandidateReasonsSchema,
   type WhatIfAnswer,
   WhatIfAnswerSchema,

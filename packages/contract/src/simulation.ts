@@ -99,7 +99,7 @@ const Nullable = (schema: ReturnType<typeof Type.String> | ReturnType<typeof Typ
 const names = Type.Array(Type.String());
 const optionalText = Nullable(Type.String());
 
-/** One resource in a simulated status: a primitive, or a group, clone or bundle with its members. */
+/** One resource in a simulated status: a primitive, or a group or clone with its members. */
 export const SimulatedResource = Type.Union(
   [
     Type.Object(
@@ -117,7 +117,7 @@ export const SimulatedResource = Type.Union(
     ),
     Type.Object(
       {
-        kind: words('group', 'clone', 'bundle'),
+        kind: words('group', 'clone'),
         id: Type.String(),
         of: optionalText,
         flags: names,
@@ -136,7 +136,6 @@ const ClusterStatus = Type.Object(
       Type.Object(
         {
           node: Type.String(),
-          kind: words('member', 'remote', 'guest'),
           state: Type.String({ description: 'The state for display: `online`, `standby`, `unclean (offline)`, ...' }),
           plain: Type.Boolean({ description: 'True if the node is simply online or offline, with no special state.' }),
         },
@@ -176,7 +175,6 @@ const Transition = Type.Object(
           operation: Type.String(),
           resource: optionalText,
           node: optionalText,
-          via: optionalText,
           intervalMs: Type.Integer(),
           notify: Nullable(Type.Object({ type: Type.String(), operation: Type.String() }, CLOSED)),
           reason: optionalText,

@@ -55,7 +55,7 @@ export function convertCluster(
   const model = withPresentSettings(given, isFixedByImport);
   const decisions = new Decisions();
   const secrets = new Map<string, string>();
-  const members = model.nodes.filter(({ kind }) => kind !== 'remote' && kind !== 'ping');
+  const members = model.nodes.filter(({ kind }) => kind !== 'ping');
   const corosync = withNodeAddresses(conf, members, addresses, decisions);
   const conversion = { ...namesIn(model, members, decisions), decisions, parameter: secretsInto(secrets) };
   const nodes = members.map((node, index) => convertNode(node, index, conversion.nodeNameOf, corosync));

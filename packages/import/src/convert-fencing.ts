@@ -21,7 +21,7 @@ type Node = ClusterModel['nodes'][number];
 
 interface FencingConversion extends ResourceConversion {
   readonly model: ClusterModel;
-  /** The nodes that can be fenced. Remote nodes are excluded. */
+  /** The nodes that can be fenced. */
   readonly members: readonly Node[];
 }
 
@@ -39,8 +39,6 @@ export function fenceDevicesIn(resource: ResourceModel): readonly PrimitiveModel
       return resource.members.flatMap(fenceDevicesIn);
     case 'clone':
       return fenceDevicesIn(resource.child);
-    case 'bundle':
-      return [];
   }
 }
 

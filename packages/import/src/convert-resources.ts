@@ -63,9 +63,6 @@ export function convertResource(conversion: ResourceConversion, model: ResourceM
       return convertGroup(conversion, model, null);
     case 'clone':
       return convertClone(conversion, model);
-    case 'bundle':
-      conversion.decisions.set(model.id, blocking('Nyx does not support bundles yet'));
-      return null;
   }
 }
 

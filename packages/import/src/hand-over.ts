@@ -23,7 +23,7 @@ export interface HandOverInput {
   readonly nowMs: number;
 }
 
-/** Returns one sentence per obstacle, or none if the handover is safe. Throws `NYX_SCHEDULER_INVALID_CIB`. */
+/** Returns one sentence per obstacle, or none if the handover is safe. Throws like `readCib`. */
 export function handOverObstacles({ to, cib, document, status, nowMs }: HandOverInput): readonly string[] {
   const written = readCib(cib, { nowMs });
   const read = readConfiguration(document, 'the current configuration');
@@ -64,7 +64,8 @@ export function importObstacles(
 }
 
 /** True if the CIB has `maintenance-mode` enabled. */
-export const isInMaintenance = (cib: string, nowMs: number): boolean => readCib(cib, { nowMs }).options.maintenanceMode;
+export const isInMaintenance = (cib: string, nowMs: number): boolean =>
+  readCib(cib, { nowMs, omitsUnsupported: true }).options.maintenanceMode;
 
 function nodeDifferences(
   { nodes }: ClusterModel,

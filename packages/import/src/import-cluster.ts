@@ -57,13 +57,14 @@ export interface ImportedCluster {
 export function hostNamesToImport({ cib, corosync }: Pick<ImportInput, 'cib' | 'corosync'>): readonly string[] {
   if (corosync === null) return [];
   const conf = readCorosyncConf(corosync);
-  const unlisted = readCib(cib, { nowMs: 0 }).nodes.filter((node) => !listedNode(conf, node));
+  const unlisted = readCib(cib, { nowMs: 0, omitsUnsupported: true }).nodes.filter((node) => !listedNode(conf, node));
   return [...conf.nodes.flatMap(({ links }) => links), ...unlisted.map(({ name }) => name)];
 }
 
 /** Imports the cluster. Throws `NYX_SCHEDULER_INVALID_CIB` if the CIB cannot be parsed. */
 export function importCluster({ cib, corosync, addresses, beside, nowMs }: ImportInput): ImportedCluster {
-  const model = readCib(cib, { nowMs });
+  // The account below names bundles, remote nodes and guest nodes as blockers, together with all other findings.
+  const model = readCib(cib, { nowMs, omitsUnsupported: true });
   const configuration = parseXml(cib).children.find(({ name }) => name === 'configuration');
   const conf = readCorosyncConf(corosync ?? '');
   const converted = convertCluster(model, conf, { written: configuration, beside, addresses });

@@ -43,7 +43,5 @@ export function idsWithin(resource: ResourceModel): readonly string[] {
       return [resource.id, ...resource.members.map(({ id }) => id)];
     case 'clone':
       return [resource.id, ...idsWithin(resource.child)];
-    case 'bundle':
-      return [resource.id, ...(resource.primitive ? [resource.primitive.id] : [])];
   }
 }

@@ -27,7 +27,7 @@ const corosyncOf = (model: ClusterModel): CorosyncConf => ({
 });
 
 export function planBoth(cib: string, nowMs: number): BothPlans {
-  const written = readCib(cib, { nowMs });
+  const written = readCib(cib, { nowMs, omitsUnsupported: true });
   const converted = convertCluster(written, corosyncOf(written));
   const document = writeDocument(toDocument(converted.configuration));
   const read = readConfiguration(document, 'imported.yaml', {});

@@ -100,7 +100,6 @@ const SHARED_SCHEMAS = [
   contract.ConfigurationRevision,
   contract.RevisionWithDocument,
   contract.ConfigurationPlan,
-  contract.BecauseSchema,
   contract.CandidateReasonsSchema,
   contract.WhyAnswerSchema,
   contract.WhyNotAnswerSchema,

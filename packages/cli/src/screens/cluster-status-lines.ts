@@ -5,24 +5,16 @@
 import { printable } from '@nyx/foundation';
 import type { ClusterStatus, DescribedNode, DescribedResource, PrimitiveStatus } from '@nyx/scheduler';
 
-const KINDS: Readonly<Record<DescribedNode['kind'], { readonly one: string; readonly many: string }>> = {
-  member: { one: 'Node', many: '' },
-  remote: { one: 'Remote node', many: 'Remote ' },
-  guest: { one: 'Guest node', many: 'Guest ' },
-};
-
 const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
 const names = (all: readonly string[]): string => `[ ${all.map(printable).join(' ')} ]`;
 const inBrackets = (flags: readonly string[]): string => (flags.length === 0 ? '' : ` (${flags.join(', ')})`);
 
 function nodeLines(nodes: readonly DescribedNode[]): readonly string[] {
-  const unusual = nodes
-    .filter(({ plain }) => !plain)
-    .map(({ node, kind, state }) => `${KINDS[kind].one} ${printable(node)}: ${state}`);
+  const unusual = nodes.filter(({ plain }) => !plain).map(({ node, state }) => `Node ${printable(node)}: ${state}`);
   const groups = new Map<string, string[]>();
-  for (const { node, kind, state, plain } of nodes) {
+  for (const { node, state, plain } of nodes) {
     if (!plain) continue;
-    const heading = capital(`${KINDS[kind].many}${state}`);
+    const heading = capital(state);
     const known = groups.get(heading);
     if (known) known.push(node);
     else groups.set(heading, [node]);
@@ -40,7 +32,7 @@ function primitiveLine({ id, agent, role, failed, removed, flags, nodes }: Primi
   return `${printable(id)} (${printable(agent)}): ${words.join(' ')}${where}${inBrackets(flags)}`;
 }
 
-const TITLES = { group: 'Group', clone: 'Clone', bundle: 'Bundle' } as const;
+const TITLES = { group: 'Group', clone: 'Clone' } as const;
 
 function resourceLines(resource: DescribedResource, indent: string): readonly string[] {
   if (resource.kind === 'primitive') return [`${indent}* ${primitiveLine(resource)}`];

@@ -5,7 +5,7 @@
 
 import type { ResourceArrival, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
-import type { ActionReason, Because, CandidateReasons, MemberReasons } from '@nyx/scheduler';
+import type { ActionReason, CandidateReasons, MemberReasons } from '@nyx/scheduler';
 import type { Terminal } from '../terminal.ts';
 import { foldLine, hangingText, momentNear, widest } from './text.ts';
 
@@ -43,29 +43,6 @@ function answerLines({ sentence: what, reasons }: WhyAnswer | WhyNotAnswer, { co
       hangingText(`${'  '.repeat(depth + 1)}${depth === 0 ? '●' : '↳'} `, printable(why), columns),
     ),
   ];
-}
-
-/**
- * Formats the sets of facts without which the scheduler would decide differently. When the scheduler cannot name a
- * reason directly, it finds these sets by removing facts from its input and running again.
- */
-function restsOnLines(because: Because | null, { styles, columns }: Paper): readonly string[] {
-  if (because === null) return [];
-  const lines = because.sets.flatMap(({ facts, otherwise }, place) => [
-    styles.bold(
-      place === 0
-        ? 'The scheduler would decide differently without these facts'
-        : 'The scheduler would also decide differently without these facts',
-    ),
-    ...facts.flatMap((fact) => hangingText('  ● ', printable(fact.sentence), columns)),
-    ...hangingText('    ', `without them: ${printable(otherwise)}`, columns).map((line) => styles.dim(line)),
-  ]);
-  return because.complete
-    ? lines
-    : [
-        ...lines,
-        ...foldLine(styles.dim('The search for further causes was cut short because the cluster is large.'), columns),
-      ];
 }
 
 const VERDICTS = { chosen: '✓', possible: '○', forbidden: '✗', unavailable: '✗' } as const;
@@ -154,7 +131,6 @@ function suggestionLines(
 function explanationLines(answer: WhyAnswer | WhyNotAnswer, paper: Paper, shown: Shown): readonly string[] {
   return [
     ...answerLines(answer, paper),
-    ...restsOnLines(answer.because, paper),
     ...answer.remarks.flatMap((remark) => hangingText('Note: ', statement(remark), paper.columns)),
     ...(answer.isDecidedByScore || shown.scores ? scoreLines(answer, paper) : []),
   ];

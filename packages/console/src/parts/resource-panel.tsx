@@ -130,8 +130,7 @@ function Actions({ status, id, members }: Subject) {
 
 function Placement({ details: { placement, arrivals, resources } }: { readonly details: ResourceDetails }) {
   const t = detailTexts();
-  const facts = placement?.because?.sets.flatMap((set) => set.facts) ?? [];
-  const reasons = [...(placement?.reasons ?? []), ...facts].map(({ sentence }) => sentence);
+  const reasons = (placement?.reasons ?? []).map(({ sentence }) => sentence);
   const lines = arrivals.map(({ at, resource, from, to, cause }) => ({
     at,
     text: `${from === null ? t.started(resource, to) : t.moved(from, to)} ${cause === null ? '' : t.cause(cause)}`,

@@ -108,8 +108,6 @@ function resourceElement(resource: ResourceModel): XmlElementText {
       return element('group', { id }, [...metaBlock, ...resource.members.map(resourceElement)]);
     case 'clone':
       return element('clone', { id }, [...metaBlock, resourceElement(resource.child)]);
-    case 'bundle':
-      return element('bundle', { id }, [...metaBlock, ...primitivesIn(resource).map(resourceElement)]);
   }
 }
 

@@ -21,8 +21,6 @@ export function primitivesIn(resource: ResourceModel): readonly PrimitiveModel[]
       return resource.members.flatMap(primitivesIn);
     case 'clone':
       return primitivesIn(resource.child);
-    case 'bundle':
-      return resource.primitive ? [resource.primitive] : [];
   }
 }
 

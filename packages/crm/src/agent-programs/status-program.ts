@@ -108,8 +108,7 @@ function resourceElement(model: ClusterModel, resource: ResourceModel, activity:
       const members = resource.members.map((member) => resourceElement(model, member, activity));
       return element('group', { id, number_resources: members.length, managed, disabled: false }, members);
     }
-    case 'clone':
-    case 'bundle': {
+    case 'clone': {
       const isUnique = resource.meta['globally-unique'] === 'true';
       const inner = primitivesIn(resource);
       const instances = [...activity.values()].flatMap((each) => {

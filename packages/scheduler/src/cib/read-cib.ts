@@ -55,14 +55,18 @@ function modelOf(root: XmlElement, nowMs: number): ClusterModel {
   const options = readOptions(document, written);
   const nodes = readNodes(document, options);
   const { resources, defaults, conditionalDefaults } = readResources(document, written);
+  const configuration = childOf(root, 'configuration');
+  // Constraints on an omitted bundle stay in the model, so that the import can report that it drops them.
+  const bundles = childrenOf(childOf(configuration, 'resources'), 'bundle');
+  const bundled = bundles.flatMap((bundle) => childrenOf(bundle, 'primitive'));
+  const idOf = ({ attributes }: XmlElement): string => attributes.id ?? '';
   const known = {
-    all: new Set(resources.flatMap(configuredTree).map(({ id }) => id)),
-    top: resources.map((resource) => resource.id),
+    all: new Set([...resources.flatMap(configuredTree).map(({ id }) => id), ...[...bundles, ...bundled].map(idOf)]),
+    top: [...resources.map(({ id }) => id), ...bundles.map(idOf)],
   };
   const dcId = root.attributes['dc-uuid'];
   const dc = nodes.find((node) => node.id === dcId)?.name;
   const clusterName = written['cluster-name'];
-  const configuration = childOf(root, 'configuration');
   const operationDefaults: Record<string, string> = {};
   const defaultBlocks = attributeBlocks(document, [childOf(configuration, 'op_defaults')], 'meta_attributes');
   mergeBlocks(operationDefaults, defaultBlocks, { nowMs });
