@@ -10,7 +10,7 @@ export const ticketRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'setTicket',
-        summary: 'Grant or revoke a ticket, or put it in standby',
+        summary: 'Grant or revoke a ticket, or put it in standby (experimental)',
         description:
           'Resources that depend on the ticket start when it is granted, and stop when it is revoked or in standby.',
         tags: ['resources'],

@@ -6,12 +6,15 @@ import type { TicketState } from '@nyx/contract';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 
+const EXPERIMENTAL = 'Tickets are experimental: any release may change or remove them, even after version 1.0.';
+
 const ticketCommand = (
   verb: string,
   state: TicketState,
   { next, ...description }: Pick<Command, 'summary' | 'details'> & { readonly next: string | null },
 ): Command => ({
   ...description,
+  details: [...(description.details ?? []), EXPERIMENTAL],
   argumentsUsage: 'TICKET',
   argumentCount: [1, 1],
   options: CHANGE_OPTIONS,

@@ -156,7 +156,8 @@ const Ticket = Mapping(
     ),
   },
   {
-    description: 'A ticket constraint: resources that run only while a ticket is granted.',
+    description:
+      'A ticket constraint: resources that run only while a ticket is granted. Experimental: any release may change or remove it.',
     nyx: { chosenBy: 'ticket' },
   },
 );
