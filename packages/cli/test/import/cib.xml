@@ -79,6 +79,7 @@
       <bundle id="proxy">
         <docker image="haproxy:2" replicas="1"/>
       </bundle>
+      <primitive id="far" class="ocf" provider="pacemaker" type="remote"/>
     </resources>
     <constraints>
       <rsc_colocation id="c1" rsc="site" with-rsc="disk-clone" with-rsc-role="Promoted" score="INFINITY" influence="false"/>
