@@ -8,9 +8,8 @@ import type { ClusterConfiguration } from '@nyx/config';
 import type { CommandOutcome, Recovery, StatusView } from '@nyx/contract';
 import { inEnglish } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
-import { Controller, type ControllerView } from './dc/cycle.ts';
+import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
 import type { MissedHeartbeatView } from './dc/fencing/missed-heartbeat-handler.ts';
-import { warmUpPlanner } from './dc/warm-up.ts';
 import { type Effects, type Input, type InputOf, type ManagerCoreOptions, noEffects } from './effects.ts';
 import { Alerting } from './member/alerts/alerting.ts';
 import { Bootstrapper } from './member/bootstrapper.ts';
@@ -352,7 +351,7 @@ export class ManagerCore {
     };
   }
 
-  /** Runs the planner and discards the result; see `dc/warm-up.ts`. */
+  /** Runs the planner and discards the result; see `dc/cycle.ts`. */
   warmUpPlanner(): void {
     const view = this.#planningView();
     if (view) warmUpPlanner(view);

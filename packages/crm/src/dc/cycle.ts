@@ -8,23 +8,55 @@
 import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
 import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
-import type { Effects } from '../effects.ts';
+import { createMachine } from 'xstate';
+import { type Effects, noEffects } from '../effects.ts';
 import { blockedResources } from '../health/resource-waits.ts';
 import type { PartitionRole } from '../replicated/agreement/primary-component.ts';
 import type { Environment } from '../replicated/apply/context.ts';
-import { isOnline } from '../replicated/machines/node-machine.ts';
+import { markConfirmedOff } from '../replicated/apply/nodes/presence.ts';
+import { isBusy } from '../replicated/machines/instance-machine.ts';
+import { type Harmless, transitionTable } from '../replicated/machines/machine.ts';
+import { isLeaving, isOnline } from '../replicated/machines/node-machine.ts';
 import { isFencingDecision } from '../replicated/messages/fencing-messages.ts';
 import type { Dispatch, MessageBody } from '../replicated/messages/messages.ts';
 import { clusterModel, wholeModel } from '../replicated/model/cluster-model.ts';
 import { drainingNodes, drainModel } from '../replicated/model/draining.ts';
-import { isBeingUnfenced } from '../replicated/rules/access.ts';
-import { may } from '../replicated/rules/authority.ts';
+import { assumingUnchanged } from '../replicated/model/instance-model.ts';
+import { awaitsAccess, isBeingUnfenced } from '../replicated/rules/access.ts';
+import { may, type Partition } from '../replicated/rules/authority.ts';
 import { isMembershipDurableFor } from '../replicated/rules/durability.ts';
-import { isCatchingUpUncertain, isProbed, maySafelyBegin } from '../replicated/rules/safety.ts';
+import {
+  awaitsFirstProbes,
+  expiredStops,
+  hasNoProbeToRun,
+  isCatchingUpUncertain,
+  isExclusive,
+  isProbed,
+  isWithheld,
+  maySafelyBegin,
+  restartsInPlace,
+  startDenialOf,
+  unconfirmedInstances,
+} from '../replicated/rules/safety.ts';
 import type { AttributeTable } from '../replicated/state/agent-attributes.ts';
-import { type ClusterState, plannedRevision } from '../replicated/state/cluster-state.ts';
+import {
+  type ClusterState,
+  type ConfiguredState,
+  findNode,
+  onlineNames,
+  plannedRevision,
+} from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
-import { operationsInFlight, operationsOnOnlineNodes } from '../replicated/state/instance-queries.ts';
+import { type InstanceKey, instancesOn } from '../replicated/state/instance.ts';
+import {
+  makesRun,
+  mayRunAt,
+  mayRunOn,
+  operationsInFlight,
+  operationsOnOnlineNodes,
+  stateOf,
+} from '../replicated/state/instance-queries.ts';
+import { ticketModels } from '../replicated/state/tickets.ts';
 import { awaitsWatchdog } from '../replicated/state/witness-terms.ts';
 import { IncidentReconciler } from './alerts/incident-reconciler.ts';
 import { ShutdownAlert } from './alerts/shutdown-alert.ts';
@@ -35,13 +67,13 @@ import { PowerStatusHandler, type PowerStatusReply } from './fencing/power-statu
 import { UnfencingReconciler } from './fencing/unfencing-reconciler.ts';
 import { placementAttributeChanges } from './planning/attribute-changes.ts';
 import { type DispatchInput, dispatchOf } from './planning/dispatch.ts';
-import { hasStoppedAll, mayRunWhileFrozen, runGates } from './planning/gates.ts';
 import { TargetStops } from './planning/migration-stops.ts';
-import { readyActions } from './planning/next-steps.ts';
+import { readyActions, type Shortcut } from './planning/next-steps.ts';
 import { stepNotifications } from './planning/notifications.ts';
 import { OperationWatch } from './planning/operation-watch.ts';
 import { PlanPause } from './planning/plan-pause.ts';
-import { nextPlanningState, type PlanningEvent, type PlanningState } from './planning-machine.ts';
+import { inOrderOfRemoval } from './planning/removal-order.ts';
+import { awaitsReprobe } from './planning/reprobe-waits.ts';
 
 export interface ControllerView extends FencingView {
   /** The role of this partition, which determines what it may do. */
@@ -60,6 +92,31 @@ export interface ControllerView extends FencingView {
 type DispatchWork = Omit<DispatchInput, keyof ControllerView | 'nextOperationId'>;
 
 const RECHECK_TIMER = 'controller/recheck';
+
+export type PlanningState = 'idle' | 'due' | 'inTransit';
+export type PlanningEvent = 'CHANGED' | 'DISPATCHED' | 'DELIVERED' | 'NOTHING_READY' | 'EPOCH';
+
+const transitionMachine = createMachine({
+  id: 'transition',
+  types: {} as { events: { type: PlanningEvent } },
+  initial: 'idle',
+  meta: {
+    CHANGED: 'A plan is due already, or follows the delivery.',
+    EPOCH: 'Nothing is due or in transit.',
+  } satisfies Harmless<PlanningEvent>,
+  states: {
+    idle: { id: 'idle', on: { CHANGED: 'due' } },
+    due: { id: 'due', on: { DISPATCHED: 'inTransit', NOTHING_READY: 'idle', EPOCH: 'idle' } },
+    inTransit: {
+      id: 'inTransit',
+      on: { DELIVERED: 'due', EPOCH: 'idle' },
+      meta: { DISPATCHED: 'The last of the deliveries ends the wait.' } satisfies Harmless<PlanningEvent>,
+    },
+  },
+});
+
+/** Returns the state after an event. An event without a transition leaves it unchanged. */
+const nextPlanningState = transitionTable<PlanningState, PlanningEvent>(transitionMachine);
 
 export class Controller {
   #planning: PlanningState = 'idle';
@@ -320,4 +377,159 @@ function armRecheck(plans: readonly Schedule[], epochMs: number, effects: Effect
   const times = plans.flatMap(({ recheckAtMs }) => recheckAtMs ?? []);
   if (times.length === 0) effects.timers.push({ type: 'cancel', id: RECHECK_TIMER });
   else effects.timers.push({ type: 'arm', id: RECHECK_TIMER, delayMs: Math.max(100, Math.min(...times) - epochMs) });
+}
+
+export interface GateInput extends Partition {
+  readonly configuration: ClusterConfiguration;
+  readonly model: ClusterModel;
+  /** The plan for `model`. */
+  readonly plan: Schedule;
+  readonly schedule: (model: ClusterModel) => Schedule;
+}
+
+/** `unconfirmed` are the instances whose state does not prove the role that the plan assumes. */
+type Gate = (
+  actions: readonly GraphAction[],
+  input: GateInput,
+  unconfirmed: readonly InstanceKey[],
+) => readonly GraphAction[];
+
+/** Each gate returns the actions that may pass. They run in this order. */
+export const GATES = {
+  authority: (actions, input) => actions.filter((action) => startDenialOf(input, action) === null),
+  launch: (actions, { state }) => actions.filter((action) => !isWithheld(state, action)),
+  'first-probes': (actions, { state, plan }) =>
+    awaitsFirstProbes(state, plan) ? actions.filter(({ kind }) => !makesRun(kind) && kind !== 'migrateTo') : actions,
+  exclusivity: (actions, input) => actions.filter((action) => isExclusive(input, action)),
+  unfencing: (actions, { state, configuration }) =>
+    actions.filter((action) => !awaitsAccess(state, configuration, action)),
+  reprobe: (actions, { state, configuration, model, plan, schedule }) => {
+    // This dispatch requests the probes. The next plan then orders the dependent resources after them.
+    if (expiredStops(state, configuration, plan).length > 0)
+      return actions.filter(({ kind }) => kind === 'clearFailCount');
+    const waits = awaitsReprobe(state, model, plan, schedule);
+    return actions.filter((action) => !waits(action));
+  },
+  shutdown: (actions, input, unconfirmed) =>
+    actions.filter(
+      ({ kind, node }) => kind !== 'shutdown' || (node !== null && hasStoppedAll(input, node, unconfirmed)),
+    ),
+  'removal-order': (actions, { state, configuration, model }) => inOrderOfRemoval(state, configuration, model, actions),
+} as const satisfies Readonly<Record<string, Gate>>;
+
+export type GateName = keyof typeof GATES;
+
+/** Whether the plan's stops are all that the node needs before it shuts down. */
+function hasStoppedAll(
+  { state, configuration }: ConfiguredState,
+  node: string,
+  unconfirmed: readonly InstanceKey[],
+): boolean {
+  // The plan does not contain the resources that a fabric-fenced node still runs.
+  if (drainingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
+  // The plan orders a shutdown after its own stops, but not after an operation in flight that it would not have chosen.
+  if (instancesOn(state, node).some((instance) => isBusy(instance.state))) return false;
+  return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
+}
+
+export interface GateResult {
+  /** The actions that may begin now, in the order of the plan. */
+  readonly passed: readonly GraphAction[];
+  /** The other ready actions, each with the first gate that held it back. */
+  readonly held: readonly { readonly action: GraphAction; readonly gate: GateName }[];
+  /** The instances that must be probed again before the plan can rely on their state. */
+  readonly unconfirmed: readonly InstanceKey[];
+}
+
+/** Returns the waits of the plan that do not apply, because safety or availability outranks the order. */
+function shortcutsOf({ state, configuration, model }: GateInput): readonly Shortcut[] {
+  const restartInPlace: Shortcut = {
+    isFor: (action) => restartsInPlace(state, configuration, action),
+    skips: ({ kind, operation }) => kind === 'fence' && operation !== 'on',
+  };
+  // Another partition may take over at any time, so a node without quorum never delays its stops for another node.
+  const stopsWithoutQuorum = (mustStopWithoutQuorum(model) ? onlineNames(state) : []).map(
+    (name): Shortcut => ({
+      isFor: ({ kind, node }) => (kind === 'stop' || kind === 'demote') && node === name,
+      skips: ({ node }) => node !== name,
+    }),
+  );
+  return [restartInPlace, ...stopsWithoutQuorum];
+}
+
+const mustStopWithoutQuorum = ({ quorate, options: { noQuorumPolicy } }: ClusterModel): boolean =>
+  !quorate && (noQuorumPolicy === 'stop' || noQuorumPolicy === 'demote');
+
+/** Runs the ready actions of a plan through all gates. */
+export function runGates(input: GateInput): GateResult {
+  const { state, configuration, plan } = input;
+  const unconfirmed = [
+    ...unconfirmedInstances(state, configuration, plan),
+    ...expiredStops(state, configuration, plan),
+  ];
+  const held: GateResult['held'][number][] = [];
+  let passed = readyActions(plan, shortcutsOf(input));
+  for (const gate of Object.keys(GATES) as GateName[]) {
+    const before = passed;
+    passed = GATES[gate](before, input, unconfirmed);
+    if (passed.length === before.length) continue;
+    for (const action of before) if (!passed.includes(action)) held.push({ action, gate });
+  }
+  return { passed: [...passed, ...monitorsBehindWithheldProbes(input, held, passed)], held, unconfirmed };
+}
+
+/**
+ * Returns the recurring monitors of running instances that the plan orders after a probe that cannot be launched. That
+ * probe may never run, and a crash of those instances must still be noticed.
+ */
+function monitorsBehindWithheldProbes(
+  { state, model, schedule }: GateInput,
+  held: GateResult['held'],
+  passed: readonly GraphAction[],
+): readonly GraphAction[] {
+  const probes = held.flatMap(({ gate, action: { kind, recordedAs: resource, node } }) =>
+    gate === 'launch' && kind === 'probe' && resource !== null && node !== null && mayRunAt(state, resource, node)
+      ? [{ resource, node }]
+      : [],
+  );
+  if (probes.length === 0) return [];
+  return readyActions(schedule(assumingUnchanged(model, state, probes))).filter((action) => {
+    const { kind, recordedAs, node } = action;
+    if (kind !== 'monitor' || recordedAs === null || node === null || isWithheld(state, action)) return false;
+    const isRunning = ['started', 'promoted'].includes(stateOf(state, recordedAs, node));
+    return isRunning && !passed.some((other) => other.recordedAs === recordedAs && other.node === node);
+  });
+}
+
+export type FrozenView = Partition & { readonly quorate: boolean };
+
+/**
+ * Whether an action of this kind may run on `node` in a frozen cluster. A resource is stopped only if another node or
+ * site may be about to start it: after a loss of quorum or of a ticket, or when its node shuts down.
+ */
+export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string | null): boolean {
+  if (kind === 'probe' || kind === 'monitor') return true;
+  if (kind !== 'stop' && kind !== 'demote' && kind !== 'shutdown') return false;
+  const { state, configuration, partitionRole, quorate } = view;
+  if (!quorate || partitionRole === 'non-primary' || (node !== null && isLeaving(findNode(state, node)))) return true;
+  const held = ticketModels(state.agentAttributes).filter(({ granted, standby }) => granted && !standby);
+  return (configuration?.constraints ?? []).some(
+    (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),
+  );
+}
+
+/**
+ * Computes and discards a plan, as if all other nodes had just been fenced, to keep the planning code compiled. The
+ * first plan of a process takes more than ten times as long as later ones, and a new DC would otherwise make it during
+ * a failover. Each member repeats this periodically, because the runtime discards compiled code that stays unused.
+ */
+export function warmUpPlanner(view: ControllerView): void {
+  const state = structuredClone({ ...view.state, journal: [] });
+  const others = state.nodes.filter(({ name }) => name !== view.self.name).map(({ name }) => name);
+  markConfirmedOff(state, others);
+  const controller = new Controller();
+  const effects = noEffects();
+  const alone: ControllerView = { ...view, state, partitionRole: 'primary', quorate: true };
+  controller.noteChange(alone, effects);
+  controller.plan(alone, effects);
 }

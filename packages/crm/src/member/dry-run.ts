@@ -16,8 +16,8 @@ import {
   schedule,
   whyNot,
 } from '@nyx/scheduler';
-import { forecastGates } from '../dc/planning/forecast.ts';
-import type { GateInput } from '../dc/planning/gates.ts';
+import type { GateInput } from '../dc/cycle.ts';
+import { forecastGates } from '../dc/forecast.ts';
 import { adoptConfiguration, commitProposals } from '../replicated/apply/commands/changes.ts';
 import { recoveryRefusal } from '../replicated/apply/commands/requests.ts';
 import type { ApplyContext, Environment } from '../replicated/apply/context.ts';

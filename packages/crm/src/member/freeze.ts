@@ -8,7 +8,7 @@
 
 import type { ClusterCommand, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
-import { type FrozenView, mayRunWhileFrozen } from '../dc/planning/gates.ts';
+import { type FrozenView, mayRunWhileFrozen } from '../dc/cycle.ts';
 import type { AgentWork, Effects } from '../effects.ts';
 import type { Envelope } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';

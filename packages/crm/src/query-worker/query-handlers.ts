@@ -26,8 +26,8 @@ import type {
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { type ClusterModel, inject, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
-import { forecastGates } from '../dc/planning/forecast.ts';
-import { runGates } from '../dc/planning/gates.ts';
+import { runGates } from '../dc/cycle.ts';
+import { forecastGates } from '../dc/forecast.ts';
 import { cachingEnvironment, readDocument } from '../environment.ts';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
 import { heldActionSentences } from '../member/held-actions.ts';

@@ -10,7 +10,6 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
 import { refusalFor } from '../reporting/refusals.ts';
-import { isAdmitted } from './admission.ts';
 import { type Agreed, forceAgreement, isMajority, type PartitionRole } from './agreement/primary-component.ts';
 import {
   orderedSummaries,
@@ -37,7 +36,7 @@ import { queueAlerts } from './apply/incident-alerts.ts';
 import { probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
 import { nameOfId } from './apply/names.ts';
 import { determineDc, isAlone, type Presence } from './apply/nodes/presence.ts';
-import { applyMessage } from './apply-message.ts';
+import { applyMessage, isAdmitted } from './apply-message.ts';
 import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { Integrity } from './integrity.ts';
 import { epochOf, ringText } from './messages/epoch.ts';
