@@ -39,7 +39,7 @@ import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { clusterHistory } from '../../crm/src/history/cluster-history.ts';
 import { ClusterUsers } from '../../crm/src/io/cluster-users.ts';
-import { accessAfter, isAccessCommand } from '../../crm/src/replicated/apply/commands/users.ts';
+import { type AccessCommand, accessAfter } from '../../crm/src/replicated/apply/commands/users.ts';
 import { emptyState } from '../../crm/src/replicated/state/cluster-state.ts';
 import { monitoringOf } from './monitoring.ts';
 import { nothingPending } from './recoveries.ts';
@@ -48,6 +48,9 @@ import { smallModel } from './small-model.ts';
 import { healthyStatus } from './statuses.ts';
 
 const AT = '2026-01-01T12:00:00.000Z';
+
+const isAccessCommand = (command: ClusterCommand): command is AccessCommand =>
+  /-(user|sessions|role|token|invitation)$/.test(command.type);
 
 export class ScriptedCluster implements ClusterService, Doctor {
   /** The requests made to the ring, in order. */

@@ -427,9 +427,17 @@ export class ManagerCore {
 
   #statusSources(): StatusSources {
     return {
-      ...{ ...this.#options, epochMs: this.#epochMs, model: () => this.schedulerModel() },
-      ...{ replica: this.#replica, localRole: this.#localRole, ring: this.#ring, disk: this.#disk },
-      ...{ reports: this.#reports, freeze: this.#freeze, witness: this.#witness, unsent: this.#unsent },
+      ...this.#options,
+      epochMs: this.#epochMs,
+      model: () => this.schedulerModel(),
+      replica: this.#replica,
+      localRole: this.#localRole,
+      ring: this.#ring,
+      disk: this.#disk,
+      reports: this.#reports,
+      freeze: this.#freeze,
+      witness: this.#witness,
+      unsent: this.#unsent,
     };
   }
 

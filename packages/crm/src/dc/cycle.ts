@@ -1,8 +1,18 @@
 /**
- * The work of the DC: it plans, dispatches, fences, times out operations, and reports when the cluster has settled.
+ * The DC's cycle: observe, plan, fence, gate, dispatch. Read this file from top to bottom to learn how Nyx decides.
  *
- * The controller never changes the state directly. Each decision is a message, which takes effect on every member,
- * including this one, when it is delivered. So if the DC fails, the next DC finds all unfinished work in the state.
+ * 1. **Observe.** Each change of the replicated state makes a plan due. A lost node is fenced without waiting for it.
+ * 2. **Plan.** The state becomes the scheduler's model, and the scheduler returns a graph of actions. No plan is stored:
+ *    the next one is computed from the next state, with the operations in flight as an input.
+ * 3. **Fence.** The DC fences the nodes that are lost, that an operator has named, or that the plan needs fenced.
+ * 4. **Gate.** The actions without pending predecessors pass safety checks that do not rely on the scheduler.
+ * 5. **Dispatch.** The DC multicasts the actions that have passed. If there are none, and no work is in flight, it
+ *    reports that the cluster has settled.
+ *
+ * The DC never changes the state. Each decision is a message, which takes effect on every member, including the DC, in
+ * `replicated/apply-message.ts`. The nodes then run the agents and multicast the results, which begin the next cycle.
+ * So if the DC fails, the next DC finds all unfinished work in the state. And because only one node runs this code at
+ * a time, changing it needs no feature level, as long as the other members understand its messages.
  */
 
 import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
@@ -64,6 +74,7 @@ import { AbsenceWatch } from './fencing/absence-watch.ts';
 import { FencingReconciler, type FencingView } from './fencing/fencing-reconciler.ts';
 import { MissedHeartbeatHandler, type MissedHeartbeatView } from './fencing/missed-heartbeat-handler.ts';
 import { PowerStatusHandler, type PowerStatusReply } from './fencing/power-status-handler.ts';
+import { neededTargets } from './fencing/targets.ts';
 import { UnfencingReconciler } from './fencing/unfencing-reconciler.ts';
 import { placementAttributeChanges } from './planning/attribute-changes.ts';
 import { type DispatchInput, dispatchOf } from './planning/dispatch.ts';
@@ -96,6 +107,10 @@ const RECHECK_TIMER = 'controller/recheck';
 export type PlanningState = 'idle' | 'due' | 'inTransit';
 export type PlanningEvent = 'CHANGED' | 'DISPATCHED' | 'DELIVERED' | 'NOTHING_READY' | 'EPOCH';
 
+/**
+ * The DC plans only after all its earlier decisions have been applied, so no plan uses a state that is about to change.
+ * It does not wait for operations in flight.
+ */
 const transitionMachine = createMachine({
   id: 'transition',
   types: {} as { events: { type: PlanningEvent } },
@@ -118,6 +133,7 @@ const transitionMachine = createMachine({
 /** Returns the state after an event. An event without a transition leaves it unchanged. */
 const nextPlanningState = transitionTable<PlanningState, PlanningEvent>(transitionMachine);
 
+/** Runs the cycle while this member is the DC. Its methods get `null` instead of a view on any other member. */
 export class Controller {
   #planning: PlanningState = 'idle';
   /** One per manager, so that the numbers of its power status queries are unique. */
@@ -138,165 +154,14 @@ export class Controller {
   /** The attributes when the cluster was last idle, or when a plan was last announced. */
   #knownAttributes: AttributeTable | null = null;
 
+  // 1. Observe
+
   /** Requests a new plan after a change to its input. */
   noteChange(view: ControllerView | null, effects: Effects): void {
     this.#take('CHANGED', effects);
     const before = effects.send.length;
     if (view && may(view, 'fence')) this.fencing.follow(view, effects);
     this.#noteSent(before, effects);
-  }
-
-  /** Counts decisions that were sent outside `plan`. The next plan waits until they are delivered. */
-  #noteSent(before: number, effects: Effects): void {
-    const sent = effects.send.slice(before).filter(isDecision).length;
-    if (sent === 0) return;
-    this.#inTransit += sent;
-    this.#take('CHANGED', effects);
-    this.#take('DISPATCHED', effects);
-  }
-
-  /** Handles the delivery of a message that this DC sent. */
-  noteDelivery(body: MessageBody, effects: Effects): void {
-    // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
-    if (body.type === 'incidents' && this.alerts.noteDelivery()) this.#take('CHANGED', effects);
-    if (!isDecision(body) || this.#inTransit === 0) return;
-    this.#inTransit -= 1;
-    if (this.#inTransit === 0) this.#take('DELIVERED', effects);
-  }
-
-  /** Sends `parts` in place of one dispatch that could not be sent. */
-  sendInParts(parts: readonly Dispatch[], effects: Effects): void {
-    this.#inTransit += parts.length - 1;
-    effects.send.push(...parts);
-  }
-
-  /** Stops waiting for a message that could not be sent. The next plan makes its decision again. */
-  noteUnsent(body: MessageBody, effects: Effects): void {
-    if (body.type === 'fencing') this.fencing.reset(effects);
-    if (body.type === 'dispatch')
-      this.#shutdownsSent = this.#shutdownsSent.filter((node) => !body.shutdowns.includes(node));
-    if (body.type === 'incidents') this.#take('CHANGED', effects);
-    this.noteDelivery(body, effects);
-  }
-
-  /** Handles a group change, which invalidates undelivered decisions and may change the DC. */
-  noteEpoch(effects: Effects): void {
-    this.#inTransit = 0;
-    this.#shutdownsSent = [];
-    this.fencing.reset(effects);
-    this.#unfencing.reset(effects);
-    this.#watch.reset(effects);
-    this.alerts.reset(effects);
-    this.#pause.end(effects);
-    this.#take('EPOCH', effects);
-  }
-
-  #take(event: PlanningEvent, effects: Effects): void {
-    const next = nextPlanningState(this.#planning, event);
-    if (next === 'due' && this.#planning !== 'due') effects.planWanted = true;
-    this.#planning = next;
-  }
-
-  /** Plans if a plan is due. `view` is `null` if this member is not the DC or has no state to plan from yet. */
-  plan(view: ControllerView | null, effects: Effects): void {
-    if (this.#planning !== 'due') return;
-    if (!view) return this.#take('NOTHING_READY', effects);
-    const before = effects.send.length;
-    if (view.isFrozen) this.#decideWhileFrozen(view, effects);
-    else if (!this.#pause.holdsPlan(view.state, effects) && agentsAreDescribed(view.state, view.configuration))
-      this.#decide(view, effects);
-    this.#watch.reconcile(view.state, effects);
-    this.#inTransit = effects.send.slice(before).filter(isDecision).length;
-    this.#take(this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY', effects);
-  }
-
-  #decide(view: ControllerView, effects: Effects): void {
-    const { state, configuration, epochMs } = view;
-    const model = clusterModel(view);
-    const plan = view.schedule(model);
-    if (may(view, 'fence')) this.fencing.reconcile(view, plan, effects);
-    if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
-    const drainPlans = drainingNodes(state).map((node) => this.#drain(view, node, effects));
-    const { passed, unconfirmed } = runGates({ ...view, model, plan });
-    const due = passed.filter(
-      ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
-    );
-    const ready = this.#targetStops.paced(state, due, effects);
-    const dispatch = this.#dispatch(view, effects, {
-      plan,
-      step: stepNotifications({ state, configuration, plan, ready }),
-      // An operation in flight may make another probe unnecessary.
-      unconfirmed: unconfirmed.filter(
-        ({ resource, node }) =>
-          !operationsInFlight(state).some(
-            (each) => each.resource === resource && [each.node, each.migration?.target].includes(node),
-          ),
-      ),
-      attributeChanges: placementAttributeChanges(this.#knownAttributes, state.agentAttributes, model),
-    });
-    if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
-    if (dispatch) this.#pause.begin(state, dispatch, effects);
-    else if (
-      isQuiet(state) &&
-      !isBeingRecorded(state, configuration) &&
-      !(
-        view.partitionRole === 'primary' &&
-        state.nodes.some((node) => isOnline(node) && awaitsWatchdog(state, node.name))
-      ) &&
-      !state.settled &&
-      effects.send.length === 0
-    ) {
-      const blocked = blockedResources(state, configuration, model, plan);
-      effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
-    }
-    // The review would delay the next step of a transition. The plan at the end of the pause does it instead.
-    if (!(dispatch?.announce === null && this.#pause.isActive)) this.alerts.reviewServices(view, model, plan, effects);
-    armRecheck([plan, ...drainPlans], epochMs, effects);
-  }
-
-  /** Dispatches only the part of the plan that a frozen cluster may carry out. */
-  #decideWhileFrozen(view: ControllerView, effects: Effects): void {
-    const plan = view.schedule(clusterModel(view));
-    if (may(view, 'fence')) this.fencing.reconcile(view, plan, effects);
-    const mayShutDown = (node: string | null): boolean =>
-      node !== null && !this.#shutdownsSent.includes(node) && hasStoppedAll(view, node, []);
-    const ready = readyActions(plan).filter(
-      ({ kind, node }) => mayRunWhileFrozen(view, kind, node) && (kind !== 'shutdown' || mayShutDown(node)),
-    );
-    this.#dispatchOnly(view, plan, ready, effects);
-  }
-
-  /** A shutdown is dispatched once. The DC's own waits until its alerts are sent. */
-  #isShutdownDue(view: ControllerView, model: ClusterModel, node: string | null, effects: Effects): boolean {
-    if (node === view.state.dc && this.#shutdownAlerts.delaysShutdown(view, model, effects)) return false;
-    return node !== null && !this.#shutdownsSent.includes(node);
-  }
-
-  /** Sends the dispatch for `work` and returns it, or returns `null` if there is nothing to send. */
-  #dispatch(view: ControllerView, effects: Effects, work: DispatchWork): Dispatch | null {
-    const { state, configuration, epoch, idPrefix } = view;
-    const nextOperationId = (): string => `${idPrefix}-${++this.#operationCount}`;
-    const dispatch = dispatchOf({ state, configuration, epoch, nextOperationId, ...work });
-    if (!dispatch) return null;
-    this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
-    effects.send.push(dispatch);
-    return dispatch;
-  }
-
-  /** Dispatches the probes and stops that drain a fabric-fenced node, and returns their plan. */
-  #drain(view: ControllerView, node: string, effects: Effects): Schedule {
-    const plan = view.schedule(drainModel(wholeModel(view), node));
-    const ready = readyActions(plan).filter(
-      (action) => action.node === node && mayBeginWhileFenced(view, node, action),
-    );
-    this.#dispatchOnly(view, plan, ready, effects);
-    return plan;
-  }
-
-  /** Dispatches `ready` without notifications. */
-  #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
-    const step = { ready, notifications: view.state.transition.notifications, toSend: [] };
-    this.#dispatch(view, effects, { plan, step, unconfirmed: [], attributeChanges: null });
   }
 
   takeTimer(view: ControllerView | null, id: string, effects: Effects): void {
@@ -336,48 +201,181 @@ export class Controller {
     this.fencing.notePower(view, answer.target, effects);
     this.#noteSent(before, effects);
   }
+
+  /** Handles a group change, which invalidates undelivered decisions and may change the DC. */
+  noteEpoch(effects: Effects): void {
+    this.#inTransit = 0;
+    this.#shutdownsSent = [];
+    this.fencing.reset(effects);
+    this.#unfencing.reset(effects);
+    this.#watch.reset(effects);
+    this.alerts.reset(effects);
+    this.#pause.end(effects);
+    this.#take('EPOCH', effects);
+  }
+
+  #take(event: PlanningEvent, effects: Effects): void {
+    const next = nextPlanningState(this.#planning, event);
+    if (next === 'due' && this.#planning !== 'due') effects.planWanted = true;
+    this.#planning = next;
+  }
+
+  // 2. Plan
+
+  /** Plans if a plan is due. `view` is `null` if this member is not the DC or has no state to plan from yet. */
+  plan(view: ControllerView | null, effects: Effects): void {
+    if (this.#planning !== 'due') return;
+    if (!view) return this.#take('NOTHING_READY', effects);
+    const before = effects.send.length;
+    if (view.isFrozen) this.#decideWhileFrozen(view, effects);
+    else if (!this.#pause.holdsPlan(view.state, effects) && agentsAreDescribed(view.state, view.configuration))
+      this.#decide(view, effects);
+    this.#watch.reconcile(view.state, effects);
+    this.#inTransit = effects.send.slice(before).filter(isDecision).length;
+    this.#take(this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY', effects);
+  }
+
+  #decide(view: ControllerView, effects: Effects): void {
+    const { state, epochMs } = view;
+    const model = clusterModel(view);
+    const plan = view.schedule(model);
+    this.#fence(view, plan, effects);
+    if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
+    const drainPlans = drainingNodes(state).map((node) => this.#drain(view, node, effects));
+    const dispatch = this.#dispatch(view, effects, this.#gate(view, model, plan, effects));
+    if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
+    if (dispatch) this.#pause.begin(state, dispatch, effects);
+    else if (!state.settled && effects.send.length === 0 && hasSettled(view)) {
+      const blocked = blockedResources(state, view.configuration, model, plan);
+      effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
+    }
+    // The review would delay the next step of a transition. The plan at the end of the pause does it instead.
+    if (!(dispatch?.announce === null && this.#pause.isActive)) this.alerts.reviewServices(view, model, plan, effects);
+    armRecheck([plan, ...drainPlans], epochMs, effects);
+  }
+
+  /** Dispatches only the part of the plan that a frozen cluster may carry out. */
+  #decideWhileFrozen(view: ControllerView, effects: Effects): void {
+    const plan = view.schedule(clusterModel(view));
+    this.#fence(view, plan, effects);
+    const mayShutDown = (node: string | null): boolean =>
+      node !== null && !this.#shutdownsSent.includes(node) && hasStoppedAll(view, node, []);
+    const ready = readyActions(plan).filter(
+      ({ kind, node }) => mayRunWhileFrozen(view, kind, node) && (kind !== 'shutdown' || mayShutDown(node)),
+    );
+    this.#dispatchOnly(view, plan, ready, effects);
+  }
+
+  // 3. Fence
+
+  /**
+   * Begins the fencing operations that are needed, and cancels those that no longer are.
+   *
+   * This is where a failed stop becomes a fencing. Its result is in the instance's history, and the scheduler answers
+   * that with a `fence` action for the node, on which the resource's start elsewhere depends. If fencing the node would
+   * not help, the model tells the scheduler to block the resource instead (`model/spared-nodes.ts`).
+   *
+   * One state machine for each target then waits for its turn, orders the attempts and retries them
+   * (`fencing/fencing-machine.ts`). Only the delivered `succeeded` message lets a later plan take over.
+   */
+  #fence(view: ControllerView, plan: Schedule, effects: Effects): void {
+    if (may(view, 'fence')) this.fencing.reconcile(view, neededTargets(view, plan), effects);
+  }
+
+  /** Dispatches the probes and stops that drain a fabric-fenced node, and returns their plan. */
+  #drain(view: ControllerView, node: string, effects: Effects): Schedule {
+    const plan = view.schedule(drainModel(wholeModel(view), node));
+    const ready = readyActions(plan).filter(
+      (action) => action.node === node && mayBeginWhileFenced(view, node, action),
+    );
+    this.#dispatchOnly(view, plan, ready, effects);
+    return plan;
+  }
+
+  // 4. Gate
+
+  /** Returns the work that may begin now: the actions that pass the gates, their notifications, and further probes. */
+  #gate(view: ControllerView, model: ClusterModel, plan: Schedule, effects: Effects): DispatchWork {
+    const { state, configuration } = view;
+    const { passed, unconfirmed } = runGates({ ...view, model, plan });
+    const due = passed.filter(
+      ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
+    );
+    const ready = this.#targetStops.paced(state, due, effects);
+    return {
+      plan,
+      step: stepNotifications({ state, configuration, plan, ready }),
+      // An operation in flight may make another probe unnecessary.
+      unconfirmed: unconfirmed.filter(
+        ({ resource, node }) =>
+          !operationsInFlight(state).some(
+            (each) => each.resource === resource && [each.node, each.migration?.target].includes(node),
+          ),
+      ),
+      attributeChanges: placementAttributeChanges(this.#knownAttributes, state.agentAttributes, model),
+    };
+  }
+
+  /** A shutdown is dispatched once. The DC's own waits until its alerts are sent. */
+  #isShutdownDue(view: ControllerView, model: ClusterModel, node: string | null, effects: Effects): boolean {
+    if (node === view.state.dc && this.#shutdownAlerts.delaysShutdown(view, model, effects)) return false;
+    return node !== null && !this.#shutdownsSent.includes(node);
+  }
+
+  // 5. Dispatch
+
+  /** Sends the dispatch for `work` and returns it, or returns `null` if there is nothing to send. */
+  #dispatch(view: ControllerView, effects: Effects, work: DispatchWork): Dispatch | null {
+    const { state, configuration, epoch, idPrefix } = view;
+    const nextOperationId = (): string => `${idPrefix}-${++this.#operationCount}`;
+    const dispatch = dispatchOf({ state, configuration, epoch, nextOperationId, ...work });
+    if (!dispatch) return null;
+    this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
+    effects.send.push(dispatch);
+    return dispatch;
+  }
+
+  /** Dispatches `ready` without notifications. */
+  #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
+    const step = { ready, notifications: view.state.transition.notifications, toSend: [] };
+    this.#dispatch(view, effects, { plan, step, unconfirmed: [], attributeChanges: null });
+  }
+
+  /** Counts decisions that were sent outside `plan`. The next plan waits until they are delivered. */
+  #noteSent(before: number, effects: Effects): void {
+    const sent = effects.send.slice(before).filter(isDecision).length;
+    if (sent === 0) return;
+    this.#inTransit += sent;
+    this.#take('CHANGED', effects);
+    this.#take('DISPATCHED', effects);
+  }
+
+  /** Handles the delivery of a message that this DC sent. */
+  noteDelivery(body: MessageBody, effects: Effects): void {
+    // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
+    if (body.type === 'incidents' && this.alerts.noteDelivery()) this.#take('CHANGED', effects);
+    if (!isDecision(body) || this.#inTransit === 0) return;
+    this.#inTransit -= 1;
+    if (this.#inTransit === 0) this.#take('DELIVERED', effects);
+  }
+
+  /** Sends `parts` in place of one dispatch that could not be sent. */
+  sendInParts(parts: readonly Dispatch[], effects: Effects): void {
+    this.#inTransit += parts.length - 1;
+    effects.send.push(...parts);
+  }
+
+  /** Stops waiting for a message that could not be sent. The next plan makes its decision again. */
+  noteUnsent(body: MessageBody, effects: Effects): void {
+    if (body.type === 'fencing') this.fencing.reset(effects);
+    if (body.type === 'dispatch')
+      this.#shutdownsSent = this.#shutdownsSent.filter((node) => !body.shutdowns.includes(node));
+    if (body.type === 'incidents') this.#take('CHANGED', effects);
+    this.noteDelivery(body, effects);
+  }
 }
 
-/** A fabric-fenced node is treated like one without quorum, and shuts down only after all its probes. */
-const mayBeginWhileFenced = ({ state, configuration }: ControllerView, node: string, action: GraphAction): boolean =>
-  action.kind === 'shutdown'
-    ? isProbed(state, configuration, node)
-    : maySafelyBegin({ state, configuration, partitionRole: 'non-primary' }, action);
-
-/** Whether the message is sent only by the DC and changes the input of the next plan. */
-const isDecision = (body: MessageBody): boolean =>
-  body.type === 'dispatch' ||
-  body.type === 'settled' ||
-  (body.type === 'unfencing' && body.step === 'started') ||
-  (body.type === 'fencing' && isFencingDecision(body));
-
-/** Agent metadata provides timeouts and monitors. A plan made without it would be outdated immediately. */
-const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
-  placedPrimitives(configuration).every(({ primitive }) => state.agents[primitive.agent] !== undefined);
-
-/** Whether starts are waiting for writable disks to record the current membership. */
-const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
-  state.nodes.some((node) => isOnline(node) && !isMembershipDurableFor(state, configuration, node.name)) &&
-  state.nodes.some(
-    (node) => isOnline(node) && node.diskError === null && !state.primary.recordedOn.includes(node.name),
-  );
-
-/** Whether no work is in flight, and no pending fencing can proceed automatically. */
-function isQuiet(state: ClusterState): boolean {
-  return (
-    operationsOnOnlineNodes(state).length === 0 &&
-    state.transition.notifications.every(({ round }) => round === null) &&
-    !state.nodes.some(({ name }) => isBeingUnfenced(state, name)) &&
-    !state.nodes.some(isCatchingUpUncertain) &&
-    pendingFencing(state).every((operation) => operation.phase === 'no-device')
-  );
-}
-
-function armRecheck(plans: readonly Schedule[], epochMs: number, effects: Effects): void {
-  const times = plans.flatMap(({ recheckAtMs }) => recheckAtMs ?? []);
-  if (times.length === 0) effects.timers.push({ type: 'cancel', id: RECHECK_TIMER });
-  else effects.timers.push({ type: 'arm', id: RECHECK_TIMER, delayMs: Math.max(100, Math.min(...times) - epochMs) });
-}
+// The gates
 
 export interface GateInput extends Partition {
   readonly configuration: ClusterConfiguration;
@@ -394,15 +392,24 @@ type Gate = (
   unconfirmed: readonly InstanceKey[],
 ) => readonly GraphAction[];
 
-/** Each gate returns the actions that may pass. They run in this order. */
+/**
+ * The scheduler says which actions are ready; each gate can hold some of them back, for a reason that the scheduler's
+ * model does not contain. They run in this order. Gates are pure, so `nyxctl simulate` runs them too.
+ */
 export const GATES = {
+  // This partition may start and promote, and the node's membership is on enough disks.
   authority: (actions, input) => actions.filter((action) => startDenialOf(input, action) === null),
+  // The node can launch the agent.
   launch: (actions, { state }) => actions.filter((action) => !isWithheld(state, action)),
+  // The first start after the cluster has formed waits for the probes of all resources.
   'first-probes': (actions, { state, plan }) =>
     awaitsFirstProbes(state, plan) ? actions.filter(({ kind }) => !makesRun(kind) && kind !== 'migrateTo') : actions,
+  // The instance records prove that the resource is not active, or promoted, on too many other nodes.
   exclusivity: (actions, input) => actions.filter((action) => isExclusive(input, action)),
+  // The node has access to the shared devices.
   unfencing: (actions, { state, configuration }) =>
     actions.filter((action) => !awaitsAccess(state, configuration, action)),
+  // Instances that were running before a manager restarted have been probed again.
   reprobe: (actions, { state, configuration, model, plan, schedule }) => {
     // This dispatch requests the probes. The next plan then orders the dependent resources after them.
     if (expiredStops(state, configuration, plan).length > 0)
@@ -410,27 +417,16 @@ export const GATES = {
     const waits = awaitsReprobe(state, model, plan, schedule);
     return actions.filter((action) => !waits(action));
   },
+  // The node has stopped everything.
   shutdown: (actions, input, unconfirmed) =>
     actions.filter(
       ({ kind, node }) => kind !== 'shutdown' || (node !== null && hasStoppedAll(input, node, unconfirmed)),
     ),
+  // Removed resources stop before their former prerequisites.
   'removal-order': (actions, { state, configuration, model }) => inOrderOfRemoval(state, configuration, model, actions),
 } as const satisfies Readonly<Record<string, Gate>>;
 
 export type GateName = keyof typeof GATES;
-
-/** Whether the plan's stops are all that the node needs before it shuts down. */
-function hasStoppedAll(
-  { state, configuration }: ConfiguredState,
-  node: string,
-  unconfirmed: readonly InstanceKey[],
-): boolean {
-  // The plan does not contain the resources that a fabric-fenced node still runs.
-  if (drainingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
-  // The plan orders a shutdown after its own stops, but not after an operation in flight that it would not have chosen.
-  if (instancesOn(state, node).some((instance) => isBusy(instance.state))) return false;
-  return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
-}
 
 export interface GateResult {
   /** The actions that may begin now, in the order of the plan. */
@@ -439,6 +435,24 @@ export interface GateResult {
   readonly held: readonly { readonly action: GraphAction; readonly gate: GateName }[];
   /** The instances that must be probed again before the plan can rely on their state. */
   readonly unconfirmed: readonly InstanceKey[];
+}
+
+/** Runs the ready actions of a plan through all gates. */
+export function runGates(input: GateInput): GateResult {
+  const { state, configuration, plan } = input;
+  const unconfirmed = [
+    ...unconfirmedInstances(state, configuration, plan),
+    ...expiredStops(state, configuration, plan),
+  ];
+  const held: GateResult['held'][number][] = [];
+  let passed = readyActions(plan, shortcutsOf(input));
+  for (const gate of Object.keys(GATES) as GateName[]) {
+    const before = passed;
+    passed = GATES[gate](before, input, unconfirmed);
+    if (passed.length === before.length) continue;
+    for (const action of before) if (!passed.includes(action)) held.push({ action, gate });
+  }
+  return { passed: [...passed, ...monitorsBehindWithheldProbes(input, held, passed)], held, unconfirmed };
 }
 
 /** Returns the waits of the plan that do not apply, because safety or availability outranks the order. */
@@ -460,22 +474,17 @@ function shortcutsOf({ state, configuration, model }: GateInput): readonly Short
 const mustStopWithoutQuorum = ({ quorate, options: { noQuorumPolicy } }: ClusterModel): boolean =>
   !quorate && (noQuorumPolicy === 'stop' || noQuorumPolicy === 'demote');
 
-/** Runs the ready actions of a plan through all gates. */
-export function runGates(input: GateInput): GateResult {
-  const { state, configuration, plan } = input;
-  const unconfirmed = [
-    ...unconfirmedInstances(state, configuration, plan),
-    ...expiredStops(state, configuration, plan),
-  ];
-  const held: GateResult['held'][number][] = [];
-  let passed = readyActions(plan, shortcutsOf(input));
-  for (const gate of Object.keys(GATES) as GateName[]) {
-    const before = passed;
-    passed = GATES[gate](before, input, unconfirmed);
-    if (passed.length === before.length) continue;
-    for (const action of before) if (!passed.includes(action)) held.push({ action, gate });
-  }
-  return { passed: [...passed, ...monitorsBehindWithheldProbes(input, held, passed)], held, unconfirmed };
+/** Whether the plan's stops are all that the node needs before it shuts down. */
+function hasStoppedAll(
+  { state, configuration }: ConfiguredState,
+  node: string,
+  unconfirmed: readonly InstanceKey[],
+): boolean {
+  // The plan does not contain the resources that a fabric-fenced node still runs.
+  if (drainingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
+  // The plan orders a shutdown after its own stops, but not after an operation in flight that it would not have chosen.
+  if (instancesOn(state, node).some((instance) => isBusy(instance.state))) return false;
+  return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
 }
 
 /**
@@ -516,6 +525,55 @@ export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string |
   return (configuration?.constraints ?? []).some(
     (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),
   );
+}
+
+/** A fabric-fenced node is treated like one without quorum, and shuts down only after all its probes. */
+const mayBeginWhileFenced = ({ state, configuration }: ControllerView, node: string, action: GraphAction): boolean =>
+  action.kind === 'shutdown'
+    ? isProbed(state, configuration, node)
+    : maySafelyBegin({ state, configuration, partitionRole: 'non-primary' }, action);
+
+// The beginning and the end of a cycle
+
+/** Agent metadata provides timeouts and monitors. A plan made without it would be outdated immediately. */
+const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
+  placedPrimitives(configuration).every(({ primitive }) => state.agents[primitive.agent] !== undefined);
+
+/** Whether the message is sent only by the DC and changes the input of the next plan. */
+const isDecision = (body: MessageBody): boolean =>
+  body.type === 'dispatch' ||
+  body.type === 'settled' ||
+  (body.type === 'unfencing' && body.step === 'started') ||
+  (body.type === 'fencing' && isFencingDecision(body));
+
+/** Whether no work is in flight, and no start waits for something that is about to happen by itself. */
+const hasSettled = ({ state, configuration, partitionRole }: ControllerView): boolean =>
+  isQuiet(state) &&
+  !isBeingRecorded(state, configuration) &&
+  !(partitionRole === 'primary' && state.nodes.some((node) => isOnline(node) && awaitsWatchdog(state, node.name)));
+
+/** Whether no work is in flight, and no pending fencing can proceed automatically. */
+function isQuiet(state: ClusterState): boolean {
+  return (
+    operationsOnOnlineNodes(state).length === 0 &&
+    state.transition.notifications.every(({ round }) => round === null) &&
+    !state.nodes.some(({ name }) => isBeingUnfenced(state, name)) &&
+    !state.nodes.some(isCatchingUpUncertain) &&
+    pendingFencing(state).every((operation) => operation.phase === 'no-device')
+  );
+}
+
+/** Whether starts are waiting for writable disks to record the current membership. */
+const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
+  state.nodes.some((node) => isOnline(node) && !isMembershipDurableFor(state, configuration, node.name)) &&
+  state.nodes.some(
+    (node) => isOnline(node) && node.diskError === null && !state.primary.recordedOn.includes(node.name),
+  );
+
+function armRecheck(plans: readonly Schedule[], epochMs: number, effects: Effects): void {
+  const times = plans.flatMap(({ recheckAtMs }) => recheckAtMs ?? []);
+  if (times.length === 0) effects.timers.push({ type: 'cancel', id: RECHECK_TIMER });
+  else effects.timers.push({ type: 'arm', id: RECHECK_TIMER, delayMs: Math.max(100, Math.min(...times) - epochMs) });
 }
 
 /**

@@ -22,7 +22,7 @@ import { adoptConfiguration, commitProposals } from '../replicated/apply/command
 import { recoveryRefusal } from '../replicated/apply/commands/requests.ts';
 import type { ApplyContext, Environment } from '../replicated/apply/context.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
-import { applyMessage } from '../replicated/apply-message.ts';
+import { applyCommand } from '../replicated/apply-message.ts';
 import { clusterModel } from '../replicated/model/cluster-model.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import type { Refusal } from '../reporting/refusals.ts';
@@ -81,7 +81,7 @@ function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterComma
     sender,
   );
   if (refusal) return withPlacementReason(refusal, command, modelOf(context, basis.quorate), context);
-  applyMessage(context, { type: 'command', commandId: 'dry-run', command, requester });
+  applyCommand(context, { type: 'command', commandId: 'dry-run', command, requester });
   return context.consequences.find((each) => each.type === 'refused')?.refusal ?? null;
 }
 

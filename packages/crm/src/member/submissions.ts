@@ -92,7 +92,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
 function moveRefusal(view: ConfiguredView, resource: string, to: string | null): Refusal | null {
   const { configuration, epochMs } = view;
   const assumed = { ...view.state, transition: { ...view.state.transition } };
-  const outcome = decideMove(assumed, epochMs, configuration, resource, to);
+  const outcome = decideMove({ state: assumed, configuration, writer: { epochMs } }, { resource, node: to });
   if (!('code' in outcome)) outcome.then(assumed.lastSeq);
   // Other refusals are reported when the command is delivered.
   else if (!mayBeLeaving(view, resource, to)) return null;

@@ -1,47 +1,87 @@
 /**
- * Applies one message, in agreed order, to the replicated state.
+ * Applies one message to the replicated state. Read this file from top to bottom to learn how the state changes.
  *
- * This file only routes each message to its handler. Applying is deterministic: the same state and the same message
- * produce the same new state and the same consequences on every member.
+ * The ring delivers every message to all members in one agreed order, and each member applies it by itself:
+ *
+ * 1. **Admit.** A message from the wrong sender, or from an earlier epoch, has no effect.
+ * 2. **Handle.** One handler changes the state, writes events, and lists the work that follows as *consequences*, such
+ *    as running an agent or writing to disk. Each member then does its own share of that work (`manager-core.ts`).
+ * 3. **Follow up.** The facts that many messages can affect are derived again, such as which node is the DC.
+ *
+ * Nothing here decides where a resource runs or whether a node is fenced. The DC does that in `dc/cycle.ts`, and its
+ * decisions arrive here as messages.
+ *
+ * The same state and the same message must give the same new state on every member, also while two releases share a
+ * cluster. So an edit under `replicated/` that changes the resulting state, or the form of a message, needs a feature
+ * level (`docs/internals/crm/feature-levels.md`). The replay test fails for such an edit.
  */
 
 import type { ClusterCommand } from '@nyx/contract';
+import type { Refusal } from '../reporting/refusals.ts';
+import { decideAcknowledgment } from './apply/commands/acknowledgments.ts';
 import {
   applyBootstrap,
   applyChange,
   applyDurable,
   applyNotDurable,
   applySecretUnreadable,
+  type Draft,
   decideProposals,
+  draftAccess,
+  draftConfiguration,
+  draftOverrides,
+  draftStandby,
   noteStateWritten,
 } from './apply/commands/changes.ts';
-import { isOverrideCommand } from './apply/commands/overrides.ts';
-import { applyRequest } from './apply/commands/requests.ts';
+import { decideFailoverTest, decideFence, recordFailoverTest } from './apply/commands/fence-requests.ts';
+import {
+  applyRequest,
+  decideAnnouncement,
+  decideCleanup,
+  decideLeave,
+  decideMove,
+  decideRecover,
+  decideTicket,
+} from './apply/commands/requests.ts';
+import { decideRestart, followRestarts } from './apply/commands/restarts.ts';
 import { acceptUnchanged, changesNothing } from './apply/commands/unchanged.ts';
-import { isAccessCommand } from './apply/commands/users.ts';
-import type { ApplyContext } from './apply/context.ts';
-import { applyAlertsDelivered, applyIncidentUpdate } from './apply/incident-alerts.ts';
+import type { ApplyContext, CommandContext, CommandMessage, CommandOf, RequestOutcome } from './apply/context.ts';
+import { applyAlertsDelivered, applyIncidentUpdate, queueAlerts } from './apply/incident-alerts.ts';
 import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
 import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
 import { applyLaunchable } from './apply/instances/launch-failures.ts';
-import { noteSent } from './apply/instances/migrations.ts';
+import { noteSent, probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
 import { applyReport, applyResult } from './apply/instances/results.ts';
 import { applyWitness } from './apply/nodes/arbitration.ts';
 import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './apply/nodes/device-checks.ts';
 import { applyFencing } from './apply/nodes/fencing.ts';
 import { applyCaughtUp } from './apply/nodes/manager-restart.ts';
 import { applyDiverged, applyFault, applyObserved } from './apply/nodes/observations.ts';
-import { applyOverdue } from './apply/nodes/presence.ts';
+import { applyOverdue, determineDc } from './apply/nodes/presence.ts';
 import { applyUnfencing } from './apply/nodes/unfencing.ts';
 import { noteRecorded } from './enter-partition.ts';
 import { isFencingDecision } from './messages/fencing-messages.ts';
-import type { MessageBody, MessageOf, MessageType } from './messages/messages.ts';
+import type { MessageOf, OrderedBody } from './messages/messages.ts';
 import { operationsInFlight } from './state/instance-queries.ts';
 
-/** Applies `body`. The messages that synchronize the members are handled in `sync/` and change nothing here. */
-export function applyMessage(context: ApplyContext, body: MessageBody): void {
-  if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'continue') return;
+/**
+ * Applies the next message of the agreed order to `context.state`, and appends the work that it causes to
+ * `context.consequences`. An exception leaves the state half changed; the caller must then stop trusting it.
+ */
+export function applyMessage(context: ApplyContext, body: OrderedBody): void {
+  const senders = sendersIn(context.state);
+  handle(context, body);
+  // Any message that changes a node's condition can change the DC.
+  determineDc(context.state, context.writer);
+  // A node that a live migration may have reached is probed once the source can no longer be sending.
+  probeAfterSenders(context, senders);
+  followRestarts(context);
+  queueAlerts(context);
+}
+
+function handle(context: ApplyContext, body: OrderedBody): void {
+  // These messages are about the replicas and the ring, not about the cluster.
   if (body.type === 'digest' || body.type === 'resync' || body.type === 'unsent') return;
   if (body.type === 'incidents') context.state.minorRevisions.alerts += 1;
   if (!isAdmitted(context, body)) {
@@ -51,9 +91,17 @@ export function applyMessage(context: ApplyContext, body: MessageBody): void {
   }
   // A `settled` message names the revision on which the DC decided it, so apply it before the revision increases.
   if (body.type === 'settled') applySettled(context, body);
+  // Agents write the same values again and again. Only a new value counts as a revision.
   if (body.type === 'attributes') return applyAttributes(context, body);
   context.state.revision += 1;
   if (body.type !== 'settled') HANDLERS[body.type](context, body as never);
+}
+
+// 1. Admit
+
+/** Whether the message takes effect, given its sender and the current epoch. */
+export function isAdmitted(context: ApplyContext, body: OrderedBody): boolean {
+  return (ADMISSION[body.type] as Rule<typeof body>)(context, body);
 }
 
 type Rule<Body> = (context: ApplyContext, body: Body) => boolean;
@@ -65,10 +113,11 @@ const inThisEpoch: Rule<{ readonly epoch: string }> = (context, { epoch }) => ep
 const fromDcInThisEpoch: Rule<{ readonly epoch: string }> = (context, body) =>
   inThisEpoch(context, body) && context.sender === context.state.dc;
 
-/** The messages that form the agreement. They arrive before any epoch is agreed, so the round checks them (`agreement/round.ts`). */
-type SyncType = 'summary' | 'snapshot' | 'continue';
-
-const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf<Type>> } = {
+/**
+ * A decision is valid only in the epoch in which it was made, because it rests on that membership. A fact, such as the
+ * result of an agent, is valid whenever it arrives. Handlers do not repeat these checks.
+ */
+const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>> } = {
   dispatch: fromDcInThisEpoch,
   settled: fromDcInThisEpoch,
   overdue: fromDcInThisEpoch,
@@ -110,17 +159,33 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
   'alerts-delivered': always,
 };
 
-/** Whether the message takes effect, given its sender and the current epoch. */
-export function isAdmitted(context: ApplyContext, body: Exclude<MessageBody, { readonly type: SyncType }>): boolean {
-  return (RULES[body.type] as Rule<typeof body>)(context, body);
-}
+// 2. Handle
 
-type Applied = Exclude<
-  MessageType,
-  'summary' | 'snapshot' | 'continue' | 'digest' | 'resync' | 'unsent' | 'attributes' | 'settled'
->;
+type Handler<Body> = (context: ApplyContext, body: Body) => void;
+type Handled = Exclude<OrderedBody['type'], 'digest' | 'resync' | 'unsent' | 'attributes' | 'settled'>;
 
-const HANDLERS: { readonly [Type in Applied]: (context: ApplyContext, body: MessageOf<Type>) => void } = {
+const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
+  // The DC's decisions begin operations and fencings. The named node finds its work in the consequences.
+  dispatch: applyDispatch,
+  fencing: applyFencing,
+  unfencing: applyUnfencing,
+  overdue: applyOverdue,
+  dampened: applyDampened,
+  incidents: applyIncidentUpdate,
+  // A result updates the instance's state and history, and does no more. A failed stop, too, is only recorded
+  // here: the DC's next plan asks for the fencing (`#fence` in `dc/cycle.ts`).
+  result: (context, body) => {
+    if (body.sent) noteSent(context, body.sent);
+    applyResult(context, body);
+  },
+  report: applyReport,
+  launchable: (context, body) => applyLaunchable(context, body.resource),
+  // A change of the versioned state is committed once every present member reports that it is on disk.
+  command: applyCommand,
+  bootstrap: applyBootstrap,
+  durable: applyDurable,
+  'not-durable': applyNotDurable,
+  'secret-unreadable': applySecretUnreadable,
   'caught-up': (context, body) => {
     applyCaughtUp(context.state, context.sender, context.writer);
     noteStateWritten(context, body.revision, body.diskError);
@@ -132,26 +197,8 @@ const HANDLERS: { readonly [Type in Applied]: (context: ApplyContext, body: Mess
     if (body.diskError === null) noteRecorded(context);
     decideProposals(context);
   },
-  overdue: applyOverdue,
-  command: (context, body) => {
-    if (changesNothing(context, body.command)) acceptUnchanged(context, body.commandId);
-    else if (isVersioned(body.command)) applyChange(context, body);
-    else applyRequest(context, body);
-  },
-  bootstrap: applyBootstrap,
-  durable: applyDurable,
-  'not-durable': applyNotDurable,
-  'secret-unreadable': applySecretUnreadable,
-  dispatch: applyDispatch,
-  result: (context, body) => {
-    if (body.sent) noteSent(context, body.sent);
-    applyResult(context, body);
-  },
-  report: applyReport,
-  launchable: (context, body) => applyLaunchable(context, body.resource),
-  fencing: applyFencing,
+  // Members report what only they can see.
   witness: applyWitness,
-  unfencing: applyUnfencing,
   'device-checked': applyDeviceChecked,
   'device-tested': applyDeviceTested,
   'power-checked': applyPowerChecked,
@@ -159,12 +206,57 @@ const HANDLERS: { readonly [Type in Applied]: (context: ApplyContext, body: Mess
   described: applyDescribed,
   diverged: applyDiverged,
   fault: applyFault,
-  dampened: applyDampened,
-  incidents: applyIncidentUpdate,
   'alerts-delivered': applyAlertsDelivered,
 };
 
-const isVersioned = (command: ClusterCommand): boolean =>
-  ['configure', 'standby', 'unstandby'].includes(command.type) ||
-  isOverrideCommand(command) ||
-  isAccessCommand(command);
+/** Applies or refuses a command. One whose declared state already holds is accepted without a version or an event. */
+export function applyCommand(context: ApplyContext, message: CommandMessage): void {
+  if (changesNothing(context, message.command)) acceptUnchanged(context, message.commandId);
+  else COMMANDS[message.command.type](context, message as never);
+}
+
+/** A change is proposed as the next version, and takes effect when it is committed. */
+const change =
+  <Command>(
+    draftOf: (context: CommandContext, command: Command) => Draft | Refusal,
+  ): Handler<CommandMessage<Command>> =>
+  (context, message) =>
+    applyChange(context, message, draftOf);
+
+/** A request takes effect on delivery. */
+const request =
+  <Command>(decide: (context: CommandContext, command: Command) => RequestOutcome): Handler<CommandMessage<Command>> =>
+  (context, message) =>
+    applyRequest(context, message, decide);
+
+const COMMANDS: { readonly [Type in ClusterCommand['type']]: Handler<CommandMessage<CommandOf<Type>>> } = {
+  configure: change(draftConfiguration),
+  standby: change(draftStandby),
+  unstandby: change(draftStandby),
+  maintenance: change(draftOverrides),
+  stop: change(draftOverrides),
+  start: change(draftOverrides),
+  'claim-promotion': change(draftOverrides),
+  'release-promotion': change(draftOverrides),
+  'put-user': change(draftAccess),
+  'remove-user': change(draftAccess),
+  'set-role': change(draftAccess),
+  'end-sessions': change(draftAccess),
+  'create-token': change(draftAccess),
+  'revoke-token': change(draftAccess),
+  'create-invitation': change(draftAccess),
+  'use-invitation': change(draftAccess),
+  'withdraw-invitation': change(draftAccess),
+  move: request(decideMove),
+  restart: request(decideRestart),
+  cleanup: request(decideCleanup),
+  ticket: request(decideTicket),
+  acknowledge: request(decideAcknowledgment),
+  unacknowledge: request(decideAcknowledgment),
+  fence: request(decideFence),
+  'test-failover': request(decideFailoverTest),
+  'report-failover-test': request(recordFailoverTest),
+  recover: request(decideRecover),
+  leave: request(decideLeave),
+  'announce-restart': request(decideAnnouncement),
+};

@@ -3,7 +3,7 @@
  *
  * The replica takes the group's events in agreed order. After a membership change it applies no message until the
  * members have agreed. Until then it is unknown whether they are the primary partition (`agreement/primary-component.ts`),
- * and a permission check from before the message was ordered may be outdated. The other files in this directory apply
+ * and a permission check from before the message was ordered may be outdated. `apply-message.ts` then applies
  * the messages.
  */
 
@@ -23,7 +23,6 @@ import { unobservedPeersOf } from './agreement/unobserved-peers.ts';
 import { adoptConfiguration, proposedVoters } from './apply/commands/changes.ts';
 import { locationsBeforeCommand } from './apply/commands/locations.ts';
 import { recoveryRefusal } from './apply/commands/requests.ts';
-import { followRestarts } from './apply/commands/restarts.ts';
 import {
   type ApplyContext,
   type Consequence,
@@ -35,12 +34,12 @@ import { requiredFeatureLevel } from './apply/feature-level.ts';
 import { queueAlerts } from './apply/incident-alerts.ts';
 import { probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
 import { nameOfId } from './apply/names.ts';
-import { determineDc, isAlone, type Presence } from './apply/nodes/presence.ts';
+import { isAlone, type Presence } from './apply/nodes/presence.ts';
 import { applyMessage, isAdmitted } from './apply-message.ts';
 import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { Integrity } from './integrity.ts';
 import { epochOf, ringText } from './messages/epoch.ts';
-import type { Envelope, MessageOf, Snapshot, Summary } from './messages/messages.ts';
+import type { Envelope, MessageOf, OrderedBody, Snapshot, Summary } from './messages/messages.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
 import { type ClusterState, emptyState, isNodeOnline, versionOf } from './state/cluster-state.ts';
@@ -74,7 +73,7 @@ interface ContinueDecision extends Pick<MessageOf<'continue'>, 'recovery'> {
   readonly priorLocations: ResourceLocations | null;
 }
 
-const isAcceptedRecovery = (context: ApplyContext, body: Envelope['body']): boolean =>
+const isAcceptedRecovery = (context: ApplyContext, body: OrderedBody): boolean =>
   body.type === 'command' && body.command.type === 'recover' && recoveryRefusal(context, body.command.confirm) === null;
 
 export class Replica {
@@ -304,11 +303,11 @@ export class Replica {
     if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope.epochMs, body);
     else if (body.type === 'snapshot') this.#takeSnapshotPart(body);
     else if (body.type === 'continue') this.#stopWaiting(body, envelope);
-    else if (this.inSync) this.#apply(envelope);
-    else if (this.round?.agreement?.kind !== 'waiting') this.round?.held.push(envelope);
+    else if (this.inSync) this.#apply({ ...envelope, body });
+    else if (this.round?.agreement?.kind !== 'waiting') this.round?.held.push({ ...envelope, body });
   }
 
-  #apply(envelope: Envelope): void {
+  #apply(envelope: Envelope<OrderedBody>): void {
     const { body } = envelope;
     const sender = { name: this.nameOf(envelope.sender.node), epochMs: envelope.epochMs };
     const context = this.context(sender);
@@ -318,15 +317,9 @@ export class Replica {
     } else if (isAdmitted(context, body)) this.integrity.compare(this.state, sender.name, body);
   }
 
-  #applyBody(context: ApplyContext, sender: Parameters<Replica['context']>[0], body: Envelope['body']): void {
+  #applyBody(context: ApplyContext, sender: Parameters<Replica['context']>[0], body: OrderedBody): void {
     const recoveries = isAcceptedRecovery(context, body) ? 1 : 0;
-    const senders = sendersIn(this.state);
     applyMessage(context, body);
-    // Any message that changes a node's condition can change the DC.
-    determineDc(this.state, context.writer);
-    probeAfterSenders(context, senders);
-    followRestarts(context);
-    queueAlerts(context);
     if (this.inSync && this.partitionRole === 'primary') this.state.primary.lastRevision = this.state.revision;
     if (!this.inSync || this.partitionRole === 'primary') return;
     const needsWin = recoveries === 0 && usesWitness(this.state);

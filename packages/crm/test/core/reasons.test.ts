@@ -4,12 +4,11 @@
  */
 
 import { placedPrimitives } from '@nyx/config';
-import type { ClusterCommand } from '@nyx/contract';
 import { assert } from '@nyx/foundation';
 import { type ClusterModel, placementWords, schedule, whatIf, why, whyNot } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
-import { isOverrideCommand, overridesAfter } from '../../src/replicated/apply/commands/overrides.ts';
+import { type OverrideCommand, overridesAfter } from '../../src/replicated/apply/commands/overrides.ts';
 import { clusterModel, type ModelInput } from '../../src/replicated/model/cluster-model.ts';
 import { resourceStatuses } from '../../src/status/resource-status.ts';
 import { applyRuns, document, settledState } from './two-nodes.ts';
@@ -26,13 +25,12 @@ constraints:
 `;
 
 /** Returns the cluster after the commands. No resource is running yet. */
-function clusterAfter(...commands: readonly ClusterCommand[]): Pick<ModelInput, 'state' | 'configuration'> {
+function clusterAfter(...commands: readonly OverrideCommand[]): Pick<ModelInput, 'state' | 'configuration'> {
   const reading = cachingEnvironment().readDocument(document(CONSTRAINTS.slice(1)), 'test');
   assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
   const { configuration } = reading;
   const state = settledState();
   for (const command of commands) {
-    assert(isOverrideCommand(command), 'the command sets an override');
     const asked = { by: 'ada', reason: 'new disk', at: '2026-12-21T12:00:00.000Z' };
     const held = overridesAfter(configuration, state, command, asked);
     assert('overrides' in held, `the command is accepted: ${JSON.stringify(held)}`);
@@ -42,13 +40,13 @@ function clusterAfter(...commands: readonly ClusterCommand[]): Pick<ModelInput, 
 }
 
 const NOW = { epochMs: 1_800_000_000_000, quorate: true } as const;
-const modelAfter = (...commands: readonly ClusterCommand[]): ClusterModel =>
+const modelAfter = (...commands: readonly OverrideCommand[]): ClusterModel =>
   clusterModel({ ...clusterAfter(...commands), ...NOW });
 
 const ASKED = 'by ada at 2026-12-21 12:00 UTC ("new disk")';
 
 describe('a command that sets an override', () => {
-  const alone = (nodes: readonly string[], resources: readonly string[]): ClusterCommand => ({
+  const alone = (nodes: readonly string[], resources: readonly string[]): OverrideCommand => ({
     type: 'maintenance',
     begins: true,
     nodes: [...nodes],

@@ -3,11 +3,11 @@
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
-import { applyChange } from '../../src/replicated/apply/commands/changes.ts';
 import { updateNodeRecords } from '../../src/replicated/apply/commands/obsolete-records.ts';
 import { lostClaimRefusal } from '../../src/replicated/apply/commands/overrides.ts';
 import { nodeRecord } from '../../src/replicated/apply/nodes/presence.ts';
 import { sendAccessEvent } from '../../src/replicated/apply/nodes/unfencing.ts';
+import { applyCommand } from '../../src/replicated/apply-message.ts';
 import { Replica } from '../../src/replicated/replica.ts';
 import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
@@ -36,7 +36,7 @@ it.each([
     partitionRole: 'primary' as const,
   };
   const command = { type: 'configure', document: BEFORE.replace(/.*beta.*\n/g, ''), origin: 'test' } as const;
-  applyChange(context, { type: 'command', commandId: 'one', command, requester });
+  applyCommand(context, { type: 'command', commandId: 'one', command, requester });
   expect(context.consequences.flatMap((each) => (each.type === 'refused' ? [each.refusal.code] : []))).toEqual(
     refusals,
   );

@@ -4,7 +4,6 @@
  */
 
 import { assertNever } from '@nyx/foundation';
-import type { Schedule } from '@nyx/scheduler';
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../../effects.ts';
 import type { ConsequenceOf } from '../../replicated/apply/context.ts';
@@ -37,7 +36,6 @@ import {
   type FencingNeed,
   isFencedOnlyForLoss,
   lostTargets,
-  neededTargets,
   urgentTargets,
 } from './targets.ts';
 import { nextAttemptMs, windowEndMs } from './turns.ts';
@@ -77,8 +75,7 @@ export class FencingReconciler {
   }
 
   /** Begins the operations that are needed, lets queued ones continue, and cancels the others. */
-  reconcile(view: FencingView, plan: Schedule, effects: Effects): void {
-    const needs = neededTargets(view, plan);
+  reconcile(view: FencingView, needs: readonly FencingNeed[], effects: Effects): void {
     const needless = pendingFencing(view.state).filter(
       ({ target, phase }) => phase !== 'running' && !needs.some((need) => need.target === target),
     );

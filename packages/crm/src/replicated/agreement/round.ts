@@ -4,7 +4,7 @@
  *
  * Every member queues the messages that are delivered before the agreement, because their validity depends on it.
  */
-import type { Envelope, Snapshot, Summary } from '../messages/messages.ts';
+import type { Envelope, OrderedBody, Snapshot, Summary } from '../messages/messages.ts';
 import { type Agreement, agree } from './primary-component.ts';
 
 export interface SyncRound {
@@ -13,7 +13,7 @@ export interface SyncRound {
   readonly summaries: Map<number, Summary>;
   agreement: Agreement | null;
   /** The messages that were delivered since the group change and are not applied yet. */
-  readonly held: Envelope[];
+  readonly held: Envelope<OrderedBody>[];
   readonly parts: string[];
   /** The source's complete state at the sync point. */
   snapshot: string | null;

@@ -4,13 +4,14 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
+import type { ClusterCommand, Requester } from '@nyx/contract';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { CommandSummary } from '../../reporting/command-events.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import type { Refusal } from '../../reporting/refusals.ts';
 import type { Agreement, PartitionRole } from '../agreement/primary-component.ts';
 import type { Fencing } from '../messages/fencing-messages.ts';
-import type { AttributeChange, Dispatch, MessageBody, Snapshot } from '../messages/messages.ts';
+import type { AttributeChange, Dispatch, MessageBody, MessageOf, Snapshot } from '../messages/messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { OperationInFlight } from '../state/instance.ts';
 import type { Writer } from '../state/journal.ts';
@@ -209,6 +210,16 @@ export interface ApplyContext {
   readonly writer: Writer;
   readonly consequences: Consequence[];
 }
+
+export type CommandOf<Type extends ClusterCommand['type']> = Extract<ClusterCommand, { readonly type: Type }>;
+
+/** The context in which a command is validated. A cluster without a configuration refuses every command earlier. */
+export interface CommandContext extends Omit<ApplyContext, 'configuration'> {
+  readonly configuration: ClusterConfiguration;
+  readonly requester: Requester;
+}
+
+export type CommandMessage<Command = ClusterCommand> = MessageOf<'command'> & { readonly command: Command };
 
 /** Refuses a command that has changed nothing, so the reply need not wait for a disk. */
 export function refuseCommand(context: Pick<ApplyContext, 'consequences'>, commandId: string, refusal: Refusal): void {

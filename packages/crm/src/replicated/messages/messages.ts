@@ -456,9 +456,12 @@ export type MessageType = keyof typeof MESSAGE_SCHEMAS;
 export type MessageBody = { [Kind in MessageType]: Static<(typeof MESSAGE_SCHEMAS)[Kind]> }[MessageType];
 export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonly type: Kind }>;
 
+/** Every message but those that form the agreement, which arrive before any epoch is agreed (`agreement/round.ts`). */
+export type OrderedBody = Exclude<MessageBody, { readonly type: 'summary' | 'snapshot' | 'continue' }>;
+
 /** A delivered message with its sender, and the sender's wall-clock time when it was sent. */
-export interface Envelope {
+export interface Envelope<Body = MessageBody> {
   readonly sender: { readonly node: number; readonly incarnation: number; readonly client: number };
   readonly epochMs: number;
-  readonly body: MessageBody;
+  readonly body: Body;
 }

@@ -1,9 +1,9 @@
 /** Applies the acknowledgments of problems (decision 0078). */
 
-import type { ClusterCommand, HealthProblem, Requester } from '@nyx/contract';
+import type { HealthProblem } from '@nyx/contract';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { isoTime } from '../../state/journal.ts';
-import type { ApplyContext, RequestOutcome } from '../context.ts';
+import type { CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 
 /** Checked before the command is sent, because the verdict also depends on what only the sender knows. */
 export function acknowledgmentRefusal(problems: readonly HealthProblem[], id: string): Refusal | null {
@@ -12,9 +12,8 @@ export function acknowledgmentRefusal(problems: readonly HealthProblem[], id: st
 }
 
 export function decideAcknowledgment(
-  { state, writer }: ApplyContext,
-  command: Extract<ClusterCommand, { type: 'acknowledge' | 'unacknowledge' }>,
-  { by, reason }: Requester,
+  { state, writer, requester: { by, reason } }: CommandContext,
+  command: CommandOf<'acknowledge' | 'unacknowledge'>,
 ): RequestOutcome {
   const { id } = command;
   const known = state.alerting.acknowledgments;

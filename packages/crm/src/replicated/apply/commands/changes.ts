@@ -22,7 +22,14 @@ import { isoTime, writeTrigger } from '../../state/journal.ts';
 import { commitVersion } from '../../state/lineage.ts';
 import { effectiveOverrides, hasClusterMaintenance, mayTakeOver, unmanagedBy } from '../../state/overrides.ts';
 import { usesWitness } from '../../state/witness-terms.ts';
-import { type ApplyContext, type Environment, refuseCommand } from '../context.ts';
+import {
+  type ApplyContext,
+  type CommandContext,
+  type CommandMessage,
+  type CommandOf,
+  type Environment,
+  refuseCommand,
+} from '../context.ts';
 import { featureLevelRefusal } from '../feature-level.ts';
 import { applyToInstances, numberRefusal, removedFrom } from '../instances/configuration-changes.ts';
 import { unknownNode } from '../names.ts';
@@ -31,10 +38,8 @@ import { lastNodeRefusal } from './last-node.ts';
 import { noteStoredVersion, trimLineage } from './lineage-retention.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { dropUnconfiguredAttributes, updateDeviceRecords, updateNodeRecords } from './obsolete-records.ts';
-import { configuredOverrides, isOverrideCommand, lostClaimRefusal, overridesAfter } from './overrides.ts';
-import { accessAfter, accessAfterConfiguration, isAccessCommand } from './users.ts';
-
-type CommandMessage = MessageOf<'command'>;
+import { configuredOverrides, lostClaimRefusal, type OverrideCommand, overridesAfter } from './overrides.ts';
+import { type AccessCommand, accessAfter, accessAfterConfiguration } from './users.ts';
 
 /** Returns the nodes that a `standby` or `unstandby` command names, or a refusal if one of them does not exist. */
 export function namedNodes(
@@ -48,17 +53,21 @@ export function namedNodes(
   return unknownNode(unknown, known);
 }
 
-/** Applies a command that changes the versioned state. */
-export function applyChange(context: ApplyContext, message: CommandMessage): void {
+/** Proposes the next version of the versioned state, as `draftOf` derives it from the command, or refuses the command. */
+export function applyChange<Command>(
+  context: ApplyContext,
+  message: CommandMessage<Command>,
+  draftOf: (context: CommandContext, command: Command) => Draft | Refusal,
+): void {
   const { configuration } = context;
-  const refuse = (refusal: Refusal): void => refuseCommand(context, message.commandId, refusal);
+  const { commandId, command, requester } = message;
+  const refuse = (refusal: Refusal): void => refuseCommand(context, commandId, refusal);
   if (!configuration) return refuse(NOT_BOOTSTRAPPED);
   const refusal = commitRefusal(context);
   if (refusal && !may(context, 'fence')) return refuse(refusal);
-  const draft = draftOf(context, configuration, message);
+  const draft = draftOf({ ...context, configuration, requester }, command);
   if (refusal && !endsMaintenance(context, configuration, draft)) return refuse(refusal);
   if ('code' in draft) return refuse(draft);
-  const { commandId, requester } = message;
   propose(context, { ...draft, commandId, requester, fencesFirst: refusal !== null });
   if (refusal) announceFencing(context, draft, requester);
 }
@@ -86,54 +95,62 @@ function announceFencing({ state, writer }: ApplyContext, { summary }: Draft, re
 
 export const NOT_BOOTSTRAPPED: Refusal = refusalFor('cluster-not-created', {});
 
-type Draft = Pick<
+export type Draft = Pick<
   Proposal,
   'kind' | 'summary' | 'origin' | 'document' | 'documentDigest' | 'attributes' | 'overrides' | 'users' | 'grants'
 >;
 
-function draftOf(
-  context: ApplyContext,
-  configuration: ClusterConfiguration,
-  { command, requester }: CommandMessage,
-): Draft | Refusal {
-  const { state, environment } = context;
-  const basis = state.proposals.at(-1) ?? state.committed;
-  if (command.type === 'configure') {
-    // A client that missed the reply sends the same document again. That cannot undo another change.
-    const outdated = command.document === basis.document ? null : outdatedBaseRefusal(state, command.base);
-    if (outdated) return outdated;
-    const reading = environment.readDocument(command.document, command.origin);
-    if (!reading.ok) return reading.refusal;
-    const after = reading.configuration;
-    const refusal =
-      featureLevelRefusal(state, reading.featureLevel) ??
-      nodeIdRefusal(configuration, after) ??
-      membersRefusal(context, after) ??
-      lostClaimRefusal(after, basis.overrides) ??
-      removalRefusal(state, configuration, after) ??
-      numberRefusal(state, after);
-    if (refusal) return refusal;
-    const attributes: AttributesByNode = {};
-    for (const node of after.nodes) attributes[node.name] = basis.attributes[node.name] ?? { standby: false };
-    const summary = configurationSummary(configuration, after, command.origin);
-    const { document, digest: documentDigest } = reading;
-    const overrides = configuredOverrides(after, basis.overrides);
-    const access = accessAfterConfiguration(state, Object.keys(attributes), environment.digest);
-    const { origin } = command;
-    return { kind: 'configuration', summary, origin, document, documentDigest, attributes, overrides, ...access };
-  }
-  const { document, documentDigest, overrides } = basis;
-  const same = { kind: 'attributes', origin: null, document, documentDigest } as const;
-  if (isOverrideCommand(command)) {
-    const request = { ...requester, at: isoTime(context.writer.epochMs) };
-    const held = overridesAfter(configuration, withCommitted(state, { overrides }), command, request);
-    return 'code' in held ? held : { ...same, ...held, attributes: basis.attributes };
-  }
-  if (isAccessCommand(command)) {
-    const changed = accessAfter(state, command);
-    return 'code' in changed ? changed : { ...same, ...changed, attributes: basis.attributes, overrides };
-  }
-  if (command.type !== 'standby' && command.type !== 'unstandby') return NOT_BOOTSTRAPPED;
+/** The version on which the next proposal builds. */
+const basisOf = (state: ClusterState) => state.proposals.at(-1) ?? state.committed;
+
+/** The parts of a draft that changes nothing. */
+function unchangedDraft(state: ClusterState): Omit<Draft, 'summary'> {
+  const { document, documentDigest, attributes, overrides } = basisOf(state);
+  return { kind: 'attributes', origin: null, document, documentDigest, attributes, overrides };
+}
+
+export function draftConfiguration(context: CommandContext, command: CommandOf<'configure'>): Draft | Refusal {
+  const { state, configuration, environment } = context;
+  const basis = basisOf(state);
+  // A client that missed the reply sends the same document again. That cannot undo another change.
+  const outdated = command.document === basis.document ? null : outdatedBaseRefusal(state, command.base);
+  if (outdated) return outdated;
+  const reading = environment.readDocument(command.document, command.origin);
+  if (!reading.ok) return reading.refusal;
+  const after = reading.configuration;
+  const refusal =
+    featureLevelRefusal(state, reading.featureLevel) ??
+    nodeIdRefusal(configuration, after) ??
+    membersRefusal(context, after) ??
+    lostClaimRefusal(after, basis.overrides) ??
+    removalRefusal(state, configuration, after) ??
+    numberRefusal(state, after);
+  if (refusal) return refusal;
+  const attributes: AttributesByNode = {};
+  for (const node of after.nodes) attributes[node.name] = basis.attributes[node.name] ?? { standby: false };
+  const summary = configurationSummary(configuration, after, command.origin);
+  const { document, digest: documentDigest } = reading;
+  const overrides = configuredOverrides(after, basis.overrides);
+  const access = accessAfterConfiguration(state, Object.keys(attributes), environment.digest);
+  const { origin } = command;
+  return { kind: 'configuration', summary, origin, document, documentDigest, attributes, overrides, ...access };
+}
+
+export function draftOverrides(context: CommandContext, command: OverrideCommand): Draft | Refusal {
+  const { state, configuration, requester, writer } = context;
+  const request = { ...requester, at: isoTime(writer.epochMs) };
+  const { overrides } = basisOf(state);
+  const held = overridesAfter(configuration, withCommitted(state, { overrides }), command, request);
+  return 'code' in held ? held : { ...unchangedDraft(state), ...held };
+}
+
+export function draftAccess({ state }: CommandContext, command: AccessCommand): Draft | Refusal {
+  const changed = accessAfter(state, command);
+  return 'code' in changed ? changed : { ...unchangedDraft(state), ...changed };
+}
+
+export function draftStandby(context: CommandContext, command: CommandOf<'standby' | 'unstandby'>): Draft | Refusal {
+  const { state, configuration } = context;
   const names = namedNodes(configuration, command.nodes);
   if ('code' in names) return names;
   const standby = command.type === 'standby';
@@ -141,7 +158,7 @@ function draftOf(
     const last = lastNodeRefusal(context, configuration, names, 'standby');
     if (last) return last;
   }
-  const attributes: AttributesByNode = { ...basis.attributes };
+  const attributes: AttributesByNode = { ...basisOf(state).attributes };
   for (const name of names) attributes[name] = { standby };
   // Unmanaged resources stay on a node in standby, because Nyx does not stop them.
   const unmanaged = () =>
@@ -149,7 +166,7 @@ function draftOf(
   const summary: CommandSummary = standby
     ? { code: 'standby-started', parameters: { nodes: names, unmanaged: unmanaged() } }
     : { code: 'standby-ended', parameters: { nodes: names } };
-  return { ...same, summary, attributes, overrides };
+  return { ...unchangedDraft(state), summary, attributes };
 }
 
 /** Refuses a document that is based on version `base` if it would undo later changes. Otherwise returns `null`. */

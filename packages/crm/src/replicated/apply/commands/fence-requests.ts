@@ -1,24 +1,20 @@
 /**
- * Failover tests: on request, a node is powered off and on again to verify that the other nodes take over. The result
- * is recorded in the replicated state.
+ * Validates requests to fence a node: from `nyxctl fence`, and as a failover test, in which a node is powered off and on
+ * again to verify that the other nodes take over. The result of a test is recorded in the replicated state.
  */
 
-import type { ClusterConfiguration } from '@nyx/config';
-import type { ClusterCommand } from '@nyx/contract';
 import { phrase } from '../../../reporting/phrases.ts';
 import { refusalFor } from '../../../reporting/refusals.ts';
 import { isMember, isOnline } from '../../machines/node-machine.ts';
 import { canResetItself } from '../../rules/self-reset.ts';
-import { type ClusterState, findNode } from '../../state/cluster-state.ts';
+import { findNode } from '../../state/cluster-state.ts';
 import { isoTime } from '../../state/journal.ts';
-import type { ApplyContext, RequestOutcome } from '../context.ts';
+import type { CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 import { unknownNode } from '../names.ts';
 
 export function decideFence(
-  state: ClusterState,
-  configuration: ClusterConfiguration,
-  name: string,
-  confirm: string,
+  { state, configuration }: CommandContext,
+  { node: name, confirm }: Omit<CommandOf<'fence'>, 'type'>,
 ): RequestOutcome {
   const known = configuration.nodes.map((node) => node.name as string);
   if (!known.includes(name)) return unknownNode(name, known);
@@ -37,19 +33,16 @@ export function decideFence(
   };
 }
 
-type Report = Extract<ClusterCommand, { type: 'report-failover-test' }>;
-
 /**
  * Validates a failover test. It is refused if a resource could not fail over, or if it was submitted on the target,
  * because the submitting node must survive to report the result.
  */
 export function decideFailoverTest(
-  context: ApplyContext,
-  configuration: ClusterConfiguration,
-  name: string,
+  context: CommandContext,
+  { node: name }: CommandOf<'test-failover'>,
 ): RequestOutcome {
   const { state, sender } = context;
-  const fencing = decideFence(state, configuration, name, name);
+  const fencing = decideFence(context, { node: name, confirm: name });
   if ('code' in fencing) return fencing;
   if (sender === name) {
     const other = state.nodes.find((node) => node.name !== name && isMember(node));
@@ -68,7 +61,10 @@ export function decideFailoverTest(
   };
 }
 
-export function recordFailoverTest({ state, writer }: ApplyContext, report: Report): RequestOutcome {
+export function recordFailoverTest(
+  { state, writer }: CommandContext,
+  report: CommandOf<'report-failover-test'>,
+): RequestOutcome {
   const { node, downtimeMs, slowest, rejoined, failure } = report;
   return {
     summary: failure

@@ -4,21 +4,18 @@
  */
 
 import { type ClusterConfiguration, isPromotable, namesInState, type PlacedPrimitive } from '@nyx/config';
-import type { ClusterCommand, Override, Requester } from '@nyx/contract';
+import type { Override, Requester } from '@nyx/contract';
 import type { CommandSummary } from '../../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import type { ClusterState, CommittedState } from '../../state/cluster-state.ts';
 import { mayRunAt } from '../../state/instance-queries.ts';
 import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../../state/overrides.ts';
+import type { CommandOf } from '../context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from '../names.ts';
 
 type OverrideList = CommittedState['overrides'];
 type OverrideResult = { readonly overrides: OverrideList; readonly summary: CommandSummary } | Refusal;
-const OVERRIDE_COMMANDS = ['maintenance', 'stop', 'start', 'claim-promotion', 'release-promotion'] as const;
-type OverrideCommand = Extract<ClusterCommand, { type: (typeof OVERRIDE_COMMANDS)[number] }>;
-
-export const isOverrideCommand = (command: ClusterCommand): command is OverrideCommand =>
-  OVERRIDE_COMMANDS.some((type) => type === command.type);
+export type OverrideCommand = CommandOf<'maintenance' | 'stop' | 'start' | 'claim-promotion' | 'release-promotion'>;
 
 /** Returns the overrides after the command is committed, or a refusal. `at` is the current time. */
 export function overridesAfter(
@@ -51,7 +48,7 @@ export function overridesAfter(
 function claimPromotion(
   configuration: ClusterConfiguration,
   overrides: OverrideList,
-  { resource, node }: Extract<ClusterCommand, { type: 'claim-promotion' }>,
+  { resource, node }: CommandOf<'claim-promotion'>,
   request: Requester & Pick<Override, 'at'>,
 ): OverrideResult {
   if (!isPromotable(configuration, resource)) return unknownResource(configuration, resource);
@@ -112,7 +109,7 @@ function start(
 function maintenance(
   configuration: ClusterConfiguration,
   overrides: OverrideList,
-  { begins, nodes, resources }: Extract<ClusterCommand, { type: 'maintenance' }>,
+  { begins, nodes, resources }: CommandOf<'maintenance'>,
   request: Requester & Pick<Override, 'at'>,
 ): OverrideResult {
   const known = configuration.nodes.map(({ name }) => name as string);

@@ -4,16 +4,16 @@
  */
 
 import { type ClusterConfiguration, namesInState, placedPrimitives } from '@nyx/config';
-import type { Requester, TicketState } from '@nyx/contract';
+import type { ClusterCommand, Requester } from '@nyx/contract';
 import { attributed } from '../../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { isLeaving, isOnline } from '../../machines/node-machine.ts';
-import type { MessageOf } from '../../messages/messages.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
 import { withChange, withoutBan } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
+  type ConfiguredState,
   findNode,
   isInStandby,
   type NodeRecord,
@@ -22,45 +22,54 @@ import {
 } from '../../state/cluster-state.ts';
 import { cleanUpInstance } from '../../state/failures.ts';
 import { removedInstances } from '../../state/instance-queries.ts';
-import { writeTrigger } from '../../state/journal.ts';
+import { type Writer, writeTrigger } from '../../state/journal.ts';
 import { ticketChanges } from '../../state/tickets.ts';
-import { type ApplyContext, type RequestOutcome, refuseCommand } from '../context.ts';
+import {
+  type ApplyContext,
+  type CommandContext,
+  type CommandMessage,
+  type CommandOf,
+  type RequestOutcome,
+  refuseCommand,
+} from '../context.ts';
 import { setMove } from '../instances/moves.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from '../names.ts';
 import { trustDevicesAgain } from '../nodes/device-checks.ts';
 import { markConfirmedOff, pendingAbsentNodes } from '../nodes/presence.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
-import { decideAcknowledgment } from './acknowledgments.ts';
 import { NOT_BOOTSTRAPPED } from './changes.ts';
-import { decideFailoverTest, decideFence, recordFailoverTest } from './fence-requests.ts';
 import { handoverRefusal, lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
 import { locationsBeforeCommand } from './locations.ts';
-import { decideRestart } from './restarts.ts';
-
-type CommandMessage = MessageOf<'command'>;
 
 /** The commands that are allowed in any partition: a member's own shutdown or restart, and an operator's recovery. */
 const ALWAYS_ALLOWED: ReadonlySet<string> = new Set(['leave', 'announce-restart', 'recover']);
 
-function permission(context: ApplyContext, type: CommandMessage['command']['type']): Refusal | null {
+function permission(context: ApplyContext, type: ClusterCommand['type']): Refusal | null {
   if (ALWAYS_ALLOWED.has(type) || (type === 'fence' && may(context, 'fence'))) return null;
   return commitRefusal(context);
 }
 
-/** Applies a request. The reply is a consequence, which the node that submitted the request acts on. */
-export function applyRequest(context: ApplyContext, message: CommandMessage): void {
-  const { state, writer, consequences } = context;
-  const outcome = permission(context, message.command.type) ?? decide(context, message);
+/**
+ * Applies a request with the outcome that `decide` returns. The reply is a consequence, which the node that submitted
+ * the request acts on.
+ */
+export function applyRequest<Command>(
+  context: ApplyContext,
+  message: CommandMessage<Command>,
+  decide: (context: CommandContext, command: Command) => RequestOutcome,
+): void {
+  const { state, configuration, writer, consequences } = context;
+  const { command, requester } = message;
+  const outcome =
+    permission(context, command.type) ??
+    (configuration ? decide({ ...context, configuration, requester }, command) : NOT_BOOTSTRAPPED);
   if ('code' in outcome) return refuseCommand(context, message.commandId, outcome);
   const priorLocations = locationsBeforeCommand(context);
   const seq = writeTrigger(state, writer, {
-    ...attributed(
-      outcome.summary,
-      isSelfRequested(message.requester, context.sender) ? {} : { requester: message.requester },
-    ),
+    ...attributed(outcome.summary, isSelfRequested(requester, context.sender) ? {} : { requester }),
     node: outcome.node ?? null,
     resource: outcome.resource ?? null,
-    data: { command: message.command.type, ...message.requester },
+    data: { command: command.type, ...requester },
   });
   outcome.then(seq);
   // Members write nothing to disk until they may commit.
@@ -74,45 +83,10 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
 /** Whether the node made the request by itself. The event then does not name a requester. */
 const isSelfRequested = ({ by, reason }: Requester, sender: string): boolean => by === sender && reason === '';
 
-function decide(context: ApplyContext, { command, requester }: CommandMessage): RequestOutcome {
-  const { configuration } = context;
-  if (!configuration) return NOT_BOOTSTRAPPED;
-  switch (command.type) {
-    case 'move':
-      return decideMove(context.state, context.writer.epochMs, configuration, command.resource, command.node);
-    case 'restart':
-      return decideRestart(context, configuration, command.resource);
-    case 'ticket':
-      return decideTicket(context, configuration, command.ticket, command.state);
-    case 'acknowledge':
-    case 'unacknowledge':
-      return decideAcknowledgment(context, command, requester);
-    case 'cleanup':
-      return decideCleanup(context.state, configuration, command);
-    case 'fence':
-      return decideFence(context.state, configuration, command.node, command.confirm);
-    case 'test-failover':
-      return decideFailoverTest(context, configuration, command.node);
-    case 'report-failover-test':
-      return recordFailoverTest(context, command);
-    case 'recover':
-      return decideRecover(context, command.confirm);
-    case 'leave':
-      return (command.stopServices ? null : shutdownRefusal(context, configuration)) ?? decideLeave(context);
-    case 'announce-restart':
-      return decideAnnouncement(context, configuration, command.withinMs);
-    default:
-      return NOT_BOOTSTRAPPED;
-  }
-}
-
 /** Validates a move against the state alone, without a plan. The move's only effect is to replace `moves`. */
 export function decideMove(
-  state: ClusterState,
-  epochMs: number,
-  configuration: ClusterConfiguration,
-  resource: string,
-  to: string | null,
+  { state, configuration, writer: { epochMs } }: ConfiguredState & { readonly writer: Pick<Writer, 'epochMs'> },
+  { resource, node: to }: Omit<CommandOf<'move'>, 'type'>,
 ): RequestOutcome {
   const primitives = primitivesNamed(configuration, resource);
   const placed = primitives[0];
@@ -146,11 +120,9 @@ export function decideMove(
   };
 }
 
-function decideTicket(
-  { state, writer }: ApplyContext,
-  configuration: ClusterConfiguration,
-  ticket: string,
-  wanted: TicketState,
+export function decideTicket(
+  { state, configuration, writer }: CommandContext,
+  { ticket, state: wanted }: CommandOf<'ticket'>,
 ): RequestOutcome {
   if (!configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === ticket))
     return unknownTicket(configuration, ticket);
@@ -164,10 +136,9 @@ function decideTicket(
   };
 }
 
-function decideCleanup(
-  state: ClusterState,
-  configuration: ClusterConfiguration,
-  { resource, node, skipsFenceDevices }: Extract<CommandMessage['command'], { type: 'cleanup' }>,
+export function decideCleanup(
+  { state, configuration }: CommandContext,
+  { resource, node, skipsFenceDevices }: CommandOf<'cleanup'>,
 ): RequestOutcome {
   const primitives = resource === null ? placedPrimitives(configuration) : primitivesNamed(configuration, resource);
   if (resource !== null && primitives.length === 0) return unknownResource(configuration, resource);
@@ -215,7 +186,7 @@ export function recoveryRefusal(context: ApplyContext, confirm: readonly string[
 }
 
 /** Applies an operator's confirmation that absent nodes are off. The sender has checked that none of them responds. */
-function decideRecover(context: ApplyContext, confirm: readonly string[]): RequestOutcome {
+export function decideRecover(context: CommandContext, { confirm }: CommandOf<'recover'>): RequestOutcome {
   const refusal = recoveryRefusal(context, confirm);
   if (refusal) return refusal;
   const off = pendingAbsentNodes(context)
@@ -238,7 +209,10 @@ const shutdownRefusal = (context: ApplyContext, configuration: ClusterConfigurat
   lastVoteRefusal(context, configuration) ??
   handoverRefusal(context, configuration);
 
-function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutcome {
+export function decideLeave(context: CommandContext, command: CommandOf<'leave'>): RequestOutcome {
+  const { state, configuration, sender, consequences } = context;
+  const refusal = command.stopServices ? null : shutdownRefusal(context, configuration);
+  if (refusal) return refusal;
   const node = findNode(state, sender);
   if (!node || !isOnline(node)) return NOT_BOOTSTRAPPED;
   return {
@@ -281,12 +255,11 @@ function interruptedWithoutVote(
  * Validates a restart announcement. Only one node may restart at a time, so that another node can still take over.
  * Fencing must be enabled, because without it the peers would take over instead of waiting for the node.
  */
-function decideAnnouncement(
-  context: ApplyContext,
-  configuration: ClusterConfiguration,
-  withinMs: number,
+export function decideAnnouncement(
+  context: CommandContext,
+  { withinMs }: CommandOf<'announce-restart'>,
 ): RequestOutcome {
-  const { state, sender, consequences, writer } = context;
+  const { state, configuration, sender, consequences, writer } = context;
   const node = findNode(state, sender);
   if (!node || !isOnline(node)) return NOT_BOOTSTRAPPED;
   const refusal = peerRestartRefusal(state, sender, writer.epochMs);

@@ -3,20 +3,19 @@
  * requester disconnects in between. It starts on the same node again, if that node can run it.
  */
 
-import { type ClusterConfiguration, isPromotable, namesInState } from '@nyx/config';
+import { isPromotable, namesInState } from '@nyx/config';
 import { refusalFor } from '../../../reporting/refusals.ts';
 import { activityOf } from '../../model/activity.ts';
 import type { RestartRequest } from '../../state/cluster-state.ts';
 import { mayRunAt, operationsInFlight } from '../../state/instance-queries.ts';
-import type { ApplyContext, RequestOutcome } from '../context.ts';
+import type { ApplyContext, CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 import { startAgain } from '../instances/moves.ts';
 import { primitivesNamed, unknownResource } from '../names.ts';
 import { unmanagedRefusal } from './overrides.ts';
 
 export function decideRestart(
-  { state, writer }: ApplyContext,
-  configuration: ClusterConfiguration,
-  resource: string,
+  { state, configuration, writer }: CommandContext,
+  { resource }: CommandOf<'restart'>,
 ): RequestOutcome {
   const placed = primitivesNamed(configuration, resource);
   const [first] = placed;

@@ -3,19 +3,19 @@
  */
 
 import { type ClusterConfiguration, splitVersionComment } from '@nyx/config';
-import type { AccessState, ClusterCommand, StoredToken } from '@nyx/contract';
+import type { ClusterCommand, StoredToken } from '@nyx/contract';
+import { assertNever } from '@nyx/foundation';
 import { parseMoment } from '@nyx/scheduler';
 import { activityOf } from '../../model/activity.ts';
 import { may } from '../../rules/authority.ts';
 import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitted } from '../../state/cluster-state.ts';
 import { hasTicketState } from '../../state/tickets.ts';
-import type { ApplyContext } from '../context.ts';
+import type { ApplyContext, CommandOf } from '../context.ts';
 import { primitivesNamed } from '../names.ts';
 import { namedNodes } from './changes.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { overridesAfter } from './overrides.ts';
 
-type CommandOf<Type> = Extract<ClusterCommand, { type: Type }>;
 type Configured = ApplyContext & { readonly configuration: ClusterConfiguration };
 
 /**
@@ -46,6 +46,8 @@ export function acceptUnchanged(context: ApplyContext, commandId: string): void 
 
 function isSatisfied(context: Configured, command: ClusterCommand): boolean {
   const { state, configuration } = context;
+  const { users, grants } = state.committed;
+  const userNamed = (name: string) => users.find((user) => user.name === name);
   switch (command.type) {
     case 'configure':
       // Applying the current configuration is how an operator dismisses a diverged one.
@@ -77,8 +79,37 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
         configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === command.ticket) &&
         hasTicketState(state.agentAttributes, command.ticket, command.state)
       );
+    case 'put-user': {
+      const known = userNamed(command.user.name);
+      return known?.role === command.user.role && known.passwordDigest === command.user.passwordDigest;
+    }
+    case 'set-role':
+      return userNamed(command.name)?.role === command.role;
+    case 'remove-user':
+      return userNamed(command.name) === undefined;
+    case 'create-token':
+      return grants.tokens.some((token) => isEquivalent(token, command.token));
+    case 'revoke-token':
+      return grants.tokens.every(({ name }) => name !== command.name);
+    case 'withdraw-invitation':
+      return grants.invitations.every(({ id }) => id !== command.id);
+    // These commands do not declare a state, so each of them takes effect.
+    case 'announce-restart':
+    case 'claim-promotion':
+    case 'cleanup':
+    case 'create-invitation':
+    case 'end-sessions':
+    case 'fence':
+    case 'leave':
+    case 'recover':
+    case 'release-promotion':
+    case 'report-failover-test':
+    case 'restart':
+    case 'test-failover':
+    case 'use-invitation':
+      return false;
     default:
-      return isAccessSatisfied(state.committed, command);
+      return assertNever(command, 'command');
   }
 }
 
@@ -106,28 +137,6 @@ function isAtDestination({ state, configuration, writer }: Configured, { resourc
   if (!activity || activity.instances.some(({ managed, activeOn }) => !managed && activeOn.includes(node)))
     return false;
   return (placed.clone?.promotion ? activity.promotedOn : activity.activeOn).includes(node);
-}
-
-function isAccessSatisfied({ users, grants }: AccessState, command: ClusterCommand): boolean {
-  const userNamed = (name: string) => users.find((user) => user.name === name);
-  switch (command.type) {
-    case 'put-user': {
-      const known = userNamed(command.user.name);
-      return known?.role === command.user.role && known.passwordDigest === command.user.passwordDigest;
-    }
-    case 'set-role':
-      return userNamed(command.name)?.role === command.role;
-    case 'remove-user':
-      return userNamed(command.name) === undefined;
-    case 'create-token':
-      return grants.tokens.some((token) => isEquivalent(token, command.token));
-    case 'revoke-token':
-      return grants.tokens.every(({ name }) => name !== command.name);
-    case 'withdraw-invitation':
-      return grants.invitations.every(({ id }) => id !== command.id);
-    default:
-      return false;
-  }
 }
 
 /** Whether the stored token is still valid and was created by the same request. */

@@ -4,28 +4,20 @@ import type { AccessState, ClusterCommand, UserCredentials } from '@nyx/contract
 import { refusalFor } from '../../../reporting/refusals.ts';
 import type { ClusterState } from '../../state/cluster-state.ts';
 import type { Digest } from '../../state/lineage.ts';
+import type { CommandOf } from '../context.ts';
 import { type AccessChange, grantsAfter, withoutOrphans } from './grants.ts';
 
 const USER_COMMANDS = ['put-user', 'remove-user', 'end-sessions', 'set-role'] as const;
-const ACCESS_COMMANDS = [
-  ...USER_COMMANDS,
-  'create-token',
-  'revoke-token',
-  'create-invitation',
-  'use-invitation',
-  'withdraw-invitation',
-] as const;
-type UserCommand = Extract<ClusterCommand, { type: (typeof USER_COMMANDS)[number] }>;
-type AccessCommand = Extract<ClusterCommand, { type: (typeof ACCESS_COMMANDS)[number] }>;
+type UserCommand = CommandOf<(typeof USER_COMMANDS)[number]>;
+export type AccessCommand =
+  | UserCommand
+  | CommandOf<'create-token' | 'revoke-token' | 'create-invitation' | 'use-invitation' | 'withdraw-invitation'>;
 
 /** The number is limited because all users are in every state snapshot. */
 const USERS_MAX = 256;
 
 const isUserCommand = (command: ClusterCommand): command is UserCommand =>
   USER_COMMANDS.some((type) => type === command.type);
-
-export const isAccessCommand = (command: ClusterCommand): command is AccessCommand =>
-  ACCESS_COMMANDS.some((type) => type === command.type);
 
 /** The users and grants once all pending proposals are committed. */
 const proposedAccess = ({ committed, proposals }: ClusterState) => ({
