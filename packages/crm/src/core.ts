@@ -30,7 +30,8 @@ export { AlertQueue } from './member/alerts/alert-queue.ts';
 export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
 export type { Environment } from './replicated/apply/context.ts';
 export { isMember, isOnline } from './replicated/machines/node-machine.ts';
-export type { AttributeChange, MessageBody } from './replicated/messages/messages.ts';
+export { type AttributeChange, MESSAGE_SCHEMAS, type MessageBody } from './replicated/messages/messages.ts';
+export { Replica } from './replicated/replica.ts';
 export { findAttribute } from './replicated/state/agent-attributes.ts';
 export type { ClusterState } from './replicated/state/cluster-state.ts';
 export { documentRevisions } from './replicated/state/document-revisions.ts';
@@ -39,6 +40,7 @@ export { fencingOperations, isFencingRequested, pendingFencing } from './replica
 export { DETECTION_SUSPENDED, findInstance, type OperationInFlight } from './replicated/state/instance.ts';
 export { instanceHistory, operationsInFlight } from './replicated/state/instance-queries.ts';
 export { mayTakeOver, unmanagedBy } from './replicated/state/overrides.ts';
+export { stateDigest } from './replicated/state/state-digest.ts';
 export { ticketChanges } from './replicated/state/tickets.ts';
 export { messageOf, type StoredEntry } from './reporting/catalog.ts';
 export { renderPhrase } from './reporting/phrases.ts';

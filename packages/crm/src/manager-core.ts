@@ -213,8 +213,11 @@ export class ManagerCore {
   #takeMessage(envelope: Envelope): void {
     const { sender, body } = envelope;
     if (body.type === 'unsent') return this.#unsent.takeReport(this.#replica.nameOf(sender.node), body, this.#effects);
+    if (body.type === 'holder-seen') {
+      if (sender.node !== this.#options.self.id) this.#localWork.holder.take(body);
+      return;
+    }
     this.#freeze.takeMessage(envelope, this.#effects);
-    if (this.#localWork.holder.take(envelope, this.#options.self.id)) return;
     this.#replica.takeMessage(envelope);
     // This message can change the failover readiness in the status, although it causes no new plan.
     this.#effects.statusChanged ||= body.type === 'incidents';

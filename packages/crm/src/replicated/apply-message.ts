@@ -81,8 +81,8 @@ export function applyMessage(context: ApplyContext, body: OrderedBody): void {
 }
 
 function handle(context: ApplyContext, body: OrderedBody): void {
-  // These messages are about the replicas and the ring, not about the cluster.
-  if (body.type === 'digest' || body.type === 'resync' || body.type === 'unsent') return;
+  // These messages are about the replicas, not about the cluster.
+  if (body.type === 'digest' || body.type === 'resync') return;
   if (body.type === 'incidents') context.state.minorRevisions.alerts += 1;
   if (!isAdmitted(context, body)) {
     // The message still counts as a revision, so that the DC plans again instead of waiting for its effect.
@@ -130,7 +130,6 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   digest: inThisEpoch,
   fault: inThisEpoch,
   resync: always,
-  unsent: always,
   // Only the target itself can prove that it is running.
   'power-checked': (context, check) =>
     inThisEpoch(context, check) && (check.powerStatus !== 'runs' || context.sender === check.target),
@@ -162,7 +161,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
 // 2. Handle
 
 type Handler<Body> = (context: ApplyContext, body: Body) => void;
-type Handled = Exclude<OrderedBody['type'], 'digest' | 'resync' | 'unsent' | 'attributes' | 'settled'>;
+type Handled = Exclude<OrderedBody['type'], 'digest' | 'resync' | 'attributes' | 'settled'>;
 
 const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   // The DC's decisions begin operations and fencings. The named node finds its work in the consequences.

@@ -300,6 +300,7 @@ export class Replica {
   /** Takes the next message of the agreed order. */
   takeMessage(envelope: Envelope): void {
     const { body, sender } = envelope;
+    if (body.type === 'unsent' || body.type === 'holder-seen') return;
     if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope.epochMs, body);
     else if (body.type === 'snapshot') this.#takeSnapshotPart(body);
     else if (body.type === 'continue') this.#stopWaiting(body, envelope);

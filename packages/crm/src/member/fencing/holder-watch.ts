@@ -9,8 +9,7 @@
 
 import type { Effects } from '../../effects.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
-import { type Fencing, fencingStep } from '../../replicated/messages/fencing-messages.ts';
-import type { Envelope } from '../../replicated/messages/messages.ts';
+import type { MessageOf } from '../../replicated/messages/messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import { fenceRaceWeights } from '../../replicated/state/instance-queries.ts';
 
@@ -18,12 +17,12 @@ export class HolderWatch {
   /** The holder in this node's state, and the epoch and revision since which it has been. */
   #holder: { readonly name: string; readonly epoch: string; readonly revision: number } | null = null;
   /** The peer's latest acknowledgment. */
-  #acknowledged: Fencing | null = null;
+  #acknowledged: MessageOf<'holder-seen'> | null = null;
 
   /** The holder, if the peer is known to have seen it become the holder. Otherwise `null`. */
   get agreed(): string | null {
     const [holder, seen] = [this.#holder, this.#acknowledged];
-    return holder && seen?.epoch === holder.epoch && seen.attempt >= holder.revision ? holder.name : null;
+    return holder && seen?.epoch === holder.epoch && seen.revision >= holder.revision ? holder.name : null;
   }
 
   /** Follows the replicated state while both nodes are online. */
@@ -34,13 +33,11 @@ export class HolderWatch {
     const { name } = (held.get(higher.name) ?? 0) > (held.get(lower.name) ?? 0) ? higher : lower;
     if (this.#holder?.name === name && this.#holder.epoch === epoch) return;
     this.#holder = { name, epoch, revision: state.revision };
-    effects.send.push(fencingStep({ epoch, step: 'holder-seen', target: name, attempt: state.revision }));
+    effects.send.push({ type: 'holder-seen', epoch, revision: state.revision });
   }
 
-  /** Handles a message. Returns false if it is not an acknowledgment. */
-  take({ sender, body }: Envelope, selfId: number): boolean {
-    if (body.type !== 'fencing' || body.step !== 'holder-seen') return false;
-    if (sender.node !== selfId) this.#acknowledged = body;
-    return true;
+  /** Takes an acknowledgment from the peer. */
+  take(seen: MessageOf<'holder-seen'>): void {
+    this.#acknowledged = seen;
   }
 }

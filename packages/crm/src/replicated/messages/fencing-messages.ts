@@ -22,9 +22,8 @@ const DECISIONS = ['wanted', 'started', 'no-device', 'cancelled', 'settled'] as 
  * - `aborted`: Nyx canceled the agent. That says nothing about the device.
  * - `late`: the device responded after the node's turn in a fence race had ended, so no order was sent.
  * - `unsettled`: an order from an earlier epoch may still take effect. The record of it may have been lost in a merge.
- * - `holder-seen`: at the revision in `attempt`, the sender saw `target` become the holder. This changes no state.
  */
-const REPORTS = ['succeeded', 'failed', 'aborted', 'late', 'unsettled', 'holder-seen'] as const;
+const REPORTS = ['succeeded', 'failed', 'aborted', 'late', 'unsettled'] as const;
 
 export const Fencing = Type.Object({
   type: Type.Literal('fencing'),
@@ -83,3 +82,6 @@ export const fencingStep = (fields: Pick<Fencing, 'epoch' | 'step' | 'target'> &
   mayTakeEffect: false,
   ...fields,
 });
+
+/** At `revision`, the sender saw the holder change. See `member/fencing/holder-watch.ts`. */
+export const HolderSeen = Type.Object({ type: Type.Literal('holder-seen'), epoch: Epoch, revision: Count });

@@ -14,7 +14,7 @@ import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, ReadonlyList, Text
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate } from './alert-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './device-messages.ts';
-import { Fencing } from './fencing-messages.ts';
+import { Fencing, HolderSeen } from './fencing-messages.ts';
 import { DigestMessage, FaultMessage, ResyncMessage, UnsentMessage } from './integrity-messages.ts';
 import { WitnessMessage } from './witness-messages.ts';
 
@@ -437,6 +437,7 @@ export const MESSAGE_SCHEMAS = {
   report: Report,
   launchable: Launchable,
   fencing: Fencing,
+  'holder-seen': HolderSeen,
   witness: WitnessMessage,
   unfencing: Unfencing,
   'device-checked': DeviceChecked,
@@ -456,8 +457,14 @@ export type MessageType = keyof typeof MESSAGE_SCHEMAS;
 export type MessageBody = { [Kind in MessageType]: Static<(typeof MESSAGE_SCHEMAS)[Kind]> }[MessageType];
 export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonly type: Kind }>;
 
-/** Every message but those that form the agreement, which arrive before any epoch is agreed (`agreement/round.ts`). */
-export type OrderedBody = Exclude<MessageBody, { readonly type: 'summary' | 'snapshot' | 'continue' }>;
+/**
+ * The messages that a replica applies once the members have agreed. The others form that agreement
+ * (`agreement/round.ts`), or are notes from member to member that no replica records.
+ */
+export type OrderedBody = Exclude<
+  MessageBody,
+  MessageOf<'summary' | 'snapshot' | 'continue' | 'unsent' | 'holder-seen'>
+>;
 
 /** A delivered message with its sender, and the sender's wall-clock time when it was sent. */
 export interface Envelope<Body = MessageBody> {

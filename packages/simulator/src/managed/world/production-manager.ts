@@ -32,20 +32,21 @@ class StatusCachingCore extends ManagerCore {
   }
 }
 
-export function buildManager(start: ManagerStart): ManagerCore {
-  const { host, startId, recovered } = start;
-  const environment = host.release(start.environment);
-  const { name: hostName, document } = host;
+/** Returns the member's identity and the cluster's name, from the host's own configuration file. */
+export function membershipOf(
+  { name: hostName, document, poweredSinceMs }: Omit<ManagerStart['host'], 'release'>,
+  environment: Environment,
+): Pick<ConstructorParameters<typeof ManagerCore>[0], 'self' | 'cluster'> {
   const reading = environment.readDocument(document, CONFIGURATION_FILE);
   if (!reading.ok) throw new Error(reading.refusal.message);
   const settings = settingsOfNode(reading.configuration, hostName);
   const self = settings?.nodes.find((node) => node.name === settings.self);
   if (!settings || !self) throw new Error(`${hostName} is not among the nodes of its configuration file`);
-  return new StatusCachingCore({
+  return {
     self: {
       name: self.name,
       id: self.id,
-      boot: String(host.poweredSinceMs),
+      boot: String(poweredSinceMs),
       roster: settings.nodes.map(({ name, id, votes }) => ({ name, id, votes })),
       file: { path: CONFIGURATION_FILE, digest: reading.digest, document: reading.document },
       shared: settings.shared,
@@ -53,6 +54,14 @@ export function buildManager(start: ManagerStart): ManagerCore {
       waitForAll: settings.quorum.waitForAll,
     },
     cluster: settings.cluster,
+  };
+}
+
+export function buildManager(start: ManagerStart): ManagerCore {
+  const { host, startId, recovered } = start;
+  const environment = host.release(start.environment);
+  return new StatusCachingCore({
+    ...membershipOf(host, environment),
     startId,
     environment,
     recovered,

@@ -45,7 +45,6 @@ import { recordFencedAccess, sendAccessEvent } from './unfencing.ts';
 
 export function applyFencing(context: ApplyContext, step: Fencing): void {
   const { state } = context;
-  if (step.step === 'holder-seen') return;
   const record = fencingOf(state, step.target);
   if (step.step === 'settled') return applySettled(state, step, record);
   if (step.step === 'unsettled') return noteUnsettled(context, step);
@@ -59,7 +58,7 @@ export function applyFencing(context: ApplyContext, step: Fencing): void {
 function applyStep(
   context: ApplyContext,
   step: Fencing,
-  name: Exclude<Fencing['step'], 'settled' | 'unsettled' | 'holder-seen'>,
+  name: Exclude<Fencing['step'], 'settled' | 'unsettled'>,
   operation: FencingOperation | undefined,
 ): void {
   switch (name) {

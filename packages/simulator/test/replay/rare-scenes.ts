@@ -1,0 +1,106 @@
+/** Scripted runs for the recordings, with the messages and commands that random clusters seldom or never send. */
+import type { ClusterCommand } from '@nyx/crm/core';
+import { assert } from '@nyx/foundation';
+import { DATA } from '../../src/managed/world/documents.ts';
+import { document, GROUP } from '../managed/documents.ts';
+import type { Scene, SceneOptions } from '../managed/scene.ts';
+
+const marker = (letter: string): string => letter.repeat(43);
+const GRANT = { created: '2026-01-01T00:00:00.000Z', parent: null, user: 'ada', expires: '2027-01-01T00:00:00.000Z' };
+
+const ACCESS_COMMANDS: readonly ClusterCommand[] = [
+  {
+    type: 'put-user',
+    user: { name: 'ada', role: 'administrator', passwordDigest: '', sessionSecret: marker('a') },
+    replaces: null,
+  },
+  {
+    type: 'create-token',
+    token: { ...GRANT, sha256: '1'.repeat(64), name: 'backup', role: 'viewer' },
+    sessionSecret: marker('a'),
+    createsOwner: false,
+  },
+  {
+    type: 'create-invitation',
+    invitation: { ...GRANT, sha256: '2'.repeat(64), id: 'third', isOwned: true, keyId: 'key', node: null },
+    sessionSecret: marker('a'),
+  },
+  { type: 'use-invitation', id: 'third', node: 'node-3' },
+  { type: 'withdraw-invitation', id: 'third' },
+  { type: 'revoke-token', name: 'backup' },
+  { type: 'end-sessions', name: 'ada', sessionSecret: marker('b') },
+  { type: 'set-role', name: 'ada', role: 'viewer', sessionSecret: marker('c') },
+  { type: 'remove-user', name: 'ada' },
+];
+
+function accept(scene: Scene, node: string, command: ClusterCommand): void {
+  const { refusal } = scene.ask(node, command);
+  assert(refusal === undefined, `${command.type} is refused: ${refusal?.message}`);
+}
+
+const configure = (extra: string): ClusterCommand => ({ type: 'configure', document: document(extra), origin: 'file' });
+
+export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(scene: Scene): void }>> = {
+  administration: {
+    options: {},
+    play(scene) {
+      for (const command of ACCESS_COMMANDS) accept(scene, 'node-1', command);
+      scene.host('node-2').missingSecrets.add('team');
+      scene.ask(
+        'node-1',
+        configure('  chat: { agent: "ocf:heartbeat:Dummy", parameters: { hook: { secret: team } } }\n'),
+      );
+      scene.write('node-1', { scope: 'transient', owner: 'node-1', name: 'reach', value: '1', delayMs: 1000 });
+      scene.runFor(2000);
+    },
+  },
+  'promotion claims': {
+    options: { document: document('', 2, { resources: [DATA, ...GROUP] }) },
+    play(scene) {
+      accept(scene, 'node-1', { type: 'claim-promotion', resource: DATA, node: 'node-1' });
+      accept(scene, 'node-1', { type: 'release-promotion', resource: DATA });
+    },
+  },
+  'requested fencing': {
+    options: {},
+    play(scene) {
+      scene.runUntil(() => scene.core('node-2').state.alerting.takeoverGaps !== null);
+      accept(scene, 'node-2', { type: 'test-failover', node: 'node-1' });
+      scene.runFor(20_000);
+      accept(scene, 'node-2', {
+        type: 'report-failover-test',
+        node: 'node-1',
+        downtimeMs: 9,
+        slowest: '',
+        rejoined: true,
+      });
+      accept(scene, 'node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });
+      scene.runFor(5000);
+    },
+  },
+  'an untrue device and a missing manager': {
+    options: { deviceSays: (target) => (target === 'node-1' ? 'off' : null), isUnjudged: true },
+    play(scene) {
+      scene.runFor(80_000);
+      const test = { device: 'power-2', failedFor: ['node-2'], onFor: [], reason: 'there is no such plug' };
+      scene.host('node-1').manager?.take({ type: 'device-tested', ...test });
+      scene.runFor(100);
+      scene.restartManager('node-1', 100_000);
+      scene.runFor(60_000);
+    },
+  },
+  'two histories': {
+    options: { deviceWorks: () => false, isUnjudged: true },
+    play(scene) {
+      scene.cut('node-1');
+      scene.runFor(3000);
+      accept(scene, 'node-1', { type: 'recover', confirm: ['node-2'] });
+      accept(scene, 'node-2', { type: 'recover', confirm: ['node-1'] });
+      accept(scene, 'node-1', configure('defaults: { stickiness: 7 }\n'));
+      accept(scene, 'node-2', configure('defaults: { stickiness: 8 }\n'));
+      scene.heal();
+      scene.runUntil(() => scene.diverged.length > 0);
+      scene.settle();
+    },
+  },
+};
