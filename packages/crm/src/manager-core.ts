@@ -13,14 +13,13 @@ import type { MissedHeartbeatView } from './dc/fencing/missed-heartbeat-handler.
 import { type Effects, type Input, type InputOf, type ManagerCoreOptions, noEffects } from './effects.ts';
 import { Alerting } from './member/alerts/alerting.ts';
 import { Bootstrapper } from './member/bootstrapper.ts';
-import { DiskHandler } from './member/disk-handler.ts';
+import { DiskHandler, requestSecretCheck } from './member/disk-handler.ts';
 import { type DryRunBasis, dryRunBasisOf } from './member/dry-run.ts';
 import { Freeze } from './member/freeze.ts';
 import { LocalRole } from './member/local-role.ts';
 import { LocalWorkHandler } from './member/local-work-handler.ts';
 import { MemberReports } from './member/member-reports.ts';
 import { RingWatch } from './member/ring-watch.ts';
-import { requestSecretCheck } from './member/secret-check.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './member/submissions.ts';
 import { UnsentMessages } from './member/unsent-messages.ts';
 import { WitnessHandler } from './member/witness/witness-handler.ts';

@@ -11,7 +11,7 @@ export const Name = Type.String({ minLength: 1, maxLength: 256 });
 export const Count = Type.Integer({ minimum: 0 });
 export const Texts = Type.Record(Type.String(), Type.String());
 
-/** Identifies the group membership that a message belongs to; see `messages/epoch.ts`. */
+/** Identifies the group membership that a message belongs to; see `replicated/replica.ts`. */
 export const Epoch = Type.String();
 export const Text = Type.String();
 export const Num = Type.Number();

@@ -51,19 +51,17 @@ import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
-import { awaitOutcome } from './await-outcome.ts';
 import { ClusterUsers } from './cluster-users.ts';
+import { compileNextSchema } from './codec.ts';
 import { cachedRedaction, revisionAt } from './configuration-history.ts';
 import { configurationQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
-import { keepWarm } from './keep-warm.ts';
 import { LocalFile } from './local-file.ts';
 import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
 import { PendingCommands } from './pending-commands.ts';
 import { PromotionClaims } from './promotion-claims.ts';
 import { refuseUnlessSilent, sharedProbes, withAnswers, withProbeRefusals } from './recovery.ts';
-import { ringOperations } from './ring-operations.ts';
 import { RingSession } from './ring-session.ts';
 import type { StateStore } from './state-store.ts';
 import { Timers } from './timers.ts';
@@ -493,4 +491,68 @@ class Manager implements RunningManager {
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
     return awaitOutcome(this, () => this.#core.outcomeOf(acceptance.seq, acceptance.isUnchanged), timeoutMs);
   }
+}
+
+/** Resolves to `now()` once that outcome is settled, the timeout expires, or the manager ends. */
+function awaitOutcome(
+  manager: Pick<ClusterService, 'onEvent'> & { readonly ended: Promise<unknown> },
+  now: () => CommandOutcome,
+  timeoutMs: number,
+): Promise<CommandOutcome> {
+  const waiting = Promise.withResolvers<CommandOutcome>();
+  const stopListening = manager.onEvent((entry) => {
+    if (entry.kind === 'settled' && now().settled) waiting.resolve(now());
+  });
+  const timer = setTimeout(() => waiting.resolve(now()), timeoutMs);
+  void manager.ended.then(() => waiting.resolve(now()));
+  if (now().settled) waiting.resolve(now());
+  return waiting.promise.finally(() => {
+    clearTimeout(timer);
+    stopListening();
+  });
+}
+
+/** Returns operations that forward to `ring`. */
+function ringOperations(ring: RingClient): RingOperations {
+  return {
+    status: () => ring.status(),
+    rotateKey: async () => ({ done: [...(await ring.rotateKey())] }),
+    reload: async () => ({ done: [...(await ring.reloadFiles())] }),
+    expectVotes: async (votes) => ({
+      changed: (await ring.status()).membership.quorum.expectedVotes !== votes,
+      votes,
+      committed: await ring.expectVotes(votes),
+    }),
+  };
+}
+
+/**
+ * The delay before the first warm-up of the failover code. By then, a new manager has the cluster state and has probed
+ * its resources.
+ */
+const FIRST_WARM_UP_MS = 10_000;
+const WARM_UP_INTERVAL_MS = 300_000;
+/** The pause between warm-up steps, so that real events wait for at most one step. */
+const PAUSE_MS = 100;
+
+/**
+ * Compiles the message schemas, then periodically calls `planForNothing`, whose result is unused, to keep the failover
+ * code JIT-compiled. Returns a function that stops the calls.
+ */
+function keepWarm(planForNothing: () => void): () => void {
+  let timer: NodeJS.Timeout | null = null;
+  const after = (delayMs: number): void => {
+    timer = setTimeout(step, delayMs);
+    // Do not keep the process alive if the manager fails to start.
+    timer.unref();
+  };
+  const step = (): void => {
+    if (compileNextSchema()) return after(PAUSE_MS);
+    planForNothing();
+    after(WARM_UP_INTERVAL_MS);
+  };
+  after(FIRST_WARM_UP_MS);
+  return () => {
+    if (timer) clearTimeout(timer);
+  };
 }

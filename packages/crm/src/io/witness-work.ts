@@ -3,9 +3,8 @@
 import type { WitnessLocation } from '@nyx/config';
 import { isNyxError, joinSentences, withPeriod } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
-import type { InputBody, WitnessAnswer, WitnessWork } from '../effects.ts';
+import type { InputBody, WitnessAnswer, WitnessRequest, WitnessWork } from '../effects.ts';
 import type { OpenWitnessPort, ResolveSecret, WitnessPort } from '../ports.ts';
-import { performWatchdogWork } from './watchdog-work.ts';
 
 type StoreWork = Extract<WitnessWork, { readonly location: WitnessLocation }>;
 
@@ -73,5 +72,27 @@ export class WitnessRunner {
       this.#clients.delete(identity);
       client.then((opened) => opened.close()).catch(() => {});
     }
+  }
+}
+
+type WatchdogWork = Extract<WitnessRequest, { readonly kind: 'arm' | 'disarm' | 'reset' | 'ask-silence' }>;
+
+/** Passes a request to the ring, which operates the device. Never rejects: an error becomes the answer `failed`. */
+async function performWatchdogWork(ring: RingClient, work: WatchdogWork): Promise<WitnessAnswer> {
+  try {
+    switch (work.kind) {
+      case 'arm':
+        return { kind: 'armed', watchdog: { settings: work.settings, ...(await ring.watchdog.arm(work.settings)) } };
+      case 'disarm':
+        await ring.watchdog.disarm();
+        return { kind: 'done' };
+      case 'reset':
+        await ring.watchdog.reset(work.isTest);
+        return { kind: 'done' };
+      case 'ask-silence':
+        return { kind: 'silence', silentMs: await ring.watchdog.silentMs(work.peer, work.enforceMs) };
+    }
+  } catch (error) {
+    return { kind: 'failed', reason: error instanceof Error ? error.message : String(error) };
   }
 }

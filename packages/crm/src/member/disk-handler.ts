@@ -5,14 +5,15 @@
  * last primary partition is accurate.
  */
 
+import { neededSecrets } from '@nyx/config';
 import { t } from '@nyx/foundation';
 import type { Effects, InputOf } from '../effects.ts';
-import type { ConsequenceOf } from '../replicated/apply/context.ts';
+import type { ApplyContext, ConsequenceOf } from '../replicated/apply/context.ts';
 import type { Snapshot } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { type ClusterState, versionOf } from '../replicated/state/cluster-state.ts';
 import { entriesAfter, reusableSeq } from '../replicated/state/journal.ts';
-import type { Phrase } from '../reporting/phrases.ts';
+import { type Phrase, phraseText } from '../reporting/phrases.ts';
 
 const WRITE_TIMER = 'disk/write';
 const SNAPSHOT_TIMER = 'disk/snapshot';
@@ -203,4 +204,23 @@ export class DiskHandler {
         return purpose.revision;
     }
   }
+}
+
+/**
+ * Requests the check if the proposal of `commandId` makes this node need a secret that it did not need before, and returns
+ * whether it did. Other secrets are not checked: a secret that is already missing must not block an unrelated change.
+ * A change is committed only after every member has acknowledged it, so one member can refuse it for the whole cluster.
+ */
+export function requestSecretCheck(context: ApplyContext, commandId: string, effects: Effects): boolean {
+  const { state, configuration, environment, sender: node } = context;
+  const proposal = state.proposals.find((each) => each.commandId === commandId);
+  if (proposal?.kind !== 'configuration' || configuration === null) return false;
+  const reading = environment.readDocument(proposal.document, phraseText('proposed-document'));
+  if (!reading.ok) return false;
+  const before = neededSecrets(configuration, node);
+  const secrets = neededSecrets(reading.configuration, node).filter(
+    ({ resource, secret }) => !before.some((each) => each.resource === resource && each.secret === secret),
+  );
+  if (secrets.length > 0) effects.agents.push({ type: 'check-secrets', commandId, secrets });
+  return secrets.length > 0;
 }

@@ -1,4 +1,3 @@
 /** The query worker, and the function that its thread runs. */
-export { QueryWorker } from './query-worker.ts';
-export { rejectIfInvalid } from './reject-if-invalid.ts';
+export { QueryWorker, rejectIfInvalid } from './query-worker.ts';
 export { serveQueries } from './serve-queries.ts';

@@ -9,10 +9,21 @@ import {
   checkDocument,
   type KnownAgents,
   mayFollow,
+  readValue,
   secretsNamed,
   type ValidationEnvironment,
 } from '@nyx/config';
-import { type DraftSource, draftEntryChange, editableEntries, entryDifferences } from '@nyx/config/editing';
+import {
+  constraintsAbout,
+  constraintWords,
+  type DraftSource,
+  documentEntry,
+  draftEntryChange,
+  editableEntries,
+  entryDifferences,
+  isTree,
+  writtenValue,
+} from '@nyx/config/editing';
 import { withJoiningNode } from '@nyx/config/joining';
 import { redactDocument } from '@nyx/config/redactor';
 import type {
@@ -22,6 +33,7 @@ import type {
   ConfigurationCheck,
   ConfigurationPlan,
   PlannedCommand,
+  ResourceDefinition,
   SimulationRequest,
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
@@ -31,7 +43,6 @@ import { forecastGates } from '../dc/forecast.ts';
 import { cachingEnvironment, readDocument } from '../environment.ts';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
 import { heldActionSentences } from '../member/held-actions.ts';
-import { resourceDefinition } from './resource-definition.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: DryRunBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
@@ -120,3 +131,18 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
 
 export type QueryHandlers = ReturnType<typeof queryHandlers>;
 export type QueryName = keyof QueryHandlers;
+
+/**
+ * Returns the redacted settings of a resource, and the constraints on it, its group or its members. Throws
+ * `NYX_CLUSTER_UNKNOWN_RESOURCE`.
+ */
+function resourceDefinition(text: string, id: string): ResourceDefinition {
+  const document = redactDocument(text);
+  const { own } = documentEntry(document, 'resource', id);
+  const written = writtenValue(document, own);
+  const settings = isTree(written) ? written : {};
+  const [, parent] = own;
+  const members = isTree(settings.group) ? Object.keys(settings.group) : [];
+  const about = constraintsAbout(readValue(document), [id, String(parent), ...members]);
+  return { settings, constraints: constraintWords(document).filter((_, index) => about.includes(index)) };
+}

@@ -7,9 +7,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { inEnglish, type MessageLanguage, NyxError, selectedLanguage, t } from '@nyx/foundation';
+import type { ConfigurationChange, ConfigurationCheck } from '@nyx/contract';
+import { inEnglish, isNyxError, type MessageLanguage, NyxError, selectedLanguage, t } from '@nyx/foundation';
 import type { QueryHandlers, QueryName } from './query-handlers.ts';
-import { RoundRobinQueue } from './round-robin-queue.ts';
 import type { AnswerMessage, QueryMessage, ReadyMessage } from './serve-queries.ts';
 
 export interface QueryWorkerLimits {
@@ -65,6 +65,33 @@ function useOf(thread: string): ProcessorUse {
 
 const tooCostly = (what: string): NyxError =>
   new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', t`The query was canceled because it exceeded its limit (${what}).`);
+
+/** The maximum number of queued queries per caller. */
+const WAITING_MAX = 4;
+
+/** A caller with many queries delays each other caller by at most one query. */
+export class RoundRobinQueue<Item> {
+  /** The queue of each caller, in the order in which the callers are served. */
+  readonly #waiting = new Map<string, readonly Item[]>();
+
+  /** Queues an item. Returns false if the caller's queue is full. */
+  add(caller: string, item: Item): boolean {
+    const own = this.#waiting.get(caller) ?? [];
+    if (own.length === WAITING_MAX) return false;
+    this.#waiting.set(caller, [...own, item]);
+    return true;
+  }
+
+  /** Removes the next item and moves its caller to the back of the queue. */
+  take(): Item | null {
+    for (const [caller, [first, ...rest]] of this.#waiting) {
+      this.#waiting.delete(caller);
+      if (rest.length > 0) this.#waiting.set(caller, rest);
+      if (first !== undefined) return first;
+    }
+    return null;
+  }
+}
 
 export class QueryWorker {
   readonly #program: URL;
@@ -209,4 +236,27 @@ function take(message: AnswerMessage, answer: PromiseWithResolvers<unknown>): vo
   if (message.type === 'answer') answer.resolve(message.answer);
   else if (message.type === 'too-long') answer.reject(tooCostly(t`the maximum result size`));
   else answer.reject(new NyxError(message.code, message.message, { remedy: message.remedy, data: message.data }));
+}
+
+/**
+ * Rejects if the configuration is invalid or too large to parse, so that it never reaches the main thread of any node.
+ *
+ * `check` also inspects this host. If that times out, for example on a hung file system, the configuration is validated
+ * without the host checks, so that the change is not blocked.
+ */
+export async function rejectIfInvalid(
+  queryWorker: QueryWorker,
+  caller: string,
+  { document, origin }: ConfigurationChange,
+  check: () => Promise<ConfigurationCheck>,
+): Promise<void> {
+  const { valid, problems } = await check().catch((error: unknown) => {
+    if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_QUERY_TOO_COSTLY') throw error;
+    return queryWorker.ask(caller, 'checkAlone', () => [document, origin]);
+  });
+  const errors = problems.filter((problem) => problem.severity === 'error');
+  const [first] = errors;
+  if (valid || !first) return;
+  const message = errors.map((problem) => problem.rendered).join('\n\n');
+  throw new NyxError(first.code as ConstructorParameters<typeof NyxError>[0], message, { remedy: first.remedy });
 }

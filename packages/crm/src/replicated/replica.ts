@@ -19,7 +19,6 @@ import {
   takePart,
   takeSummary,
 } from './agreement/round.ts';
-import { unobservedPeersOf } from './agreement/unobserved-peers.ts';
 import { adoptConfiguration, proposedVoters } from './apply/commands/changes.ts';
 import { locationsBeforeCommand } from './apply/commands/locations.ts';
 import { recoveryRefusal } from './apply/commands/requests.ts';
@@ -38,11 +37,10 @@ import { isAlone, type Presence } from './apply/nodes/presence.ts';
 import { applyMessage, isAdmitted } from './apply-message.ts';
 import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { Integrity } from './integrity.ts';
-import { epochOf, ringText } from './messages/epoch.ts';
 import type { Envelope, MessageOf, OrderedBody, Snapshot, Summary } from './messages/messages.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
-import { type ClusterState, emptyState, isNodeOnline, versionOf } from './state/cluster-state.ts';
+import { type ClusterState, emptyState, findNode, isNodeOnline, versionOf } from './state/cluster-state.ts';
 import { type Writer, writeEntry } from './state/journal.ts';
 import { hasCastingVote, usesWitness } from './state/witness-terms.ts';
 
@@ -487,3 +485,25 @@ export class Replica {
     return this.inSync && !isNodeOnline(this.state, this.#self.name);
   }
 }
+
+/**
+ * Returns the peers that may have run the cluster while this host was off. There are none unless the host has rebooted
+ * since it was last a member. A peer that never joined has no state to continue with.
+ */
+function unobservedPeersOf(state: ClusterState, self: { readonly name: string; readonly boot: string }): string[] {
+  if (findNode(state, self.name)?.boot === self.boot) return [];
+  return state.nodes.flatMap(({ name, condition }) => (name === self.name || condition === 'never-seen' ? [] : name));
+}
+
+const ringText = (ring: GroupConfiguration['ring']): string => `${ring.seq}.${ring.representative}`;
+
+const memberText = (member: GroupMember): string => `${member.node}:${member.incarnation}:${member.client}`;
+
+export /**
+ * An epoch identifies a group change, and is the same on every member. It consists of the ring, the number of the
+ * change in that ring, and every member with its connection. The number distinguishes the same members before and after
+ * another member joined and left. The members distinguish the partitions of a ring that is breaking up, each of which
+ * counts changes separately. So no epoch is used twice.
+ */
+const epochOf = ({ ring, change, members }: Pick<GroupConfiguration, 'ring' | 'change' | 'members'>): string =>
+  `${ringText(ring)}/${change}/${members.map(memberText).join(',')}`;

@@ -22,7 +22,7 @@ import { describeResourceWait } from '../health/resource-waits.ts';
 import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
 import { clusterModel } from '../replicated/model/cluster-model.ts';
 import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
-import { isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { type ClusterState, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { findInstance, type Instance, type OperationInFlight } from '../replicated/state/instance.ts';
 import {
@@ -31,10 +31,11 @@ import {
   isRestartedByHost,
   operationsInFlight,
 } from '../replicated/state/instance-queries.ts';
+import { isoTime } from '../replicated/state/journal.ts';
 import { effectiveOverrides, maintenanceOf, stopOf } from '../replicated/state/overrides.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';
-import { activeSince } from './active-since.ts';
 import type { StatusInput } from './view-input.ts';
 
 interface Subject {
@@ -269,4 +270,32 @@ function monitorInterval(instances: readonly Instance[]): string | null {
     .filter((ms) => ms > 0);
   const shortest = Math.min(...intervals);
   return intervals.length === 0 ? null : t`monitor every ${intervalWords(shortest)}`;
+}
+
+const BEGINS: readonly unknown[] = ['start', 'promote', 'migrate_from'];
+const ENDS: readonly unknown[] = ['stop', 'migrate_to'];
+const NOT_RUNNING = 7;
+
+/**
+ * Returns the time of the latest successful start, promotion or incoming migration of a resource that is active on the
+ * node, in ISO 8601. Returns `null` if the cluster did not start it, or no longer has a record of that.
+ */
+function activeSince(state: ClusterState, names: readonly string[], node: string): string | null {
+  const begins = names
+    .flatMap((name) => findInstance(state, name, node)?.history ?? [])
+    .filter(({ operation, exitCode }) => BEGINS.includes(operation) && exitCode === 0)
+    .flatMap(({ lastChangeMs }) => lastChangeMs ?? []);
+  if (begins.length > 0) return isoTime(Math.max(...begins));
+  // A cleanup, the end of maintenance mode and a restart of the manager discard the history, but not the event log.
+  const last = state.journal.findLast((entry) => entry.node === node && beginsOrEnds(entry, names));
+  return last?.kind === 'operation-finished' && BEGINS.includes(last.data.operation) ? last.at : null;
+}
+
+function beginsOrEnds(
+  { kind, resource, data: { operation, exitCode } }: StoredEntry,
+  names: readonly string[],
+): boolean {
+  if (kind === 'fencing-succeeded') return true;
+  if (resource === null || !names.includes(resource)) return false;
+  return BEGINS.includes(operation) || ENDS.includes(operation) || exitCode === NOT_RUNNING;
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { noEffects } from '../../src/effects.ts';
 import { decodeMessage, encodeManagerMessage } from '../../src/io/codec.ts';
 import { Bootstrapper } from '../../src/member/bootstrapper.ts';
-import { epochOf } from '../../src/replicated/messages/epoch.ts';
+import { epochOf } from '../../src/replicated/replica.ts';
 import { emptyState } from '../../src/replicated/state/cluster-state.ts';
 
 test.each([2, 16, 64])('the DC of %i nodes sends one valid bootstrap message in each epoch', (count) => {

@@ -2,9 +2,12 @@
 import { once } from 'node:events';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
-import { QueryWorker, type QueryWorkerLimits } from '../../src/query-worker/query-worker.ts';
-import { rejectIfInvalid } from '../../src/query-worker/reject-if-invalid.ts';
-import { RoundRobinQueue } from '../../src/query-worker/round-robin-queue.ts';
+import {
+  QueryWorker,
+  type QueryWorkerLimits,
+  RoundRobinQueue,
+  rejectIfInvalid,
+} from '../../src/query-worker/query-worker.ts';
 import { emptyState, withCommitted } from '../../src/replicated/state/cluster-state.ts';
 
 const PROGRAM = new URL('./worker-program.ts', import.meta.url);

@@ -9,19 +9,19 @@ import { placedPrimitives } from '@nyx/config';
 import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { Effects } from '../../effects.ts';
+import { type WitnessReadiness, withoutWitness, witnessReadiness } from '../../health/readiness.ts';
 import { assessServices, OUTAGE, type ServiceHealth, type ServiceView } from '../../health/services.ts';
 import { holdersIn, recordsSuccessors, successorsOf, takeoverGap } from '../../health/takeover.ts';
 import type { Environment } from '../../replicated/apply/context.ts';
 import type { IncidentUpdate, Successor } from '../../replicated/messages/alert-messages.ts';
-import { plannedRevision } from '../../replicated/state/cluster-state.ts';
+import { type ConfiguredState, onlineNames, plannedRevision } from '../../replicated/state/cluster-state.ts';
 import { isService, type ServiceIncident, type Subject, WITNESS_SUBJECT } from '../../replicated/state/incidents.ts';
 import { operationsInFlight } from '../../replicated/state/instance-queries.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { AcknowledgmentReview } from './acknowledgment-review.ts';
-import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
-import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
+import { backEntry, downEntry, recoveryTime, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
+import { ALERT_GRACE_PERIOD_MS, type IncidentReview, reviewIncidents } from './incidents.ts';
 import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
-import { assessWitness, witnessEntries } from './witness-incident.ts';
 
 const REVIEW_TIMER = 'alerts/review';
 const TAKEOVER_TIMER = 'alerts/takeover';
@@ -230,3 +230,33 @@ const redundancyOf = (gaps: readonly RecordedGap[] | null): ServiceHealth => {
   const [first] = gaps;
   return first ? { ...OUTAGE, node: first.node, cause: null } : { is: 'up', node: null };
 };
+
+/** The loss of the witness is an incident of its own, because with fence devices it causes no takeover gap. */
+const WITNESS_HEALTH: Readonly<Record<WitnessReadiness['state'], ServiceHealth>> = {
+  ready: { is: 'up', node: null },
+  degraded: { is: 'up', node: null },
+  // The terms change at every join. A change that is stuck is reported as a takeover gap.
+  changing: { is: 'unknown' },
+  disarmed: { is: 'stopped' },
+  unusable: { ...OUTAGE, node: null, cause: null },
+};
+
+/** Returns the health of the witness. The nodes check it only while both are online. */
+function assessWitness(view: ConfiguredState): ServiceHealth {
+  const { arbitration } = view.state;
+  if (!arbitration || onlineNames(view.state).length < 2) return { is: 'stopped' };
+  return WITNESS_HEALTH[witnessReadiness(view, arbitration).state];
+}
+
+/** Returns the events about the witness that are due after a review. */
+function witnessEntries(view: ConfiguredState, review: IncidentReview): IncidentUpdate['entries'] {
+  const { arbitration } = view.state;
+  const isOfWitness = ({ subject }: ServiceIncident): boolean => subject === WITNESS_SUBJECT;
+  const about = { node: null, resource: null, cause: null, data: {} };
+  const ended = review.recoveriesToReport.filter(isOfWitness);
+  if (ended.length > 0)
+    return [{ ...about, data: recoveryTime(ended), event: { code: 'witness-back', parameters: {} } }];
+  if (!arbitration || !review.outagesToReport.some(isOfWitness)) return [];
+  const parameters = { reason: witnessReadiness(view, arbitration).reason, consequence: withoutWitness(arbitration) };
+  return [{ ...about, event: { code: 'witness-lost', parameters } }];
+}

@@ -42,7 +42,7 @@ export interface Waiting {
   readonly refused: readonly RefusedMember[];
   /** The last survivor, which may continue from its disk once its peer has had time to appear. Otherwise `null`. */
   readonly lastSurvivor: string | null;
-  /** The last survivor's peer, if its fence devices must first report it as off; see `unobserved-peers.ts`. */
+  /** The last survivor's peer, if its fence devices must first report it as off; see `replicated/replica.ts`. */
   readonly unobservedPeer?: string;
   /** The lone node that may continue from its disk if it wins at the witness. */
   readonly needsWin?: string;

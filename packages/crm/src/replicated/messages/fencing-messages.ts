@@ -1,4 +1,4 @@
-/** The message that carries the steps of a fencing operation. `apply/nodes/fencing.ts` applies it. */
+/** The messages about fencing operations, and about the checks and tests of fence devices. */
 import { type Static, Type } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
 import { Count, Epoch, Name, Nullable, OneOf } from '../../schema-parts.ts';
@@ -85,3 +85,33 @@ export const fencingStep = (fields: Pick<Fencing, 'epoch' | 'step' | 'target'> &
 
 /** At `revision`, the sender saw the holder change. See `member/fencing/holder-watch.ts`. */
 export const HolderSeen = Type.Object({ type: Type.Literal('holder-seen'), epoch: Epoch, revision: Count });
+
+/** The result of a fence device check. */
+export const DeviceChecked = Type.Object({
+  type: Type.Literal('device-checked'),
+  device: Name,
+  working: Type.Boolean(),
+  reason: Type.String(),
+  durationMs: Type.Number({ minimum: 0 }),
+});
+
+/**
+ * The power status that the level of `device` reports for a member, queried and answered within `epoch`. The target
+ * itself replies to `off` with `runs`, which proves that the report was wrong.
+ */
+export const PowerChecked = Type.Object({
+  type: Type.Literal('power-checked'),
+  epoch: Epoch,
+  device: Name,
+  target: Name,
+  powerStatus: OneOf('on', 'off', 'runs'),
+});
+
+/** The result of `nyxctl fence test`. It corresponds to `DeviceTest` in the contract. */
+export const DeviceTested = Type.Object({
+  type: Type.Literal('device-tested'),
+  device: Name,
+  failedFor: Type.Array(Name),
+  onFor: Type.Array(Name),
+  reason: Type.String(),
+});

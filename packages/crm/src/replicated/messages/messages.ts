@@ -13,9 +13,7 @@ import { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events
 import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, ReadonlyList, Text, Texts } from '../../schema-parts.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate } from './alert-messages.ts';
-import { DeviceChecked, DeviceTested, PowerChecked } from './device-messages.ts';
-import { Fencing, HolderSeen } from './fencing-messages.ts';
-import { DigestMessage, FaultMessage, ResyncMessage, UnsentMessage } from './integrity-messages.ts';
+import { DeviceChecked, DeviceTested, Fencing, HolderSeen, PowerChecked } from './fencing-messages.ts';
 import { WitnessMessage } from './witness-messages.ts';
 
 /**
@@ -415,6 +413,28 @@ const Dampened = Type.Object({ type: Type.Literal('dampened'), epoch: Epoch, nam
 
 /** The sender has saved a diverged configuration history to a file. */
 export const Diverged = Type.Object({ type: Type.Literal('diverged'), versions: Phrase, file: Type.String() });
+
+/** The digest of the DC's replica after `position` messages of the epoch. */
+const DigestMessage = Type.Object({
+  type: Type.Literal('digest'),
+  epoch: Epoch,
+  position: Count,
+  digest: Type.String(),
+});
+
+/** The sender cannot trust its replica. Sent once in each epoch. */
+const FaultMessage = Type.Object({
+  type: Type.Literal('fault'),
+  epoch: Epoch,
+  reason: Type.String(),
+  stack: Type.String(),
+});
+
+/** The sender had to drop a message of its own. See `member/unsent-messages.ts`. */
+const UnsentMessage = Type.Object({ type: Type.Literal('unsent'), reason: Type.String() });
+
+/** An operator asks all members with a fault to restart their managers. */
+const ResyncMessage = Type.Object({ type: Type.Literal('resync') });
 
 export const MESSAGE_SCHEMAS = {
   summary: Summary,

@@ -16,7 +16,14 @@ import { isMember } from '../../machines/node-machine.ts';
 import type { MessageOf, Summary } from '../../messages/messages.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
-import { type AttributesByNode, type ClusterState, type Proposal, withCommitted } from '../../state/cluster-state.ts';
+import {
+  type AttributesByNode,
+  type ClusterState,
+  LINEAGE_MAX,
+  type Proposal,
+  versionOf,
+  withCommitted,
+} from '../../state/cluster-state.ts';
 import { mayRunAt, mayRunOn } from '../../state/instance-queries.ts';
 import { isoTime, writeTrigger } from '../../state/journal.ts';
 import { commitVersion } from '../../state/lineage.ts';
@@ -35,7 +42,6 @@ import { applyToInstances, numberRefusal, removedFrom } from '../instances/confi
 import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
 import { lastNodeRefusal } from './last-node.ts';
-import { noteStoredVersion, trimLineage } from './lineage-retention.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { dropUnconfiguredAttributes, updateDeviceRecords, updateNodeRecords } from './obsolete-records.ts';
 import { configuredOverrides, lostClaimRefusal, type OverrideCommand, overridesAfter } from './overrides.ts';
@@ -428,4 +434,23 @@ export function adoptConfiguration(
   context.configuration = reading.configuration;
   context.consequences.push({ type: 'configuration-changed' });
   return reading.configuration;
+}
+
+/** A node's own head differs from its `storedVersion` by the proposals that were pending when it left. */
+const PENDING_MARGIN = 16;
+
+/** Records that these nodes have the current version on disk. A node without such a record starts with this version too. */
+function noteStoredVersion(state: ClusterState, names: readonly string[]): void {
+  for (const node of state.nodes) {
+    if (node.storedVersion === undefined || names.includes(node.name)) node.storedVersion = versionOf(state);
+  }
+}
+
+/** Drops old versions, except those that prove that a returning node is only behind. */
+function trimLineage(state: ClusterState): void {
+  const stored = state.nodes.flatMap((node) => node.storedVersion ?? []);
+  state.committed.lineage = state.committed.lineage.filter(
+    ({ sequence }, index, all) =>
+      index >= all.length - LINEAGE_MAX || stored.some((version) => Math.abs(version - sequence) <= PENDING_MARGIN),
+  );
 }
