@@ -28,7 +28,15 @@ const RESOURCE_OPTIONS: OptionSpec = {
   },
 };
 const RESOURCE_COMMANDS = [
-  ...(['locate', 'ban', 'clear', 'cleanup', 'operations', 'all-operations', 'get', 'set', 'delete'] as const),
+  'locate',
+  'ban',
+  'clear',
+  'cleanup',
+  'operations',
+  'all-operations',
+  'get',
+  'set',
+  'delete',
 ] as const;
 
 export const crmResource: AgentProgram = async ({ words }, cluster) => {

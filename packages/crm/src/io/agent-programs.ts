@@ -147,7 +147,10 @@ export class AgentPrograms {
   #fencingRecords(): readonly FencingRecord[] {
     const { core, service } = this.#parts;
     const pending = pendingFencing(core.state).map(({ target, action, by, sinceMs }) => ({
-      ...{ target, action, by, state: 'pending' as const },
+      target,
+      action,
+      by,
+      state: 'pending' as const,
       at: new Date(sinceMs).toISOString(),
     }));
     const over = service.eventsAfter(0).flatMap(({ kind, node, by, at, data }) => {

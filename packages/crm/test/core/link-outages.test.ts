@@ -12,8 +12,15 @@ import { settledState } from './two-nodes.ts';
 
 const ring = (...states: readonly LinkView['state'][]): LinkView[] =>
   states.map((state, link) => ({
-    ...{ peer: nodeName('beta'), link, state, localAddress: '10.0.0.1', peerAddress: '10.0.0.2' },
-    ...{ sinceMs: 0, roundTripUs: null, flaps: 0, heardMsAgo: 0 },
+    peer: nodeName('beta'),
+    link,
+    state,
+    localAddress: '10.0.0.1',
+    peerAddress: '10.0.0.2',
+    sinceMs: 0,
+    roundTripUs: null,
+    flaps: 0,
+    heardMsAgo: 0,
   }));
 
 test('a link outage keeps its start while the event log turns over', () => {

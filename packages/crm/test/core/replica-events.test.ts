@@ -9,7 +9,11 @@ import { messageOf } from '../../src/reporting/catalog.ts';
 import { settledState } from './two-nodes.ts';
 
 const copy = (disk: string, connection = 'Connected'): ReplicatedCopy => ({
-  ...{ name: 'r0', disk, connection, donePercent: null, differingKib: 0 },
+  name: 'r0',
+  disk,
+  connection,
+  donePercent: null,
+  differingKib: 0,
 });
 
 const RESTART = 'restart';
@@ -24,7 +28,11 @@ function journalOf(copies: readonly (ReplicatedCopy | typeof RESTART)[]): readon
       continue;
     }
     applyObserved(context as unknown as ApplyContext, {
-      ...{ type: 'observed', quorum: null, links: [], absent: [], silentMs: {} },
+      type: 'observed',
+      quorum: null,
+      links: [],
+      absent: [],
+      silentMs: {},
       copies: [each],
     });
   }

@@ -10,9 +10,25 @@ import type { OperationInFlight } from '../../src/replicated/state/instance.ts';
 const AGENT = 'ocf:site:Web';
 
 const PROBE: OperationInFlight = {
-  ...{ operationId: 'probe-1', kind: 'probe', resource: 'web', node: 'alpha', agent: AGENT, operation: 'monitor' },
-  ...{ intervalMs: 0, timeoutMs: 1000, expectedExitCode: 7, parameters: {}, secrets: {}, meta: {}, checkLevel: null },
-  ...{ digest: null, asStarted: false, migration: null, clone: null, notify: null, startedSeq: 1 },
+  operationId: 'probe-1',
+  kind: 'probe',
+  resource: 'web',
+  node: 'alpha',
+  agent: AGENT,
+  operation: 'monitor',
+  intervalMs: 0,
+  timeoutMs: 1000,
+  expectedExitCode: 7,
+  parameters: {},
+  secrets: {},
+  meta: {},
+  checkLevel: null,
+  digest: null,
+  asStarted: false,
+  migration: null,
+  clone: null,
+  notify: null,
+  startedSeq: 1,
 };
 
 /** Creates an agent runner whose operations all end with `status` and the exit code for "not running". */

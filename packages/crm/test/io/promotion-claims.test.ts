@@ -36,7 +36,10 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
   };
   let tell = (_: readonly ReplicatedCopy[]): void => {};
   const latest = new PromotionClaims({
-    ...{ self: 'alpha', core: { state, configuration: reading.configuration }, submit, log: silentLog },
+    self: 'alpha',
+    core: { state, configuration: reading.configuration },
+    submit,
+    log: silentLog,
     replication: {
       onChange: (listener) => {
         tell = listener;

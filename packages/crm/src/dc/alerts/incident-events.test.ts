@@ -4,8 +4,16 @@ import { messageOf } from '../../reporting/catalog.ts';
 import { backEntry } from './incident-events.ts';
 
 const incident = (subject: string): ServiceIncident => ({
-  ...{ subject, lastHealthyMs: 1000, notedMs: 3000, endedMs: 8000, node: 'alpha', causeSeq: null },
-  ...{ isSudden: true, isUncertain: false, isAlerted: true, isAlertedOutsidePrimary: false },
+  subject,
+  lastHealthyMs: 1000,
+  notedMs: 3000,
+  endedMs: 8000,
+  node: 'alpha',
+  causeSeq: null,
+  isSudden: true,
+  isUncertain: false,
+  isAlerted: true,
+  isAlertedOutsidePrimary: false,
 });
 const there = new Map([
   ['web', { is: 'up', node: 'beta' } as const],

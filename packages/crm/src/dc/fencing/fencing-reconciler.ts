@@ -275,7 +275,11 @@ export class FencingReconciler {
     const switchesPower = !isFabricDevice(view.configuration, device.id);
     const mayRejoin = isFencedOnlyForLoss(view.state, target) && !findNode(view.state, target)?.hasMissedDeadline;
     const step = {
-      ...{ attempt, by, device: device.id, agent: device.agent, delayMs: operation.delayMs },
+      attempt,
+      by,
+      device: device.id,
+      agent: device.agent,
+      delayMs: operation.delayMs,
       action: actionFor(view, device, target),
       orderByMs: switchesPower ? orderDeadlineMs(view, timing, operation) : null,
       isRevocable: mayRejoin && timing.delayRestarts < DELAY_RESTARTS_MAX,

@@ -6,8 +6,16 @@ const places = (...nodes: readonly string[]): InstanceLists['start'] =>
   nodes.map((node) => ({ resource: 'data', node }));
 
 const lists = (changes: Partial<InstanceLists>): InstanceLists => ({
-  ...{ start: [], stop: [], promote: [], demote: [], active: places('a', 'b', 'c'), promoted: [], unpromoted: [] },
-  ...{ inactive: [], availableNodes: ['a', 'b', 'c'], allNodes: ['a', 'b', 'c'] },
+  start: [],
+  stop: [],
+  promote: [],
+  demote: [],
+  active: places('a', 'b', 'c'),
+  promoted: [],
+  unpromoted: [],
+  inactive: [],
+  availableNodes: ['a', 'b', 'c'],
+  allNodes: ['a', 'b', 'c'],
   ...changes,
 });
 

@@ -61,7 +61,11 @@ export class FenceAgentRuns {
     // `status` is the better proof that the device is reachable, because some agents answer `monitor` without asking it.
     const action = respondWithinMs !== null && this.#powerChecks.lacksStatus(device.id, target) ? 'monitor' : 'status';
     effects.agents.push({
-      ...{ type: 'fence', run, target, action: 'off', devices: level },
+      type: 'fence',
+      run,
+      target,
+      action: 'off',
+      devices: level,
       ownAccess: this.#accessInDoubt(replica),
       ...(respondWithinMs !== null || needsStatus ? { query: { action, respondWithinMs } } : {}),
     });

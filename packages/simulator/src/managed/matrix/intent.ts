@@ -25,8 +25,14 @@ interface Goal {
 }
 
 const INITIAL: Goal = {
-  ...{ stoppedFrom: null, isBanned: false, isHandsOff: false, movedTo: null },
-  ...{ standby: [], down: [], suspects: [], fenced: [] },
+  stoppedFrom: null,
+  isBanned: false,
+  isHandsOff: false,
+  movedTo: null,
+  standby: [],
+  down: [],
+  suspects: [],
+  fenced: [],
 };
 
 interface Act {

@@ -313,8 +313,22 @@ const withVerdicts: Narrowed = (drawn, random) => {
 };
 
 const SHAPE_FAULTS: Partial<ManagedFaultWeights> = {
-  ...{ standby: 4, unstandby: 5, move: 5, stop: 4, start: 5, restart: 4, cleanup: 2, maintenance: 2, configure: 3 },
-  ...{ crashResource: 6, cyclePower: 4, crashManager: 3, crashAllManagers: 1, stallManager: 1, cutOff: 1, leave: 1 },
+  standby: 4,
+  unstandby: 5,
+  move: 5,
+  stop: 4,
+  start: 5,
+  restart: 4,
+  cleanup: 2,
+  maintenance: 2,
+  configure: 3,
+  crashResource: 6,
+  cyclePower: 4,
+  crashManager: 3,
+  crashAllManagers: 1,
+  stallManager: 1,
+  cutOff: 1,
+  leave: 1,
 };
 
 /**

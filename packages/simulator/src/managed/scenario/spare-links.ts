@@ -11,7 +11,12 @@ function linksOf({ hosts, ring }: ManagedCluster, host: ManagedHost) {
     const isReachable = peer.ring.answers && ring.network.closedSinceMs(host.id, peer.id) === null;
     const isCut = link === 1 && (host.spareLink.isCut || peer.spareLink.isCut);
     return {
-      ...{ peer: nodeName(peer.name), link, sinceMs: 0, roundTripUs: null, flaps: 0, heardMsAgo: 0 },
+      peer: nodeName(peer.name),
+      link,
+      sinceMs: 0,
+      roundTripUs: null,
+      flaps: 0,
+      heardMsAgo: 0,
       localAddress: `10.1.${link}.${host.id}`,
       peerAddress: `10.1.${link}.${peer.id}`,
       state: isReachable && !isCut ? ('up' as const) : ('down' as const),

@@ -113,7 +113,10 @@ export class FenceDevices {
     const { agents } = host;
     const startedMs = queue.nowMs;
     const agent: Agent = {
-      ...{ host, manager, work, cut },
+      host,
+      manager,
+      work,
+      cut,
       timeoutMs: Math.max(...work.devices.map((device) => device.timeoutMs)),
       stage: 'querying',
       isAlive: () => host.agents === agents && agent.stage !== 'ended',
