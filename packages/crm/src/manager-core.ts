@@ -27,7 +27,6 @@ import { recoveryRefusal } from './replicated/apply/commands/requests.ts';
 import type { ApplyContext, Consequence, ConsequenceOf } from './replicated/apply/context.ts';
 import { reportingUnexpectedEvents } from './replicated/machines/machine.ts';
 import type { Envelope } from './replicated/messages/messages.ts';
-import { clusterModel } from './replicated/model/cluster-model.ts';
 import { Replica } from './replicated/replica.ts';
 import { may } from './replicated/rules/authority.ts';
 import { isMembershipDurableFor } from './replicated/rules/durability.ts';
@@ -35,6 +34,7 @@ import { type ClusterState, isNodeOnline, plannedRevision } from './replicated/s
 import { mayRunSomething } from './replicated/state/instance-queries.ts';
 import { entriesAfter } from './replicated/state/journal.ts';
 import { renderEntry } from './reporting/catalog.ts';
+import { clusterModel } from './scheduling/cluster-model.ts';
 import { localStatus, type StatusSources, statusInputOf } from './status/local-status.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import type { StatusInput } from './status/view-input.ts';

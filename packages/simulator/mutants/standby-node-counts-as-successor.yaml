@@ -1,7 +1,7 @@
 description: A node is fenced for a failed stop although its only peer is in standby.
 caught-by: --script packages/simulator/test/clusters/stop-fails-with-peer-in-standby.txt
 edits:
-  - file: packages/crm/src/replicated/model/spared-nodes.ts
+  - file: packages/crm/src/scheduling/spared-nodes.ts
     find: |
       if (successors.length === 0 ||
     replace: |

@@ -9,7 +9,7 @@ import type { Violation } from '../violation.ts';
 /** The entries of each directory, lowest first. `*` stands for the files in the directory that are not named. */
 const LAYERS: Readonly<Record<string, string>> = {
   'packages/config/src': 'model schema document checks * joining editing index.ts',
-  'packages/crm/src': `schema-parts.ts reporting replicated storage ports.ts effects.ts health dc member history status
+  'packages/crm/src': `schema-parts.ts reporting replicated scheduling storage ports.ts effects.ts health dc member history status
     * agent-programs query-worker io core.ts index.ts`,
   'packages/crm/src/replicated': 'machines messages state agreement rules model apply *',
   'packages/crm/src/replicated/apply': '* instances nodes commands',

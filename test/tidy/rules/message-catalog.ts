@@ -3,7 +3,8 @@ import { isTest, type RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 import { proseIn } from './untranslated.ts';
 
-const DECIDING = /^packages\/crm\/src\/(replicated\/(?!state\/invariants)|dc\/(?!alerts\/)|member\/fencing\/)/;
+const DECIDING =
+  /^packages\/crm\/src\/(replicated\/(?!state\/invariants)|scheduling\/|dc\/(?!alerts\/)|member\/fencing\/)/;
 
 export function messageCatalog({ path, source }: RepositoryFile): readonly Violation[] {
   if (!source || isTest(path) || !DECIDING.test(path)) return [];

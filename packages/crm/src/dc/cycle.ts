@@ -29,9 +29,9 @@ import { type Harmless, transitionTable } from '../replicated/machines/machine.t
 import { isLeaving, isOnline } from '../replicated/machines/node-machine.ts';
 import { isFencingDecision } from '../replicated/messages/fencing-messages.ts';
 import type { Dispatch, MessageBody } from '../replicated/messages/messages.ts';
-import { clusterModel, wholeModel } from '../replicated/model/cluster-model.ts';
 import { drainingNodes, drainModel } from '../replicated/model/draining.ts';
 import { assumingUnchanged } from '../replicated/model/instance-model.ts';
+import { wholeModel } from '../replicated/model/whole-model.ts';
 import { awaitsAccess, isBeingUnfenced } from '../replicated/rules/access.ts';
 import { may, type Partition } from '../replicated/rules/authority.ts';
 import { isMembershipDurableFor } from '../replicated/rules/durability.ts';
@@ -68,6 +68,7 @@ import {
 } from '../replicated/state/instance-queries.ts';
 import { ticketModels } from '../replicated/state/tickets.ts';
 import { awaitsWatchdog } from '../replicated/state/witness-terms.ts';
+import { clusterModel } from '../scheduling/cluster-model.ts';
 import { IncidentReconciler } from './alerts/incident-reconciler.ts';
 import { ShutdownAlert } from './alerts/shutdown-alert.ts';
 import { AbsenceWatch } from './fencing/absence-watch.ts';
@@ -273,7 +274,7 @@ export class Controller {
    *
    * This is where a failed stop becomes a fencing. Its result is in the instance's history, and the scheduler answers
    * that with a `fence` action for the node, on which the resource's start elsewhere depends. If fencing the node would
-   * not help, the model tells the scheduler to block the resource instead (`model/spared-nodes.ts`).
+   * not help, the model tells the scheduler to block the resource instead (`scheduling/spared-nodes.ts`).
    *
    * One state machine for each target then waits for its turn, orders the attempts and retries them
    * (`fencing/fencing-machine.ts`). Only the delivered `succeeded` message lets a later plan take over.

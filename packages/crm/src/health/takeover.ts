@@ -17,7 +17,6 @@ import { type ClusterModel, INFINITY, inject, noTakeoverWords, type Schedule } f
 import type { Environment } from '../replicated/apply/context.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { Successor } from '../replicated/messages/alert-messages.ts';
-import { endedResources } from '../replicated/model/ended-resources.ts';
 import { votesOf, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { unpromotableVolumes } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
@@ -26,6 +25,7 @@ import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
 import { hasPhraseCode, type Phrase, phrase } from '../reporting/phrases.ts';
 import type { RecordedGap } from '../reporting/service-events.ts';
+import { endedResources } from '../scheduling/ended-resources.ts';
 import { arbitrationObstacle, fencingObstacle, isRuledOutWhenReady, needsFencing } from './readiness.ts';
 import type { ResourceAssessment } from './services.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';

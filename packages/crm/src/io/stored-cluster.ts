@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import type { JournalEntry } from '@nyx/contract';
 import type { ClusterModel } from '@nyx/scheduler';
 import { readDocument } from '../environment.ts';
-import { clusterModel } from '../replicated/model/cluster-model.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
 import { renderEntry } from '../reporting/catalog.ts';
+import { clusterModel } from '../scheduling/cluster-model.ts';
 import { StateLog, unreadable } from '../storage/state-log.ts';
 
 export interface StoredCluster {

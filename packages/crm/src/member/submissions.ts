@@ -17,9 +17,7 @@ import type { Consequence, ConsequenceOf, Environment, ResourceLocations } from 
 import { commandLevel, featureLevelRefusal } from '../replicated/apply/feature-level.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { isMember } from '../replicated/machines/node-machine.ts';
-import { activityOf } from '../replicated/model/activity.ts';
-import { clusterModel } from '../replicated/model/cluster-model.ts';
-import { type EndedResources, endedResources } from '../replicated/model/ended-resources.ts';
+import { activityIn, activityOf } from '../replicated/model/activity.ts';
 import { commitRefusal, type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { isDurable } from '../replicated/rules/durability.ts';
 import {
@@ -34,6 +32,8 @@ import { messageOf } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { joinWithCommas } from '../reporting/template.ts';
+import { clusterModel } from '../scheduling/cluster-model.ts';
+import { type EndedResources, endedResources } from '../scheduling/ended-resources.ts';
 import { outcomeSince } from './outcome.ts';
 
 export interface SubmissionView extends Partition {
@@ -92,10 +92,17 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
 function moveRefusal(view: ConfiguredView, resource: string, to: string | null): Refusal | null {
   const { configuration, epochMs } = view;
   const assumed = { ...view.state, transition: { ...view.state.transition } };
-  const outcome = decideMove({ state: assumed, configuration, writer: { epochMs } }, { resource, node: to });
-  if (!('code' in outcome)) outcome.then(assumed.lastSeq);
-  // Other refusals are reported when the command is delivered.
-  else if (!mayBeLeaving(view, resource, to)) return null;
+  const context = { state: assumed, configuration, writer: { epochMs } };
+  const command = { resource, node: to };
+  const outcome = decideMove(context, command);
+  // These refusals are reported when the command is delivered.
+  if ('code' in outcome && !mayBeLeaving(view, resource, to)) return null;
+  if (!('code' in outcome)) {
+    // Only a plan shows that an instance is pinned or blocked, so the replicas cannot refuse its move.
+    const planned = decideMove(context, command, activityIn(clusterModel(view), configuration));
+    if ('code' in planned) return planned;
+    outcome.then(assumed.lastSeq);
+  }
   const model = clusterModel({ ...view, state: assumed });
   const plan = view.schedule(model);
   const [placed] = primitivesNamed(configuration, resource);

@@ -20,7 +20,6 @@ import { listed, t } from '@nyx/foundation';
 import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
 import { describeResourceWait } from '../health/resource-waits.ts';
 import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
-import { clusterModel } from '../replicated/model/cluster-model.ts';
 import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
 import { type ClusterState, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
@@ -36,6 +35,7 @@ import { effectiveOverrides, maintenanceOf, stopOf } from '../replicated/state/o
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';
+import { clusterModel } from '../scheduling/cluster-model.ts';
 import type { StatusInput } from './view-input.ts';
 
 interface Subject {

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
 import { queryHandlers } from '../../src/query-worker/query-handlers.ts';
 import { nodeRecord } from '../../src/replicated/apply/nodes/presence.ts';
-import { clusterModel } from '../../src/replicated/model/cluster-model.ts';
 import { denialOf, type PartitionIntent } from '../../src/replicated/rules/authority.ts';
 import type { ClusterState } from '../../src/replicated/state/cluster-state.ts';
+import { clusterModel } from '../../src/scheduling/cluster-model.ts';
 import { applyRuns, document, GROUP, settledState } from './two-nodes.ts';
 
 const reading = cachingEnvironment().readDocument(document(), 'test');

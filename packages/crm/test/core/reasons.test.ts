@@ -9,7 +9,8 @@ import { type ClusterModel, placementWords, schedule, whatIf, why, whyNot } from
 import { describe, expect, it } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
 import { type OverrideCommand, overridesAfter } from '../../src/replicated/apply/commands/overrides.ts';
-import { clusterModel, type ModelInput } from '../../src/replicated/model/cluster-model.ts';
+import type { ModelInput } from '../../src/replicated/model/whole-model.ts';
+import { clusterModel } from '../../src/scheduling/cluster-model.ts';
 import { resourceStatuses } from '../../src/status/resource-status.ts';
 import { applyRuns, document, settledState } from './two-nodes.ts';
 

@@ -3,8 +3,8 @@ import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
 import { takeoverGap } from '../../src/health/takeover.ts';
-import { clusterModel } from '../../src/replicated/model/cluster-model.ts';
 import { renderPhrase } from '../../src/reporting/phrases.ts';
+import { clusterModel } from '../../src/scheduling/cluster-model.ts';
 import { document, settledState } from './two-nodes.ts';
 
 test.each([

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
 import { takeoverGap } from '../../src/health/takeover.ts';
 import { refusalBeforeSending } from '../../src/member/submissions.ts';
-import { clusterModel } from '../../src/replicated/model/cluster-model.ts';
 import { renderPhrase } from '../../src/reporting/phrases.ts';
+import { clusterModel } from '../../src/scheduling/cluster-model.ts';
 import { applyRuns, document, settledState } from './two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';

@@ -5,8 +5,8 @@ import { assert } from '@nyx/foundation';
 import { describeStatus, hasSurelyStopped, schedule } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
-import { clusterModel } from '../../src/replicated/model/cluster-model.ts';
 import type { ClusterState } from '../../src/replicated/state/cluster-state.ts';
+import { clusterModel } from '../../src/scheduling/cluster-model.ts';
 import { resourceStatuses } from '../../src/status/resource-status.ts';
 import { applyRuns, document, type Run, settledState } from './two-nodes.ts';
 

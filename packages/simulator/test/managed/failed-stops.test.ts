@@ -43,6 +43,14 @@ it.each([
   expect(cluster.warnings('node-2').includes('NYX_CLUSTER_STOP_BLOCKED')).toBe(outcome === 'blocks');
 });
 
+it('a resource that is blocked by its failed stop cannot be moved', () => {
+  const cluster = started([pinned('mail')]);
+  cluster.crash('mail');
+  cluster.runUntil(() => cluster.warnings('node-2').includes('NYX_CLUSTER_STOP_BLOCKED'));
+  const { refusal } = cluster.ask('node-2', { type: 'move', resource: 'mail', node: null });
+  expect(refusal?.message).toBe('cannot move mail: it is unmanaged');
+});
+
 it.each([['stop'], ['demote and stop']])(
   'a promoted instance that fails to %s is fenced after one attempt',
   (failing) => {

@@ -4,7 +4,7 @@ import { type CloneConfiguration, type PrimitiveConfiguration, primitiveOf } fro
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import type { Dispatch, DispatchedOperation } from '../../replicated/messages/messages.ts';
 import { isNotified } from '../../replicated/model/clone-model.ts';
-import { SECRET_PREFIX } from '../../replicated/model/cluster-model.ts';
+import { SECRET_PREFIX } from '../../replicated/model/whole-model.ts';
 import { MONITOR_TIMING_PARAMETER, operationModels } from '../../replicated/rules/operation-settings.ts';
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
 import { findInstance, type InstanceKey } from '../../replicated/state/instance.ts';

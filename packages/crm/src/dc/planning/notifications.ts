@@ -7,7 +7,7 @@
  *
  * Plans are recomputed after each step and do not know which notifications were sent, so rounds are part of the
  * replicated state. A clone has one round at a time, and its other work waits. Later actions in the plan wait too,
- * because the round's operations count as in flight until it ends (`model/cluster-model.ts`).
+ * because the round's operations count as in flight until it ends (`model/whole-model.ts`).
  */
 
 import { type CloneConfiguration, type ClusterConfiguration, namesInState, placedPrimitives } from '@nyx/config';

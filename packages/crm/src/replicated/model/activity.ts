@@ -6,7 +6,8 @@
 import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import { type ClusterModel, type ResourceActivity, resourceActivity } from '@nyx/scheduler';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { clusterModel } from './cluster-model.ts';
+import { withoutDrainingNodes } from './draining.ts';
+import { wholeModel } from './whole-model.ts';
 
 /** The current activity of a configured primitive and all its instances. */
 export interface PrimitiveActivity {
@@ -18,13 +19,16 @@ export interface PrimitiveActivity {
   readonly promotedOn: readonly string[];
 }
 
-/** Returns the activity of every configured primitive, by id. `epochMs` is wall-clock time, for failure expiry. */
+/**
+ * Returns the activity of every configured primitive, by id. `epochMs` is wall-clock time, for failure expiry. It
+ * computes no plan, so an instance that only a plan would pin or block counts as managed.
+ */
 export const activityOf = (
   state: ClusterState,
   configuration: ClusterConfiguration,
   epochMs: number,
 ): ReadonlyMap<string, PrimitiveActivity> =>
-  activityIn(clusterModel({ state, configuration, epochMs, quorate: true }), configuration);
+  activityIn(withoutDrainingNodes(state, wholeModel({ state, configuration, epochMs, quorate: true })), configuration);
 
 /** Like `activityOf`, but reads an existing model of the configuration. */
 export function activityIn(

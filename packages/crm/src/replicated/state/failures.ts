@@ -1,8 +1,8 @@
 /** Lists the failures of instances for the status and for alerts, and cleans them up. */
 
-import { resultWords } from '@nyx/scheduler';
+import { judgeResult, resultWords } from '@nyx/scheduler';
 import { type ClusterState, isNodeOnline } from './cluster-state.ts';
-import { clearFailures, findInstance, type InstanceKey, sendEvent } from './instance.ts';
+import { clearFailures, findInstance, type Instance, type InstanceKey, sendEvent } from './instance.ts';
 import { isoTime } from './journal.ts';
 
 /** The latest failure of one operation and interval of an instance. */
@@ -39,3 +39,10 @@ export function cleanUpInstance(state: ClusterState, resource: string, node: str
   clearFailures(instance);
   if (isNodeOnline(state, node)) sendEvent(instance, 'REPROBE');
 }
+
+export const hasFailedStop = ({ state, history }: Instance): boolean =>
+  state !== 'stopped' && history.some((record) => record.operation === 'stop' && judgeResult(record) === 'failed');
+
+/** The resources that the node could not stop. */
+export const failedStopsOn = (state: ClusterState, node: string): readonly string[] =>
+  state.instances.filter((each) => each.node === node && hasFailedStop(each)).map(({ resource }) => resource);

@@ -7,11 +7,11 @@ import { inEnglish } from '@nyx/foundation';
 import { assessResources, type ResourceAssessment } from '../../health/services.ts';
 import { currentTakeovers, type TakeoverOutlook } from '../../health/takeover.ts';
 import { namedIn } from '../../history/event-subjects.ts';
-import { clusterModel } from '../../replicated/model/cluster-model.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/state/link-outages.ts';
+import { clusterModel } from '../../scheduling/cluster-model.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 

@@ -87,6 +87,7 @@ const isSelfRequested = ({ by, reason }: Requester, sender: string): boolean => 
 export function decideMove(
   { state, configuration, writer: { epochMs } }: ConfiguredState & { readonly writer: Pick<Writer, 'epochMs'> },
   { resource, node: to }: Omit<CommandOf<'move'>, 'type'>,
+  activities = activityOf(state, configuration, epochMs),
 ): RequestOutcome {
   const primitives = primitivesNamed(configuration, resource);
   const placed = primitives[0];
@@ -94,7 +95,7 @@ export function decideMove(
   const first = placed.primitive.id as string;
   const known = configuration.nodes.map((node) => node.name as string);
   if (to !== null && !known.includes(to)) return unknownNode(to, known);
-  const activity = activityOf(state, configuration, epochMs).get(first);
+  const activity = activities.get(first);
   // For a promotable resource, move the promoted role. Its instances already run wherever they can.
   const isPromotable = placed.clone?.promotion != null;
   const places = (isPromotable ? activity?.promotedOn : activity?.activeOn) ?? [];

@@ -8,7 +8,6 @@ import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import { phrase } from '../../../reporting/phrases.ts';
 import { isOnline } from '../../machines/node-machine.ts';
 import type { Fencing } from '../../messages/fencing-messages.ts';
-import { failedStopsOn } from '../../model/spared-nodes.ts';
 import { isFabricDevice } from '../../rules/access.ts';
 import { mustResetItself } from '../../rules/self-reset.ts';
 import {
@@ -18,6 +17,7 @@ import {
   type NodeRecord,
   OFF_DURATIONS_MAX,
 } from '../../state/cluster-state.ts';
+import { failedStopsOn } from '../../state/failures.ts';
 import {
   endFencing,
   type FencingOperation,

@@ -7,10 +7,10 @@
 
 import { nameInState, type PlacedPrimitive, placedPrimitives, primitiveOf, stoppingBefore } from '@nyx/config';
 import { type ClusterModel, type SummaryEntry, schedule } from '@nyx/scheduler';
-import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';
-import type { Instance } from '../state/instance.ts';
-import { mayRun, mayRunOn } from '../state/instance-queries.ts';
-import { unmanagedBy } from '../state/overrides.ts';
+import type { ClusterState, ConfiguredState } from '../replicated/state/cluster-state.ts';
+import type { Instance } from '../replicated/state/instance.ts';
+import { mayRun, mayRunOn } from '../replicated/state/instance-queries.ts';
+import { unmanagedBy } from '../replicated/state/overrides.ts';
 
 type Pin = NonNullable<ClusterModel['pinned']>[number];
 

@@ -15,13 +15,14 @@ import {
   type Schedule,
   schedule,
 } from '@nyx/scheduler';
-import { isOnline } from '../machines/node-machine.ts';
-import { wouldHaveQuorum } from '../rules/authority.ts';
-import { type ClusterState, type ConfiguredState, findNode, isInStandby } from '../state/cluster-state.ts';
-import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../state/fencing-operation.ts';
-import { findInstance, type Instance } from '../state/instance.ts';
-import { instanceHistory } from '../state/instance-queries.ts';
-import { isOnProbationFor } from '../state/probation.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import { wouldHaveQuorum } from '../replicated/rules/authority.ts';
+import { type ClusterState, type ConfiguredState, findNode, isInStandby } from '../replicated/state/cluster-state.ts';
+import { failedStopsOn, hasFailedStop } from '../replicated/state/failures.ts';
+import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../replicated/state/fencing-operation.ts';
+import { findInstance, type Instance } from '../replicated/state/instance.ts';
+import { instanceHistory } from '../replicated/state/instance-queries.ts';
+import { isOnProbationFor } from '../replicated/state/probation.ts';
 import { endedResources } from './ended-resources.ts';
 
 interface SparingView extends ConfiguredState {
@@ -29,18 +30,11 @@ interface SparingView extends ConfiguredState {
   readonly blocking: ClusterModel;
 }
 
-const hasFailedStop = ({ state, history }: Instance): boolean =>
-  state !== 'stopped' && history.some((record) => record.operation === 'stop' && judgeResult(record) === 'failed');
-
 const hasFailedProbe = ({ state, history }: Instance): boolean =>
   state !== 'stopped' &&
   history.some(
     (record) => record.operation === 'monitor' && record.intervalMs === 0 && judgeResult(record) === 'failed',
   );
-
-/** The resources that the node could not stop. */
-export const failedStopsOn = (state: ClusterState, node: string): readonly string[] =>
-  state.instances.filter((each) => each.node === node && hasFailedStop(each)).map(({ resource }) => resource);
 
 const blockingOn = (model: ClusterModel, names: readonly string[]): ClusterModel => ({
   ...model,

@@ -49,11 +49,8 @@ import { ticketModels } from '../state/tickets.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { cloneAttributes } from './clone-model.ts';
 import { constraintModels, isNode } from './constraint-models.ts';
-import { withoutDrainingNodes } from './draining.ts';
 import { instanceModels, resourceAgent } from './instance-model.ts';
 import { withResourceOverrides } from './override-model.ts';
-import { withPinnedInstances } from './pinned-instances.ts';
-import { withSparedNodes } from './spared-nodes.ts';
 
 export interface ModelInput extends ConfiguredState {
   readonly epochMs: number;
@@ -63,11 +60,6 @@ export interface ModelInput extends ConfiguredState {
 
 /** Marks a parameter value as the name of a secret. Plans and messages never contain the secret's value. */
 export const SECRET_PREFIX = 'secret:';
-
-export function clusterModel(input: ModelInput): ClusterModel {
-  const model = withoutDrainingNodes(input.state, wholeModel(input));
-  return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
-}
 
 /** Returns the full model, including the resources that fabric-fenced nodes still run. */
 export function wholeModel(input: ModelInput): ClusterModel {

@@ -2,12 +2,12 @@
 
 import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterModel } from '@nyx/scheduler';
-import { nodeRecord } from './replicated/apply/nodes/presence.ts';
-import { sendNodeEvent } from './replicated/apply/nodes/transitions.ts';
-import { clusterModel } from './replicated/model/cluster-model.ts';
-import { emptyState } from './replicated/state/cluster-state.ts';
+import { nodeRecord } from '../replicated/apply/nodes/presence.ts';
+import { sendNodeEvent } from '../replicated/apply/nodes/transitions.ts';
+import { emptyState } from '../replicated/state/cluster-state.ts';
+import { clusterModel } from './cluster-model.ts';
 
-export { MONITOR_TIMING_PARAMETER } from './replicated/rules/operation-settings.ts';
+export { MONITOR_TIMING_PARAMETER } from '../replicated/rules/operation-settings.ts';
 
 /** Returns the model of a new cluster with this configuration, at the given wall-clock time. */
 export function assumedModel(configuration: ClusterConfiguration, epochMs: number): ClusterModel {
