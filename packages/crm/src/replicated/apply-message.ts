@@ -13,7 +13,7 @@
  *
  * The same state and the same message must give the same new state on every member, also while two releases share a
  * cluster. So an edit under `replicated/` that changes the resulting state, or the form of a message, needs a feature
- * level (`docs/internals/crm/feature-levels.md`). The replay test fails for such an edit.
+ * level (`docs/internals/crm/feature-levels.md`). The replay test (`packages/simulator/test/replay`) notices such edits.
  */
 
 import type { ClusterCommand } from '@nyx/contract';
