@@ -131,7 +131,7 @@ const meta = {
   ),
   liveMigration: fc.boolean(),
   builtIn: fc.boolean(),
-};
+} satisfies Record<keyof ResourceMeta, unknown>;
 const { targetRole: _role, isManaged: _managed, maintenance: _maintenance, builtIn: _builtIn, ...timed } = meta;
 const when = fc.uniqueArray(
   fc.record({ condition: fc.constantFrom(...TIMES), settings: fc.record(timed, { requiredKeys: [] }) }),

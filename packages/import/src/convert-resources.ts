@@ -341,34 +341,56 @@ const MULTIPLE_ACTIVE: Readonly<Record<string, ResourceMeta['multipleActive']>> 
 };
 const REQUIREMENTS = ['nothing', 'quorum', 'fencing', 'unfencing'] as const;
 
-/** Converts the common meta attributes. Options specific to clones and groups are handled elsewhere. */
-export function convertMeta(meta: MetaAttributes): WrittenMeta {
-  const written: { -readonly [Name in keyof ResourceMeta]?: ResourceMeta[Name] } = {};
-  const score = (name: string): number | null => (meta[name] === undefined ? null : parseScore(meta[name]));
-  const flag = (name: string): boolean | null => (meta[name] === undefined ? null : flagOf(meta[name], false));
-  const priority = score('priority');
-  if (priority !== null) written.priority = priority;
-  const stickiness = score('resource-stickiness');
-  if (stickiness !== null) written.stickiness = Math.max(0, stickiness);
-  const threshold = score('migration-threshold');
-  if (threshold !== null) written.migrationThreshold = threshold <= 0 || threshold >= INFINITY ? null : threshold;
-  const forgetting = meta['failure-timeout'] === undefined ? null : parseIntervalMs(meta['failure-timeout']);
-  if (forgetting !== null) written.failureTimeoutMs = forgetting === 0 ? null : bounded(forgetting, SECOND, 49 * DAY);
-  const role = meta['target-role']?.toLowerCase();
-  if (role !== undefined) {
-    written.targetRole =
-      role === 'stopped' ? 'Stopped' : ['slave', 'unpromoted'].includes(role) ? 'Unpromoted' : 'Started';
-  }
-  if (meta['is-managed'] !== undefined) written.isManaged = flagOf(meta['is-managed'], true);
-  const maintenance = flag('maintenance');
-  if (maintenance !== null) written.maintenance = maintenance;
-  if (meta.critical !== undefined) written.critical = flagOf(meta.critical, true);
-  const requirement = REQUIREMENTS.find((each) => each === meta.requires?.toLowerCase());
-  if (requirement !== undefined) written.requires = requirement;
-  const active = MULTIPLE_ACTIVE[meta['multiple-active'] ?? ''];
-  if (active !== undefined) written.multipleActive = active;
-  const live = flag('allow-migrate');
-  if (live !== null) written.liveMigration = live;
-  if (meta['built-in'] !== undefined) written.builtIn = flagOf(meta['built-in'], true);
-  return written;
+function scoreAs<Value>(text: string, convert: (score: number) => Value): Value | undefined {
+  const score = parseScore(text);
+  return score === null ? undefined : convert(score);
 }
+
+function failureTimeoutOf(text: string): number | null | undefined {
+  const ms = parseIntervalMs(text);
+  if (ms === null) return undefined;
+  return ms === 0 ? null : bounded(ms, SECOND, 49 * DAY);
+}
+
+function targetRoleOf(text: string): ResourceMeta['targetRole'] {
+  const role = text.toLowerCase();
+  if (role === 'stopped') return 'Stopped';
+  return ['slave', 'unpromoted'].includes(role) ? 'Unpromoted' : 'Started';
+}
+
+/** The CIB's attribute for each meta option, and its conversion. `undefined` leaves the option unset. */
+const META_SOURCES: {
+  readonly [Name in keyof ResourceMeta]: readonly [
+    attribute: string,
+    convert: (text: string) => ResourceMeta[Name] | undefined,
+  ];
+} = {
+  priority: ['priority', (text) => parseScore(text) ?? undefined],
+  stickiness: ['resource-stickiness', (text) => scoreAs(text, (score) => Math.max(0, score))],
+  migrationThreshold: [
+    'migration-threshold',
+    (text) => scoreAs(text, (count) => (count <= 0 || count >= INFINITY ? null : count)),
+  ],
+  failureTimeoutMs: ['failure-timeout', failureTimeoutOf],
+  targetRole: ['target-role', targetRoleOf],
+  isManaged: ['is-managed', (text) => flagOf(text, true)],
+  maintenance: ['maintenance', (text) => flagOf(text, false)],
+  critical: ['critical', (text) => flagOf(text, true)],
+  requires: ['requires', (text) => REQUIREMENTS.find((each) => each === text.toLowerCase())],
+  multipleActive: ['multiple-active', (text) => MULTIPLE_ACTIVE[text]],
+  liveMigration: ['allow-migrate', (text) => flagOf(text, false)],
+  builtIn: ['built-in', (text) => flagOf(text, true)],
+};
+
+/** The attributes that {@link convertMeta} converts. */
+export const CONVERTED_META = Object.values(META_SOURCES).map(([attribute]) => attribute);
+
+/** Converts the common meta attributes. Options specific to clones and groups are handled elsewhere. */
+export const convertMeta = (meta: MetaAttributes): WrittenMeta =>
+  Object.fromEntries(
+    Object.entries(META_SOURCES).flatMap(([name, [attribute, convert]]) => {
+      const text = meta[attribute];
+      const value = text === undefined ? undefined : convert(text);
+      return value === undefined ? [] : [[name, value]];
+    }),
+  );

@@ -2,7 +2,9 @@
  * The import verdict for each CIB element and attribute. An element or attribute that is not listed here blocks the
  * import, so that nothing is dropped by oversight.
  */
+
 import { NO_ATTRIBUTES } from './convert-alerts.ts';
+import { CONVERTED_META } from './convert-resources.ts';
 import { blocking, changed, type Judgement, TAKEN } from './findings.ts';
 
 type Judge = Judgement | ((value: string) => Judgement);
@@ -258,9 +260,9 @@ const OPTIONS: Table = {
 const META: Table = {
   ...Object.fromEntries(
     [
-      ...['priority', 'resource-stickiness', 'resource_stickiness', 'migration-threshold', 'failure-timeout'],
-      ...['target-role', 'target_role', 'is-managed', 'is_managed', 'maintenance', 'critical'],
-      ...['multiple-active', 'allow-migrate', 'clone-max', 'clone-node-max', 'clone-min', 'promoted-max', 'master-max'],
+      ...CONVERTED_META,
+      ...['resource_stickiness', 'target_role', 'is_managed'],
+      ...['clone-max', 'clone-node-max', 'clone-min', 'promoted-max', 'master-max'],
       ...['promoted-node-max', 'master-node-max', 'promotable', 'globally-unique', 'interleave', 'notify'],
       ...['timeout', 'interval', 'on-fail', 'role', 'enabled', 'ordered', 'collocated'],
     ].map((name) => [name, TAKEN]),

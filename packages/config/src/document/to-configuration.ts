@@ -1,6 +1,6 @@
 /** Converts a validated configuration file to a `ClusterConfiguration`, parsing values and filling in defaults. */
 
-import { assert, nodeId, nodeName, parseDurationMs, resourceId } from '@nyx/foundation';
+import { assert, nodeId, nodeName, resourceId } from '@nyx/foundation';
 import { readCondition } from '@nyx/scheduler/rules';
 import {
   type AlertConfiguration,
@@ -11,6 +11,7 @@ import {
   type FenceDevice,
   type FencingConfiguration,
   type MonitorSettings,
+  type OperationOptions,
   type OperationSettings,
   type PlacementConfiguration,
   type PrimitiveConfiguration,
@@ -30,6 +31,7 @@ import {
   DEFAULTS,
   FENCE_TIMEOUT_MS,
   isTwoEqualNodes,
+  META_DEFAULTS,
   MULTICAST_TTL,
   PLACEMENT,
   PORTS,
@@ -38,29 +40,15 @@ import {
 } from '../model/defaults.ts';
 import { TIMING_KEYS } from '../model/timing-keys.ts';
 import type { DocumentValue, PartialDocument } from '../schema/document-schema.ts';
+import { type MetaValue, readMetaOptions } from '../schema/meta-schema.ts';
+import { milliseconds } from '../schema/schema-vocabulary.ts';
 import { toWitness } from '../schema/witness.ts';
-import { scoreOf, toConstraints } from './to-constraints.ts';
+import { toConstraints } from './to-constraints.ts';
 
 type ResourceValue = NonNullable<DocumentValue['resources']>[string];
 type PrimitiveValue = Extract<ResourceValue, { agent: string }>;
 type GroupValue = Extract<ResourceValue, { group: unknown; clone?: never; promotable?: never }>['group'];
 type CloneValue = Extract<ResourceValue, { clone: unknown } | { promotable: unknown }>;
-type MetaValue = Pick<
-  PrimitiveValue,
-  | 'priority'
-  | 'stickiness'
-  | 'migration-threshold'
-  | 'failure-timeout'
-  | 'target-role'
-  | 'is-managed'
-  | 'maintenance'
-  | 'critical'
-  | 'requires'
-  | 'multiple-active'
-  | 'live-migration'
-  | 'built-in'
-  | 'when'
->;
 type OperationsValue = NonNullable<PrimitiveValue['operations']>;
 
 /** Converts `document`, which must have passed validation. */
@@ -99,12 +87,6 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
     alerts: Object.entries(document.alerts ?? {}).map(([id, alert]) => toAlert(id, alert)),
     clients: Object.entries(document.clients ?? {}).map(([service, address]) => ({ service, address })),
   };
-}
-
-function milliseconds(text: string): number {
-  const value = parseDurationMs(text);
-  assert(value !== null, 'a duration that passed validation must be parsable');
-  return value;
 }
 
 const orNull = (text: string | undefined): number | null => (text === undefined ? null : milliseconds(text));
@@ -233,39 +215,19 @@ type OperationValue = NonNullable<OperationsValue['start']> & { readonly 'interv
 
 function operation(value: OperationValue): OperationSettings {
   const { parameters, 'start-delay': delay, 'interval-origin': origin } = value;
-  const options = {
-    ...(parameters && { parameters }),
-    ...(delay !== undefined && { startDelayMs: milliseconds(delay) }),
-    ...(origin !== undefined && { intervalOriginMs: milliseconds(origin) }),
+  const all = {
+    parameters: parameters ?? null,
+    startDelayMs: orNull(delay),
+    intervalOriginMs: orNull(origin),
+  } satisfies {
+    [Name in keyof Required<OperationOptions>]: OperationOptions[Name] | null;
   };
+  const options: OperationOptions = Object.fromEntries(Object.entries(all).filter(([, each]) => each !== null));
   const settings = { timeoutMs: orNull(value.timeout), onFail: value['on-fail'] ?? null };
   return Object.keys(options).length === 0 ? settings : { ...settings, options };
 }
 
-function meta(value: MetaValue): WrittenMeta {
-  const threshold = value['migration-threshold'];
-  const forgetting = value['failure-timeout'];
-  const role = value['target-role'];
-  const managed = value['is-managed'];
-  const active = value['multiple-active'];
-  const live = value['live-migration'];
-  const builtIn = value['built-in'];
-  return {
-    ...(value.priority === undefined ? {} : { priority: value.priority }),
-    ...(value.stickiness === undefined ? {} : { stickiness: scoreOf(value.stickiness) }),
-    ...(threshold === undefined ? {} : { migrationThreshold: threshold === 'never' ? null : threshold }),
-    ...(forgetting === undefined ? {} : { failureTimeoutMs: forgetting === 'never' ? null : milliseconds(forgetting) }),
-    ...(role === undefined ? {} : { targetRole: role }),
-    ...(managed === undefined ? {} : { isManaged: managed }),
-    ...(value.maintenance === undefined ? {} : { maintenance: value.maintenance }),
-    ...(value.critical === undefined ? {} : { critical: value.critical }),
-    ...(value.requires === undefined ? {} : { requires: value.requires }),
-    ...(active === undefined ? {} : { multipleActive: active }),
-    ...(live === undefined ? {} : { liveMigration: live }),
-    ...(builtIn === undefined ? {} : { builtIn }),
-    ...settingsWhile(value.when ?? {}),
-  };
-}
+const meta = (value: MetaValue): WrittenMeta => ({ ...readMetaOptions(value), ...settingsWhile(value.when ?? {}) });
 
 function settingsWhile(value: NonNullable<MetaValue['when']>): Pick<WrittenMeta, 'when'> {
   const when = Object.entries(value).map(([text, settings]) => {
@@ -277,7 +239,7 @@ function settingsWhile(value: NonNullable<MetaValue['when']>): Pick<WrittenMeta,
 }
 
 const defaults = (value: NonNullable<DocumentValue['defaults']>): ConfigurationDefaults => ({
-  ...DEFAULTS,
+  ...META_DEFAULTS,
   ...meta(value),
   operationTimeoutMs: orNull(value['operation-timeout']) ?? DEFAULTS.operationTimeoutMs,
   startFailureIsFatal: value['start-failure-is-fatal'] ?? DEFAULTS.startFailureIsFatal,

@@ -38,6 +38,8 @@ import {
   WATCHDOG_TIMEOUT_MS,
 } from '../model/defaults.ts';
 import { TIMING_KEYS } from '../model/timing-keys.ts';
+import type { DocumentValue } from '../schema/document-schema.ts';
+import { type MetaValue, writeMetaOptions } from '../schema/meta-schema.ts';
 import { witnessEntry } from '../schema/witness.ts';
 
 /** A YAML value: a mapping, list, string, number or boolean. */
@@ -49,9 +51,19 @@ export type DocumentPart =
   | { readonly [key: string]: DocumentPart };
 type DocumentMapping = { readonly [key: string]: DocumentPart };
 
+/** The keys that the schema allows in any variant of a mapping. */
+type KeysOf<Value> = Value extends readonly unknown[] ? never : Value extends object ? keyof Value & string : never;
+type ValuesOf<Value> = Value extends object ? Value[keyof Value] : never;
+type Section<Key extends keyof DocumentValue> = NonNullable<DocumentValue[Key]>;
+type ResourceValue = ValuesOf<Section<'resources'>>;
+type PrimitiveValue = Extract<ResourceValue, { agent: string }>;
+type OperationsValue = NonNullable<PrimitiveValue['operations']>;
+type MonitorOnlyKey = 'interval' | 'role' | 'check-level';
+
 export function toDocument(configuration: ClusterConfiguration): DocumentMapping {
   const { cluster, nodes, keyFile, linkPolicy, ports, listener, timing, quorum, maintenance } = configuration;
-  return entries({
+  // Templates are expanded before the file is read.
+  return entries<Exclude<keyof DocumentValue, 'templates'>>({
     cluster,
     nodes: Object.fromEntries(nodes.map((node) => [node.name, nodeEntry(node)])),
     key: keyFile,
@@ -83,8 +95,11 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
   });
 }
 
-/** Drops the entries whose value is `null`. */
-const entries = (all: Readonly<Record<string, DocumentPart | null>>): DocumentMapping =>
+/**
+ * Drops the entries whose value is `null`. Pass the schema's keys as `Key`. A new key then does not compile until it is
+ * written here, which needs a field in the configuration, which must in turn be read from the file.
+ */
+const entries = <Key extends string = string>(all: Readonly<Record<Key, DocumentPart | null>>): DocumentMapping =>
   Object.fromEntries(Object.entries(all).filter((entry): entry is [string, DocumentPart] => entry[1] !== null));
 
 /** Returns `null` for an empty mapping, so that it is omitted. */
@@ -97,7 +112,7 @@ const durationUnless = (standard: number | null, value: number | null): string |
   value === standard || value === null ? null : duration(value);
 
 const nodeEntry = ({ id, links, votes, attributes, capacity, maintenance }: NodeConfiguration): DocumentPart =>
-  entries({
+  entries<KeysOf<ValuesOf<Section<'nodes'>>>>({
     id,
     links,
     votes: unless(1, votes),
@@ -122,7 +137,7 @@ function timingEntry({ profile, values }: TimingConfiguration): DocumentPart {
 
 const watchdogEntry = (watchdog: WatchdogConfiguration | null): DocumentPart | null =>
   watchdog &&
-  entries({
+  entries<KeysOf<Section<'watchdog'>>>({
     device: unless(WATCHDOG_DEVICE, watchdog.device),
     timeout: durationUnless(WATCHDOG_TIMEOUT_MS, watchdog.timeoutMs),
     'self-fencing': watchdog.selfFencing || null,
@@ -133,7 +148,7 @@ const fencingEntry = ({ enabled, devices }: FencingConfiguration): DocumentPart 
     ? Object.fromEntries(
         devices.map((device) => [
           device.id,
-          entries({
+          entries<KeysOf<ValuesOf<Section<'fencing'>>>>({
             agent: device.agent,
             targets: device.targets,
             parameters: filled(device.parameters as DocumentMapping),
@@ -164,7 +179,10 @@ const members = (primitives: readonly PrimitiveConfiguration[]): DocumentPart =>
   Object.fromEntries(primitives.map((member) => [member.id, primitiveEntry(member)]));
 
 const cloneEntry = ({ promotion, ...clone }: CloneConfiguration): DocumentPart =>
-  entries({
+  entries<
+    | KeysOf<Extract<ResourceValue, { promotable: unknown }>['promotable']>
+    | KeysOf<Extract<ResourceValue, { clone: unknown }>['clone']>
+  >({
     promoted: promotion && unless(1, promotion.maximum),
     'promoted-per-node': promotion && unless(1, promotion.perNode),
     instances: clone.instances,
@@ -177,7 +195,7 @@ const cloneEntry = ({ promotion, ...clone }: CloneConfiguration): DocumentPart =
   });
 
 const primitiveEntry = (primitive: PrimitiveConfiguration): DocumentPart =>
-  entries({
+  entries<Exclude<keyof PrimitiveValue, keyof MetaValue>>({
     agent: primitive.agent,
     parameters: filled(primitive.parameters as DocumentMapping),
     'parameters-on': filled(primitive.parametersOn as DocumentMapping),
@@ -189,7 +207,7 @@ const primitiveEntry = (primitive: PrimitiveConfiguration): DocumentPart =>
 function operationEntries({ monitors, ...single }: PrimitiveConfiguration['operations']): DocumentMapping {
   const { start, stop, promote, demote, notify, migrateTo, migrateFrom } = single;
   const [only, ...more] = monitors ?? [];
-  return entries({
+  return entries<keyof OperationsValue>({
     start: filled(operationEntry(start)),
     stop: filled(operationEntry(stop)),
     promote: filled(operationEntry(promote)),
@@ -202,7 +220,7 @@ function operationEntries({ monitors, ...single }: PrimitiveConfiguration['opera
 }
 
 const operationEntry = ({ timeoutMs, onFail, options = {} }: OperationSettings): DocumentMapping =>
-  entries({
+  entries<Exclude<KeysOf<ValuesOf<OperationsValue>>, MonitorOnlyKey>>({
     timeout: durationUnless(null, timeoutMs),
     'on-fail': onFail,
     'start-delay': durationUnless(null, options.startDelayMs ?? null),
@@ -217,23 +235,10 @@ const monitorEntry = ({ intervalMs, role, checkLevel, ...operation }: MonitorSet
 });
 
 const score = (value: number): DocumentPart => (value >= SCORE_INFINITY ? 'must' : value);
-const orNever = (value: number | null | undefined): DocumentPart | null =>
-  value === undefined ? null : value === null ? 'never' : duration(value);
 
 const metaEntries = (meta: WrittenMeta): DocumentMapping =>
   entries({
-    priority: meta.priority ?? null,
-    stickiness: meta.stickiness === undefined ? null : score(meta.stickiness),
-    'migration-threshold': meta.migrationThreshold === null ? 'never' : (meta.migrationThreshold ?? null),
-    'failure-timeout': orNever(meta.failureTimeoutMs),
-    'target-role': meta.targetRole ?? null,
-    'is-managed': meta.isManaged ?? null,
-    maintenance: meta.maintenance ?? null,
-    critical: meta.critical ?? null,
-    requires: meta.requires ?? null,
-    'multiple-active': meta.multipleActive ?? null,
-    'live-migration': meta.liveMigration ?? null,
-    'built-in': meta.builtIn ?? null,
+    ...writeMetaOptions(meta),
     when: meta.when
       ? Object.fromEntries(
           meta.when.map(({ condition, settings }) => [conditionText(condition), metaEntries(settings)] as const),
@@ -302,7 +307,7 @@ function placementEntry({ optIn, strategy, health }: PlacementConfiguration): Do
   });
   const isPlain = health.strategy === standard.strategy && Object.keys(scores).length === 0;
   return filled(
-    entries({
+    entries<KeysOf<Section<'placement'>>>({
       'opt-in': optIn || null,
       strategy: unless(PLACEMENT.strategy, strategy),
       health: isPlain ? null : { strategy: health.strategy, ...scores },
@@ -316,7 +321,7 @@ function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart
   const written = Object.entries(metaEntries(meta)).filter(([key, value]) => standard[key] !== value);
   return filled({
     ...Object.fromEntries(written),
-    ...entries({
+    ...entries<Exclude<KeysOf<Section<'defaults'>>, keyof MetaValue>>({
       'operation-timeout': durationUnless(DEFAULTS.operationTimeoutMs, operationTimeoutMs),
       'start-failure-is-fatal': startFailureIsFatal ? null : false,
       'fencing-grace-period': durationUnless(DEFAULTS.fencingGracePeriodMs, fencingGracePeriodMs),

@@ -6,10 +6,11 @@ import {
   type ConfigurationDefaults,
   type PlacementConfiguration,
   type PortConfiguration,
+  type ResourceMeta,
   SCORE_INFINITY,
 } from './cluster-configuration.ts';
 
-export const DEFAULTS: ConfigurationDefaults = {
+export const META_DEFAULTS: ResourceMeta = {
   priority: 0,
   // The default stickiness exceeds the default location preference (50), so that a preference alone never moves a
   // running service and interrupts it.
@@ -25,6 +26,10 @@ export const DEFAULTS: ConfigurationDefaults = {
   multipleActive: 'stop-start',
   liveMigration: false,
   builtIn: true,
+};
+
+export const DEFAULTS: ConfigurationDefaults = {
+  ...META_DEFAULTS,
   operationTimeoutMs: 20_000,
   // A failed start rarely succeeds on retry, so try another node right away.
   startFailureIsFatal: true,

@@ -3,6 +3,7 @@
  *
  * Those rules are stored under the key `nyx`. `document/read-shape.ts` applies them, and the schema for editors omits them.
  */
+import { assert, parseDurationMs } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
 
 /** The format that a string value must have. */
@@ -121,3 +122,10 @@ export const ParameterText = Type.Union([
   ),
 ]);
 export type ParameterText = Static<typeof ParameterText>;
+
+/** Converts a {@link Duration} that has passed validation. */
+export function milliseconds(text: string): number {
+  const value = parseDurationMs(text);
+  assert(value !== null, 'a duration that passed validation must be parsable');
+  return value;
+}

@@ -6,6 +6,7 @@
  * reported, and never reaches the core.
  */
 
+import type { OperationOptions } from '@nyx/config';
 import { ClusterCommand, Requester } from '@nyx/contract';
 import { type Static, Type } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
@@ -260,7 +261,12 @@ export const Operation = Type.Object({
   checkLevel: Nullable(Count),
   /** Present only if the configuration sets them. */
   options: Type.Optional(
-    Type.Partial(Type.Object({ parameters: Texts, startDelayMs: Count, intervalOriginMs: Count })),
+    Type.Partial(
+      Type.Object({ parameters: Texts, startDelayMs: Count, intervalOriginMs: Count } satisfies Record<
+        keyof OperationOptions,
+        unknown
+      >),
+    ),
   ),
   digest: Nullable(Type.String()),
   /** True for a probe that uses the resource's start parameters, because the configuration has changed since. */

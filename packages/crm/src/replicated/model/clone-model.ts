@@ -12,22 +12,24 @@ export function isNotified({ agents }: ClusterState, { notify, copied }: CloneCo
 }
 
 /** Returns the clone-specific meta attributes, such as `clone-max`. */
-export const cloneAttributes = (
-  { state, configuration }: ConfiguredState,
-  clone: CloneConfiguration,
-): MetaAttributes => ({
-  'clone-max': String(instanceCount(configuration, clone)),
-  'clone-node-max': String(clone.perNode),
-  ...(clone.minimum === 0 ? {} : { 'clone-min': String(clone.minimum) }),
-  'globally-unique': String(clone.unique),
-  interleave: String(clone.interleave),
-  ordered: String(clone.ordered),
-  notify: String(isNotified(state, clone)),
-  ...(clone.promotion === null
-    ? {}
-    : {
-        promotable: 'true',
-        'promoted-max': String(clone.promotion.maximum),
-        'promoted-node-max': String(clone.promotion.perNode),
-      }),
-});
+export function cloneAttributes({ state, configuration }: ConfiguredState, clone: CloneConfiguration): MetaAttributes {
+  const { minimum, promotion } = clone;
+  const byOption: Record<Exclude<keyof CloneConfiguration, 'kind' | 'id' | 'copied' | 'meta'>, MetaAttributes> = {
+    instances: { 'clone-max': String(instanceCount(configuration, clone)) },
+    perNode: { 'clone-node-max': String(clone.perNode) },
+    minimum: minimum === 0 ? {} : { 'clone-min': String(minimum) },
+    unique: { 'globally-unique': String(clone.unique) },
+    interleave: { interleave: String(clone.interleave) },
+    ordered: { ordered: String(clone.ordered) },
+    notify: { notify: String(isNotified(state, clone)) },
+    promotion:
+      promotion === null
+        ? {}
+        : {
+            promotable: 'true',
+            'promoted-max': String(promotion.maximum),
+            'promoted-node-max': String(promotion.perNode),
+          },
+  };
+  return Object.assign({}, ...Object.values(byOption));
+}

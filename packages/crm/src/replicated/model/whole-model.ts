@@ -194,29 +194,36 @@ const MULTIPLE_ACTIVE: Readonly<Record<ResourceMeta['multipleActive'], string>> 
   block: 'block',
 };
 
-function metaAttributes(meta: ResourceMeta | WrittenMeta): Readonly<Record<string, string>> {
-  const entries: [string, string][] = [];
-  if (meta.priority !== undefined) entries.push(['priority', String(meta.priority)]);
-  if (meta.stickiness !== undefined) entries.push(['resource-stickiness', String(meta.stickiness)]);
-  if (meta.migrationThreshold !== undefined) {
-    entries.push([
-      'migration-threshold',
-      meta.migrationThreshold === null ? 'INFINITY' : String(meta.migrationThreshold),
-    ]);
-  }
-  if (meta.failureTimeoutMs !== undefined) {
-    entries.push(['failure-timeout', meta.failureTimeoutMs === null ? '0' : duration(meta.failureTimeoutMs)]);
-  }
-  if (meta.targetRole !== undefined) entries.push(['target-role', meta.targetRole]);
-  if (meta.isManaged !== undefined) entries.push(['is-managed', String(meta.isManaged)]);
-  if (meta.maintenance !== undefined) entries.push(['maintenance', String(meta.maintenance)]);
-  if (meta.critical !== undefined) entries.push(['critical', String(meta.critical)]);
-  if (meta.requires !== undefined && meta.requires !== null) entries.push(['requires', meta.requires]);
-  if (meta.multipleActive !== undefined) entries.push(['multiple-active', MULTIPLE_ACTIVE[meta.multipleActive]]);
-  if (meta.liveMigration !== undefined) entries.push(['allow-migrate', String(meta.liveMigration)]);
-  if (meta.builtIn !== undefined) entries.push(['built-in', String(meta.builtIn)]);
-  return Object.fromEntries(entries);
+/** The scheduler's attribute for each meta option, and the text of its value. `null` leaves the attribute unset. */
+const META_ATTRIBUTES: {
+  readonly [Name in keyof ResourceMeta]: readonly [
+    attribute: string,
+    text: (value: ResourceMeta[Name]) => string | null,
+  ];
+} = {
+  priority: ['priority', String],
+  stickiness: ['resource-stickiness', String],
+  migrationThreshold: ['migration-threshold', (count) => String(count ?? 'INFINITY')],
+  failureTimeoutMs: ['failure-timeout', (ms) => (ms === null ? '0' : duration(ms))],
+  targetRole: ['target-role', String],
+  isManaged: ['is-managed', String],
+  maintenance: ['maintenance', String],
+  critical: ['critical', String],
+  requires: ['requires', (requirement) => requirement],
+  multipleActive: ['multiple-active', (policy) => MULTIPLE_ACTIVE[policy]],
+  liveMigration: ['allow-migrate', String],
+  builtIn: ['built-in', String],
+};
+const META_NAMES = Object.keys(META_ATTRIBUTES) as readonly (keyof ResourceMeta)[];
+
+function metaAttribute<Name extends keyof ResourceMeta>(name: Name, value: ResourceMeta[Name] | undefined) {
+  const [attribute, textOf] = META_ATTRIBUTES[name];
+  const text = value === undefined ? null : textOf(value);
+  return text === null ? [] : [[attribute, text] as const];
 }
+
+const metaAttributes = (meta: Partial<ResourceMeta>): Readonly<Record<string, string>> =>
+  Object.fromEntries(META_NAMES.flatMap((name) => metaAttribute(name, meta[name])));
 
 /** The order is reversed because the scheduler uses the first entry whose condition is true. */
 const conditionalMeta = (when: readonly SettingsWhile[]): NonNullable<PrimitiveModel['conditionalMeta']> =>
