@@ -36,6 +36,7 @@ export {
   StoredSecret,
   TestReport,
 } from './equipment.ts';
+export type { JournalKind } from './event-kinds.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
 export {
   CandidateReasonsSchema,
@@ -60,7 +61,7 @@ export {
   type IncidentStep,
 } from './history.ts';
 export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
-export { JournalEntry, JournalKind } from './journal.ts';
+export { JournalEntry, JournalKindSchema } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
 export { Override } from './overrides.ts';
 export { Recovery, UnconfirmedNode } from './recovery.ts';

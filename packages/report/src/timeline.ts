@@ -1,5 +1,5 @@
 /** Writes the first file of a report: the missing data, the main events, and the records of all nodes in order of time. */
-import type { JournalKind } from '@nyx/contract';
+import { traitsOfKind } from '@nyx/contract/event-kinds';
 import { printable } from '@nyx/foundation';
 import { byRecordTime } from './log-sources.ts';
 import { isInRange, type LogRecord, type NodePart, type TimeRange } from './part.ts';
@@ -18,16 +18,6 @@ interface Line extends LogRecord {
   readonly source: 'event' | 'ring' | 'log' | 'system';
 }
 
-/** Events that the summary omits. */
-const ROUTINE: ReadonlySet<string> = new Set<JournalKind>([
-  'operation-started',
-  'operation-finished',
-  'transition-started',
-  'attribute',
-  'settled',
-  'dc',
-  'link-up',
-]);
 const SUMMARY_LINES_MAX = 100;
 const LINE_LENGTH_MAX = 400;
 /** An empty line marks a pause of this length, which sets an incident apart. */
@@ -127,7 +117,7 @@ export function timelineText(report: CollectedReport): string {
   const { range, parts } = report;
   const [own] = parts;
   const events = mergedEvents(parts);
-  const main = events.filter(({ kind }) => !ROUTINE.has(kind));
+  const main = events.filter(({ kind }) => !traitsOfKind(kind).routineIn.includes('report'));
   const messages = new Map(events.map(({ seq, message }) => [seq, message]));
   const lines = [...parts.flatMap((part) => linesOf(part, messages)), ...events.map(eventLine)];
   const gaps = gapsOf(report);

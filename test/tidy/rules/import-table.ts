@@ -14,7 +14,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   config: ['@nyx/foundation*', '@nyx/scheduler/rules'],
   crm: ['@nyx/foundation*', '@nyx/config*', '@nyx/contract*', '@nyx/scheduler*', '@nyx/membership/client'],
   import: ['@nyx/foundation', '@nyx/config', '@nyx/crm/planning', '@nyx/scheduler'],
-  api: ['@nyx/foundation*', '@nyx/contract', '@nyx/contract/problems'],
+  api: ['@nyx/foundation*', '@nyx/contract*'],
   doctor: [
     '@nyx/witness',
     '@nyx/foundation*',
@@ -28,6 +28,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/foundation*',
     '@nyx/api/client',
     '@nyx/contract',
+    '@nyx/contract/event-kinds',
     '@nyx/config/redactor',
     '@nyx/crm/stored-cluster',
     '@nyx/membership/client',
@@ -50,6 +51,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/crm/planning',
     '@nyx/config/redactor',
     '@nyx/contract/problems',
+    '@nyx/contract/event-kinds',
     '@nyx/scheduler',
     // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',

@@ -83,7 +83,7 @@ const SHARED_SCHEMAS = [
   contract.RingReport,
   RegistryEntrySchema,
   contract.ExpectedVotesReport,
-  contract.JournalKind,
+  contract.JournalKindSchema,
   contract.JournalEntry,
   contract.UnconfirmedNode,
   contract.Recovery,

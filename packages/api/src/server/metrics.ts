@@ -7,25 +7,24 @@
 import {
   HealthSeverity,
   HealthState,
-  JournalKind,
+  type JournalKind,
   type MonitoringView,
   type ReplicatedVolume,
   type ServiceStatus,
   type StatusView,
   WitnessStatus,
 } from '@nyx/contract';
+import { EVENT_KINDS } from '@nyx/contract/event-kinds';
 import { PROBLEM_KINDS } from '@nyx/contract/problems';
 import { drbdMetrics } from './drbd-metrics.ts';
 import { haClusterMetrics } from './ha-cluster-metrics.ts';
 import { family, gauge, type Sample } from './metrics-text.ts';
 
-const KINDS = JournalKind.anyOf.map((member) => member.const);
-
 /** Counts the event log entries of each kind that this manager has seen since it started. */
 export class EventCounts {
-  readonly #counts = new Map<string, number>(KINDS.map((kind) => [kind, 0]));
+  readonly #counts = new Map<string, number>(Object.keys(EVENT_KINDS).map((kind) => [kind, 0]));
 
-  count(kind: JournalKind): void {
+  count(kind: string): void {
     this.#counts.set(kind, (this.#counts.get(kind) ?? 0) + 1);
   }
 

@@ -338,7 +338,10 @@ function wasLostWithNode(
 ): boolean {
   if (condition !== 'fenced') return condition === 'lost';
   const last = journal.findLast(
-    ({ kind, node, resource }) => kind.startsWith('operation-') && node === name && names.includes(resource ?? ''),
+    ({ kind, node, resource }) =>
+      (kind === 'operation-started' || kind === 'operation-finished' || kind === 'operation-failed') &&
+      node === name &&
+      names.includes(resource ?? ''),
   );
   return last?.kind !== 'operation-finished' || last.data.operation !== 'stop';
 }

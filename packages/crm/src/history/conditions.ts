@@ -2,7 +2,9 @@
  * Defines the conditions that tie events together. A condition, such as "node a is away", begins with one event and ends
  * with another. The events about it in between belong to the same incident, however long it lasts.
  */
+
 import type { ClusterConfiguration } from '@nyx/config';
+import type { LaterKind } from '@nyx/contract/event-kinds';
 import { type ClusterState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { type Subject, WITNESS_SUBJECT } from '../replicated/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
@@ -81,8 +83,25 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
     case 'witness-lost':
     case 'witness-back':
       return [flapping('witness', kind === 'witness-back')];
-    default:
+    case 'quorum':
+    case 'dc':
+    case 'transition-started':
+    case 'operation-started':
+    case 'operation-finished':
+    case 'operation-failed':
+    case 'multiply-active':
+    case 'failover':
+    case 'service-down':
+    case 'service-back':
+    case 'settled':
+    case 'configuration':
+    case 'command':
+    case 'attribute':
+    case 'divergence':
       return tiesByCode(entry);
+    default:
+      kind satisfies LaterKind;
+      return [];
   }
 }
 

@@ -1,7 +1,8 @@
 /** Determines which nodes and resources an event is about, and how important it is. */
 import { type ClusterConfiguration, placedPrimitives, primitiveOf, topLevelOf, withoutNumber } from '@nyx/config';
-import type { EventFilter, EventLevel, JournalKind } from '@nyx/contract';
-import type { StoredEntry } from '../reporting/catalog.ts';
+import type { EventFilter, EventLevel } from '@nyx/contract';
+import { traitsOfKind } from '@nyx/contract/event-kinds';
+import type { ClusterEvent, StoredEntry } from '../reporting/catalog.ts';
 
 /** Remembers a result for each entry. Entries never change, and the whole log is grouped again after each new one. */
 function perEntry<Result>(compute: (entry: StoredEntry) => Result): (entry: StoredEntry) => Result {
@@ -71,19 +72,22 @@ export function eventMatcher(
     (resource === undefined || namedIn(entry, 'resource').some((name) => related.has(name)));
 }
 
-const ERRORS: ReadonlySet<JournalKind> = new Set([
-  ...(['node-lost', 'fencing-failed', 'power-on-failed', 'unfencing-failed', 'divergence'] as const),
-  ...(['operation-failed', 'failure', 'launch-failed', 'multiply-active', 'service-down'] as const),
-]);
-const WARNINGS: ReadonlySet<string> = new Set([
-  ...['link-down', 'network-failed', 'redundancy-lost', 'witness-lost', 'witness-unusable'],
-  ...['replica-disconnected', 'replica-outdated', 'replica-diskless', 'failover-test-failed', 'failover-test-aborted'],
+/** The events that are warnings although others of their kind are not. */
+const WARNINGS: ReadonlySet<string> = new Set<ClusterEvent['code']>([
+  'network-failed',
+  'witness-unusable',
+  'replica-disconnected',
+  'replica-outdated',
+  'replica-diskless',
+  'failover-test-failed',
+  'failover-test-aborted',
 ]);
 
 export function eventLevel(entry: StoredEntry): EventLevel {
   // These also occur in a planned restart. A node that does not return is logged again.
   if (entry.data.managerOnly === true || entry.data.awaited === true) return 'warning';
-  if (ERRORS.has(entry.kind)) return 'error';
+  const { level } = traitsOfKind(entry.kind);
+  if (level !== 'info') return level;
   return WARNINGS.has(entry.code) || entry.data.quorate === false ? 'warning' : 'info';
 }
 
@@ -93,7 +97,7 @@ export const isRoleChange = ({ data }: StoredEntry): boolean =>
 
 /** Whether the event is bookkeeping, or says the same as another event. */
 export const isRoutineEvent = (entry: StoredEntry): boolean =>
-  ['settled', 'dc', 'operation-started', 'failover', 'transition-started', 'attribute'].includes(entry.kind) ||
+  traitsOfKind(entry.kind).routineIn.includes('incident') ||
   (entry.kind === 'operation-finished' && !isRoleChange(entry));
 
 /** Whether the event is the start of the cluster after all its nodes were down. */

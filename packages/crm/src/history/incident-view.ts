@@ -111,7 +111,7 @@ function waitsIn(entries: readonly StoredEntry[]): IncidentPhase[] {
     phases.findLast((phase) => phase.kind === kind && phase.subject === subject && phase.endedAt === null);
   const hasLinkCause = entries[0]?.kind === 'link-down';
   for (const entry of entries) {
-    const isLink = hasLinkCause && entry.kind.startsWith('link-');
+    const isLink = hasLinkCause && (entry.kind === 'link-down' || entry.kind === 'link-up');
     const kind = isLink ? 'link' : 'fencing';
     const begins = isLink ? entry.kind === 'link-down' : ['fencing-delayed', 'fencing-started'].includes(entry.kind);
     const ends =

@@ -1,6 +1,7 @@
 /** Selects the events that each recipient is alerted to. */
 
 import type { AlertConfiguration, AlertEvent } from '@nyx/config';
+import { isKnownKind, type JournalKind } from '@nyx/contract/event-kinds';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { AlertKey } from '../state/incidents.ts';
 
@@ -24,34 +25,54 @@ export function alertsCausedBy(
  */
 const isProbe = ({ kind, data }: StoredEntry): boolean => kind === 'operation-finished' && data.operation === 'monitor';
 
-/** The subject under which recipients subscribe to each kind of event, apart from the `fencing-` kinds. */
-const ALERT_EVENTS: Readonly<Partial<Record<StoredEntry['kind'], AlertEvent>>> = {
-  'service-down': 'service',
-  'service-back': 'service',
-  'multiply-active': 'service',
+/** The subject under which recipients subscribe to each kind of event. `null`: no alert of its own. */
+const ALERT_EVENTS: Readonly<Record<JournalKind, AlertEvent | null>> = {
+  'node-joined': 'node',
+  'node-lost': 'node',
+  'node-left': 'node',
+  'link-down': null,
+  'link-up': null,
+  network: null,
+  quorum: null,
+  dc: null,
+  'fencing-delayed': 'fencing',
+  'fencing-started': 'fencing',
+  'fencing-succeeded': 'fencing',
+  'fencing-failed': 'fencing',
+  'powered-on': 'fencing',
+  'power-on-failed': 'fencing',
+  'unfencing-succeeded': null,
+  'unfencing-failed': 'fencing',
+  'transition-started': null,
+  'operation-started': null,
+  'operation-finished': 'operation',
+  'operation-failed': 'operation',
+  failure: 'failure',
   'launch-failed': 'service',
   'launch-recovered': 'service',
+  'multiply-active': 'service',
+  failover: null,
+  'service-down': 'service',
+  'service-back': 'service',
   'redundancy-lost': 'redundancy',
   'redundancy-back': 'redundancy',
   'witness-lost': 'redundancy',
   'witness-back': 'redundancy',
-  failure: 'failure',
-  'node-joined': 'node',
-  'node-lost': 'node',
-  'node-left': 'node',
-  'operation-finished': 'operation',
-  'operation-failed': 'operation',
-  'unfencing-failed': 'fencing',
-  'powered-on': 'fencing',
-  'power-on-failed': 'fencing',
+  settled: null,
+  configuration: null,
+  command: null,
+  attribute: null,
+  data: null,
+  divergence: null,
 };
 
+/** Returns the subject of the event's alert, or `null` if it causes none, as with every unknown kind. */
 export function eventOf(entry: StoredEntry): AlertEvent | null {
   const { kind, data } = entry;
   if (isProbe(entry) && !('alsoOn' in data)) return null;
   // An inconsistent state suspends failover.
   if (kind === 'divergence' && data.code === 'NYX_CLUSTER_STATE_INCONSISTENT') return 'redundancy';
-  return kind.startsWith('fencing-') ? 'fencing' : (ALERT_EVENTS[kind] ?? null);
+  return isKnownKind(kind) ? ALERT_EVENTS[kind] : null;
 }
 
 /** Returns whether the recipient gets a separate alert for this event. */
@@ -66,4 +87,4 @@ function selects({ receiver, events }: AlertConfiguration, entry: StoredEntry): 
   return 'trigger' in entry.data;
 }
 
-const OUTCOMES: readonly string[] = ['fencing-succeeded', 'fencing-failed'];
+const OUTCOMES: readonly StoredEntry['kind'][] = ['fencing-succeeded', 'fencing-failed'];

@@ -7,7 +7,7 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import { Grants, JournalKind, NO_GRANTS, Override, UserCredentials } from '@nyx/contract';
+import { Grants, NO_GRANTS, Override, UserCredentials } from '@nyx/contract';
 import Type, { type Static } from 'typebox';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { CommandSummary } from '../../reporting/command-events.ts';
@@ -57,18 +57,18 @@ export type ConfigurationVersion = Static<typeof ConfigurationVersion>;
 export const AttributesByNode = Table(Type.Object({ standby: Flag }));
 export type AttributesByNode = Static<typeof AttributesByNode>;
 
-/** Codes and parameters are not checked against the catalog, because a newer release may have written them. */
+/** Kinds, codes and parameters are not checked against the catalog, because a newer release may have written them. */
 const EVENT = { code: Text, parameters: Table(Type.Unknown()) };
 const Entry = Type.Object({
   ...EVENT,
   seq: Num,
   at: Text,
   by: Text,
-  kind: JournalKind,
+  kind: Text,
   node: TextOrNull,
   resource: TextOrNull,
   cause: NumOrNull,
-  data: Table(Type.Union([Text, Num, Flag, Type.Null()])),
+  data: Table(Type.Unknown()),
 });
 
 /** A change that waits until every present member has it on disk. */
