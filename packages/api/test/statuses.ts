@@ -98,7 +98,10 @@ function assessed(
     isCurrent: status.manager.state === 'dc' || status.manager.state === 'member',
     services: [{ id, resources: status.resources.map((each) => each.id), dependencies: [], parts: [id] }],
     assessments: new Map([[id, assessment]]),
-    takeovers: { gaps: status.takeoverGaps ?? [], successors: new Map(status.takeoverGaps && [[id, 'nyx-secondary']]) },
+    takeovers: {
+      gaps: (status.takeoverGaps ?? []).map((gap) => ({ ...gap, cause: 'scheduler' })),
+      successors: new Map(status.takeoverGaps && [[id, 'nyx-secondary']]),
+    },
     warnings: status.warnings,
     failures: status.failures,
     links: [],

@@ -26,3 +26,6 @@ export const ReadonlyList = <Item extends TSchema>(item: Item) => typed<readonly
 /** An object that is replaced as a whole, never changed in place. */
 export const ReadonlyFields = <Fields extends TProperties>(fields: Fields) =>
   typed<Readonly<Static<TObject<Fields>>>>(Type.Object(fields));
+
+/** A string that is one of `Known` if this release wrote it. Readers must allow for the values of later releases. */
+export const OpenChoice = <Known extends string>() => typed<Known>(Type.String());

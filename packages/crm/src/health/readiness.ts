@@ -12,50 +12,45 @@ import {
   selfFencingMs,
   usesWitness,
 } from '../replicated/state/witness-terms.ts';
-import { hasPhraseCode, type Phrase, phrase } from '../reporting/phrases.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
+import type { Obstacle } from '../reporting/service-events.ts';
 
 /** Whether the resource may be taken over only from a node that has been fenced. */
 export const needsFencing = (configuration: ClusterConfiguration, resource: string): boolean =>
   weakRequirementOf(configuration, resource) === null;
 
 /** Returns why the node could not be fenced if it failed now, by a device or by its watchdog, or `null`. */
-export function fencingObstacle({ state, configuration }: ConfiguredState, node: string): Phrase | null {
+export function fencingObstacle({ state, configuration }: ConfiguredState, node: string): Obstacle | null {
   if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
   if (selfFencingMs(state, node) !== null) return null;
   const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
   if (devices.length === 0)
-    return phrase(configuration.witness ? 'no-device-or-watchdog' : 'no-usable-device', { node });
+    return configuration.witness
+      ? { cause: 'witness', why: phrase('no-device-or-watchdog', { node }) }
+      : { cause: 'fence-device', why: phrase('no-usable-device', { node }) };
   const isBroken = (id: string): boolean =>
     state.devices[id]?.state === 'failing' || state.devices[id]?.distrustReason != null;
   // Every device of a fencing level must work, for example both outlets of a host with two power supplies.
   const broken = devices.map((device) => fencingLevelOf(configuration, device).find(({ id }) => isBroken(id))?.id);
   return broken.every((id) => id !== undefined)
-    ? phrase('devices-broken', { devices: [...new Set(broken)], node })
+    ? { cause: 'fence-device', why: phrase('devices-broken', { devices: [...new Set(broken)], node }) }
     : null;
 }
 
 /** Returns why the arbitration terms would not let `survivor` continue if its peer failed now, or `null`. */
-export function arbitrationObstacle(state: ClusterState, survivor: string): Phrase | null {
+export function arbitrationObstacle(state: ClusterState, survivor: string): Obstacle | null {
   if (!state.arbitration || !usesWitness(state) || hasCastingVote(state, survivor)) return null;
   const { terms, reports } = state.arbitration;
   if (terms.castingVote !== null && terms.castingVote !== survivor)
-    return phrase('only-casting-vote', { node: terms.castingVote });
+    return { cause: 'witness', why: phrase('only-casting-vote', { node: terms.castingVote }) };
   const problem = reports[survivor]?.witness?.problem;
-  if (problem) return phrase('witness-problem', { nodes: [survivor], problem });
-  return couldContinue(state, survivor) ? null : phrase('witness-not-recorded');
+  if (problem) return { cause: 'witness', why: phrase('witness-problem', { nodes: [survivor], problem }) };
+  return couldContinue(state, survivor) ? null : { cause: 'witness-changing', why: phrase('witness-not-recorded') };
 }
 
-const OBSTACLES = [
-  'no-device-or-watchdog',
-  'no-usable-device',
-  'devices-broken',
-  'only-casting-vote',
-  'witness-problem',
-  'witness-not-recorded',
-] as const;
-
-/** Whether the reason comes from {@link fencingObstacle} or {@link arbitrationObstacle}. A ready witness has neither. */
-export const isRuledOutWhenReady = (reason: Phrase): boolean => OBSTACLES.some((code) => hasPhraseCode(reason, code));
+/** Whether the obstacle comes from {@link fencingObstacle} or {@link arbitrationObstacle}. A ready witness has neither. */
+export const isRuledOutWhenReady = ({ cause }: Obstacle): boolean =>
+  cause === 'fence-device' || cause === 'witness' || cause === 'witness-changing';
 
 export interface WitnessReadiness {
   readonly state: 'ready' | 'changing' | 'degraded' | 'unusable' | 'disarmed';
@@ -105,7 +100,7 @@ function fencingReadiness(view: ConfiguredState, node: string): WitnessReadiness
     if (isNeeded) return { state: 'degraded', reason: phrase('watchdogs-suspended') };
   }
   const obstacle = isNeeded ? fencingObstacle(view, node) : null;
-  return obstacle === null ? null : { state: 'degraded', reason: obstacle };
+  return obstacle === null ? null : { state: 'degraded', reason: obstacle.why };
 }
 
 /** Describes what happens under the current terms if a node fails while the witness is unusable. */

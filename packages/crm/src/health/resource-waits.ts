@@ -17,6 +17,7 @@ import {
 } from '@nyx/config';
 import { type ClusterModel, placementWords, type Schedule } from '@nyx/scheduler';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import type { BlockedResource } from '../replicated/messages/messages.ts';
 import { awaitsProbe, isDiscoveryDisabled } from '../replicated/rules/discovery.ts';
 import { isMembershipDurableFor } from '../replicated/rules/durability.ts';
 import {
@@ -39,32 +40,41 @@ import { isKeptStopped } from '../replicated/state/overrides.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
 import { fencingObstacle } from './readiness.ts';
 
-/** Describes what must happen before the cluster can act on a resource, or returns `null` if nothing is pending. */
-export function describeResourceWait(
+export type ResourceWait = Omit<BlockedResource, 'resource'>;
+
+/** Returns what must happen before the cluster can act on a resource, or `null` if nothing is pending. */
+export function resourceWait(
   state: ClusterState,
   configuration: ClusterConfiguration,
   resource: string,
-): Phrase | null {
+): ResourceWait | null {
   const returning = state.nodes.find(isCatchingUpUncertain);
-  if (returning) return phrase('on-returning-node', { node: returning.name });
+  if (returning) return { why: phrase('on-returning-node', { node: returning.name }) };
   const placed = primitiveOf(configuration, resource);
   const names = placed ? namesInState(configuration, placed) : [resource];
   for (const node of state.nodes) {
     if (node.condition !== 'lost' || !configuration.fencing.enabled) continue;
     const role = limitedRoleOn(state, configuration, names, node.name);
     if (role === null) continue;
-    const wait = peerWaitOf({ state, configuration }, node);
-    if (wait)
-      return phrase(wait === 'witness' ? 'on-peer-without-win' : 'on-self-fencing-node', { role, node: node.name });
+    const event = peerWaitOf({ state, configuration }, node) ?? 'fencing';
+    const awaits = { node: node.name, event } as const;
+    if (event === 'witness') return { why: phrase('on-peer-without-win', { role, node: node.name }), awaits };
+    if (event === 'watchdog') return { why: phrase('on-self-fencing-node', { role, node: node.name }), awaits };
     const fencing = pendingFencing(state).find((operation) => operation.target === node.name);
     const lacksDevice = fencing?.phase === 'delayed' && fencingObstacle({ state, configuration }, node.name) !== null;
-    return phrase('on-lost-node', {
-      role,
-      node: node.name,
-      phase: lacksDevice ? 'no-device' : (fencing?.phase ?? null),
-      error: fencing?.lastError ?? null,
-    });
+    const phase = lacksDevice ? 'no-device' : (fencing?.phase ?? null);
+    return { why: phrase('on-lost-node', { role, node: node.name, phase, error: fencing?.lastError ?? null }), awaits };
   }
+  const why = describeOtherWait(state, configuration, names);
+  return why === null ? null : { why };
+}
+
+/** Describes a wait that no lost node causes. */
+function describeOtherWait(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  names: readonly string[],
+): Phrase | null {
   for (const { name, condition } of state.nodes) {
     if (condition !== 'left' && condition !== 'pending' && condition !== 'manager-gone') continue;
     const isRecorded = names.some((each) => stateOf(state, each, name) !== 'unknown');
@@ -76,7 +86,10 @@ export function describeResourceWait(
   const unlaunchable = reportedLaunchFailures(state, configuration).find(
     (instance) => names.includes(instance.resource) && instance.state !== 'stopped',
   );
-  if (unlaunchable) return launchFailureEvent(unlaunchable);
+  if (unlaunchable) {
+    const { code, parameters } = launchFailureEvent(unlaunchable);
+    return phrase(code, parameters);
+  }
   const unprobed = state.nodes.filter(
     (node) => isOnline(node) && names.some((name) => awaitsProbe(state, configuration, name, node.name)),
   );
@@ -148,10 +161,9 @@ export function blockedResources(
         ? running.some(({ currentRole }) => currentRole === 'Promoted')
         : running.length > 0;
     if (isHealthy || isKeptStopped(state, placed)) return [];
-    const why =
-      describeResourceWait(state, configuration, id) ??
-      describeWaitForMember(state, configuration, id) ??
-      placementWords(model, plan, id);
-    return [{ resource: id, why }];
+    const wait = resourceWait(state, configuration, id) ?? {
+      why: describeWaitForMember(state, configuration, id) ?? placementWords(model, plan, id),
+    };
+    return [{ resource: id, ...wait }];
   });
 }

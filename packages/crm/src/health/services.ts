@@ -45,7 +45,7 @@ import {
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../replicated/state/overrides.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
-import { describeResourceWait } from './resource-waits.ts';
+import { resourceWait } from './resource-waits.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service. */
@@ -250,7 +250,12 @@ function assessMember(
   // Every loss of a peer briefly freezes the disk by design, so the outage gets the longer grace period of a planned
   // one.
   if (frozen) {
-    const cause: OutageCause = { type: 'replica-frozen', reason: frozen.why, remedy: frozen.remedy };
+    const cause: OutageCause = {
+      type: 'replica-frozen',
+      reason: frozen.why,
+      remedy: frozen.remedy,
+      lostNode: frozen.lostNode,
+    };
     return { ...OUTAGE, node: frozen.node, isSudden: false, cause };
   }
   const running = (activity?.instances ?? [])
@@ -401,14 +406,16 @@ function outageCause({ state, configuration }: ServiceView, absence: Absence): O
   const nodes = unavailableNodes(state, state.nodes);
   if (nodes.length === state.nodes.length) return { type: 'no-node', nodes };
   const start = operationsInFlight(state).find(({ resource, kind }) => names.includes(resource) && makesRun(kind));
+  // The recorded reason is from the last time that the cluster settled, and may have ended since.
+  const wait = state.settled
+    ? state.blocked.find(({ resource }) => resource === placed.primitive.id)
+    : resourceWait(state, configuration, placed.primitive.id);
   return {
     type: 'stopped',
     lastNode: record?.name ?? null,
     lastNodeState: record ? unavailability(state, record) : null,
     startingOn: start?.node ?? null,
-    // The recorded reason is from the last time that the cluster settled, and may have ended since.
-    blockedBy: state.settled
-      ? (state.blocked.find(({ resource }) => resource === placed.primitive.id)?.why ?? null)
-      : describeResourceWait(state, configuration, placed.primitive.id),
+    blockedBy: wait?.why ?? null,
+    ...(wait?.awaits?.event === 'fencing' && { lostNode: wait.awaits.node }),
   };
 }

@@ -23,8 +23,8 @@ import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts
 import { type ConfiguredState, onlineNames } from '../replicated/state/cluster-state.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
-import { hasPhraseCode, type Phrase, phrase } from '../reporting/phrases.ts';
-import type { RecordedGap } from '../reporting/service-events.ts';
+import { phrase } from '../reporting/phrases.ts';
+import type { Obstacle, RecordedGap } from '../reporting/service-events.ts';
 import { endedResources } from '../scheduling/ended-resources.ts';
 import { arbitrationObstacle, fencingObstacle, isRuledOutWhenReady, needsFencing } from './readiness.ts';
 import type { ResourceAssessment } from './services.ts';
@@ -44,10 +44,10 @@ export const holdersIn = ({ state, configuration }: TakeoverView, plan: Schedule
  */
 export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): RecordedGap | null {
   const { configuration } = view;
-  const gap = (ids: readonly string[], why: Phrase): RecordedGap => ({
+  const gap = (ids: readonly string[], obstacle: Obstacle): RecordedGap => ({
     node,
     resources: [...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(topLevelOf))],
-    why,
+    ...obstacle,
   });
   const obstacle = obstacleTo(view, node);
   if (obstacle !== null) return gap(heldBy(configuration, plan, node), obstacle);
@@ -63,12 +63,14 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   if (ended.length === 0) {
     const hidden = unreachableAddresses(view, heldBy(configuration, plan, node), then);
     const [ids, successors] = [hidden.map(({ id }) => id), new Set(hidden.map(({ successor }) => successor))];
-    return ids.length === 0 ? null : gap(ids, phrase('successors-unreachable', { nodes: [...successors] }));
+    return ids.length === 0
+      ? null
+      : gap(ids, { cause: 'other', why: phrase('successors-unreachable', { nodes: [...successors] }) });
   }
   const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
-  if (unfit) return gap(ended, unfit.why);
-  const why = placementObstacle(view, then, node, ended) ?? noTakeoverWords(without, then, ended[0] ?? '', node);
-  return gap(ended, why);
+  if (unfit) return gap(ended, { cause: 'replica', why: unfit.why });
+  const known = placementObstacle(view, then, node, ended);
+  return gap(ended, known ?? { cause: 'scheduler', why: noTakeoverWords(without, then, ended[0] ?? '', node) });
 }
 
 const withoutNode = (model: ClusterModel, node: string): ClusterModel =>
@@ -80,13 +82,14 @@ function placementObstacle(
   then: Schedule,
   node: string,
   ended: readonly string[],
-): Phrase | null {
+): Obstacle | null {
   const { state, configuration } = view;
   const others = state.nodes.filter(({ name }) => name !== node);
   const all = ended.flatMap((id) => primitiveOf(configuration, id) ?? []);
   for (const placed of all) {
     const allowed = others.filter(({ name }) => !isExcludedFrom(configuration, placed, name));
-    if (allowed.length === 0) return phrase('pinned-to-node', { resource: topLevelOf(placed), node });
+    if (allowed.length === 0)
+      return { cause: 'pinned', why: phrase('pinned-to-node', { resource: topLevelOf(placed), node }) };
   }
   const ids = new Set(ended);
   for (const { resource, candidates } of then.assignment.resources) {
@@ -94,7 +97,13 @@ function placementObstacle(
     const nodes = candidates
       .filter(({ contributions }) => contributions.some(({ kind, score }) => kind === 'failures' && score <= -INFINITY))
       .flatMap((candidate) => (candidate.available ? candidate.node : []));
-    if (nodes.length > 0) return phrase('failed-on-successors', { resource: withoutNumber(resource), nodes });
+    const failedResource = withoutNumber(resource);
+    if (nodes.length > 0)
+      return {
+        cause: 'failures',
+        failedResource,
+        why: phrase('failed-on-successors', { resource: failedResource, nodes }),
+      };
   }
   return null;
 }
@@ -139,21 +148,19 @@ export function currentTakeovers(
     .filter((name) => !overrides.some(({ kind, node }) => kind === 'maintenance' && node === name));
   const recorded = new Map(state.alerting.successors.map((each) => [`${each.resource} ${each.from}`, each.to]));
   const running = [...assessments].filter(([, { health, nodes }]) => health.is === 'up' && nodes.length === 1);
-  const isRechecked = (why: Phrase): boolean =>
-    hasPhraseCode(why, 'nodes-unavailable') ||
-    hasPhraseCode(why, 'successors-inquorate') ||
-    (!usesWitness(state) && isRuledOutWhenReady(why));
+  const isRechecked = (gap: Obstacle): boolean =>
+    gap.cause === 'nodes-unavailable' || gap.cause === 'quorum' || (!usesWitness(state) && isRuledOutWhenReady(gap));
   const gaps: RecordedGap[] = [];
   const successors = new Map<string, string>();
   for (const [node, entries] of Map.groupBy(running, ([, { nodes }]) => nodes[0] ?? '')) {
     const held = entries.map(([id]) => id);
-    const why = obstacleTo(view, node) ?? (usesWitness(state) ? null : fencingObstacle(view, node));
-    if (why) gaps.push({ node, resources: held, why });
-    if (why || !isChecked) continue;
+    const obstacle = obstacleTo(view, node) ?? (usesWitness(state) ? null : fencingObstacle(view, node));
+    if (obstacle) gaps.push({ node, resources: held, ...obstacle });
+    if (obstacle || !isChecked) continue;
     const gap = state.alerting.takeoverGaps?.find((each) => each.node === node);
     const stranded = new Set(gap?.resources);
     const resources = held.filter((id) => stranded.has(id));
-    if (gap && resources.length > 0 && !isRechecked(gap.why)) gaps.push({ ...gap, resources });
+    if (gap && resources.length > 0 && !isRechecked(gap)) gaps.push({ ...gap, resources });
     const others = available.filter((name) => name !== node);
     for (const id of held) {
       const to = recordsSuccessors(view) ? recorded.get(`${id} ${node}`) : others.length === 1 && others[0];
@@ -186,17 +193,20 @@ function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, n
 }
 
 /** Returns the reason why no resource at all can fail over from the node, or `null`. */
-function obstacleTo({ state, configuration }: ConfiguredState, node: string): Phrase | null {
+function obstacleTo({ state, configuration }: ConfiguredState, node: string): Obstacle | null {
   const others = state.nodes.filter(({ name }) => name !== node);
   const nodes = unavailableNodes(state, others);
   if (nodes.length === others.length)
-    return nodes.length === 0 ? phrase('no-other-node') : phrase('nodes-unavailable', { nodes });
+    return nodes.length === 0
+      ? { cause: 'no-other-node', why: phrase('no-other-node') }
+      : { cause: 'nodes-unavailable', why: phrase('nodes-unavailable', { nodes }) };
   const present = others.filter(isOnline).map(({ name }) => name);
-  if (!wouldHaveQuorum(configuration, { voters: present })) return phrase('successors-inquorate', { nodes: present });
+  if (!wouldHaveQuorum(configuration, { voters: present }))
+    return { cause: 'quorum', why: phrase('successors-inquorate', { nodes: present }) };
   if (configuration.quorum.twoNode && state.primary.survivorOnDisk === node)
-    return phrase('join-not-written', { node });
+    return { cause: 'other', why: phrase('join-not-written', { node }) };
   const votes = votesOf(configuration, present);
   const outdated = others.filter(isOnline).find(({ ringVotes }) => ringVotes !== null && 2 * votes <= ringVotes);
-  if (outdated) return phrase('ring-outdated', { node: outdated.name });
+  if (outdated) return { cause: 'other', why: phrase('ring-outdated', { node: outdated.name }) };
   return arbitrationObstacle(state, present[0] ?? '');
 }

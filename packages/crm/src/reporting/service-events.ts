@@ -1,17 +1,42 @@
 /** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
 import { joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
+import { OpenChoice } from '../schema-parts.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
 import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
 import { type EventOf, event, joinWithCommas, type Names } from './template.ts';
 
+/** The class of reason why no node would take over. `scheduler` stands for any reason that only the scheduler knows. */
+export type GapCause =
+  | 'no-other-node'
+  | 'nodes-unavailable'
+  | 'quorum'
+  | 'fence-device'
+  | 'witness'
+  | 'witness-changing'
+  | 'replica'
+  | 'pinned'
+  | 'failures'
+  | 'scheduler'
+  | 'other';
+
 /** A takeover gap as it is replicated. The status shows it with its reason rendered. */
-export const RecordedGap = Type.Object({ node: Type.String(), resources: Type.Array(Type.String()), why: Phrase });
+export const RecordedGap = Type.Object({
+  node: Type.String(),
+  resources: Type.Array(Type.String()),
+  cause: OpenChoice<GapCause>(),
+  /** With the cause `failures`: the resource that has failed on the other nodes. */
+  failedResource: Type.Optional(Type.String()),
+  why: Phrase,
+});
 export type RecordedGap = Static<typeof RecordedGap>;
+
+/** Why no node would take over. */
+export type Obstacle = Omit<RecordedGap, 'node' | 'resources'>;
 
 /** Why a service is down. */
 export type OutageCause = Readonly<
-  | { type: 'replica-frozen'; reason: Phrase; remedy: Phrase }
+  | { type: 'replica-frozen'; reason: Phrase; remedy: Phrase; lostNode: string | null }
   | { type: 'unreachable'; node: string; reason: string }
   | { type: 'node-lost'; node: string; awaitsFencing: boolean }
   | { type: 'awaits-witness' | 'awaits-watchdog'; node: string }
@@ -25,6 +50,8 @@ export type OutageCause = Readonly<
       startingOn: string | null;
       /** The reason, if the resource is blocked. */
       blockedBy: Phrase | null;
+      /** The node that must be fenced first, if that is the reason. */
+      lostNode?: string;
     }
 >;
 

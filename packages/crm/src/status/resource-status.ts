@@ -18,7 +18,7 @@ import {
 import type { InstanceStatus, Override, ResourceState, ResourceStatus } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
-import { describeResourceWait } from '../health/resource-waits.ts';
+import { resourceWait } from '../health/resource-waits.ts';
 import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
 import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
 import { type ClusterState, isNodeOnline } from '../replicated/state/cluster-state.ts';
@@ -68,7 +68,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
     const { activeOn = [] } = activity ?? {};
     const monitoredOn = activeOn.filter((node) => !maintenanceOf(overrides, placed, node));
     const [place = null] = monitoredOn.length === 0 ? activeOn : [];
-    const wait = describeResourceWait(state, configuration, id);
+    const wait = resourceWait(state, configuration, id)?.why ?? null;
     const subject: Subject = {
       id,
       names,

@@ -92,9 +92,11 @@ function takeoverGaps(
   // The DC updates the gaps a second after a change. Until then, they must not contradict the state of the witness.
   const isOutdated =
     witness?.state === 'ready'
-      ? gaps?.some(({ why }) => isRuledOutWhenReady(why))
+      ? gaps?.some(isRuledOutWhenReady)
       : gaps?.length === 0 && usesWitness(state) && witness?.state !== 'degraded';
-  return gaps === null || isOutdated ? null : gaps.map((gap) => ({ ...gap, why: renderPhrase(gap.why) }));
+  return gaps === null || isOutdated
+    ? null
+    : gaps.map(({ node, resources, why }) => ({ node, resources, why: renderPhrase(why) }));
 }
 
 /** The replicated state keeps the field names that are on disk; the API has its own. */

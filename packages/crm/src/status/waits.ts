@@ -48,7 +48,7 @@ function describeFencingProgress(input: StatusInput, { target, phase, delayMs, d
 /** Returns `null` if a device or a watchdog is expected to fence the node. */
 function describeUnfenceable({ state, configuration }: StatusInput, name: string): string | null {
   const obstacle = configuration && fencingObstacle({ state, configuration }, name);
-  return obstacle ? t`${name} must be fenced, but ${renderPhrase(obstacle)}` : null;
+  return obstacle ? t`${name} must be fenced, but ${renderPhrase(obstacle.why)}` : null;
 }
 
 /** Returns `null` unless the fencing of the target has to wait for an order to power off another member. */

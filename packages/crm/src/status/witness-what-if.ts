@@ -62,7 +62,7 @@ export function whatIfQuestion(
     };
   const together = t`the witness and ${lost} fail at the same moment. If the witness fails first, ${fallbackOf(view)}`;
   const obstacle =
-    arbitrationObstacle(state, survivor) ?? (isDown && !hasCastingVote(state, survivor) ? together : null);
+    arbitrationObstacle(state, survivor)?.why ?? (isDown && !hasCastingVote(state, survivor) ? together : null);
   if (obstacle !== null) {
     const frozen: ClusterModel = { ...model, options: { ...model.options, noQuorumPolicy: 'freeze' } };
     return {
@@ -98,7 +98,7 @@ function withoutFencing(answer: WhatIfAnswer, target: string): WhatIfAnswer {
 
 function describeTakeover(view: ConfiguredState, lost: string, wins: string): string {
   const obstacle = fencingObstacle(view, lost);
-  if (obstacle !== null) return t`${wins}, but could not take over: ${renderPhrase(obstacle)}`;
+  if (obstacle !== null) return t`${wins}, but could not take over: ${renderPhrase(obstacle.why)}`;
   const ms = selfFencingMs(view.state, lost);
   if (ms === null) return t`${wins}, and take over when a device has fenced ${lost}`;
   const time = durationInWords(Math.ceil(ms / 1000) * 1000);

@@ -21,6 +21,8 @@ const operationOn = (incarnation: number): FencingOperation => ({
   id: 1,
   steps: 0,
   switchesPower: true,
+  isFailoverTest: false,
+  replacesPowerOn: false,
   lateResponseMs: 0,
   unsettled: null,
   target: 'beta',

@@ -11,7 +11,18 @@ import { ClusterCommand, Requester } from '@nyx/contract';
 import { type Static, Type } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
 import { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
-import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, ReadonlyList, Text, Texts } from '../../schema-parts.ts';
+import {
+  Count,
+  Epoch,
+  Name,
+  Nullable,
+  OneOf,
+  OpenChoice,
+  ReadonlyFields,
+  ReadonlyList,
+  Text,
+  Texts,
+} from '../../schema-parts.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate } from './alert-messages.ts';
 import { DeviceChecked, DeviceTested, Fencing, HolderSeen, PowerChecked } from './fencing-messages.ts';
@@ -387,12 +398,21 @@ export const Observed = Type.Object({
 });
 export type Observed = Static<typeof Observed>;
 
+/** A resource that should run but does not. */
+export const BlockedResource = ReadonlyFields({
+  resource: Name,
+  why: Phrase,
+  /** Present if it waits for a lost node, with the event that will end the wait. */
+  awaits: Type.Optional(ReadonlyFields({ node: Name, event: OpenChoice<'fencing' | 'watchdog' | 'witness'>() })),
+});
+export type BlockedResource = Static<typeof BlockedResource>;
+
 /** The DC has no work left, apart from the blocked resources. */
 const Settled = Type.Object({
   type: Type.Literal('settled'),
   epoch: Epoch,
   revision: Count,
-  blocked: Type.Array(Type.Object({ resource: Name, why: Phrase })),
+  blocked: Type.Array(BlockedResource),
 });
 
 /** One attribute that an agent writes, or deletes where the value is null; see `state/agent-attributes.ts`. */

@@ -8,7 +8,7 @@ import { launchFailures, mayRun } from '../state/instance-queries.ts';
 import { isDiscoveryDisabled } from './discovery.ts';
 
 /** Returns the cause of an instance's launch failure and its consequence, as an event. */
-export function launchFailureEvent(instance: Instance): ClusterEvent {
+export function launchFailureEvent(instance: Instance): Extract<ClusterEvent, { code: `launch-failed-${string}` }> {
   const { resource, node, state, launchFailure } = instance;
   const parameters = { resource, node, reason: launchFailure?.reason ?? '' };
   if (state === 'unknown') return { code: 'launch-failed-unprobed', parameters };

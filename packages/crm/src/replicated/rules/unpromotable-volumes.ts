@@ -46,7 +46,7 @@ export function suspendedVolume(
   state: ClusterState,
   configuration: ClusterConfiguration,
   resource: string,
-): { readonly node: string; readonly why: Phrase; readonly remedy: Phrase } | null {
+): { readonly node: string; readonly why: Phrase; readonly remedy: Phrase; readonly lostNode: string | null } | null {
   for (const { name: node, replicas } of state.nodes.filter(isOnline)) {
     const volume = replicas.find(
       ({ name, frozen }) =>
@@ -59,6 +59,7 @@ export function suspendedVolume(
         node,
         why: phrase('io-awaits-witness', { resource, node }),
         remedy: phrase('recover-if-off', { lost: peer.name }),
+        lostNode: peer.name,
       };
     // The winner at the witness can commit its promotion claim without fencing.
     const lost = usesWitness(state) ? null : (state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null);
@@ -66,6 +67,7 @@ export function suspendedVolume(
       node,
       why: phrase('io-suspended', { resource, node, lost }),
       remedy: lost ? phrase('recover-if-off', { lost }) : phrase('check-log', { node }),
+      lostNode: lost,
     };
   }
   return null;

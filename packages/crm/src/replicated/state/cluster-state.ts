@@ -29,7 +29,13 @@ import { AccessRecord } from '../machines/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
 import { Described, ReplicatedCopy } from '../messages/agent-messages.ts';
 import { Successor } from '../messages/alert-messages.ts';
-import { BootstrapRecord, ComponentRecord, LineageEntry, NotificationProgress } from '../messages/messages.ts';
+import {
+  BlockedResource,
+  BootstrapRecord,
+  ComponentRecord,
+  LineageEntry,
+  NotificationProgress,
+} from '../messages/messages.ts';
 import { AgentAttribute } from './agent-attributes.ts';
 import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
@@ -320,7 +326,7 @@ export const ClusterState = Type.Object({
   agents: Described.properties.agents,
   settled: Flag,
   /** The resources that were blocked when the cluster last settled, with the reasons. */
-  blocked: Type.Array(ReadonlyFields({ resource: Text, why: Phrase })),
+  blocked: Type.Array(BlockedResource),
   lastFailoverTest: Nullable(
     ReadonlyFields({ node: Text, at: Text, downtimeMs: NumOrNull, rejoined: Flag, failure: Type.Optional(Phrase) }),
   ),

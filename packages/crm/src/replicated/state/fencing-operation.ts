@@ -40,6 +40,10 @@ export const FencingOperation = Type.Object({
   /** The node that runs the agent. */
   by: TextOrNull,
   reason: Phrase,
+  /** It serves a failover test, which always restores the power and does not put the host on probation. */
+  isFailoverTest: Flag,
+  /** It replaced a scheduled power-on. It will find the host off because Nyx cut the power, and must restore it. */
+  replacesPowerOn: Flag,
   causeSeq: Type.Readonly(NumOrNull),
   /** When the operation began, by the DC's wall clock. */
   sinceMs: Type.Readonly(Num),

@@ -4,8 +4,13 @@ import type { NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
 import { t } from '@nyx/foundation';
 import type { ResourceAssessment } from '../../health/services.ts';
-import { hasPhraseCode, renderPhrase } from '../../reporting/phrases.ts';
-import { describeOutageCause, type OutageCause, type RecordedGap } from '../../reporting/service-events.ts';
+import { renderPhrase } from '../../reporting/phrases.ts';
+import {
+  describeOutageCause,
+  type GapCause,
+  type OutageCause,
+  type RecordedGap,
+} from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { listedBriefly, type StatedCondition, stateSentence } from './wording.ts';
 
@@ -89,10 +94,7 @@ const unknownReason = ({ status }: HealthFacts, top: string): string | undefined
 function awaitedNode(cause: OutageCause): string | null {
   if (cause.type === 'node-lost' || cause.type === 'awaits-watchdog' || cause.type === 'awaits-witness')
     return cause.node;
-  const wait = cause.type === 'stopped' ? cause.blockedBy : cause.type === 'replica-frozen' ? cause.remedy : null;
-  if (wait === null || typeof wait === 'string') return null;
-  if (hasPhraseCode(wait, 'recover-if-off')) return String(wait.parameters.lost);
-  return hasPhraseCode(wait, 'on-lost-node') ? String(wait.parameters.node) : null;
+  return cause.type === 'stopped' || cause.type === 'replica-frozen' ? (cause.lostNode ?? null) : null;
 }
 
 function outageStep({ status }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
@@ -112,32 +114,30 @@ function outageStep({ status }: HealthFacts, resource: string, cause: OutageCaus
 
 const ABSENCES = ['quorum', 'fencing', 'node', 'standby'] as const;
 
-/** The kinds of problems that cause a takeover gap, by the code of the gap's reason. */
-const GAP_CAUSES: Readonly<Record<string, readonly ProblemDraft['kind'][]>> = {
+/** The kinds of problems that can cause a takeover gap. */
+const GAP_CAUSES: Readonly<Partial<Record<GapCause, readonly ProblemDraft['kind'][]>>> = {
   'nodes-unavailable': ABSENCES,
-  'successors-inquorate': ['quorum', 'fencing', 'node'],
-  'replica-unfit': ['data'],
-  'no-usable-device': ['device'],
-  'devices-broken': ['device'],
-  'no-device-or-watchdog': ['witness'],
-  'only-casting-vote': ['witness'],
-  'witness-problem': ['witness'],
+  quorum: ['quorum', 'fencing', 'node'],
+  replica: ['data'],
+  'fence-device': ['device'],
+  witness: ['witness'],
 };
 
-function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], { node, why, resources }: RecordedGap) {
-  if (typeof why === 'string') {
+function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], gap: RecordedGap) {
+  const { node, cause, resources, failedResource } = gap;
+  if (cause === 'scheduler') {
     const services = facts.servicesWith(resources);
     const peers = facts.status.nodes.filter(({ name }) => name !== node);
     const coversAll = (problem: ProblemDraft): boolean =>
       includesAll(problem.services ?? [], services) || peers.every(({ name }) => problem.nodes?.includes(name));
     return problems.find((each) => (each.state === 'maintenance' || each.state === 'no-redundancy') && coversAll(each));
   }
-  if (hasPhraseCode(why, 'failed-on-successors'))
+  if (cause === 'failures')
     return problems.find(
       ({ kind, nextStep, nodes }) =>
-        kind === 'failure' && nextStep?.action?.resource === why.parameters.resource && !nodes?.includes(node),
+        kind === 'failure' && nextStep?.action?.resource === failedResource && !nodes?.includes(node),
     );
-  const kinds = GAP_CAUSES[why.code] ?? [];
+  const kinds = GAP_CAUSES[cause] ?? [];
   return problems.find(({ kind, nodes }) => kinds.includes(kind) && (kind !== 'device' || nodes?.includes(node)));
 }
 
@@ -154,7 +154,7 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
     const gaps = caused.get(problem);
     if (!gaps) return problem;
     const services = facts.servicesWith(gaps.flatMap(({ resources }) => resources));
-    const losesQuorum = gaps.length > 1 && gaps.every(({ why }) => hasPhraseCode(why, 'successors-inquorate'));
+    const losesQuorum = gaps.length > 1 && gaps.every(({ cause }) => cause === 'quorum');
     const nodes = listedBriefly(gaps.map(({ node }) => node));
     const risks = losesQuorum ? [t`If one of ${nodes} fails now, the cluster loses quorum.`] : gaps.map(describe);
     return {
@@ -171,7 +171,9 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
       state: 'no-redundancy',
       summary: describe(gap),
       // The scheduler's reasons describe the cluster after the assumed failure, and would be false as current facts.
-      causes: [typeof gap.why === 'string' ? t`Predicted after that failure: ${gap.why}` : renderPhrase(gap.why)],
+      causes: [
+        gap.cause === 'scheduler' ? t`Predicted after that failure: ${renderPhrase(gap.why)}` : renderPhrase(gap.why),
+      ],
       nextStep: gapStep(gap),
       services: facts.servicesWith(gap.resources),
       nodes: [gap.node],
@@ -184,8 +186,8 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
 
 const inviteStep = (): NextStep => nextStepOf(t`To add a node, run: nyxctl invite`);
 
-function gapStep({ why, resources: [resource = ''] }: RecordedGap): NextStep {
-  if (hasPhraseCode(why, 'no-other-node')) return inviteStep();
-  if (!hasPhraseCode(why, 'pinned-to-node')) return explainStep(resource);
+function gapStep({ cause, resources: [resource = ''] }: RecordedGap): NextStep {
+  if (cause === 'no-other-node') return inviteStep();
+  if (cause !== 'pinned') return explainStep(resource);
   return nextStepOf(t`Allow another node in the location constraints, or acknowledge this warning.`);
 }

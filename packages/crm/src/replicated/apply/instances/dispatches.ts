@@ -1,7 +1,6 @@
 /** Applies the DC's decisions about a transition: the operations that it dispatches, and its end. */
 
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
-import { hasPhraseCode } from '../../../reporting/phrases.ts';
 import type { Dispatch, MessageOf } from '../../messages/messages.ts';
 import { noTransition, plannedRevision, versionOf } from '../../state/cluster-state.ts';
 import { clearFailures, instanceRecord, sendEvent } from '../../state/instance.ts';
@@ -63,16 +62,11 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   });
 }
 
-const WAITS = [
-  ['watchdog', 'on-self-fencing-node'],
-  ['witness', 'on-peer-without-win'],
-] as const;
-
 /** The DC is also idle in the middle of a normal failover with a witness. "Blocked" would suggest that an operator must act. */
 function settledEvent(stopped: MessageOf<'settled'>['blocked']): ClusterEvent {
   const all = stopped.map(({ resource }) => resource);
-  for (const [awaited, code] of WAITS) {
-    const waiting = stopped.filter(({ why }) => hasPhraseCode(why, code)).map(({ resource }) => resource);
+  for (const awaited of ['watchdog', 'witness'] as const) {
+    const waiting = stopped.filter(({ awaits }) => awaits?.event === awaited).map(({ resource }) => resource);
     if (waiting.length === 0) continue;
     return {
       code: 'takeover-waits',

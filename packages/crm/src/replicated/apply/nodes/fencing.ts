@@ -32,13 +32,7 @@ import { interruptProbation } from '../../state/probation.ts';
 import { selfFencingMs } from '../../state/witness-terms.ts';
 import type { ApplyContext } from '../context.ts';
 import { deviceRecord } from './device-checks.ts';
-import {
-  applyPowerOnEnded,
-  applyPowerOnStarted,
-  keptPowerOn,
-  reasonKeepingPowerOn,
-  schedulePowerOn,
-} from './power-on.ts';
+import { applyPowerOnEnded, applyPowerOnStarted, keptPowerOn, purposeOf, schedulePowerOn } from './power-on.ts';
 import { determineDc } from './presence.ts';
 import { sendNodeEvent } from './transitions.ts';
 import { recordFencedAccess, sendAccessEvent } from './unfencing.ts';
@@ -97,11 +91,13 @@ function applyNoDevice(context: ApplyContext, step: Fencing, operation: FencingO
 
 /** Creates the target's record. An unsettled order of the previous operation carries over. */
 function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step: Fencing): FencingOperation {
-  const { target, incarnation, action, reason, causeSeq, delayMs } = step;
+  const { target, incarnation, action, causeSeq, delayMs } = step;
+  const purpose = purposeOf(node, step);
   // An agent that is still powering the target on leaves an unsettled order.
   endFencing(state, target);
   node.fencing = {
-    ...{ id: state.revision, steps: 0, target, incarnation, phase: 'ended', action, reason, causeSeq, delayMs },
+    ...{ id: state.revision, steps: 0, target, incarnation, phase: 'ended', action, causeSeq, delayMs },
+    ...purpose,
     ...{ attempt: 0, device: null, agent: null, by: null, switchesPower: true, sinceMs: writer.epochMs },
     ...{ lastError: null, startedSeq: null, lateResponseMs: 0 },
     unsettled: node.fencing?.unsettled ?? null,
@@ -129,8 +125,7 @@ function applyWanted(context: ApplyContext, step: Fencing): void {
   const { state, writer } = context;
   const node = findNode(state, step.target);
   if (!node) return;
-  const reason = reasonKeepingPowerOn(node) ?? step.reason;
-  sendFencingEvent(createOperation(context, node, { ...step, reason }), 'FENCING_WANTED');
+  sendFencingEvent(createOperation(context, node, step), 'FENCING_WANTED');
   if (step.delayMs === 0) return;
   writeEntry(state, writer, {
     code: 'fencing-delayed',

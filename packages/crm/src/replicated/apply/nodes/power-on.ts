@@ -5,7 +5,7 @@
  * every boot would be power-cycled forever.
  */
 
-import { hasPhraseCode, type Phrase, phrase } from '../../../reporting/phrases.ts';
+import { phrase } from '../../../reporting/phrases.ts';
 import type { Fencing } from '../../messages/fencing-messages.ts';
 import { findNode, type NodeRecord } from '../../state/cluster-state.ts';
 import { endFencing, type FencingOperation, markUnsettled, sendFencingEvent } from '../../state/fencing-operation.ts';
@@ -30,17 +30,26 @@ export function schedulePowerOn(
     return;
   }
   const reason = isTest ? phrase('failover-test') : operation.reason;
-  node.fencing = { ...operation, reason, steps: operation.steps + 1 };
+  const isFailoverTest = isTest || operation.isFailoverTest;
+  node.fencing = { ...operation, reason, isFailoverTest, steps: operation.steps + 1 };
   sendFencingEvent(node.fencing, 'POWER_ON_SCHEDULED');
 }
 
-/**
- * The reason for a new operation that replaces a scheduled power-on, or `null` if none is scheduled. That operation will
- * find the host off, so its reason must record that Nyx itself cut the power.
- */
-export function reasonKeepingPowerOn({ fencing }: NodeRecord): Phrase | null {
-  if (fencing?.phase !== 'powered-off') return null;
-  return hasPhraseCode(fencing.reason, 'failover-test') ? fencing.reason : phrase('target-requested-before-power-on');
+/** Returns why a new operation on the node begins. If it replaces a scheduled power-on, it inherits that obligation. */
+export function purposeOf(
+  { fencing, fenceRequests }: NodeRecord,
+  { reason, causeSeq }: Fencing,
+): Pick<FencingOperation, 'reason' | 'isFailoverTest' | 'replacesPowerOn'> {
+  if (fencing?.phase !== 'powered-off') {
+    const isFailoverTest = fenceRequests.some((request) => request.seq === causeSeq && request.isFailoverTest);
+    return { reason, isFailoverTest, replacesPowerOn: false };
+  }
+  const { isFailoverTest } = fencing;
+  return {
+    reason: isFailoverTest ? fencing.reason : phrase('target-requested-before-power-on'),
+    isFailoverTest,
+    replacesPowerOn: true,
+  };
 }
 
 /** The scheduled power-on that the operation has replaced, or `null`. Call this before the result is applied to the node. */
@@ -49,8 +58,7 @@ export function keptPowerOn(
   operation: FencingOperation | undefined,
 ): { readonly isTest: boolean } | null {
   if (node.condition !== 'fenced' || !operation?.switchesPower) return null;
-  const isTest = hasPhraseCode(operation.reason, 'failover-test');
-  return isTest || hasPhraseCode(operation.reason, 'target-requested-before-power-on') ? { isTest } : null;
+  return operation.isFailoverTest || operation.replacesPowerOn ? { isTest: operation.isFailoverTest } : null;
 }
 
 export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operation: FencingOperation): void {
@@ -65,7 +73,7 @@ export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operat
   operation.action = 'on';
   operation.by = step.by;
   // A failover test is no sign of a faulty host, so it does not use up the host's one automatic power-on.
-  if (!hasPhraseCode(operation.reason, 'failover-test')) {
+  if (!operation.isFailoverTest) {
     const failed = instancesOn(state, node.name).filter(({ failures }) =>
       failures.some(({ latest }) => latest.operation === 'stop'),
     );
