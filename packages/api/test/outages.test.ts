@@ -61,6 +61,26 @@ const back = (seq: number, day: number, awayMs: number | null): JournalEntry => 
   data: { awayMs },
 });
 
+it('serves an event of a later release, and keeps it when the saved outages are written again', async () => {
+  const bed = apiBed();
+  onTestFinished(() => bed.remove());
+  await (await bed.start({ tls: null })).close();
+  const path = join(bed.directory, 'lib', 'outages.json');
+  const later = { ...back(1, 1, 0), kind: 'later', code: 'later', parameters: {}, data: { list: [1] }, later: true };
+  const ended = { ...back(2, 1, 1000), cause: 1, parameters: recovery(Date.UTC(2026, 0, 1, 0, 2), 1000, 1) };
+  for (const message of ['first', 'second']) bed.service.append('command', message);
+  bed.service.oldest = 3;
+  writeFileSync(path, JSON.stringify({ formatVersion: 1, outages: [[later, ended]] }));
+  const api = await bed.start({ tls: null });
+  const { message: _, ...kept } = later;
+  expect((await createApiClient({ socketPath: bed.socketPath }).outages())[0]).toMatchObject(kept);
+  bed.service.append('service-back', 'shop is back', { resource: 'shop', parameters: recovery(0, 1000) });
+  await api.close();
+  const { outages } = JSON.parse(readFileSync(path, 'utf8'));
+  expect(outages).toHaveLength(2);
+  expect(outages.flat()).toContainEqual(expect.objectContaining(kept));
+});
+
 const OUTAGES_MAX = 40;
 const keptOf = (entries: JournalEntry[]) => new ScriptedCluster().history([entries]).outagesToSave(OUTAGES_MAX).flat();
 

@@ -29,3 +29,20 @@ export const ReadonlyFields = <Fields extends TProperties>(fields: Fields) =>
 
 /** A string that is one of `Known` if this release wrote it. Readers must allow for the values of later releases. */
 export const OpenChoice = <Known extends string>() => typed<Known>(Type.String());
+
+/**
+ * Marks a new schema as informational: no decision about safety depends on its data. It may then contain unknown fields
+ * at any depth. See "Data from a later release" in `docs/internals/crm/feature-levels.md`.
+ */
+export const Informational = <Schema extends TSchema>(schema: Schema): Schema =>
+  Object.assign(schema, { isInformational: true });
+
+/** Returns a copy of the schema, as plain JSON Schema, that refuses unknown fields except in informational parts. */
+export const withoutUnknownFields = (schema: TSchema): TSchema => closed(schema) as TSchema;
+
+function closed(part: unknown): unknown {
+  if (Array.isArray(part)) return part.map(closed);
+  if (typeof part !== 'object' || part === null || 'isInformational' in part) return part;
+  const copy = Object.fromEntries(Object.entries(part).map(([key, value]) => [key, closed(value)]));
+  return copy.type === 'object' && 'properties' in copy ? { ...copy, additionalProperties: false } : copy;
+}

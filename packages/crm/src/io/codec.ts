@@ -5,7 +5,9 @@
 import { bytes, double, message, string, uint32 } from '@nyx/foundation/protobuf';
 import { MESSAGE_BYTES_MAX } from '@nyx/membership/client';
 import { Compile, type Validator } from 'typebox/compile';
+import { Value } from 'typebox/value';
 import { MESSAGE_SCHEMAS, type MessageBody, type MessageType } from '../replicated/messages/messages.ts';
+import { withoutUnknownFields } from '../schema-parts.ts';
 
 /**
  * The message format version that this release writes, and the only one that it reads. Releases that can share a
@@ -33,7 +35,7 @@ const validators = new Map<MessageType, Validator>();
 function validatorOf(kind: MessageType): Validator {
   const known = validators.get(kind);
   if (known) return known;
-  const made = Compile(MESSAGE_SCHEMAS[kind]) as unknown as Validator;
+  const made = Compile(withoutUnknownFields(MESSAGE_SCHEMAS[kind])) as unknown as Validator;
   validators.set(kind, made);
   return made;
 }
@@ -56,7 +58,7 @@ export function sendingError(kind: MessageType, payload: Uint8Array): string | n
   return decoded.ok ? null : decoded.reason;
 }
 
-/** Decodes and validates a message. Never throws. */
+/** Decodes and validates a message, and drops its unknown fields. Never throws. */
 export function decodeMessage(payload: Uint8Array): Decoded {
   try {
     const frame = ManagerFrame.decode(payload);
@@ -68,9 +70,15 @@ export function decodeMessage(payload: Uint8Array): Decoded {
     }
     if (!isKind(frame.kind)) return { ok: false, reason: `unknown message kind ${JSON.stringify(frame.kind)}` };
     if (!Number.isFinite(frame.epochMs)) return { ok: false, reason: 'the message timestamp is not a finite number' };
-    const body: unknown = JSON.parse(decoder.decode(frame.body));
+    let body: unknown = JSON.parse(decoder.decode(frame.body));
     const validator = validatorOf(frame.kind);
-    if (!validator.Check(body)) {
+    // Parts of messages are copied into the state, which an unknown field would make unreadable.
+    let isValid = validator.Check(body);
+    if (!isValid) {
+      body = Value.Clean(MESSAGE_SCHEMAS[frame.kind], body);
+      isValid = validator.Check(body);
+    }
+    if (!isValid) {
       const [first] = validator.Errors(body);
       return {
         ok: false,

@@ -51,7 +51,7 @@ it.each<[string, Phrase, string]>([
     'only the partition with quorum may fence; the fencing grace period is 1.5 s',
   ],
   ['plain text', 'the peer runs more services', 'the peer runs more services'],
-  ['an unknown phrase', { code: 'future', parameters: { ms: 1 } }, 'future {"ms":1}'],
+  ['an unknown phrase', JSON.parse('{ "code": "future", "parameters": { "ms": 1 } }'), 'future {"ms":1}'],
 ])('renders an event with %s', (_, reason, text) => {
   const stored = JSON.stringify({ code: 'fencing-delayed', parameters: { target: 'beta', delayMs: 5, reason } });
   expect(messageOf(JSON.parse(stored))).toBe(`the DC waits another 5 ms before it fences beta: ${text}`);

@@ -9,13 +9,16 @@
 
 import { inEnglish, translated } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
+import { Informational } from '../schema-parts.ts';
 import { CLUSTER_PHRASES } from './cluster-phrases.ts';
 import { FENCING_PHRASES } from './fencing-phrases.ts';
 import { RESOURCE_PHRASES } from './resource-phrases.ts';
 import { WITNESS_PHRASES } from './witness-phrases.ts';
 
 /** A phrase as it is stored. Another release may have written it, so its code may be unknown. */
-const StoredPhrase = Type.Object({ code: Type.String(), parameters: Type.Record(Type.String(), Type.Unknown()) });
+const StoredPhrase = Informational(
+  Type.Object({ code: Type.String(), parameters: Type.Record(Type.String(), Type.Unknown()) }),
+);
 type StoredPhrase = Static<typeof StoredPhrase>;
 
 /** Hides the code and the parameters from other modules. */

@@ -1,7 +1,7 @@
 /** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
 import { joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
-import { OpenChoice } from '../schema-parts.ts';
+import { Informational, OpenChoice } from '../schema-parts.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
 import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
 import { type EventOf, event, joinWithCommas, type Names } from './template.ts';
@@ -21,14 +21,16 @@ export type GapCause =
   | 'other';
 
 /** A takeover gap as it is replicated. The status shows it with its reason rendered. */
-export const RecordedGap = Type.Object({
-  node: Type.String(),
-  resources: Type.Array(Type.String()),
-  cause: OpenChoice<GapCause>(),
-  /** With the cause `failures`: the resource that has failed on the other nodes. */
-  failedResource: Type.Optional(Type.String()),
-  why: Phrase,
-});
+export const RecordedGap = Informational(
+  Type.Object({
+    node: Type.String(),
+    resources: Type.Array(Type.String()),
+    cause: OpenChoice<GapCause>(),
+    /** With the cause `failures`: the resource that has failed on the other nodes. */
+    failedResource: Type.Optional(Type.String()),
+    why: Phrase,
+  }),
+);
 export type RecordedGap = Static<typeof RecordedGap>;
 
 /** Why no node would take over. */

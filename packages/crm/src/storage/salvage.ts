@@ -35,7 +35,8 @@ const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof
 
 /** Returns a state with the kept fields of `stored`. May throw if they are malformed; the caller validates the result. */
 export function salvageState(stored: Partial<ClusterState>): ClusterState {
-  const state = { ...emptyState(), ...pick(stored, KEPT_FIELDS) };
+  // An unknown part stays, so that the result is refused: probes may be unable to discover it again.
+  const state = { ...stored, ...emptyState(), ...pick(stored, KEPT_FIELDS) };
   salvageNodes(state, stored.nodes ?? []);
   state.alerting.takeoverGaps = null;
   return state;

@@ -3,13 +3,14 @@
 import { Compile, type Validator } from 'typebox/compile';
 import { ClusterState } from '../replicated/state/cluster-state.ts';
 import { invariantViolation } from '../replicated/state/invariants.ts';
+import { withoutUnknownFields } from '../schema-parts.ts';
 import { salvageState } from './salvage.ts';
 
 let validator: Validator | null = null;
 
 /** Describes where `value` does not match the schema of the state. Returns `null` if it matches. */
 function schemaProblem(value: unknown): string | null {
-  validator ??= Compile(ClusterState) as unknown as Validator;
+  validator ??= Compile(withoutUnknownFields(ClusterState)) as unknown as Validator;
   if (validator.Check(value)) return null;
   const [first] = validator.Errors(value);
   return `the state is malformed at ${first?.instancePath || 'its root'}: ${first?.message ?? 'no match'}`;

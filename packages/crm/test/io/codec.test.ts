@@ -39,6 +39,29 @@ describe('the message codec', () => {
     });
   });
 
+  it('drops unknown fields at any depth, because parts of messages are stored', () => {
+    const later = { later: 1 };
+    const settings = { device: '/dev/watchdog', timeoutMs: 1 };
+    const armed = { settings, driver: 'softdog', timeoutMs: 1, lastFeedWithinMs: 1 };
+    const user = { name: 'alice', role: 'viewer', passwordDigest: '', sessionSecret: 'a'.repeat(43) } as const;
+    const reporting = (watchdog: typeof armed): MessageBody => ({
+      type: 'witness',
+      epoch: '1',
+      step: { kind: 'report', report: { witness: null, watchdog, watchdogError: null } },
+    });
+    const putting = (each: typeof user): MessageBody => ({
+      type: 'command',
+      commandId: '1',
+      requester: { by: 'root', reason: '' },
+      command: { type: 'put-user', user: each, replaces: null },
+    });
+    for (const [sent, received] of [
+      [reporting({ ...armed, settings: { ...settings, ...later } }), reporting(armed)],
+      [putting({ ...user, ...later }), putting(user)],
+    ] as const)
+      expect(decodeMessage(encodeManagerMessage(sent, 1))).toEqual({ ok: true, body: received, epochMs: 1 });
+  });
+
   it('never throws on arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {

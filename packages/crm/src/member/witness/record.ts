@@ -5,15 +5,18 @@ import type { ClusterState } from '../../replicated/state/cluster-state.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { Count, Name, Text } from '../../schema-parts.ts';
 
-const WitnessRecord = Type.Object({
-  format: Type.Literal(1),
-  /** The cluster's identity. Unlike the cluster key, it never changes. */
-  cluster: Text,
-  generation: Count,
-  members: Type.Array(Name, { minItems: 1, maxItems: 2 }),
-  /** Makes each text unique, because some stores derive the version from the content. */
-  nonce: Text,
-});
+const WitnessRecord = Type.Object(
+  {
+    format: Type.Literal(1),
+    /** The cluster's identity. Unlike the cluster key, it never changes. */
+    cluster: Text,
+    generation: Count,
+    members: Type.Array(Name, { minItems: 1, maxItems: 2 }),
+    /** Makes each text unique, because some stores derive the version from the content. */
+    nonce: Text,
+  },
+  { additionalProperties: false },
+);
 type WitnessRecord = Static<typeof WitnessRecord>;
 
 /** The result of reading the record. */

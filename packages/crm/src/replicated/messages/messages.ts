@@ -14,6 +14,7 @@ import { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events
 import {
   Count,
   Epoch,
+  Informational,
   Name,
   Nullable,
   OneOf,
@@ -399,12 +400,14 @@ export const Observed = Type.Object({
 export type Observed = Static<typeof Observed>;
 
 /** A resource that should run but does not. */
-export const BlockedResource = ReadonlyFields({
-  resource: Name,
-  why: Phrase,
-  /** Present if it waits for a lost node, with the event that will end the wait. */
-  awaits: Type.Optional(ReadonlyFields({ node: Name, event: OpenChoice<'fencing' | 'watchdog' | 'witness'>() })),
-});
+export const BlockedResource = Informational(
+  ReadonlyFields({
+    resource: Name,
+    why: Phrase,
+    /** Present if it waits for a lost node, with the event that will end the wait. */
+    awaits: Type.Optional(ReadonlyFields({ node: Name, event: OpenChoice<'fencing' | 'watchdog' | 'witness'>() })),
+  }),
+);
 export type BlockedResource = Static<typeof BlockedResource>;
 
 /** The DC has no work left, apart from the blocked resources. */

@@ -15,6 +15,7 @@ import { Phrase } from '../../reporting/phrases.ts';
 import { RecordedGap } from '../../reporting/service-events.ts';
 import {
   Flag,
+  Informational,
   Nullable,
   Num,
   NumOrNull,
@@ -65,27 +66,29 @@ export type AttributesByNode = Static<typeof AttributesByNode>;
 
 /** Kinds, codes and parameters are not checked against the catalog, because a newer release may have written them. */
 const EVENT = { code: Text, parameters: Table(Type.Unknown()) };
-const Entry = Type.Object({
-  ...EVENT,
-  seq: Num,
-  at: Text,
-  by: Text,
-  kind: Text,
-  node: TextOrNull,
-  resource: TextOrNull,
-  cause: NumOrNull,
-  data: Table(Type.Unknown()),
-});
+const Entry = Informational(
+  Type.Object({
+    ...EVENT,
+    seq: Num,
+    at: Text,
+    by: Text,
+    kind: Text,
+    node: TextOrNull,
+    resource: TextOrNull,
+    cause: NumOrNull,
+    data: Table(Type.Unknown()),
+  }),
+);
 
 /** A change that waits until every present member has it on disk. */
 export const Proposal = ReadonlyFields({
   commandId: Text,
   author: Text,
-  requester: ReadonlyFields({ by: Text, reason: Text, isSelfService: Type.Optional(Flag) }),
+  requester: Informational(ReadonlyFields({ by: Text, reason: Text, isSelfService: Type.Optional(Flag) })),
   at: Text,
   ring: Text,
   kind: OneOf('bootstrap', 'configuration', 'attributes'),
-  summary: Type.Unsafe<CommandSummary>(Type.Object(EVENT)),
+  summary: Type.Unsafe<CommandSummary>(Informational(Type.Object(EVENT))),
   /** The name of the document's source, such as a file. Null if the document is unchanged. */
   origin: TextOrNull,
   document: Text,
@@ -217,7 +220,7 @@ export const RestartRequest = ReadonlyFields({
 export type RestartRequest = Static<typeof RestartRequest>;
 
 /** A diverged configuration history that was detected and saved. */
-const DivergenceRecord = ReadonlyFields({ node: Text, versions: Phrase, file: Text, seq: Num });
+const DivergenceRecord = Informational(ReadonlyFields({ node: Text, versions: Phrase, file: Text, seq: Num }));
 
 /** The versioned state. It changes only when a proposal is committed (`lineage.ts`). */
 export const CommittedState = Type.Object({
@@ -276,19 +279,21 @@ const Transition = Type.Object({
 type Transition = Static<typeof Transition>;
 
 /** The incidents and alerts, which a new DC continues with. Plans ignore them. */
-const AlertingState = Type.Object({
-  /** The service incidents for which alerts have been or will be sent; see `alerts/`. */
-  incidents: ReadonlyList(ServiceIncident),
-  /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
-  takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
-  /** Computed with the gaps, for more than two nodes. */
-  successors: ReadonlyList(Successor),
-  acknowledgments: ReadonlyList(StoredAcknowledgment),
-  /** The alerts that are still to be delivered, in event log order. */
-  pendingAlerts: ReadonlyList(PendingAlert),
-  /** The last event log entry that has been checked for alerts. */
-  alertedSeq: Num,
-});
+const AlertingState = Informational(
+  Type.Object({
+    /** The service incidents for which alerts have been or will be sent; see `alerts/`. */
+    incidents: ReadonlyList(ServiceIncident),
+    /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
+    takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
+    /** Computed with the gaps, for more than two nodes. */
+    successors: ReadonlyList(Successor),
+    acknowledgments: ReadonlyList(StoredAcknowledgment),
+    /** The alerts that are still to be delivered, in event log order. */
+    pendingAlerts: ReadonlyList(PendingAlert),
+    /** The last event log entry that has been checked for alerts. */
+    alertedSeq: Num,
+  }),
+);
 
 export const ClusterState = Type.Object({
   /** Increases with each applied message. Members that have stayed together have the same revision. */
@@ -327,8 +332,10 @@ export const ClusterState = Type.Object({
   settled: Flag,
   /** The resources that were blocked when the cluster last settled, with the reasons. */
   blocked: Type.Array(BlockedResource),
-  lastFailoverTest: Nullable(
-    ReadonlyFields({ node: Text, at: Text, downtimeMs: NumOrNull, rejoined: Flag, failure: Type.Optional(Phrase) }),
+  lastFailoverTest: Informational(
+    Nullable(
+      ReadonlyFields({ node: Text, at: Text, downtimeMs: NumOrNull, rejoined: Flag, failure: Type.Optional(Phrase) }),
+    ),
   ),
   dc: TextOrNull,
   journal: Type.Array(Type.Unsafe<StoredEntry>(Entry)),

@@ -6,15 +6,15 @@
  * size is limited.
  */
 import type { Static } from 'typebox';
-import { Num, ReadonlyFields, Text } from '../../schema-parts.ts';
+import { Informational, Num, ReadonlyFields, Text } from '../../schema-parts.ts';
 
 /** When, why and by whom a document was applied. */
 const REVISION = { version: Num, at: Text, by: Text, reason: Text, origin: Text };
-export const DocumentRevision = ReadonlyFields(REVISION);
+export const DocumentRevision = Informational(ReadonlyFields(REVISION));
 export type DocumentRevision = Static<typeof DocumentRevision>;
 
 /** An earlier document: the first `start` and the last `end` characters of its successor, with `text` between them. */
-export const EarlierRevision = ReadonlyFields({ ...REVISION, start: Num, end: Num, text: Text });
+export const EarlierRevision = Informational(ReadonlyFields({ ...REVISION, start: Num, end: Num, text: Text }));
 export type EarlierRevision = Static<typeof EarlierRevision>;
 
 /** The part of the state that holds the documents. */
