@@ -151,7 +151,7 @@ export class LocalWorkHandler {
   report(input: LocalReport, replica: Replica, controller: Controller, effects: Effects): void {
     switch (input.type) {
       case 'operation-ended': {
-        const { type: _, ...result } = input;
+        const { type: _, nowMs: _now, epochMs: _epoch, ...result } = input;
         const sent = this.#sending.get(input.operationId);
         this.#sending.delete(input.operationId);
         const wasCanceled = this.#canceledMigrations.delete(input.operationId) && result.status === 'cancelled';
