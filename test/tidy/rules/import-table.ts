@@ -14,7 +14,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   config: ['@nyx/foundation*', '@nyx/scheduler/rules'],
   crm: ['@nyx/foundation*', '@nyx/config*', '@nyx/contract*', '@nyx/scheduler*', '@nyx/membership/client'],
   import: ['@nyx/foundation', '@nyx/config', '@nyx/crm/planning', '@nyx/scheduler'],
-  api: ['@nyx/foundation*', '@nyx/contract*'],
+  api: ['@nyx/foundation*', '@nyx/contract', '@nyx/contract/problems', '@nyx/contract/event-kinds'],
   doctor: [
     '@nyx/witness',
     '@nyx/foundation*',
