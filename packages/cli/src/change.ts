@@ -5,13 +5,13 @@
 
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { CommandOutcome, ResourceStatus } from '@nyx/contract';
-import { listed, printable } from '@nyx/foundation';
+import { describeDuration, listed, printable } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { durationOption } from './duration-option.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { showProgress } from './progress.ts';
 import { placeWords } from './screens/places.ts';
-import { hangingText, spokenDuration, widest } from './screens/text.ts';
+import { hangingText, widest } from './screens/text.ts';
 import type { Style } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -135,7 +135,7 @@ function printOutcome(
     return;
   }
   printMoves(context, outcome);
-  const took = spokenDuration(tookMs);
+  const took = describeDuration(tookMs);
   if (!outcome.settled) {
     terminal.print(warn(`The cluster has not settled after ${took}. The change is still in progress.`));
     terminal.print(dim(`Watch the progress: ${program} status --watch`));

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { timelineOf } from '../src/model/timeline.ts';
 
-const UNIT_MS = { second: 1000, minute: 60_000, hour: 3_600_000, day: 86_400_000 };
+const UNIT_MS = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 
 it('draws every phase on the scale of the axis, in a limited number of lanes', () => {
   const time = fc.oneof(fc.nat(1000), fc.nat(100_000), fc.nat(1e9));
@@ -18,7 +18,7 @@ it('draws every phase on the scale of the axis, in a limited number of lanes', (
         }),
       );
       const { lanes, ticks, unit, originMs } = timelineOf(phases, 0);
-      const axisMs = ((ticks[1]?.value ?? 0) * (unit ? UNIT_MS[unit] : 1)) / (ticks[1]?.position ?? 0);
+      const axisMs = ((ticks[1]?.value ?? 0) * UNIT_MS[unit]) / (ticks[1]?.position ?? 0);
       const bars = lanes.flatMap((lane) => lane.bars);
       expect([bars.length, lanes.length <= 10, ticks.length <= 5]).toEqual([phases.length, true, true]);
       for (const { phase, start, width } of bars) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatDuration, parseDurationMs } from './duration.ts';
+import { describeDuration, describeRoundTrip, formatDuration, parseDurationMs } from './duration.ts';
 
 describe('durations', () => {
   test.each([
@@ -38,6 +38,30 @@ describe('durations', () => {
     [86_400_001, '86400001ms'],
   ])('formats %d milliseconds as %s', (milliseconds, text) => {
     expect(formatDuration(milliseconds)).toBe(text);
+  });
+
+  test.each([
+    [0, '0 ms'],
+    [999, '999 ms'],
+    [999.6, '1 s'],
+    [2140, '2.1 s'],
+    [9990, '10 s'],
+    [12_400, '12 s'],
+    [119_000, '119 s'],
+    [170_000, '3 min'],
+    [7_200_000, '2 h'],
+    [9_000_000, '2.5 h'],
+    [100_000_000, '28 h'],
+    [400_000_000, '4.6 d'],
+  ])('rounds %d milliseconds to %s', (milliseconds, text) => {
+    expect(describeDuration(milliseconds)).toBe(text);
+  });
+
+  test.each([
+    [182.4, '182 µs'],
+    [1240, '1.24 ms'],
+  ])('formats a round trip of %d µs as %s', (microseconds, text) => {
+    expect(describeRoundTrip(microseconds)).toBe(text);
   });
 
   test('parsing a formatted duration returns the original value', () => {

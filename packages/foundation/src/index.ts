@@ -1,6 +1,13 @@
 export { type AgentName, listedAgents, parseAgentName, systemdUnit } from './agent-name.ts';
 export { AssertionFailure, assert, assertNever } from './assert.ts';
-export { DURATION_UNITS, durationInWords, formatDuration, parseDurationMs } from './duration.ts';
+export {
+  DURATION_UNITS,
+  describeDuration,
+  describeRoundTrip,
+  durationInWords,
+  formatDuration,
+  parseDurationMs,
+} from './duration.ts';
 export { ERROR_CATALOGUE, type NyxErrorCode } from './errors/catalogue.ts';
 export type { ErrorDescription } from './errors/error-description.ts';
 export { isNyxError, NyxError, type NyxErrorData, type NyxErrorOptions } from './errors/nyx-error.ts';

@@ -34,7 +34,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/membership/client',
     '@nyx/scheduler',
   ],
-  console: ['@nyx/foundation/printable'],
+  console: ['@nyx/foundation/duration', '@nyx/foundation/printable'],
   cli: [
     '@nyx/foundation*',
     '@nyx/api/audit-file',

@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
 import type { JournalEntry, StatusView } from '@nyx/contract';
-import { listed, NyxError, printable, t } from '@nyx/foundation';
+import { describeDuration, listed, NyxError, printable, t } from '@nyx/foundation';
 import {
   SERVICE_ADDRESS_WORDS,
   type ServiceWatch,
@@ -17,7 +17,6 @@ import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { showProgress } from '../progress.ts';
-import { spokenDuration } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** The default timeout of a failover test. The failover takes seconds, but the fenced host can take minutes to boot. */
@@ -166,7 +165,7 @@ async function agree(context: CommandContext, plan: Plan, options: GivenOptions)
   );
   terminal.note(`These services will be unavailable while they fail over: ${listed(services)}.`);
   if (lastFailoverTest?.downtimeMs != null)
-    terminal.note(`The downtime in the last test was ${spokenDuration(lastFailoverTest.downtimeMs)}.`);
+    terminal.note(`The downtime in the last test was ${describeDuration(lastFailoverTest.downtimeMs)}.`);
   const from = context.isRemote ? 'from this host' : `from ${seenBy}`;
   terminal.note(
     url === null
@@ -192,7 +191,7 @@ export function slowestPart(events: readonly JournalEntry[]): string {
     return data.operation === 'promote' ? [{ words: t`promote of ${resource}`, ms }] : [];
   });
   const [slowest] = parts.toSorted((left, right) => right.ms - left.ms);
-  return slowest === undefined ? '' : `${slowest.words}, ${spokenDuration(slowest.ms)}`;
+  return slowest === undefined ? '' : `${slowest.words}, ${describeDuration(slowest.ms)}`;
 }
 
 /** Waits until the node is online again and every service can fail over again. Returns false on timeout or Ctrl-C. */
@@ -301,12 +300,12 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   terminal.print(
     downtimeMs === null
       ? 'The services are running again. The downtime is unknown because no service URL was probed.'
-      : good(`The service was unavailable to clients for ${spokenDuration(downtimeMs)}.`),
+      : good(`The service was unavailable to clients for ${describeDuration(downtimeMs)}.`),
   );
   if (slowest !== '') terminal.print(`Slowest step: ${printable(slowest)}.`);
   if (takeoverMs !== undefined)
     terminal.print(
-      `The watchdog reset ${node}. If ${node} fails, its peer takes over after ${spokenDuration(takeoverMs)}.`,
+      `The watchdog reset ${node}. If ${node} fails, its peer takes over after ${describeDuration(takeoverMs)}.`,
     );
   if (!findings.tookOver)
     terminal.print(

@@ -4,7 +4,7 @@
  * Locally, these commands use the ring socket, which works even if the manager is down. With `--url` they use the API.
  */
 
-import { listed, printable } from '@nyx/foundation';
+import { describeDuration, describeRoundTrip, listed, printable } from '@nyx/foundation';
 import type { RingClient, RingStatus } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -12,7 +12,7 @@ import { watchUntilAborted } from '../registry-access.ts';
 import { quorumReason } from '../screens/facts.ts';
 import { onScreen, paint } from '../screens/repaint.ts';
 import { formatTable } from '../screens/table.ts';
-import { hangingText, spokenDuration, spokenRoundTrip } from '../screens/text.ts';
+import { hangingText } from '../screens/text.ts';
 
 const LABEL_WIDTH = 11;
 
@@ -31,12 +31,12 @@ function stallsText({ stalls, suspicionTimeoutMs, timing }: RingStatus): string 
       : '';
   if (newest === undefined) return `none${widened}`;
   const longest = Math.max(...stalls.map((stall) => stall.stallMs));
-  return `${stalls.length}, longest ${spokenDuration(longest)}, most recent ${spokenDuration(newest.agoMs)} ago${widened}`;
+  return `${stalls.length}, longest ${describeDuration(longest)}, most recent ${describeDuration(newest.agoMs)} ago${widened}`;
 }
 
 function watchdogText({ watchdog }: RingStatus): string {
   if (watchdog.state === 'unusable') return `no: ${watchdog.reason}`;
-  const timeout = spokenDuration(watchdog.timeoutMs ?? 0);
+  const timeout = describeDuration(watchdog.timeoutMs ?? 0);
   return watchdog.state === 'fed'
     ? `fed, timeout ${timeout}`
     : `not fed, so the watchdog will reset this host: ${watchdog.reason}`;
@@ -64,7 +64,7 @@ function clientsText({ statistics }: RingStatus): string {
 
 function guardText({ membership }: RingStatus, node: number): string {
   const guard = membership.guards.find((each) => each.node === node);
-  return guard ? `timeout ${spokenDuration(guard.watchdogTimeoutMs)}` : '-';
+  return guard ? `timeout ${describeDuration(guard.watchdogTimeoutMs)}` : '-';
 }
 
 function supervisedLines(context: CommandContext, { supervised }: RingStatus): string[] {
@@ -72,7 +72,7 @@ function supervisedLines(context: CommandContext, { supervised }: RingStatus): s
   const rows = supervised.map((each) => [
     printable(each.name),
     each.phase,
-    spokenDuration(each.sinceMs),
+    describeDuration(each.sinceMs),
     each.recovery,
     String(each.instance),
     printable(each.reason),
@@ -159,8 +159,8 @@ function linkLines(context: CommandContext, ring: RingStatus): string[] {
     link.peer,
     String(link.link),
     link.state,
-    spokenDuration(link.sinceMs),
-    link.roundTripUs === null ? '-' : spokenRoundTrip(link.roundTripUs),
+    describeDuration(link.sinceMs),
+    link.roundTripUs === null ? '-' : describeRoundTrip(link.roundTripUs),
     String(link.flaps),
     `${link.localAddress} → ${link.peerAddress}`,
   ]);

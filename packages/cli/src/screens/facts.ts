@@ -4,9 +4,9 @@
  */
 
 import type { StatusView, WitnessStatus } from '@nyx/contract';
-import { listed, printable } from '@nyx/foundation';
+import { describeDuration, listed, printable } from '@nyx/foundation';
 import type { Style, Styles } from '../terminal.ts';
-import { hangingText, spokenDuration } from './text.ts';
+import { hangingText } from './text.ts';
 import { isInProblems } from './verdict-lines.ts';
 
 const LABEL_WIDTH = 11;
@@ -56,7 +56,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
     (status.witness?.castingVote ?? status.seenBy) === status.seenBy
   ) {
     const who = peers.length > 1 && targets.length === peers.length ? 'a node' : targets.join(' or ');
-    const when = delay.ms === 0 ? 'immediately' : `after ${spokenDuration(delay.ms)}`;
+    const when = delay.ms === 0 ? 'immediately' : `after ${describeDuration(delay.ms)}`;
     const isSelective = status.witness && status.witness.arbiter !== 'fencing';
     const text = `if ${who} is lost${isSelective ? ' while it runs a service' : ''}, it is fenced ${when}: ${printable(delay.origin)}`;
     lines.push(...fact('', text, columns, styles, styles.dim));
@@ -66,7 +66,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
 
 function watchdogText({ watchdog, takeoverMs }: WitnessStatus['nodes'][number]): string {
   if (!watchdog?.armed) return 'not armed';
-  const takeover = takeoverMs === null ? '' : `, takeover after ${spokenDuration(takeoverMs)}`;
+  const takeover = takeoverMs === null ? '' : `, takeover after ${describeDuration(takeoverMs)}`;
   return `armed (${printable(watchdog.driver ?? '')}${takeover})`;
 }
 

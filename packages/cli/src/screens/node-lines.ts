@@ -1,9 +1,9 @@
 /** Formats the Nodes section of the status screen, including the links to each node. */
 
 import type { LinkStatus, NodeState, NodeStatus, StatusView } from '@nyx/contract';
-import { printable } from '@nyx/foundation';
+import { describeDuration, describeRoundTrip, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
-import { counted, hangingText, spokenDuration, spokenRoundTrip, widest } from './text.ts';
+import { counted, hangingText, widest } from './text.ts';
 import { isInProblems } from './verdict-lines.ts';
 
 const LOOKS: Readonly<
@@ -25,7 +25,7 @@ function lookOf({ overrides }: StatusView, { name, state }: NodeStatus): (typeof
 }
 
 const upText = (link: LinkStatus): string =>
-  link.roundTripUs === null ? `link ${link.link} up` : `link ${link.link} ${spokenRoundTrip(link.roundTripUs)}`;
+  link.roundTripUs === null ? `link ${link.link} up` : `link ${link.link} ${describeRoundTrip(link.roundTripUs)}`;
 
 /**
  * Summarizes the links to a node in one phrase. Returns `null` if some are up and some are down, which needs one line
@@ -34,7 +34,7 @@ const upText = (link: LinkStatus): string =>
 function linksInShort(links: readonly LinkStatus[]): string | null {
   if (links.every((link) => link.state === 'up')) return links.map(upText).join(', ');
   const sinceMs = Math.min(...links.map((link) => link.sinceMs));
-  if (links.every((link) => link.state === 'down')) return `all links down for ${spokenDuration(sinceMs)}`;
+  if (links.every((link) => link.state === 'down')) return `all links down for ${describeDuration(sinceMs)}`;
   return null;
 }
 
@@ -42,7 +42,7 @@ function linkLine(link: LinkStatus, styles: Styles): string {
   const path = `${link.localAddress} → ${link.peerAddress}`;
   if (link.state === 'up') return `      ${styles.good('up  ')}  ${styles.dim(`${upText(link)}, ${path}`)}`;
   const flaps = link.flaps > 1 ? `, ${counted(link.flaps, 'flap')}` : '';
-  return `      ${styles.bad('down')}  link ${link.link} for ${spokenDuration(link.sinceMs)}, ${path}${flaps}`;
+  return `      ${styles.bad('down')}  link ${link.link} for ${describeDuration(link.sinceMs)}, ${path}${flaps}`;
 }
 
 function nodeLines(

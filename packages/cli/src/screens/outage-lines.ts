@@ -1,8 +1,8 @@
 /** Formats the list of outages, and one incident in detail. */
 import type { Incident, IncidentDetail, IncidentOutage } from '@nyx/contract';
-import { printable } from '@nyx/foundation';
+import { describeDuration, printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
-import { foldLine, hangingText, localDate, momentNear, spokenDuration, timeOfDay, widest } from './text.ts';
+import { foldLine, hangingText, localDate, momentNear, timeOfDay, widest } from './text.ts';
 
 const SERVICES_WIDTH = 22;
 /** One long cell must not widen all other lines. */
@@ -11,14 +11,10 @@ const PADDED_WIDTH_MAX = 60;
 const dateAndTime = (at: string): string => `${localDate(at)} ${timeOfDay(at)}`;
 const clipped = (text: string, width: number): string => (text.length > width ? `${text.slice(0, width - 1)}…` : text);
 
-/** Keeps the seconds of a short outage, as the messages of events do. */
-const lengthOf = (ms: number): string =>
-  ms >= 10_000 && ms < 120_000 ? `${Math.round(ms / 1000)} s` : spokenDuration(ms);
-
 function durationOf({ startedAt, endedAt, downtimeMs, estimated, certain }: IncidentOutage, now: string): string {
   if (endedAt === null)
-    return `${lengthOf(Math.max(0, Date.parse(now) - Date.parse(startedAt)))}, ${certain ? 'ongoing' : 'may be down'}`;
-  return downtimeMs === null ? 'unknown' : `${estimated ? '~' : ''}${lengthOf(downtimeMs)}`;
+    return `${describeDuration(Math.max(0, Date.parse(now) - Date.parse(startedAt)))}, ${certain ? 'ongoing' : 'may be down'}`;
+  return downtimeMs === null ? 'unknown' : `${estimated ? '~' : ''}${describeDuration(downtimeMs)}`;
 }
 
 function shortList(services: readonly string[], width: number): string {
@@ -62,7 +58,7 @@ export function incidentLines(incident: IncidentDetail, now: string, { columns, 
   const { cause, outage, steps, phases, eventCount, id } = incident;
   const waits = phases.flatMap(({ kind, startedAt, endedAt }) =>
     kind === 'detection' || kind === 'fencing'
-      ? [`${kind} ${lengthOf(Date.parse(endedAt ?? now) - Date.parse(startedAt))}`]
+      ? [`${kind} ${describeDuration(Date.parse(endedAt ?? now) - Date.parse(startedAt))}`]
       : [],
   );
   const end = outage ? outage.endedAt : incident.recoveredAt;

@@ -1,8 +1,8 @@
-/** Tests line wrapping and the formatting of durations and lists. */
+/** Tests line wrapping and the formatting of lists. */
 import { listed } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hangingText, spokenDuration, spokenRoundTrip, wrapText } from './text.ts';
+import { hangingText, wrapText } from './text.ts';
 
 const words = fc.array(fc.stringMatching(/^[a-z]{1,12}$/), { minLength: 1, maxLength: 30 });
 
@@ -37,27 +37,6 @@ describe('wrapping', () => {
 });
 
 describe('formatting', () => {
-  it.each([
-    [0, '0 ms'],
-    [999, '999 ms'],
-    [2150, '2.15 s'],
-    [9990, '9.99 s'],
-    [12_400, '12 s'],
-    [60_000, '1 min'],
-    [7_380_000, '2 h 3 min'],
-    [7_200_000, '2 h'],
-    [400_000_000, '4 d'],
-  ])('formats %d ms as %s', (milliseconds, text) => {
-    expect(spokenDuration(milliseconds)).toBe(text);
-  });
-
-  it.each([
-    [182.4, '182 µs'],
-    [1240, '1.24 ms'],
-  ])('formats a round trip of %d µs as %s', (microseconds, text) => {
-    expect(spokenRoundTrip(microseconds)).toBe(text);
-  });
-
   it.each([
     [[], ''],
     [['a'], 'a'],

@@ -66,29 +66,6 @@ export const widest = (texts: readonly string[]): number => Math.max(0, ...texts
 export const columnWidth = (texts: readonly string[], limit: number): number =>
   widest(texts.filter((text) => text.length <= limit));
 
-const SECOND_MS = 1000;
-const MINUTE_MS = 60 * SECOND_MS;
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
-
-/** Formats a duration for display: `12 s`, `3 min`, `2 h 5 min`, `4 d`. */
-export function spokenDuration(milliseconds: number): string {
-  if (milliseconds < SECOND_MS) return `${Math.round(milliseconds)} ms`;
-  if (milliseconds < 10 * SECOND_MS) return `${Number((milliseconds / SECOND_MS).toFixed(2))} s`;
-  if (milliseconds < MINUTE_MS) return `${Math.floor(milliseconds / SECOND_MS)} s`;
-  if (milliseconds < HOUR_MS) return `${Math.floor(milliseconds / MINUTE_MS)} min`;
-  const hours = Math.floor(milliseconds / HOUR_MS);
-  if (milliseconds < DAY_MS) {
-    const minutes = Math.floor((milliseconds % HOUR_MS) / MINUTE_MS);
-    return minutes === 0 ? `${hours} h` : `${hours} h ${minutes} min`;
-  }
-  return `${Math.floor(milliseconds / DAY_MS)} d`;
-}
-
-/** Formats a round-trip time: `182 µs`, `1.24 ms`. */
-export const spokenRoundTrip = (microseconds: number): string =>
-  microseconds < 1000 ? `${Math.round(microseconds)} µs` : `${(microseconds / 1000).toFixed(2)} ms`;
-
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 /** Formats a timestamp as local time of day, such as `12:00:03`. Returns an invalid timestamp unchanged. */

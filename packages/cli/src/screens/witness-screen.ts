@@ -1,8 +1,8 @@
 /** The output of `witness status`, which the other `witness` commands also end with. */
 import { isSoftdog, type StatusView } from '@nyx/contract';
-import { listed, printable } from '@nyx/foundation';
+import { describeDuration, listed, printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
-import { hangingText, spokenDuration, widest } from './text.ts';
+import { hangingText, widest } from './text.ts';
 
 type Witness = NonNullable<StatusView['witness']>;
 
@@ -10,8 +10,8 @@ function watchdogWords({ watchdog, takeoverMs }: Witness['nodes'][number]): stri
   if (watchdog === null) return 'no watchdog';
   if (watchdog.error !== null) return `watchdog cannot be armed: ${watchdog.error}`;
   if (!watchdog.armed) return 'watchdog not armed';
-  const armed = `watchdog armed (${watchdog.driver}, ${spokenDuration(watchdog.timeoutMs ?? 0)}, ${watchdog.tested ? 'tested' : 'never tested'})`;
-  return takeoverMs === null ? armed : `${armed}; counts as fenced after ${spokenDuration(takeoverMs)}`;
+  const armed = `watchdog armed (${watchdog.driver}, ${describeDuration(watchdog.timeoutMs ?? 0)}, ${watchdog.tested ? 'tested' : 'never tested'})`;
+  return takeoverMs === null ? armed : `${armed}; counts as fenced after ${describeDuration(takeoverMs)}`;
 }
 
 /** This is not a warning of the cluster status: many hosts have no other watchdog, and a permanent warning would hide new ones. */

@@ -20,10 +20,10 @@ interface Lane {
 const OPERATION_LANES_MAX = 10;
 const INTERVALS_MAX = 4;
 const UNITS = [
-  ['day', 86_400_000],
-  ['hour', 3_600_000],
-  ['minute', 60_000],
-  ['second', 1000],
+  ['d', 86_400_000],
+  ['h', 3_600_000],
+  ['min', 60_000],
+  ['s', 1000],
 ] as const;
 
 /** Returns the smallest of 1, 2, 5, 10, 20, ... that is at least `value`. */
@@ -55,7 +55,7 @@ export function timelineOf(phases: readonly IncidentPhase[], nowMs: number) {
       bars: own,
     }));
   });
-  const [unit, unitMs] = UNITS.find(([, ms]) => spanMs >= 2 * ms) ?? [null, 1];
+  const [unit, unitMs] = UNITS.find(([, ms]) => spanMs >= 2 * ms) ?? (['ms', 1] as const);
   const step = roundedUp(spanMs / unitMs / INTERVALS_MAX);
   const ticks = Array.from({ length: 1 + Math.floor(spanMs / unitMs / step) }, (_, index) => ({
     value: index * step,

@@ -37,7 +37,7 @@ export function Timeline({ phases }: { readonly phases: readonly IncidentPhase[]
         <div class="track">
           {ticks.map(({ value, position }) => (
             <small key={value} style={{ '--at': position }}>
-              {value === 0 ? secondsOf(originMs) : `+${value} ${unit ? texts().units[unit] : 'ms'}`}
+              {value === 0 ? secondsOf(originMs) : `+${value} ${texts().units[unit]}`}
             </small>
           ))}
         </div>

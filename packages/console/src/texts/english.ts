@@ -29,7 +29,7 @@ export const english = {
     unreachable: 'This node is not responding.',
     failed: 'The request failed.',
   },
-  units: { second: 's', minute: 'min', hour: 'h', day: 'd' },
+  units: { ms: 'ms', s: 's', min: 'min', h: 'h', d: 'd' },
   date: (year: number | null, month: number, day: number) =>
     `${MONTHS[month - 1]} ${day}${year === null ? '' : `, ${year}`}`,
   old: {

@@ -27,7 +27,7 @@ export const japanese: Wording = {
     unreachable: 'このノードは応答しません。',
     failed: '実行できませんでした。',
   },
-  units: { second: '秒', minute: '分', hour: '時間', day: '日' },
+  units: { ms: 'ミリ秒', s: '秒', min: '分', h: '時間', d: '日' },
   date: (year, month, day) => `${year === null ? '' : `${year}年`}${month}月${day}日`,
   old: {
     title: (node, seconds) => `${node} から ${seconds} 秒間応答がありません。`,

@@ -3,23 +3,14 @@
  *
  * `Intl` is avoided: its first use loads tables, which takes 100 ms on a phone and would delay the first screen.
  */
+
+import { describeRoundTrip, roundDuration } from '@nyx/foundation/duration';
 import { texts } from './index.ts';
 
-const SECOND = 1000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
-
-/**
- * Formats a duration: `235 ms`, `1.8 s`, `4 min`, `3 h`, `12 d`. Minutes and hours are rounded as in event messages,
- * which appear alongside.
- */
+/** Formats a rounded duration in the console's language: `235 ms`, `1.8 s`, `4 min`. */
 export function duration(ms: number): string {
-  const { second, minute, hour, day } = texts().units;
-  if (ms < SECOND) return `${Math.round(ms)} ms`;
-  if (ms < 2 * MINUTE) return `${(ms / SECOND).toFixed(ms < 10 * SECOND ? 1 : 0)} ${second}`;
-  if (ms < 2 * HOUR) return `${Math.round(ms / MINUTE)} ${minute}`;
-  return ms < 2 * DAY ? `${Math.round(ms / HOUR)} ${hour}` : `${Math.floor(ms / DAY)} ${day}`;
+  const { count, unit } = roundDuration(ms);
+  return `${count} ${texts().units[unit]}`;
 }
 
 /** Formats an elapsed time like a stopwatch: `0:03.4`. */
@@ -49,5 +40,5 @@ export function secondsOf(at: string | number): string {
   return `${minutesOf(date)}:${twoDigits(date.getSeconds())}`;
 }
 
-/** Formats a round-trip time as `0.4 ms`. Returns an empty string for null. */
-export const roundTripWords = (us: number | null): string => (us === null ? '' : `${(us / 1000).toFixed(1)} ms`);
+/** Formats a round-trip time. Returns an empty string for null. */
+export const roundTripWords = (us: number | null): string => (us === null ? '' : describeRoundTrip(us));

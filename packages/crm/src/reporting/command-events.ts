@@ -1,7 +1,7 @@
 /** The summaries of accepted commands. A summary is both the reply to the client and, with its requester, an event. */
 
 import type { JournalKind, Requester, TicketState } from '@nyx/contract';
-import { durationInWords, joinClauses, listed, t } from '@nyx/foundation';
+import { describeDuration, durationInWords, joinClauses, listed, t } from '@nyx/foundation';
 import { describeRequester, type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
 /** The parameters that the event of a command has in addition to those of its summary. */
@@ -155,7 +155,7 @@ export const COMMAND_EVENTS = {
       joinClauses([
         downtimeMs === null
           ? t`the failover test of ${node} finished: the downtime is unknown`
-          : t`the failover test of ${node} finished: the downtime was ${durationInWords(downtimeMs)}`,
+          : t`the failover test of ${node} finished: the downtime was ${describeDuration(downtimeMs)}`,
         ...(slowest === '' ? [] : [t`the slowest step was ${slowest}`]),
         ...(rejoined ? [] : [t`${node} has not rejoined yet`]),
       ]),

@@ -1,12 +1,10 @@
 /** The phrases about fencing and unfencing. */
 
-import { joinClauses, t } from '@nyx/foundation';
+import { describeDuration, joinClauses, t } from '@nyx/foundation';
 import type { Names, With } from './template.ts';
 
 /** The peer's turn in a fence race. `basis` says where its length comes from. */
 type PeerTurn = { ms: number; basis: string };
-
-const seconds = (ms: number): string => t`${Number((ms / 1000).toFixed(2))} s`;
 
 export const FENCING_PHRASES = {
   // Why a node is fenced
@@ -49,19 +47,19 @@ export const FENCING_PHRASES = {
   'may-rejoin-soon': ({ target }: With<'target'>) =>
     t`${target} had already restarted when it was last fenced, so it may rejoin soon`,
   'with-device-delay': ({ origin, device, ms }: With<'origin' | 'device'> & { ms: number }) =>
-    t`${origin}; ${device} has a configured delay of ${seconds(ms)}`,
+    t`${origin}; ${device} has a configured delay of ${describeDuration(ms)}`,
   'with-grace-period': ({ origin, ms }: With<'origin'> & { ms: number }) =>
-    t`${origin}; the fencing grace period is ${seconds(ms)}`,
+    t`${origin}; the fencing grace period is ${describeDuration(ms)}`,
   'first-by-services': () => t`this node runs more services, so it fences first`,
   'first-by-id': () => t`both nodes run equally many services and this node has the lower ID, so it fences first`,
   'yields-by-services': (turn: PeerTurn) =>
-    t`the peer runs more services, so it gets ${seconds(turn.ms)} to fence this node first (${turn.basis})`,
+    t`the peer runs more services, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-by-id': (turn: PeerTurn) =>
-    t`the peer has the lower node ID, so it gets ${seconds(turn.ms)} to fence this node first (${turn.basis})`,
+    t`the peer has the lower node ID, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-in-doubt': (turn: PeerTurn) =>
-    t`services were moving when contact was lost, so the peer gets ${seconds(turn.ms)} to fence this node first (${turn.basis})`,
+    t`services were moving when contact was lost, so the peer gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-impaired': (turn: PeerTurn & { failure: string | null }) =>
-    t`this node has a network failure (${turn.failure}), so the peer gets ${seconds(turn.ms)} to fence this node first (${turn.basis})`,
+    t`this node has a network failure (${turn.failure}), so the peer gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
 
   // Why a node waits for unfencing
   'unfencing-retried': ({ node, error }: With<'node' | 'error'>) =>

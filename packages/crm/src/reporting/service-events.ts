@@ -1,5 +1,5 @@
 /** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
-import { joinSentences, listed, t, withPeriod } from '@nyx/foundation';
+import { describeDuration, joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Informational, OpenChoice } from '../schema-parts.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
@@ -128,13 +128,6 @@ function describeCauses(causes: readonly OutageCause[], count: number): string {
   return joinSentences([...new Set(unavailable), ...describeProspect({ ...stop, startingOn: null }, false)]);
 }
 
-/** Rounds to one unit: `6 seconds`, `3 minutes`. */
-function roundedDuration(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  if (seconds < 120) return seconds === 1 ? t`1 second` : t`${seconds} seconds`;
-  return seconds < 7200 ? t`${Math.round(seconds / 60)} minutes` : t`${Math.round(seconds / 3600)} hours`;
-}
-
 function describeDowntime(ms: number | null, isEstimated: boolean): string {
   if (ms === null) return t`The downtime is unknown.`;
   if (ms === 0) return t`There was no outage.`;
@@ -142,7 +135,7 @@ function describeDowntime(ms: number | null, isEstimated: boolean): string {
     return isEstimated
       ? t`Estimated downtime: less than a second.`
       : t`Clients got no response for less than a second.`;
-  const time = roundedDuration(ms);
+  const time = describeDuration(ms);
   return isEstimated ? t`Estimated downtime: about ${time}.` : t`Clients got no response for ${time}.`;
 }
 

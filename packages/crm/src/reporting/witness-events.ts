@@ -1,5 +1,5 @@
 /** The events of the witness and of self-fencing with two nodes. */
-import { durationInWords, t } from '@nyx/foundation';
+import { describeDuration, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import { event, type Names, type With } from './template.ts';
 
@@ -35,6 +35,6 @@ export const WITNESS_EVENTS = {
   'self-fenced': event<With<'target'> & { silentMs: number }>(
     'fencing-succeeded',
     ({ target, silentMs }) =>
-      t`${target} counts as fenced: after ${durationInWords(silentMs)} without contact, it has stopped its exclusive resources or its watchdog has reset it`,
+      t`${target} counts as fenced: after ${describeDuration(silentMs)} without contact, it has stopped its exclusive resources or its watchdog has reset it`,
   ),
 };

@@ -2,7 +2,7 @@
 
 import { type ClusterConfiguration, devicesFor } from '@nyx/config';
 import type { WhatIfAnswer } from '@nyx/contract';
-import { durationInWords, NyxError, t } from '@nyx/foundation';
+import { describeDuration, NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { mayRunExclusive, stopsWithoutWin } from '../health/exclusive.ts';
 import { arbitrationObstacle, fencingObstacle } from '../health/readiness.ts';
@@ -101,7 +101,7 @@ function describeTakeover(view: ConfiguredState, lost: string, wins: string): st
   if (obstacle !== null) return t`${wins}, but could not take over: ${renderPhrase(obstacle.why)}`;
   const ms = selfFencingMs(view.state, lost);
   if (ms === null) return t`${wins}, and take over when a device has fenced ${lost}`;
-  const time = durationInWords(Math.ceil(ms / 1000) * 1000);
+  const time = describeDuration(ms);
   return devicesFor(view.configuration, lost).length > 0
     ? t`${wins}, and take over when a device has fenced ${lost}, or within ${time}, when the watchdog of ${lost} has expired`
     : t`${wins}, and take over within ${time}, when the watchdog of ${lost} has expired`;

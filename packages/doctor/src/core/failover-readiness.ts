@@ -5,10 +5,9 @@
 
 import { exposingIpmiParameters } from '@nyx/agents/contract';
 import { deviceDefects, drbdHandlerRemedy, powerLevels, writeSecret } from '@nyx/config';
-import { joinSentences, listed, t } from '@nyx/foundation';
+import { describeDuration, joinSentences, listed, t } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
-import { seconds } from './finding-kind.ts';
 
 /**
  * A fence device that takes longer than this to reply is reported as slow. It would take longer than all other steps of
@@ -74,7 +73,7 @@ const fencingSlow: FindingKind = {
         .filter(({ trouble, durationMs }) => trouble === '' && durationMs > DEVICE_SLOW_MS)
         .map(({ device, target, durationMs }) => ({
           nodes: [node],
-          message: t`${device} takes ${seconds(durationMs)} to report the power status of ${target} to ${node}: a failover takes at least that long`,
+          message: t`${device} takes ${describeDuration(durationMs)} to report the power status of ${target} to ${node}: a failover takes at least that long`,
           remedy: t`Some fence devices are always this slow. Check whether the device is overloaded or its network is slow.`,
           commands: [],
         })),

@@ -2,7 +2,6 @@
 
 import type { ClusterConfiguration } from '@nyx/config';
 import type { FailoverTestResult, HostFinding, WitnessStatus } from '@nyx/contract';
-import { t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 
 /** A host that has reported its facts. */
@@ -53,5 +52,3 @@ export interface FindingKind {
 /** Returns all pairs of items, each pair in list order. */
 export const pairs = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
   items.flatMap((one, index) => items.slice(index + 1).map((other) => [one, other] as const));
-
-export const seconds = (milliseconds: number): string => t`${(milliseconds / 1000).toFixed(1)} s`;

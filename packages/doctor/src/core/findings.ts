@@ -5,11 +5,10 @@
  */
 
 import type { Examination, FailoverTestResult } from '@nyx/contract';
-import { listed, t } from '@nyx/foundation';
+import { describeDuration, listed, t } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import { FAILOVER_READINESS } from './failover-readiness.ts';
-import type { Examined, FindingKind } from './finding-kind.ts';
-import { pairs, seconds } from './finding-kind.ts';
+import { type Examined, type FindingKind, pairs } from './finding-kind.ts';
 import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
 import { NETWORKS } from './networks.ts';
 import { configurationFindings, SERVICES } from './services.ts';
@@ -63,7 +62,7 @@ function passedChecks(examined: Examined): readonly string[] {
       .filter((answer) => answer.trouble === '' && !isFalselyOff(answer, hosts))
       .map(
         ({ device, target, durationMs }) =>
-          t`${node} queried the power status of ${target} through ${device} in ${seconds(durationMs)}`,
+          t`${node} queried the power status of ${target} through ${device} in ${describeDuration(durationMs)}`,
       ),
   );
   return [
@@ -84,5 +83,5 @@ function describeFailoverTest({ node, at, downtimeMs }: FailoverTestResult, hasW
   const passed = hasWitness
     ? t`the last failover test passed on ${day}: ${node} was fenced`
     : t`the last failover test passed on ${day}: ${node} was powered off`;
-  return downtimeMs === null ? passed : t`${passed}, and the downtime was ${seconds(downtimeMs)}`;
+  return downtimeMs === null ? passed : t`${passed}, and the downtime was ${describeDuration(downtimeMs)}`;
 }

@@ -1,7 +1,6 @@
 /** Findings about host name resolution and clock skew. */
-import { listed, t } from '@nyx/foundation';
+import { describeDuration, listed, t } from '@nyx/foundation';
 import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
-import { seconds } from './finding-kind.ts';
 
 /**
  * Clock differences between hosts below this value are not reported, because delivering the request to a busy host can
@@ -89,7 +88,7 @@ const clockDiffers: FindingKind = {
     const [first, ...others] = known.toSorted((one, other) => one.clockMs - other.clockMs);
     const last = others.at(-1);
     if (!first || !last || last.clockMs - first.clockMs <= CLOCKS_MAY_DIFFER_MS) return [];
-    const ahead = seconds(last.clockMs - first.clockMs);
+    const ahead = describeDuration(last.clockMs - first.clockMs);
     return [
       {
         nodes: [first.node, last.node],

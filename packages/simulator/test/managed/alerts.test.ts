@@ -76,7 +76,7 @@ describe('alerts', () => {
     works = true;
     cluster.runFor(10 * ROW_MS);
     expect(cluster.alerts.slice(1)).toEqual([
-      'service is running again on node-2. Estimated downtime: about 22 minutes.',
+      'service is running again on node-2. Estimated downtime: about 22 min.',
       'No failover is possible for service on node-2: node-1 is fenced.',
     ]);
   });
@@ -95,9 +95,7 @@ describe('alerts', () => {
     works = true;
     cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: null });
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts.slice(1)).toEqual([
-      'service is running again on node-2. Estimated downtime: about 2 minutes.',
-    ]);
+    expect(cluster.alerts.slice(1)).toEqual(['service is running again on node-2. Estimated downtime: about 2 min.']);
   });
 
   it('are sent by the new DC if the DC dies together with the service', () => {
@@ -181,9 +179,7 @@ describe('alerts', () => {
     cluster.runFor(ROW_MS);
     cluster.boot();
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts.slice(1)).toEqual([
-      'service is running again on node-1. Estimated downtime: about 2 minutes.',
-    ]);
+    expect(cluster.alerts.slice(1)).toEqual(['service is running again on node-1. Estimated downtime: about 2 min.']);
   });
 
   it.each(['node-1', 'node-2'])('about waiting are no longer pending on %s once the wait is over', (first) => {
@@ -228,7 +224,7 @@ describe('a stop by an operator during an outage', () => {
   });
 
   it.each([
-    ['is fenced', [/^service is down.*node-1 is fenced/, /^service is running again.*about 2 minutes/]],
+    ['is fenced', [/^service is down.*node-1 is fenced/, /^service is running again.*about 2 min/]],
     ['returns', []],
   ])('is reported truthfully if the lost node then %s', (outcome, expected) => {
     let deviceWorks = true;

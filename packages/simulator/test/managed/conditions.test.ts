@@ -109,7 +109,7 @@ describe('a service whose clients cannot reach it', () => {
     cluster.impair('node-1', null);
     cluster.runFor(20_000);
     cluster.expectService('node-2');
-    expect(cluster.alerts).toEqual(['service is running again on node-2. Estimated downtime: about 3 seconds.']);
+    expect(cluster.alerts).toEqual(['service is running again on node-2. Estimated downtime: about 3.2 s.']);
   });
 
   it('has no failover target while clients cannot reach the other node', () => {

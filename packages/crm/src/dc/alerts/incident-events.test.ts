@@ -28,11 +28,11 @@ function back(...input: Parameters<typeof backEntry>) {
 test('reports measured downtime if available, and otherwise labels it as an estimate', () => {
   const measured = ({ subject }: ServiceIncident): number | null => (subject === 'web' ? 4000 : null);
   expect(back([incident('web')], there, measured)).toMatchObject({
-    message: 'web is running again on beta. Clients got no response for 4 seconds.',
+    message: 'web is running again on beta. Clients got no response for 4 s.',
     data: { awayMs: 4000, estimated: false },
   });
   expect(back([incident('web'), incident('mail')], there, measured)).toMatchObject({
-    message: 'web and mail are running again on beta. Estimated downtime: about 7 seconds.',
+    message: 'web and mail are running again on beta. Estimated downtime: about 7 s.',
     data: { awayMs: 7000, estimated: true },
   });
 });
