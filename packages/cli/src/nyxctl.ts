@@ -4,6 +4,7 @@
  * scripts rely on.
  */
 import { getEventListeners } from 'node:events';
+import { errorMessage } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
 import { commandStart, findCommand, GLOBAL_OPTIONS, nounAskedAbout, splitCommandLine } from './command-line.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
@@ -108,7 +109,7 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
     output.fail(error, helpOffer(argv));
     // A monitoring system would take the usual exit code of an error for a verdict on the cluster.
     if (argv[commandStart(argv)] === 'status' && argv.includes('--check'))
-      return reportCheck(output.terminal, 'unknown', error instanceof Error ? error.message : String(error));
+      return reportCheck(output.terminal, 'unknown', errorMessage(error));
     return error instanceof UsageError ? EXIT.usage : exitCodeOf(error);
   }
 }

@@ -10,7 +10,7 @@ export {
 } from './duration.ts';
 export { ERROR_CATALOGUE, type NyxErrorCode } from './errors/catalogue.ts';
 export type { ErrorDescription } from './errors/error-description.ts';
-export { isNyxError, NyxError, type NyxErrorData, type NyxErrorOptions } from './errors/nyx-error.ts';
+export { errorMessage, isNyxError, NyxError, type NyxErrorData, type NyxErrorOptions } from './errors/nyx-error.ts';
 export {
   type Incarnation,
   incarnation,

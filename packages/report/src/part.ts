@@ -1,5 +1,6 @@
 /** One node's part of a report, the request for it, and their encoding on the ring. */
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { errorMessage } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';
 import { REPORT_GROUP, REQUEST_PREFIX } from './contract.ts';
@@ -82,8 +83,7 @@ export function decodePart(bytes: Uint8Array): NodePart {
   return part;
 }
 
-export const errorReason = (error: unknown): string =>
-  (error instanceof Error ? error.message : String(error)).trim().replace(/\.$/, '');
+export const errorReason = (error: unknown): string => errorMessage(error).trim().replace(/\.$/, '');
 
 /** Rejects if `work` takes longer than `limitMs`. */
 export function withTimeLimit<Result>(work: Promise<Result>, limitMs: number): Promise<Result> {

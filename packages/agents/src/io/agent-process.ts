@@ -8,7 +8,7 @@
  */
 import { closeSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
-import type { MonotonicClock, WallClock } from '@nyx/foundation';
+import { errorMessage, type MonotonicClock, type WallClock } from '@nyx/foundation';
 import type { OutputReader } from './agent-log.ts';
 import { OutputTail } from './output-tail.ts';
 import type { PipePool } from './pipe-pool.ts';
@@ -239,7 +239,7 @@ class RunningProcess implements AgentProcess {
 
 function notStarted(error: unknown): AgentProcessEnd {
   const code = (error as NodeJS.ErrnoException).code ?? '';
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = errorMessage(error);
   return { kind: 'not-started', reason, missing: code === 'ENOENT' || code === 'EACCES' };
 }
 

@@ -1,6 +1,6 @@
 /** Runs built-in agents with the same timeouts and result format as external agents. */
 
-import { t } from '@nyx/foundation';
+import { errorMessage, t } from '@nyx/foundation';
 import {
   BUILTIN_PROVIDER,
   type BuiltinAgent,
@@ -119,7 +119,7 @@ const isStuck = (error: unknown): boolean => error instanceof Interrupted && 'st
 
 function failure(request: OperationRequest, error: unknown): Ending {
   if (error instanceof Interrupted) return afterEarlierSteps(request, describeEnd(error.end, request));
-  const exitReason = oneLine(printableOutput(error instanceof Error ? error.message : String(error)));
+  const exitReason = oneLine(printableOutput(errorMessage(error)));
   const isHandedOver = error instanceof UnusualHostState || error instanceof Unresponsive;
   return {
     status: error instanceof RecordNotWritten ? 'not-launched' : 'error',

@@ -3,7 +3,7 @@
  * ProgramConvention} defines how the programs of an agent class are found, called and interpreted.
  */
 
-import { t } from '@nyx/foundation';
+import { errorMessage, t } from '@nyx/foundation';
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -196,7 +196,7 @@ export class ProgramClass implements ResourceAgentClass {
     };
     const outcome = execute().catch((error: unknown) =>
       running === null
-        ? notLaunched(error instanceof Error ? error.message : String(error), now())
+        ? notLaunched(errorMessage(error), now())
         : withoutRun(
             'error',
             t`the operation could not be completed: ${String(error)}`,

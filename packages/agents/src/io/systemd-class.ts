@@ -7,7 +7,7 @@
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { parseAgentName, systemdUnit, t } from '@nyx/foundation';
+import { errorMessage, parseAgentName, systemdUnit, t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { CLUSTER_UNIT } from '../core/unit-drop-in.ts';
@@ -227,7 +227,7 @@ const notInstalled = (missing: string | null): Answer => ({
 
 /** Returns the outcome of an operation during which `SystemdUnits` threw `error`. */
 export function failedOutcome(request: OperationRequest, error: unknown, startedAtMs: number): RunOutcome {
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = errorMessage(error);
   if (error instanceof RecordNotWritten) return notLaunched(reason, startedAtMs);
   if (!(error instanceof Interrupted)) return withoutRun('error', reason, startedAtMs, 'NYX_AGENT_NOT_RUNNABLE');
   const outcome = {

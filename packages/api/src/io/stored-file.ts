@@ -1,6 +1,6 @@
 /** Reads the API's small files, and writes them so that they survive a power failure intact. */
 import { readFile } from 'node:fs/promises';
-import { NyxError, t } from '@nyx/foundation';
+import { errorMessage, NyxError, t } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 
 /** Atomically replaces the file at `path`, readable only by its owner. Throws `NYX_API_NOT_STORED` on failure. */
@@ -8,7 +8,7 @@ export async function writeStoredFile(path: string, text: string): Promise<void>
   try {
     await replaceFile(path, text);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     throw new NyxError('NYX_API_NOT_STORED', t`${path} cannot be written: ${reason}`, { cause: error });
   }
 }

@@ -4,13 +4,12 @@
  */
 import type { FenceRequest } from '@nyx/agents/contract';
 import type { DeviceUse } from '@nyx/config';
-import type { Log } from '@nyx/foundation';
+import { errorMessage, type Log } from '@nyx/foundation';
 import type { AgentWork, InputBody } from '../effects.ts';
 import type { FenceExecutorPort, NetworkEvidencePort } from '../ports.ts';
 import { FenceRuns } from './fence-runs.ts';
 import {
   clip,
-  messageOf,
   type ResourceAgentPorts,
   ResourceAgentRunner,
   resolveSecrets,
@@ -226,7 +225,7 @@ export class AgentRunner {
       const reason = result.succeeded ? '' : this.#withNodeName(result.exitReason);
       return { working: result.succeeded, reason, durationMs: validDurationMs(result.durationMs) };
     } catch (error) {
-      return { working: false, reason: this.#withNodeName(messageOf(error)), durationMs: 0 };
+      return { working: false, reason: this.#withNodeName(errorMessage(error)), durationMs: 0 };
     }
   }
 

@@ -4,7 +4,7 @@
  */
 import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, ParameterValue } from '@nyx/config';
-import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
+import { errorMessage, type Log, type NyxErrorCode, type WallClock } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import type { AlertEffect } from '../effects.ts';
 import { AlertQueue, type QueuedAlert } from '../member/alerts/alert-queue.ts';
@@ -128,6 +128,6 @@ export async function deliverAlert(
     }
     return reason;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
 }

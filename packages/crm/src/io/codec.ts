@@ -2,6 +2,8 @@
  * Encodes and decodes manager messages. Incoming messages are validated here once, so later code can trust them. A
  * malformed message is returned as an error value and never throws.
  */
+
+import { errorMessage } from '@nyx/foundation';
 import { bytes, double, message, string, uint32 } from '@nyx/foundation/protobuf';
 import { MESSAGE_BYTES_MAX } from '@nyx/membership/client';
 import { Compile, type Validator } from 'typebox/compile';
@@ -89,7 +91,7 @@ export function decodeMessage(payload: Uint8Array): Decoded {
   } catch (error) {
     return {
       ok: false,
-      reason: `could not decode a message: ${error instanceof Error ? error.message : String(error)}`,
+      reason: `could not decode a message: ${errorMessage(error)}`,
     };
   }
 }

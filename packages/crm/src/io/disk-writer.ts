@@ -2,7 +2,7 @@
  * Performs the core's disk writes one at a time, and acknowledges each state write by its token. A failed write is
  * reported, and the next write tries the disk again. Writes never block the manager.
  */
-import type { Log } from '@nyx/foundation';
+import { errorMessage, type Log } from '@nyx/foundation';
 import type { InputBody, Write } from '../effects.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -40,7 +40,7 @@ export class DiskWriter {
       // Only a state write proves that the disk works. A small journal entry may still fit on a nearly full disk.
       if (write.type === 'state') this.#feed({ type: 'persisted', token: token ?? '' });
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       this.#log.log('error', 'could not write the cluster state to disk', { reason });
       this.#feed({ type: 'persist-failed', token, reason });
     }

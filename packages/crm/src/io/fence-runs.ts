@@ -1,7 +1,7 @@
 /** Carries out the fencing runs that the manager core requests on this node. Each run is answered by `fence-ended`. */
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
 import type { DeviceUse } from '@nyx/config';
-import { t } from '@nyx/foundation';
+import { errorMessage, t } from '@nyx/foundation';
 import type { AgentWork, InputBody } from '../effects.ts';
 import type { FenceExecutorPort } from '../ports.ts';
 
@@ -126,7 +126,7 @@ export class FenceRuns {
       const durationMs = Number.isFinite(result.durationMs) ? Math.max(0, result.durationMs) : 0;
       return { reason: succeeded ? '' : explain(failure), durationMs, result };
     } catch (error) {
-      return { reason: explain(error instanceof Error ? error.message : String(error)), durationMs: 0, result: null };
+      return { reason: explain(errorMessage(error)), durationMs: 0, result: null };
     } finally {
       run.operations.delete(operationId);
     }

@@ -4,12 +4,11 @@
  */
 
 import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
-import { type Log, t } from '@nyx/foundation';
+import { errorMessage, type Log, t } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../effects.ts';
 import type { DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
 import type { AgentRecommendations } from '../replicated/messages/agent-messages.ts';
-import type { OperationInFlight } from '../replicated/state/instance.ts';
-import { DETECTION_SUSPENDED } from '../replicated/state/instance.ts';
+import { DETECTION_SUSPENDED, type OperationInFlight } from '../replicated/state/instance.ts';
 
 export interface ResourceAgentPorts {
   readonly executor: OperationExecutorPort;
@@ -21,8 +20,6 @@ const STATUSES: readonly string[] = ['done', 'timed-out', 'cancelled', 'not-inst
 const REASON_LENGTH_MAX = 500;
 /** How long a probe's result waits for the agent's metadata. An agent that hangs there must not delay a failover. */
 const METADATA_WAIT_MS = 2000;
-
-export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 const migrationMeta = ({ migration }: OperationInFlight): Readonly<Record<string, string>> =>
   migration === null ? {} : { migrate_source: migration.source, migrate_target: migration.target };
@@ -159,7 +156,7 @@ export class ResourceAgentRunner {
       try {
         await this.#ports.resolveSecret(needed.secret);
       } catch (error) {
-        const unreadable = { ...needed, reason: clip(messageOf(error)) };
+        const unreadable = { ...needed, reason: clip(errorMessage(error)) };
         return this.#feed({ type: 'secrets-checked', commandId, unreadable });
       }
     }
@@ -196,7 +193,7 @@ export class ResourceAgentRunner {
         try {
           return [agent, await this.#ports.describeAgent(agent)];
         } catch (error) {
-          this.#log.log('warn', `could not read the metadata of ${agent}`, { reason: messageOf(error) });
+          this.#log.log('warn', `could not read the metadata of ${agent}`, { reason: errorMessage(error) });
           return [agent, null];
         }
       }),
@@ -228,7 +225,7 @@ export async function resolveSecrets(
 const endingOfError = (status: Ending['status'], error: unknown): Ending => ({
   status,
   exitCode: 1,
-  exitReason: clip(messageOf(error)),
+  exitReason: clip(errorMessage(error)),
   durationMs: 0,
 });
 

@@ -1,7 +1,7 @@
 /** Carries out the core's requests to the witness's store and to the watchdog, and answers each one exactly once. */
 
 import type { WitnessLocation } from '@nyx/config';
-import { isNyxError, joinSentences, withPeriod } from '@nyx/foundation';
+import { errorMessage, isNyxError, joinSentences, withPeriod } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { InputBody, WitnessAnswer, WitnessRequest, WitnessWork } from '../effects.ts';
 import type { OpenWitnessPort, ResolveSecret, WitnessPort } from '../ports.ts';
@@ -93,6 +93,6 @@ async function performWatchdogWork(ring: RingClient, work: WatchdogWork): Promis
         return { kind: 'silence', silentMs: await ring.watchdog.silentMs(work.peer, work.enforceMs) };
     }
   } catch (error) {
-    return { kind: 'failed', reason: error instanceof Error ? error.message : String(error) };
+    return { kind: 'failed', reason: errorMessage(error) };
   }
 }

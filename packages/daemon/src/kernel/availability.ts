@@ -1,3 +1,5 @@
+import { errorMessage } from '@nyx/foundation';
+
 /**
  * An optional kernel or systemd feature. If it is unavailable, the caller continues without it and shows `reason`,
  * which explains what will not work.
@@ -14,5 +16,4 @@ export const unavailable = (reason: string): { readonly isAvailable: false; read
 });
 
 /** Returns the first line of an error's message. */
-export const errorText = (error: unknown): string =>
-  (error instanceof Error ? error.message : String(error)).trim().split('\n', 1)[0] ?? '';
+export const errorText = (error: unknown): string => errorMessage(error).trim().split('\n', 1)[0] ?? '';

@@ -3,7 +3,7 @@
  * file.
  */
 import { randomBytes } from 'node:crypto';
-import { type Log, NyxError } from '@nyx/foundation';
+import { errorMessage, type Log, NyxError } from '@nyx/foundation';
 import { generateKey, keyIdOf, type LinkedNode, type RunningRing, replaceKeyFile } from '@nyx/membership';
 import { type GroupHandle, ringConnections } from '@nyx/membership/client';
 import { type EnvelopeKeys, generateEnvelopeKeys, openKey, sealKey } from './key-envelope.ts';
@@ -176,7 +176,7 @@ export class KeyRotation {
       log.log('info', 'completed a step of the cluster key rotation', { step: work.type });
       this.#step({ type: 'done', rotation, step: work.type });
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       log.log('error', 'a step of the cluster key rotation failed', { step: work.type, reason });
       this.#step({ type: 'error', rotation, reason });
     }

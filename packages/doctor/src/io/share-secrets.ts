@@ -5,7 +5,7 @@
  * release does not receive them. The ring encrypts them. See decision 0080.
  */
 import type { Equipment } from '@nyx/contract';
-import { type Log, NyxError, printable, t } from '@nyx/foundation';
+import { errorMessage, type Log, NyxError, printable, t } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import { Type } from 'typebox';
 import { GroupSurvey } from './group-survey.ts';
@@ -30,7 +30,7 @@ export async function shareSecrets(
         if (isNew && !isDryRun) log.log('info', 'stored a secret', { name });
         return { isNew, error: '' };
       } catch (error) {
-        return { isNew: false, error: error instanceof Error ? error.message : String(error) };
+        return { isNew: false, error: errorMessage(error) };
       }
     },
     log,

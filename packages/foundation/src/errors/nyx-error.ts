@@ -31,3 +31,6 @@ export class NyxError extends Error {
 }
 
 export const isNyxError = (value: unknown): value is NyxError => value instanceof NyxError;
+
+/** Returns the message of a caught value, which need not be an `Error`. */
+export const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -7,7 +7,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync, readlinkSync } from 'node:fs';
-import { NyxError } from '@nyx/foundation';
+import { errorMessage, NyxError } from '@nyx/foundation';
 
 const WATCH_MS = 50;
 /** Index of `starttime` in /proc/PID/stat, counted from the field after the command name. */
@@ -83,7 +83,7 @@ export class ProcessControl {
       child = startAgain(image);
     } catch (error) {
       // `spawn` throws some errors synchronously instead of emitting them.
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       setImmediate(() => this.#events.onRestartFailed(name, reason));
       return;
     }

@@ -1,5 +1,5 @@
 /** Serves the clients' watchdog requests one at a time, so that a disarm never overtakes an earlier arm. */
-import { NyxError } from '@nyx/foundation';
+import { errorMessage, NyxError } from '@nyx/foundation';
 import type { RingFrameBody, WatchdogOperation } from '../protocol/client.ts';
 import type { Watchdog } from './watchdog.ts';
 
@@ -19,7 +19,7 @@ export class WatchdogService {
     const reply = this.#previous.then(() => this.#perform(operation));
     this.#previous = reply.catch(() => {});
     return reply.catch((cause: unknown) => {
-      throw new NyxError('NYX_RING_WATCHDOG_FAILED', cause instanceof Error ? cause.message : String(cause), { cause });
+      throw new NyxError('NYX_RING_WATCHDOG_FAILED', errorMessage(cause), { cause });
     });
   }
 

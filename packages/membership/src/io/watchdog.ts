@@ -6,7 +6,7 @@
  * read after the previous feed returned. A stall can then delay at most one feed. Under the manager's order, a
  * kernel timer limits that delay.
  */
-import { type Log, type MonotonicClock, t } from '@nyx/foundation';
+import { errorMessage, type Log, type MonotonicClock, t } from '@nyx/foundation';
 import type { GuardTerms, WatchdogGuarantee, WatchdogSettings, WatchdogView } from '../contract.ts';
 import { lateFeedsMs } from '../core/guard/guard-terms.ts';
 import { FEED_GRACE_MS, WatchdogCore, type WatchdogEffects, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
@@ -275,7 +275,7 @@ export class Watchdog {
 
   #giveUp(error: unknown): void {
     const { clock, log } = this.#owner;
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     if (reason !== this.view().reason) {
       const fields = { device: this.#device?.path, reason };
       log.log('error', 'the watchdog is unusable, so this host will not be reset if it hangs', fields);

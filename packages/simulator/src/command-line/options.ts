@@ -1,5 +1,6 @@
 /** The command-line options of `pnpm sim`. */
 import { parseArgs } from 'node:util';
+import { errorMessage } from '@nyx/foundation';
 import { RINGS, RINGS_BY_TRANSPORT, type WorldKind } from './worlds.ts';
 
 const MATRIX_NAMES = ['failures', 'interruptions'] as const;
@@ -124,7 +125,7 @@ export async function readSimulationOptions(args: readonly string[]): Promise<Co
   try {
     parsed = parse();
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
   const { values, positionals } = parsed;
   const numbers: { seeds?: number; from?: number; seed?: number; jobs?: number } = {};
