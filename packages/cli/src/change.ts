@@ -11,6 +11,7 @@ import { durationOption } from './duration-option.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { showProgress } from './progress.ts';
 import { placeWords } from './screens/places.ts';
+import { labeledLines } from './screens/table.ts';
 import { hangingText, widest } from './screens/text.ts';
 import type { Style } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
@@ -156,10 +157,8 @@ const resourcesNamed = async (context: CommandContext, name: string) =>
 async function stateLines(context: CommandContext, about: string, outcome: Outcome): Promise<readonly string[]> {
   const mentioned = mentionedIn(outcome);
   const named = (await resourcesNamed(context, about)).filter(({ id }) => !mentioned.has(id));
-  const width = widest(named.map(({ id }) => id));
-  return named.flatMap((resource) =>
-    hangingText(`  ${resource.id.padEnd(width)}  `, stateWords(resource), context.terminal.columns),
-  );
+  const rows = named.map((resource) => [`  ${resource.id}`, stateWords(resource)] as const);
+  return labeledLines(rows, context.terminal.columns);
 }
 
 /** True if the resource is active but unmanaged, so the cluster will not stop it even on request. */

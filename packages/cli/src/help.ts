@@ -1,29 +1,26 @@
 /** Formats the help for `nyxctl`, for a command group and for a single command. */
-import type { Command, OptionDescriptions } from './command.ts';
+import type { Command, OptionDescriptions, TableEntry } from './command.ts';
 import { GLOBAL_OPTIONS } from './command-line.ts';
-import { COMMANDS } from './command-table.ts';
-import { foldLine, hangingText, wrapText } from './screens/text.ts';
+import { COMMANDS, ENTRIES } from './command-table.ts';
+import { labeledLines } from './screens/table.ts';
+import { foldLine, hangingText, widest, wrapText } from './screens/text.ts';
 import type { Terminal } from './terminal.ts';
 
 type Paper = Pick<Terminal, 'styles' | 'columns'>;
 
-const optionWords = (name: string, value: string | undefined): string =>
-  value === undefined ? `--${name}` : `--${name} ${value}`;
+type Row = readonly [label: string, text: string];
 
-/** Returns the width of the option column that fits all of `lists`. */
-const optionWidth = (...lists: readonly OptionDescriptions[]): number =>
-  Math.max(
-    ...lists.flatMap((list) => Object.entries(list).map(([name, { value }]) => optionWords(name, value).length)),
-  ) + 4;
+const optionRows = (options: OptionDescriptions): Row[] =>
+  Object.entries(options).map(([name, { value, help }]) => [value ? `  --${name} ${value}` : `  --${name}`, help]);
 
-function optionLines(options: OptionDescriptions, width: number, columns: number): string[] {
-  const rows = Object.entries(options).map(([name, { value, help }]) => [optionWords(name, value), help] as const);
-  return rows.flatMap(([words, help]) => hangingText(`  ${words}`.padEnd(width), help, columns));
-}
+const commandRows = (prefix: string, entries: readonly TableEntry[]): Row[] =>
+  entries.map(({ words, summary }) => [prefix + words, summary]);
+
+const labelWidth = (rows: readonly Row[]): number => widest(rows.map(([label]) => label));
 
 export function mainHelp({ styles, columns }: Paper): string[] {
   const options = { ...GLOBAL_OPTIONS, version: { help: 'Show the version' } };
-  const width = Math.max(...COMMANDS.flatMap(({ entries }) => entries.map(({ words }) => words.length))) + 4;
+  const width = labelWidth(commandRows('  ', ENTRIES));
   return [
     'nyxctl inspects and manages a Nyx high-availability cluster.',
     '',
@@ -31,11 +28,11 @@ export function mainHelp({ styles, columns }: Paper): string[] {
     ...COMMANDS.flatMap(({ heading, entries }) => [
       '',
       styles.bold(heading),
-      ...entries.flatMap(({ words, summary }) => hangingText(`  ${words}`.padEnd(width), summary, columns)),
+      ...labeledLines(commandRows('  ', entries), columns, width),
     ]),
     '',
     styles.bold('Global options'),
-    ...optionLines(options, optionWidth(options), columns),
+    ...labeledLines(optionRows(options), columns),
     '',
     `${styles.bold('Exit codes')}  0 success  1 failed  2 usage  3 unreachable  4 refused  5 timed out`,
     '            6 outcome unknown',
@@ -44,28 +41,22 @@ export function mainHelp({ styles, columns }: Paper): string[] {
 
 /** Returns the help for a command group, such as `resource`. */
 export function nounHelp(noun: string, { columns }: Paper): string[] {
-  const own = COMMANDS.flatMap(({ entries }) => entries).filter(({ words }) => words.startsWith(`${noun} `));
-  const width = Math.max(...own.map(({ words }) => words.length)) + 'nyxctl '.length + 2;
-  return [
-    ...own.flatMap(({ words, summary }) => hangingText(`nyxctl ${words}`.padEnd(width), summary, columns)),
-    '',
-    `For details: nyxctl ${noun} COMMAND --help`,
-  ];
+  const own = ENTRIES.filter(({ words }) => words.startsWith(`${noun} `));
+  return [...labeledLines(commandRows('nyxctl ', own), columns), '', `For details: nyxctl ${noun} COMMAND --help`];
 }
 
 export function commandHelp(words: string, command: Command, { styles, columns }: Paper): string[] {
-  const width = optionWidth(command.options, GLOBAL_OPTIONS);
+  const [own, global] = [optionRows(command.options), optionRows(GLOBAL_OPTIONS)];
+  const width = labelWidth([...own, ...global]);
   const usage = ['nyxctl', words, command.argumentsUsage, '[OPTION...]'].filter((part) => part !== '').join(' ');
   return [
     ...wrapText(`${command.summary}.`, columns),
     '',
     ...hangingText(`${styles.bold('Usage')}  `, usage, columns),
-    ...(Object.keys(command.options).length === 0
-      ? []
-      : ['', styles.bold('Options'), ...optionLines(command.options, width, columns)]),
+    ...(own.length === 0 ? [] : ['', styles.bold('Options'), ...labeledLines(own, columns, width)]),
     '',
     styles.bold('Global options'),
-    ...optionLines(GLOBAL_OPTIONS, width, columns),
+    ...labeledLines(global, columns, width),
     ...command.details.flatMap((text) => ['', ...wrapText(text, columns)]),
     ...(command.examples.length === 0
       ? []

@@ -4,7 +4,7 @@ import type { HealthProblem } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { widest } from '../screens/text.ts';
+import { alignColumns } from '../screens/table.ts';
 import { UsageError } from '../usage-error.ts';
 
 const OPTIONS = {
@@ -19,11 +19,10 @@ function noteOn({ acknowledgment, acknowledgeable }: HealthProblem): string {
 
 async function listProblems(context: CommandContext): Promise<ExitCode> {
   const { problems } = (await context.api().status()).verdict;
-  const width = widest(problems.map(({ id }) => id));
+  const rows = problems.map((problem) => [problem.id, problem.summary + noteOn(problem)]);
   context.result({ changed: false, problems });
   if (problems.length === 0) context.terminal.print('The cluster has no problems.');
-  for (const problem of problems)
-    context.terminal.print(printable(`${problem.id.padEnd(width)}  ${problem.summary}${noteOn(problem)}`));
+  for (const line of alignColumns(rows)) context.terminal.print(printable(line));
   return EXIT.done;
 }
 

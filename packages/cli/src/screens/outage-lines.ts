@@ -2,6 +2,7 @@
 import type { Incident, IncidentDetail, IncidentOutage } from '@nyx/contract';
 import { describeDuration, printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
+import { alignColumns, labeledLines } from './table.ts';
 import { foldLine, hangingText, localDate, momentNear, timeOfDay, widest } from './text.ts';
 
 const SERVICES_WIDTH = 22;
@@ -38,16 +39,8 @@ export function outageTable(incidents: readonly Incident[], now: string, termina
       printable(outage.cause.message),
     ]),
   ];
-  const widthOf = (column: number): number =>
-    widest(rows.map((row) => row[column] ?? '').filter(({ length }) => length <= PADDED_WIDTH_MAX));
-  return rows.map((row, index) => {
-    const line = clipped(
-      row
-        .map((cell, column) => cell.padEnd(widthOf(column)))
-        .join('  ')
-        .trimEnd(),
-      columns,
-    );
+  return alignColumns(rows, PADDED_WIDTH_MAX).map((aligned, index) => {
+    const line = clipped(aligned, columns);
     if (index === 0) return styles.dim(line);
     return outages[index - 1]?.endedAt === null ? styles.bad(line) : line;
   });
@@ -70,10 +63,9 @@ export function incidentLines(incident: IncidentDetail, now: string, { columns, 
     Duration: outage && `${durationOf(outage, now)}${waits.length > 0 ? ` (${waits.join(', ')})` : ''}`,
   };
   const paints = { info: (text: string) => text, warning: styles.warn, error: styles.bad };
+  const rows = Object.entries(facts).flatMap(([name, text]) => (text ? [[name, printable(text)] as const] : []));
   return [
-    ...Object.entries(facts).flatMap(([name, text]) =>
-      text ? hangingText(name.padEnd(10), printable(text), columns) : [],
-    ),
+    ...labeledLines(rows, columns, widest(Object.keys(facts))),
     '',
     ...steps.flatMap(({ at, lastAt, count, level, message }) => {
       const repeats = count > 1 ? ` (${count} times, last at ${momentNear(lastAt, cause.at)})` : '';

@@ -7,6 +7,7 @@ import type { ResourceArrival, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@ny
 import { printable } from '@nyx/foundation';
 import type { ActionReason, CandidateReasons, MemberReasons } from '@nyx/scheduler';
 import type { Terminal } from '../terminal.ts';
+import { labeledLines } from './table.ts';
 import { foldLine, hangingText, momentNear, widest } from './text.ts';
 
 /** The prefix and suffix of suggested commands. */
@@ -95,14 +96,12 @@ const PLAIN_STEPS: readonly string[] = [
 /** Formats the planned actions and what each one waits for. */
 function stepLines({ actions, orders }: WhyAnswer, { styles, columns }: Paper): readonly string[] {
   if (actions.length === 0) return ['No actions are planned.'];
-  const names = widest(actions.map((action) => action.sentence));
   const waits = ({ kind, waitsFor, purpose }: ActionReason): string =>
     `${waitsFor.length === 0 ? 'immediately' : `after ${waitsFor.join(', ')}`}${PLAIN_STEPS.includes(kind) ? '' : ` (${purpose})`}`;
+  const rows = actions.map((action) => [`  ${action.sentence}`, printable(waits(action))] as const);
   return [
     styles.bold('Planned actions'),
-    ...actions.flatMap((action) =>
-      hangingText(`  ${action.sentence.padEnd(names)}  `, printable(waits(action)), columns),
-    ),
+    ...labeledLines(rows, columns),
     ...(orders.length === 0 ? [] : foldLine(styles.bold('Ordering constraints that involve this resource'), columns)),
     ...orders.flatMap((order) => hangingText('  ', printable(order), columns)),
   ];
@@ -173,13 +172,13 @@ export const whyNotLines = (answer: WhyNotAnswer, paper: Paper, shown: Omit<Show
 export function whatIfLines(answer: WhatIfAnswer, paper: Paper): readonly string[] {
   const { assumed, differences, changes, blocked } = answer;
   const { styles, columns } = paper;
-  const names = widest(differences.map(({ resource }) => resource));
+  const rows = differences.map(
+    ({ resource, before, after }) => [`  ${resource}`, `${printable(before)} → ${printable(after)}`] as const,
+  );
   return [
     ...hangingText('If ', `${printable(assumed.join(', and '))}:`, columns),
     ...(differences.length === 0 ? hangingText('  ', 'No resource would change location.', columns) : []),
-    ...differences.flatMap(({ resource, before, after }) =>
-      hangingText(`  ${resource.padEnd(names)}  `, `${printable(before)} → ${printable(after)}`, columns),
-    ),
+    ...labeledLines(rows, columns),
     ...(changes.length === 0 ? ['No actions would be taken.'] : [styles.bold('Planned actions')]),
     ...changes.flatMap((change) => hangingText('  ', printable(change), columns)),
     ...blocked.flatMap(({ resource, sentence: why }) =>

@@ -5,7 +5,8 @@
 import type { Recovery, UnconfirmedNode } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
-import { hangingText, momentNear, widest, wrapText } from './text.ts';
+import { labeledLines } from './table.ts';
+import { momentNear, wrapText } from './text.ts';
 
 export interface RecoveryScreenOptions {
   readonly columns: number;
@@ -14,8 +15,8 @@ export interface RecoveryScreenOptions {
 
 /** Formats label and text pairs, wrapping each text to the right of its label. */
 function facts(entries: readonly (readonly [label: string, text: string])[], columns: number): string[] {
-  const width = widest(entries.map(([label]) => label));
-  return entries.flatMap(([label, text]) => hangingText(`  ${label.padEnd(width)}  `, printable(text), columns));
+  const rows = entries.map(([label, text]) => [`  ${label}`, printable(text)] as const);
+  return labeledLines(rows, columns);
 }
 
 function nodeLines(node: UnconfirmedNode, now: string, { columns, styles }: RecoveryScreenOptions): string[] {

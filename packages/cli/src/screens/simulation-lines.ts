@@ -7,7 +7,7 @@ import { assertNever, formatDuration, printable } from '@nyx/foundation';
 import type { Injection, SimulatedAction, SimulatedTransition, SummaryEntry } from '@nyx/scheduler';
 import type { Styles } from '../terminal.ts';
 import { clusterStatusLines } from './cluster-status-lines.ts';
-import { widest } from './text.ts';
+import { alignColumns } from './table.ts';
 
 const NODE_WORDS = {
   up: (node: string) => `${node} is online`,
@@ -83,19 +83,13 @@ function moveWords({ fromRole, fromNode, toRole, toNode }: SummaryEntry): string
 
 function summaryLines(summary: readonly SummaryEntry[]): readonly string[] {
   if (summary.length === 0) return ['  * No changes'];
-  const rows = summary.map((entry) => ({
-    verb: entry.verb,
-    what: printable(entry.resource ?? `(${entry.fenceOperation}) ${entry.node}`),
-    where: entry.resource === null ? '' : `( ${printable(moveWords(entry))} )`,
-    why: `${entry.blocked ? '  blocked' : ''}${entry.reason === null ? '' : `  due to ${printable(entry.reason)}`}`,
-  }));
-  const widths = {
-    verb: widest(rows.map(({ verb }) => verb)),
-    what: widest(rows.map(({ what }) => what)),
-    where: widest(rows.map(({ where }) => where)),
-  };
-  return rows.map(({ verb, what, where, why }) =>
-    `  * ${verb.padEnd(widths.verb)}  ${what.padEnd(widths.what)}  ${where.padEnd(widths.where)}${why}`.trimEnd(),
+  return alignColumns(
+    summary.map((entry) => [
+      `  * ${entry.verb}`,
+      printable(entry.resource ?? `(${entry.fenceOperation}) ${entry.node}`),
+      entry.resource === null ? '' : `( ${printable(moveWords(entry))} )`,
+      `${entry.blocked ? 'blocked  ' : ''}${entry.reason === null ? '' : `due to ${printable(entry.reason)}`}`,
+    ]),
   );
 }
 

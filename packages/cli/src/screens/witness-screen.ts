@@ -2,7 +2,7 @@
 import { isSoftdog, type StatusView } from '@nyx/contract';
 import { describeDuration, listed, printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
-import { hangingText, widest } from './text.ts';
+import { labeledLines } from './table.ts';
 
 type Witness = NonNullable<StatusView['witness']>;
 
@@ -39,6 +39,8 @@ export function witnessScreen(witness: Witness, { columns }: Terminal): readonly
     ]),
     ...softdogRows(nodes),
   ];
-  const width = widest(rows.map(([label = '']) => label));
-  return rows.flatMap(([label = '', text = '']) => hangingText(`${label.padEnd(width)}  `, printable(text), columns));
+  return labeledLines(
+    rows.map(([label = '', text = '']) => [label, printable(text)]),
+    columns,
+  );
 }
