@@ -2,12 +2,7 @@
  * The table of all commands. Each command's module is imported on demand, so that running one command does not load the
  * dependencies of the others.
  */
-import { ACCESS_ENTRIES } from './access-command-table.ts';
-import { CERTIFICATE_ENTRIES } from './certificate-command-table.ts';
 import type { TableEntry, TableSection } from './command.ts';
-import { ENTRY_SECTION } from './entry-command-table.ts';
-import { REGISTRY_SECTION } from './registry-command-table.ts';
-import { WITNESS_SECTION } from './witness-command-table.ts';
 
 export const COMMANDS: readonly TableSection[] = [
   {
@@ -290,7 +285,167 @@ export const COMMANDS: readonly TableSection[] = [
       },
     ],
   },
-  ENTRY_SECTION,
+  {
+    heading: 'Edit the configuration',
+    entries: [
+      {
+        words: 'resource list',
+        kind: 'query',
+        summary: 'List resources and where they run',
+        load: async () => (await import('./commands/listings.ts')).resourceList,
+      },
+      {
+        words: 'resource show',
+        kind: 'query',
+        summary: "Show a resource's settings, constraints and state",
+        load: async () => (await import('./commands/listings.ts')).resourceShow,
+      },
+      {
+        words: 'resource add',
+        kind: 'state',
+        summary: 'Add a resource',
+        load: async () => (await import('./commands/entries.ts')).resourceAdd,
+      },
+      {
+        words: 'resource remove',
+        kind: 'state',
+        summary: 'Remove a resource from the configuration',
+        load: async () => (await import('./commands/entries.ts')).resourceRemove,
+      },
+      {
+        words: 'resource set',
+        kind: 'state',
+        summary: 'Change settings of a resource',
+        load: async () => (await import('./commands/entries.ts')).resourceSet,
+      },
+      {
+        words: 'resource unset',
+        kind: 'state',
+        summary: 'Reset settings of a resource',
+        load: async () => (await import('./commands/entries.ts')).resourceUnset,
+      },
+      {
+        words: 'constraint list',
+        kind: 'query',
+        summary: 'List constraints and their numbers',
+        load: async () => (await import('./commands/entries.ts')).constraintList,
+      },
+      {
+        words: 'constraint add',
+        kind: 'state',
+        summary: 'Add a location, colocation or ordering constraint',
+        load: async () => (await import('./commands/entries.ts')).constraintAdd,
+      },
+      {
+        words: 'constraint remove',
+        kind: 'state',
+        summary: 'Remove a constraint',
+        load: async () => (await import('./commands/entries.ts')).constraintRemove,
+      },
+      {
+        words: 'node list',
+        kind: 'query',
+        summary: 'List nodes and their state',
+        load: async () => (await import('./commands/listings.ts')).nodeList,
+      },
+      {
+        words: 'node add',
+        kind: 'state',
+        summary: 'Add a node to the configuration',
+        load: async () => (await import('./commands/entries.ts')).nodeAdd,
+      },
+      {
+        words: 'node remove',
+        kind: 'state',
+        summary: 'Remove a node from the configuration',
+        load: async () => (await import('./commands/entries.ts')).nodeRemove,
+      },
+      {
+        words: 'node set',
+        kind: 'state',
+        summary: 'Change settings of a node',
+        load: async () => (await import('./commands/entries.ts')).nodeSet,
+      },
+      {
+        words: 'node unset',
+        kind: 'state',
+        summary: 'Reset settings of a node',
+        load: async () => (await import('./commands/entries.ts')).nodeUnset,
+      },
+      {
+        words: 'fence list',
+        kind: 'query',
+        summary: 'List fence devices and their state',
+        load: async () => (await import('./commands/listings.ts')).fenceList,
+      },
+      {
+        words: 'fence add',
+        kind: 'state',
+        summary: 'Add a fence device',
+        load: async () => (await import('./commands/entries.ts')).fenceAdd,
+      },
+      {
+        words: 'fence remove',
+        kind: 'state',
+        summary: 'Remove a fence device from the configuration',
+        load: async () => (await import('./commands/entries.ts')).fenceRemove,
+      },
+      {
+        words: 'fence set',
+        kind: 'state',
+        summary: 'Change settings of a fence device',
+        load: async () => (await import('./commands/entries.ts')).fenceSet,
+      },
+      {
+        words: 'fence unset',
+        kind: 'state',
+        summary: 'Reset settings of a fence device',
+        load: async () => (await import('./commands/entries.ts')).fenceUnset,
+      },
+      {
+        words: 'secret add',
+        kind: 'state',
+        summary: 'Store a password or another secret on all nodes',
+        load: async () => (await import('./commands/secret.ts')).secretAdd,
+      },
+      {
+        words: 'alert add',
+        kind: 'state',
+        summary: 'Add an alert recipient',
+        load: async () => (await import('./commands/entries.ts')).alertAdd,
+      },
+      {
+        words: 'alert remove',
+        kind: 'state',
+        summary: 'Remove an alert from the configuration',
+        load: async () => (await import('./commands/entries.ts')).alertRemove,
+      },
+      {
+        words: 'alert set',
+        kind: 'state',
+        summary: 'Change settings of an alert',
+        load: async () => (await import('./commands/entries.ts')).alertSet,
+      },
+      {
+        words: 'alert unset',
+        kind: 'state',
+        summary: 'Reset settings of an alert',
+        load: async () => (await import('./commands/entries.ts')).alertUnset,
+      },
+      {
+        words: 'defaults set',
+        kind: 'state',
+        summary: 'Change settings of the resource defaults',
+        load: async () => (await import('./commands/entries.ts')).defaultsSet,
+      },
+      {
+        words: 'defaults unset',
+        kind: 'state',
+        summary: 'Reset settings of the resource defaults',
+        load: async () => (await import('./commands/entries.ts')).defaultsUnset,
+      },
+    ],
+  },
   {
     heading: 'Set up and administer the cluster',
     entries: [
@@ -390,8 +545,78 @@ export const COMMANDS: readonly TableSection[] = [
         summary: 'Print the bash completion script',
         load: async () => (await import('./commands/completion.ts')).completion,
       },
-      ...ACCESS_ENTRIES,
-      ...CERTIFICATE_ENTRIES,
+      {
+        words: 'passwd',
+        kind: 'state',
+        summary: "Create a user or change a user's password",
+        load: async () => (await import('./commands/user.ts')).passwd,
+      },
+      {
+        words: 'user list',
+        kind: 'query',
+        summary: 'List users',
+        load: async () => (await import('./commands/user.ts')).userList,
+      },
+      {
+        words: 'user role',
+        kind: 'state',
+        summary: "Change a user's role",
+        load: async () => (await import('./commands/user.ts')).userRole,
+      },
+      {
+        words: 'user remove',
+        kind: 'state',
+        summary: 'Delete a user',
+        load: async () => (await import('./commands/user.ts')).userRemove,
+      },
+      {
+        words: 'user sign-out',
+        kind: 'action',
+        summary: 'End all sessions of a user',
+        load: async () => (await import('./commands/user.ts')).userSignOut,
+      },
+      {
+        words: 'token create',
+        kind: 'state',
+        summary: 'Create a token for remote API access',
+        load: async () => (await import('./commands/token.ts')).tokenCreate,
+      },
+      {
+        words: 'token list',
+        kind: 'query',
+        summary: 'List API tokens',
+        load: async () => (await import('./commands/token.ts')).tokenList,
+      },
+      {
+        words: 'token revoke',
+        kind: 'state',
+        summary: 'Revoke an API token',
+        load: async () => (await import('./commands/token.ts')).tokenRevoke,
+      },
+      {
+        words: 'token fingerprint',
+        kind: 'query',
+        summary: 'Show the certificate fingerprint for --fingerprint',
+        load: async () => (await import('./commands/token.ts')).tokenFingerprint,
+      },
+      {
+        words: 'certificate',
+        kind: 'query',
+        summary: "Print the cluster's CA certificate",
+        load: async () => (await import('./commands/certificate.ts')).certificate,
+      },
+      {
+        words: 'certificate install',
+        kind: 'state',
+        summary: "Install or renew this node's site certificate",
+        load: async () => (await import('./commands/certificate.ts')).certificateInstall,
+      },
+      {
+        words: 'certificate remove',
+        kind: 'state',
+        summary: "Remove this node's site certificate",
+        load: async () => (await import('./commands/certificate.ts')).certificateRemove,
+      },
     ],
   },
   {
@@ -423,8 +648,82 @@ export const COMMANDS: readonly TableSection[] = [
       },
     ],
   },
-  WITNESS_SECTION,
-  REGISTRY_SECTION,
+  {
+    heading: 'Manage the witness of a two-node cluster',
+    entries: [
+      {
+        words: 'witness add',
+        kind: 'state',
+        summary: 'Add a witness, and arm the watchdogs',
+        load: async () => (await import('./commands/witness-add.ts')).witnessAdd,
+      },
+      {
+        words: 'witness status',
+        kind: 'query',
+        summary: 'Show the state of the witness and the watchdogs',
+        load: async () => (await import('./commands/witness.ts')).showWitness,
+      },
+      {
+        words: 'witness disarm',
+        kind: 'state',
+        summary: 'Suspend the witness for planned network work',
+        load: async () => (await import('./commands/witness.ts')).witnessDisarm,
+      },
+      {
+        words: 'witness arm',
+        kind: 'state',
+        summary: 'Resume the witness after planned network work',
+        load: async () => (await import('./commands/witness.ts')).witnessArm,
+      },
+      {
+        words: 'witness remove',
+        kind: 'state',
+        summary: 'Remove the witness, and disarm the watchdogs',
+        load: async () => (await import('./commands/witness.ts')).witnessRemove,
+      },
+    ],
+  },
+  {
+    heading: "Use this node's registry (works while the manager is down)",
+    entries: [
+      {
+        words: 'registry list',
+        kind: 'query',
+        summary: 'List registry keys and their values',
+        load: async () => (await import('./commands/registry.ts')).registryList,
+      },
+      {
+        words: 'registry get',
+        kind: 'query',
+        summary: 'Print the value of a registry key',
+        load: async () => (await import('./commands/registry.ts')).registryGet,
+      },
+      {
+        words: 'registry set',
+        kind: 'state',
+        summary: 'Create or replace a registry key',
+        load: async () => (await import('./commands/registry.ts')).registrySet,
+      },
+      {
+        words: 'registry inc',
+        kind: 'action',
+        summary: 'Increment or decrement an integer registry key',
+        load: async () => (await import('./commands/registry.ts')).registryIncrement,
+      },
+      {
+        words: 'registry delete',
+        kind: 'state',
+        summary: 'Delete a registry key',
+        load: async () => (await import('./commands/registry.ts')).registryDelete,
+      },
+      {
+        words: 'registry watch',
+        kind: 'query',
+        summary: 'Print changes of registry keys until Ctrl-C',
+        load: async () => (await import('./commands/registry.ts')).registryWatch,
+      },
+    ],
+  },
 ];
 
 export const ENTRIES: readonly TableEntry[] = COMMANDS.flatMap((section) => section.entries);
