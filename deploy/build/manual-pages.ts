@@ -36,12 +36,12 @@ const optionLines = (options: OptionDescriptions): string[] =>
     plain(help),
   ]);
 
-function commandLines({ words }: TableEntry, command: Command): string[] {
+function commandLines({ words, summary }: TableEntry, command: Command): string[] {
   const examples =
     command.examples.length === 0 ? [] : ['.PP', ...literal(command.examples.map((each) => `  ${each}`))];
   return [
     `.SS nyxctl ${plain(words)} ${plain(command.argumentsUsage)}`.trimEnd(),
-    `${plain(command.summary)}.`,
+    `${plain(summary)}.`,
     ...command.details.flatMap((text) => ['.PP', plain(text)]),
     ...optionLines(command.options),
     ...examples,

@@ -49,8 +49,6 @@ export interface CommandContext {
 }
 
 export interface Command {
-  /** The command's summary in the help: one line, without a final period. */
-  readonly summary: string;
   /** The arguments as shown in the usage line, such as `NODE...`. Empty if the command takes none. */
   readonly argumentsUsage: string;
   /** Minimum and maximum number of arguments. */
@@ -69,6 +67,7 @@ export interface TableEntry {
    * `changed`. An `action` takes effect each time it runs.
    */
   readonly kind: 'query' | 'state' | 'action';
+  /** The command's summary in the help: one line, without a final period. */
   readonly summary: string;
   load(): Promise<Command>;
 }

@@ -45,12 +45,12 @@ export function nounHelp(noun: string, { columns }: Paper): string[] {
   return [...labeledLines(commandRows('nyxctl ', own), columns), '', `For details: nyxctl ${noun} COMMAND --help`];
 }
 
-export function commandHelp(words: string, command: Command, { styles, columns }: Paper): string[] {
+export function commandHelp({ words, summary }: TableEntry, command: Command, { styles, columns }: Paper): string[] {
   const [own, global] = [optionRows(command.options), optionRows(GLOBAL_OPTIONS)];
   const width = labelWidth([...own, ...global]);
   const usage = ['nyxctl', words, command.argumentsUsage, '[OPTION...]'].filter((part) => part !== '').join(' ');
   return [
-    ...wrapText(`${command.summary}.`, columns),
+    ...wrapText(`${summary}.`, columns),
     '',
     ...hangingText(`${styles.bold('Usage')}  `, usage, columns),
     ...(own.length === 0 ? [] : ['', styles.bold('Options'), ...labeledLines(own, columns, width)]),

@@ -5,7 +5,7 @@
  */
 import { getEventListeners } from 'node:events';
 import { errorMessage } from '@nyx/foundation';
-import type { Command, CommandContext, GivenOptions } from './command.ts';
+import type { Command, CommandContext, GivenOptions, TableEntry } from './command.ts';
 import { commandStart, findCommand, GLOBAL_OPTIONS, nounAskedAbout, splitCommandLine } from './command-line.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
 import { reportCheck } from './monitoring-plugin.ts';
@@ -19,13 +19,11 @@ function printHelp({ terminal, result }: ResultPrinter, lines: readonly string[]
   return EXIT.done;
 }
 
-async function showHelp(output: ResultPrinter, words: string | null, command: Command | null): Promise<ExitCode> {
+/** Shows the help for one command, or the list of commands if `entry` is undefined. */
+async function showHelp(output: ResultPrinter, entry: TableEntry | undefined): Promise<ExitCode> {
   const { commandHelp, mainHelp } = await import('./help.ts');
   const { terminal } = output;
-  return printHelp(
-    output,
-    words === null || command === null ? mainHelp(terminal) : commandHelp(words, command, terminal),
-  );
+  return printHelp(output, entry ? commandHelp(entry, await entry.load(), terminal) : mainHelp(terminal));
 }
 
 function checkArgumentCount(words: string, command: Command, given: readonly string[]): void {
@@ -65,7 +63,7 @@ async function runCommand(argv: readonly string[], output: ResultPrinter, signal
   }
   if (argv.length === 0 || ['--help', '-h', 'help'].includes(argv[0] ?? '')) {
     const topic = argv[0] === 'help' && argv.length > 1 ? findCommand(argv.slice(1)) : null;
-    return showHelp(output, topic?.entry.words ?? null, topic === null ? null : await topic.entry.load());
+    return showHelp(output, topic?.entry);
   }
   if (['--version', '-V'].includes(argv.find((word) => word !== '--json') ?? '')) {
     const { VERSION } = await import('@nyx/foundation/version');
@@ -78,11 +76,10 @@ async function runCommand(argv: readonly string[], output: ResultPrinter, signal
     splitCommandLine(argv, GLOBAL_OPTIONS);
     throw new UsageError('No command given.', HELP_OFFER);
   }
-  const { words } = found.entry;
   const command = await found.entry.load();
   const { positionals, options } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...command.options });
-  if (options.has('help')) return showHelp(output, words, command);
-  checkArgumentCount(words, command, positionals);
+  if (options.has('help')) return showHelp(output, found.entry);
+  checkArgumentCount(found.entry.words, command, positionals);
   return command.run(await buildContext(output, options, signal), positionals, options);
 }
 

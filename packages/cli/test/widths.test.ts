@@ -53,10 +53,10 @@ it('reasons and events fit, except for commands, which are never wrapped', async
 
 it('the help fits, except for examples', async () => {
   expect(tooWide(mainHelp)).toEqual([]);
-  for (const { words, load } of ENTRIES) {
-    const command = { ...(await load()), examples: [] };
+  for (const entry of ENTRIES) {
+    const command = { ...(await entry.load()), examples: [] };
     const sentences = (paper: ScreenOptions) =>
-      commandHelp(words, command, paper).filter((line) => line.trim().includes(' '));
+      commandHelp(entry, command, paper).filter((line) => line.trim().includes(' '));
     expect(tooWide(sentences, [40, 60, 80])).toEqual([]);
   }
 });

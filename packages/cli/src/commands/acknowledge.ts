@@ -33,7 +33,6 @@ function printAnswer(context: CommandContext, answer: CommandAnswer): ExitCode {
 }
 
 export const ack: Command = {
-  summary: 'Acknowledge a known warning, or list the problems',
   argumentsUsage: '[PROBLEM]',
   argumentCount: [0, 1],
   options: OPTIONS,
@@ -52,7 +51,6 @@ export const ack: Command = {
 };
 
 export const unack: Command = {
-  summary: 'Withdraw an acknowledgment',
   argumentsUsage: 'PROBLEM',
   argumentCount: [1, 1],
   options: OPTIONS,

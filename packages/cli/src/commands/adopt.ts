@@ -178,7 +178,6 @@ async function giveBack(handOver: HandOver): Promise<ExitCode> {
 }
 
 export const adopt: Command = {
-  summary: 'Take over resources from Pacemaker, or hand them back',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {

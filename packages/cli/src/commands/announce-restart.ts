@@ -12,7 +12,6 @@ const WITHIN_DEFAULT_MS = 15_000;
 const ASK_AGAIN_MS = 1000;
 
 export const announceRestart: Command = {
-  summary: 'Ask peers not to fence this node while nyxd restarts',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {

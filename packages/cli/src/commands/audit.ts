@@ -41,7 +41,6 @@ function recordLines(record: AuditRecord, { styles, columns, isInteractive }: Te
 }
 
 export const auditCommand: Command = {
-  summary: 'Show changes, sign-ins and refused requests',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {

@@ -107,7 +107,6 @@ async function storeBackup(path: string, text: string, cluster: string): Promise
 }
 
 export const backup: Command = {
-  summary: 'Back up the configuration, cluster key and secrets',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: {},
@@ -218,7 +217,6 @@ export function refuseOutdated(
 }
 
 export const restore: Command = {
-  summary: 'Restore this node from a backup',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: {

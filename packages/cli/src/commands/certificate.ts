@@ -6,7 +6,6 @@ import { readInputFile } from '../input-file.ts';
 import { UsageError } from '../usage-error.ts';
 
 export const certificate: Command = {
-  summary: "Print the cluster's CA certificate",
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -33,7 +32,6 @@ export const certificate: Command = {
 };
 
 export const certificateInstall: Command = {
-  summary: "Install or renew this node's site certificate",
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
@@ -61,7 +59,6 @@ export const certificateInstall: Command = {
 };
 
 export const certificateRemove: Command = {
-  summary: "Remove this node's site certificate",
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},

@@ -20,7 +20,6 @@ const SCRIPT = `_nyxctl() {
 complete -o default -F _nyxctl nyxctl`;
 
 export const completion: Command = {
-  summary: 'Print the bash completion script',
   argumentsUsage: '[-- WORD...]',
   argumentCount: [0, 1000],
   options: {},

@@ -21,7 +21,6 @@ async function changeIn(context: CommandContext, path: string, isApplied = false
 }
 
 export const configPlan: Command = {
-  summary: 'Preview the effect of applying a configuration file',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: {},
@@ -40,7 +39,6 @@ export const configPlan: Command = {
 };
 
 export const configApply: Command = {
-  summary: 'Apply a configuration file',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: DRAFT_OPTIONS,

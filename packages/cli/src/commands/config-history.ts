@@ -17,7 +17,6 @@ export function versionIn(text: string): number {
 }
 
 export const configHistory: Command = {
-  summary: 'List previous configuration versions',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -47,7 +46,6 @@ export const configHistory: Command = {
 };
 
 export const configDiff: Command = {
-  summary: 'Compare two configuration versions',
   argumentsUsage: 'VERSION [VERSION]',
   argumentCount: [1, 2],
   options: {},
@@ -69,7 +67,6 @@ export const configDiff: Command = {
 };
 
 export const configRestore: Command = {
-  summary: 'Roll back to a previous configuration version',
   argumentsUsage: 'VERSION',
   argumentCount: [1, 1],
   options: DRAFT_OPTIONS,

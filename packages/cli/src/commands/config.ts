@@ -10,7 +10,6 @@ import { counted } from '../screens/text.ts';
 import { versionIn } from './config-history.ts';
 
 export const configShow: Command = {
-  summary: 'Print the current configuration',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
@@ -81,7 +80,6 @@ function printCheck(context: CommandContext, origin: string, { check, leftOut, n
 }
 
 export const configCheck: Command = {
-  summary: 'Validate a configuration file',
   argumentsUsage: '[FILE]',
   argumentCount: [0, 1],
   options: {
@@ -105,7 +103,6 @@ export const configCheck: Command = {
 };
 
 export const configSchema: Command = {
-  summary: 'Print the JSON Schema of the configuration file',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},

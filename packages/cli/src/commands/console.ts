@@ -6,7 +6,6 @@ import { restrictedHostOf } from '../listener-address.ts';
 import { USER_DEFAULT } from './user.ts';
 
 export const consoleLink: Command = {
-  summary: 'Print a one-time sign-in link for the web console',
   argumentsUsage: '[USER]',
   argumentCount: [0, 1],
   options: {},

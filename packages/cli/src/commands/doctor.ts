@@ -33,7 +33,6 @@ async function examine(context: CommandContext): Promise<Examination> {
 }
 
 export const doctor: Command = {
-  summary: 'Check the hosts for problems and suggest fixes',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},

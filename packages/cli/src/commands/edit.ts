@@ -61,7 +61,6 @@ async function editUntilDone(
 }
 
 export const edit: Command = {
-  summary: 'Edit the configuration in a text editor',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: DRAFT_OPTIONS,

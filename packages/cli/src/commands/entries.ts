@@ -97,18 +97,16 @@ const optionsOf = ({ noun }: Shape): OptionDescriptions =>
 
 interface Shape {
   readonly noun: Noun;
-  /** The entry's description in help text (`what`), and its placeholder in the usage line (`name`). */
-  readonly what: string;
+  /** The entry's placeholder in the usage line. */
   readonly name: string;
   readonly example: string;
   readonly setting: string;
 }
 
 const setting = (shape: Shape, more: OptionDescriptions = {}): Command => {
-  const { noun, what, name, example, setting: given } = shape;
+  const { noun, name, example, setting: given } = shape;
   const isNamed = name !== '';
   return {
-    summary: `Change settings of ${what}`,
     argumentsUsage: `${isNamed ? `${name} ` : ''}[KEY=VALUE...]`,
     argumentCount: [isNamed ? 1 : 0, MANY],
     options: {
@@ -129,10 +127,9 @@ const setting = (shape: Shape, more: OptionDescriptions = {}): Command => {
 };
 
 const unsetting = (shape: Shape): Command => {
-  const { noun, what, name, example, setting: given } = shape;
+  const { noun, name, example, setting: given } = shape;
   const isNamed = name !== '';
   return {
-    summary: `Reset settings of ${what}`,
     argumentsUsage: `${isNamed ? `${name} ` : ''}KEY...`,
     argumentCount: [isNamed ? 2 : 1, MANY],
     options: optionsOf(shape),
@@ -145,8 +142,7 @@ const unsetting = (shape: Shape): Command => {
   };
 };
 
-const removing = ({ noun, what, name, example }: Shape, details: readonly string[]): Command => ({
-  summary: `Remove ${what} from the configuration`,
+const removing = ({ noun, name, example }: Shape, details: readonly string[]): Command => ({
   argumentsUsage: name,
   argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
@@ -157,23 +153,23 @@ const removing = ({ noun, what, name, example }: Shape, details: readonly string
 
 const RESOURCE: Shape = {
   noun: 'resource',
-  what: 'a resource',
+
   name: 'RESOURCE',
   example: 'web',
   setting: 'stickiness=200',
 };
-const NODE: Shape = { noun: 'node', what: 'a node', name: 'NODE', example: 'nyx-third', setting: 'attributes.rack=b' };
+const NODE: Shape = { noun: 'node', name: 'NODE', example: 'nyx-third', setting: 'attributes.rack=b' };
 const DEVICE: Shape = {
   noun: 'fence',
-  what: 'a fence device',
+
   name: 'DEVICE',
   example: 'power-third',
   setting: 'timeout=90s',
 };
-const ALERT: Shape = { noun: 'alert', what: 'an alert', name: 'ALERT', example: 'chat', setting: 'timeout=30s' };
+const ALERT: Shape = { noun: 'alert', name: 'ALERT', example: 'chat', setting: 'timeout=30s' };
 const DEFAULTS: Shape = {
   noun: 'defaults',
-  what: 'the resource defaults',
+
   name: '',
   example: '',
   setting: 'stickiness=200',
@@ -188,7 +184,6 @@ const PLACES: OptionDescriptions = {
 };
 
 export const resourceAdd: Command = {
-  summary: 'Add a resource',
   argumentsUsage: 'RESOURCE AGENT [KEY=VALUE...]',
   argumentCount: [2, MANY],
   options: { ...PLACES, ...ADD_OPTIONS },
@@ -210,7 +205,6 @@ export const resourceSet = setting(RESOURCE, {
 export const resourceUnset = unsetting(RESOURCE);
 
 export const nodeAdd: Command = {
-  summary: 'Add a node to the configuration',
   argumentsUsage: 'NODE KEY=VALUE...',
   argumentCount: [2, MANY],
   options: ADD_OPTIONS,
@@ -225,7 +219,6 @@ export const nodeSet = setting(NODE);
 export const nodeUnset = unsetting(NODE);
 
 export const fenceAdd: Command = {
-  summary: 'Add a fence device',
   argumentsUsage: 'DEVICE AGENT KEY=VALUE...',
   argumentCount: [3, MANY],
   options: ADD_OPTIONS,
@@ -240,7 +233,6 @@ export const fenceSet = setting(DEVICE);
 export const fenceUnset = unsetting(DEVICE);
 
 export const alertAdd: Command = {
-  summary: 'Add an alert recipient',
   argumentsUsage: 'ALERT KIND KEY=VALUE...',
   argumentCount: [3, MANY],
   options: ADD_OPTIONS,
@@ -279,7 +271,6 @@ function existingConstraint(document: string, given: string): string {
 }
 
 export const constraintAdd: Command = {
-  summary: 'Add a location, colocation or ordering constraint',
   argumentsUsage: 'WORD...',
   argumentCount: [1, MANY],
   options: {
@@ -307,7 +298,6 @@ export const constraintAdd: Command = {
 };
 
 export const constraintList: Command = {
-  summary: 'List constraints and their numbers',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -324,7 +314,6 @@ export const constraintList: Command = {
 };
 
 export const constraintRemove: Command = {
-  summary: 'Remove a constraint',
   argumentsUsage: 'NUMBER | WORD...',
   argumentCount: [1, MANY],
   options: DRAFT_OPTIONS,

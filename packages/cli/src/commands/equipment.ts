@@ -20,7 +20,6 @@ function printReport(context: CommandContext, report: TestReport): ExitCode {
 }
 
 export const agentsCommand: Command = {
-  summary: "List installed agents, or show an agent's parameters",
   argumentsUsage: '[AGENT]',
   argumentCount: [0, 1],
   options: {},
@@ -43,7 +42,6 @@ export const agentsCommand: Command = {
 };
 
 export const attributesCommand: Command = {
-  summary: 'List node attributes',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -61,7 +59,6 @@ export const attributesCommand: Command = {
 };
 
 export const fenceTest: Command = {
-  summary: 'Test a fence device without fencing a node',
   argumentsUsage: 'DEVICE',
   argumentCount: [1, 1],
   options: {},
@@ -74,7 +71,6 @@ export const fenceTest: Command = {
 };
 
 export const alertTest: Command = {
-  summary: 'Send a test message to an alert recipient',
   argumentsUsage: 'ALERT',
   argumentCount: [1, 1],
   options: {},

@@ -56,7 +56,6 @@ async function follow(context: CommandContext, show: Printer, after: number, fil
 }
 
 export const events: Command = {
-  summary: 'Show the event log',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {

@@ -326,7 +326,6 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
 }
 
 export const failoverTest: Command = {
-  summary: 'Power off a node to test failover and measure downtime',
   argumentsUsage: '[NODE]',
   argumentCount: [0, 1],
   options: {

@@ -5,7 +5,6 @@ import type { Command } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
 
 export const fence: Command = {
-  summary: 'Fence a node immediately',
   argumentsUsage: 'NODE --confirm=NODE',
   argumentCount: [1, 1],
   options: { confirm: { value: 'NODE', help: 'Repeat the node name to confirm' }, ...CHANGE_OPTIONS },

@@ -67,7 +67,6 @@ async function write(directory: string, { document, secrets }: ImportedCluster, 
 }
 
 export const importCommand: Command = {
-  summary: 'Convert a Pacemaker configuration',
   argumentsUsage: '[FILE]',
   argumentCount: [0, 1],
   options: {

@@ -9,7 +9,6 @@ import { formatTable } from '../screens/table.ts';
 const timeOf = (at: string): string => new Date(at).toTimeString().slice(0, 5);
 
 export const invite: Command = {
-  summary: 'Create an invitation for a new node',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -34,7 +33,6 @@ export const invite: Command = {
 };
 
 export const invitationList: Command = {
-  summary: 'List invitations',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -54,7 +52,6 @@ export const invitationList: Command = {
 };
 
 export const invitationWithdraw: Command = {
-  summary: 'Withdraw an invitation',
   argumentsUsage: 'INVITATION',
   argumentCount: [1, 1],
   options: {},

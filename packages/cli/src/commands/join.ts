@@ -148,7 +148,6 @@ function notJoined(status: StatusView | null): NyxError {
 }
 
 export const join: Command = {
-  summary: 'Join this host to an existing cluster',
   argumentsUsage: 'ADDRESS',
   argumentCount: [1, 1],
   options: { ...OWN_NODE_OPTIONS, ...PREFLIGHT_OPTIONS },

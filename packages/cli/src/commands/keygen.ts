@@ -39,7 +39,6 @@ async function writeKeyFile(path: string, force: boolean): Promise<void> {
 }
 
 export const keygen: Command = {
-  summary: 'Generate a cluster key',
   argumentsUsage: '[FILE]',
   argumentCount: [0, 1],
   options: {

@@ -72,7 +72,6 @@ function printUnmanaged({ terminal }: CommandContext, { resources, seenBy }: Sta
 }
 
 export const leave: Command = {
-  summary: 'Move resources off this node and stop nyxd',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: { yes: STOP_SERVICES, ...CHANGE_OPTIONS },

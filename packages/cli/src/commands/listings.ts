@@ -26,12 +26,7 @@ function printTable<Item>({ terminal }: CommandContext, columns: Columns<Item>, 
   for (const line of formatTable(Object.keys(columns), rows, terminal)) terminal.print(line);
 }
 
-const listing = <Item>(
-  summary: string,
-  itemsOf: (status: StatusView) => readonly Item[],
-  columns: Columns<Item>,
-): Command => ({
-  summary,
+const listing = <Item>(itemsOf: (status: StatusView) => readonly Item[], columns: Columns<Item>): Command => ({
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -59,13 +54,9 @@ const RESOURCE_COLUMNS: Columns<ResourceStatus> = {
   NODES: nodesOf,
 };
 
-export const resourceList = listing(
-  'List resources and where they run',
-  ({ resources }) => resources,
-  RESOURCE_COLUMNS,
-);
+export const resourceList = listing(({ resources }) => resources, RESOURCE_COLUMNS);
 
-export const nodeList = listing('List nodes and their state', ({ nodes }) => nodes, {
+export const nodeList = listing(({ nodes }) => nodes, {
   NODE: ({ name }) => name,
   ID: ({ id }) => String(id),
   STATE: ({ state }) => state,
@@ -74,7 +65,7 @@ export const nodeList = listing('List nodes and their state', ({ nodes }) => nod
   VERSION: ({ version }) => printable(version ?? ''),
 });
 
-export const fenceList = listing('List fence devices and their state', ({ fencing }) => fencing.devices, {
+export const fenceList = listing(({ fencing }) => fencing.devices, {
   DEVICE: ({ id }) => id,
   AGENT: ({ agent }) => agent,
   TARGETS: ({ targets }) => targets.join(','),
@@ -99,7 +90,6 @@ const agentOutput = (context: CommandContext, id: string) =>
     });
 
 export const resourceShow: Command = {
-  summary: "Show a resource's settings, constraints and state",
   argumentsUsage: 'RESOURCE',
   argumentCount: [1, 1],
   options: {},

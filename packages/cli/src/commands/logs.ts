@@ -30,7 +30,6 @@ export function agentLogLines(lines: ResourceLogListing['lines'], { styles }: Te
 }
 
 export const logsCommand: Command = {
-  summary: "Show the log of a resource's agent",
   argumentsUsage: 'RESOURCE',
   argumentCount: [1, 1],
   options: {

@@ -38,7 +38,7 @@ async function askOfRing<Answer>(
 }
 
 function reportingCommand(
-  description: Pick<Command, 'summary' | 'details' | 'examples'>,
+  description: Pick<Command, 'details' | 'examples'>,
   nothing: string,
   act: (operations: Operations) => Promise<RingReport>,
   advice: readonly string[] = [],
@@ -60,7 +60,6 @@ function reportingCommand(
 
 export const keyRotate: Command = reportingCommand(
   {
-    summary: 'Rotate the cluster key without downtime',
     details: [
       'All nodes must be online. Each node adds the new key to its key file and then drops the old key, in steps that keep all ' +
         'nodes able to communicate. If the rotation is interrupted, it is safe to run the command again.',
@@ -77,7 +76,6 @@ export const keyRotate: Command = reportingCommand(
 );
 
 export const votesExpect: Command = {
-  summary: 'Set the expected votes for quorum',
   argumentsUsage: 'VOTES',
   argumentCount: [1, 1],
   options: {},
@@ -108,7 +106,6 @@ function printVotes({ terminal }: CommandContext, answer: ExpectedVotesReport): 
 
 export const reload: Command = reportingCommand(
   {
-    summary: "Reload keys, nodes and links from this node's files",
     details: [
       'nyxd rereads its configuration file and key file. Changes to keys, nodes, links and quorum take effect without a restart. ' +
         'If another changed setting requires a restart, the whole reload is refused. Reload one node at a time, and make sure that ' +

@@ -6,7 +6,6 @@ import { incidentLines, outageTable } from '../screens/outage-lines.ts';
 import { UsageError } from '../usage-error.ts';
 
 export const outagesCommand: Command = {
-  summary: 'List the outages, or show one in detail',
   argumentsUsage: '[ID]',
   argumentCount: [0, 1],
   options: HISTORY_OPTIONS,

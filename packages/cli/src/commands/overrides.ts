@@ -8,7 +8,7 @@ type Verb = 'stop' | 'start' | 'restart';
 
 const overrideCommand = (
   verb: Verb,
-  description: Pick<Command, 'summary' | 'details' | 'examples'>,
+  description: Pick<Command, 'details' | 'examples'>,
   outcome: (resource: string) => Pick<Change, 'next' | 'stopsOnPurpose'>,
 ): Command => ({
   ...description,
@@ -27,7 +27,6 @@ const overrideCommand = (
 export const stop: Command = overrideCommand(
   'stop',
   {
-    summary: 'Stop a resource and keep it stopped',
     details: [
       'RESOURCE is a resource, a group member, a group or a clone. Resources that depend on it stop too. It stays stopped across ' +
         'restarts and configuration changes until you start it. The status shows who stopped it.',
@@ -40,7 +39,6 @@ export const stop: Command = overrideCommand(
 export const start: Command = overrideCommand(
   'start',
   {
-    summary: 'Start a stopped resource',
     details: [
       'Undoes nyxctl stop for RESOURCE and all of its members. To retry a resource that has failed: nyxctl cleanup',
     ],
@@ -52,7 +50,6 @@ export const start: Command = overrideCommand(
 export const restart: Command = overrideCommand(
   'restart',
   {
-    summary: 'Restart a resource',
     details: [
       'Resources that depend on RESOURCE restart too. It starts on the same node if possible. The cluster completes the restart ' +
         'even if this command is interrupted.',
@@ -85,7 +82,7 @@ async function scopeOf(
   };
 }
 
-const maintenance = (on: boolean, description: Pick<Command, 'summary' | 'details' | 'examples'>): Command => ({
+const maintenance = (on: boolean, description: Pick<Command, 'details' | 'examples'>): Command => ({
   ...description,
   argumentsUsage: '[NODE|RESOURCE...]',
   argumentCount: [0, 100],
@@ -100,7 +97,6 @@ const maintenance = (on: boolean, description: Pick<Command, 'summary' | 'detail
 });
 
 export const maintenanceOn: Command = maintenance(true, {
-  summary: 'Put the cluster, a node or a resource in maintenance mode',
   details: [
     'In maintenance mode, resources keep running but are not started, stopped, monitored or recovered. The mode persists across ' +
       'restarts until maintenance off. Without arguments, it applies to the whole cluster.',
@@ -111,7 +107,6 @@ export const maintenanceOn: Command = maintenance(true, {
 });
 
 export const maintenanceOff: Command = maintenance(false, {
-  summary: 'Leave maintenance mode and re-probe resources',
   details: [
     'The affected resources are probed, because they were not monitored, and then started, stopped or moved as needed. Their ' +
       'earlier failures are cleared. Without arguments, ends maintenance mode for the cluster and all nodes and resources.',

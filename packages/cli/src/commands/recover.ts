@@ -9,7 +9,6 @@ import { EXIT } from '../exit-code.ts';
 import { recoveryLines } from '../screens/recovery-screen.ts';
 
 export const recover: Command = {
-  summary: 'Confirm that lost nodes are off, to unblock failover',
   argumentsUsage: '[--confirm=NODE[,NODE...]]',
   argumentCount: [0, 0],
   options: {

@@ -27,7 +27,6 @@ function show(context: CommandContext, json: unknown, lines: readonly string[]):
 }
 
 export const registryList: Command = {
-  summary: 'List registry keys and their values',
   argumentsUsage: '[PREFIX]',
   argumentCount: [0, 1],
   options: {},
@@ -42,7 +41,6 @@ export const registryList: Command = {
 };
 
 export const registryGet: Command = {
-  summary: 'Print the value of a registry key',
   argumentsUsage: 'KEY',
   argumentCount: [1, 1],
   options: {},
@@ -55,7 +53,6 @@ export const registryGet: Command = {
 };
 
 export const registrySet: Command = {
-  summary: 'Create or replace a registry key',
   argumentsUsage: 'KEY TYPE VALUE',
   argumentCount: [3, 3],
   options: {},
@@ -72,7 +69,6 @@ export const registrySet: Command = {
 };
 
 export const registryIncrement: Command = {
-  summary: 'Increment or decrement an integer registry key',
   argumentsUsage: 'KEY',
   argumentCount: [1, 1],
   options: { by: { value: 'N', help: 'Add N instead of 1; --by=-1 decrements' } },
@@ -88,7 +84,6 @@ export const registryIncrement: Command = {
 };
 
 export const registryDelete: Command = {
-  summary: 'Delete a registry key',
   argumentsUsage: 'KEY',
   argumentCount: [1, 1],
   options: { prefix: { help: 'Delete every key that starts with KEY, one at a time' } },
@@ -116,7 +111,6 @@ export const registryDelete: Command = {
 };
 
 export const registryWatch: Command = {
-  summary: 'Print changes of registry keys until Ctrl-C',
   argumentsUsage: '[PREFIX]',
   argumentCount: [0, 1],
   options: {},

@@ -56,7 +56,6 @@ async function markAsFenced(
 }
 
 export const remove: Command = {
-  summary: 'Permanently remove a node from the cluster',
   argumentsUsage: 'NODE',
   argumentCount: [1, 1],
   options: { confirm: { value: 'NODE', help: 'Confirm that you have verified the node is off' }, ...DRAFT_OPTIONS },

@@ -177,7 +177,6 @@ function entriesFor(
 }
 
 export const replicate: Command = {
-  summary: 'Set up DRBD replication between two nodes',
   argumentsUsage: 'DISK DIRECTORY',
   argumentCount: [2, 2],
   options: {

@@ -107,7 +107,6 @@ async function writeNewFile(path: string, content: () => Promise<Uint8Array>): P
 }
 
 export const reportCommand: Command = {
-  summary: 'Collect logs and state from all nodes for support',
   argumentsUsage: '[FILE]',
   argumentCount: [0, 1],
   options: {

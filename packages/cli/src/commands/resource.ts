@@ -3,7 +3,6 @@ import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 
 export const move: Command = {
-  summary: 'Move a resource or group to another node',
   argumentsUsage: 'RESOURCE [NODE]',
   argumentCount: [1, 2],
   options: CHANGE_OPTIONS,
@@ -21,7 +20,6 @@ export const move: Command = {
 };
 
 export const cleanup: Command = {
-  summary: 'Clear resource failures and fail counts',
   argumentsUsage: '[RESOURCE]',
   argumentCount: [0, 1],
   options: { node: { value: 'NODE', help: 'Clear only the failures on the given node' }, ...CHANGE_OPTIONS },

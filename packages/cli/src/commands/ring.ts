@@ -244,12 +244,10 @@ async function* statusesOf(
 }
 
 function ringCommand(
-  summary: string,
   lines: (context: CommandContext, ring: RingStatus) => string[],
   json: (ring: RingStatus) => unknown,
 ): Command {
   return {
-    summary,
     argumentsUsage: '',
     argumentCount: [0, 0],
     options: {
@@ -269,11 +267,7 @@ function ringCommand(
   };
 }
 
-export const ring: Command = ringCommand('Show ring membership, timing and statistics', ringLines, (status) => status);
-export const links: Command = ringCommand('Show the network links to each peer', linkLines, (status) => status.links);
-export const quorum: Command = ringCommand('Show quorum and votes', quorumLines, (status) => status.membership.quorum);
-export const groups: Command = ringCommand(
-  'Show process groups and their members',
-  groupLines,
-  (status) => status.groups,
-);
+export const ring: Command = ringCommand(ringLines, (status) => status);
+export const links: Command = ringCommand(linkLines, (status) => status.links);
+export const quorum: Command = ringCommand(quorumLines, (status) => status.membership.quorum);
+export const groups: Command = ringCommand(groupLines, (status) => status.groups);

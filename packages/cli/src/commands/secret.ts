@@ -5,7 +5,6 @@ import { EXIT } from '../exit-code.ts';
 import { UsageError } from '../usage-error.ts';
 
 export const secretAdd: Command = {
-  summary: 'Store a password or another secret on all nodes',
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
   options: {},

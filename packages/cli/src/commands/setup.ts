@@ -52,7 +52,6 @@ function refuseOther(document: string, cluster: string | undefined): void {
 }
 
 export const setup: Command = {
-  summary: 'Create a cluster on this host',
   argumentsUsage: '[CLUSTER]',
   argumentCount: [0, 1],
   options: { protection: PROTECTION_OPTION, ...OWN_NODE_OPTIONS },

@@ -38,7 +38,6 @@ function graphOption(options: GivenOptions): 'dot' | 'json' | null {
 }
 
 export const simulateCommand: Command = {
-  summary: 'Simulate the actions that the cluster would take',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {

@@ -18,7 +18,6 @@ function namedNodes(words: string, given: readonly string[], options: GivenOptio
 const ALL = { help: 'Apply to all nodes' };
 
 export const standby: Command = {
-  summary: 'Put nodes in standby and move their resources away',
   argumentsUsage: 'NODE... | --all',
   argumentCount: [0, MANY],
   options: {
@@ -43,7 +42,6 @@ export const standby: Command = {
 };
 
 export const unstandby: Command = {
-  summary: 'Take nodes out of standby',
   argumentsUsage: 'NODE... | --all',
   argumentCount: [0, MANY],
   options: { all: ALL, ...CHANGE_OPTIONS },

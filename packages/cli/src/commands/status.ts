@@ -39,7 +39,6 @@ async function check(context: CommandContext): Promise<ExitCode> {
 }
 
 export const status: Command = {
-  summary: 'Show the health of the cluster and its services',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {

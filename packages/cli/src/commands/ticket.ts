@@ -11,7 +11,7 @@ const EXPERIMENTAL = 'Tickets are experimental: any release may change or remove
 const ticketCommand = (
   verb: string,
   state: TicketState,
-  { next, ...description }: Pick<Command, 'summary' | 'details'> & { readonly next: string | null },
+  { next, ...description }: Pick<Command, 'details'> & { readonly next: string | null },
 ): Command => ({
   ...description,
   details: [...(description.details ?? []), EXPERIMENTAL],
@@ -29,7 +29,6 @@ const ticketCommand = (
 });
 
 export const ticketGrant = ticketCommand('grant', 'granted', {
-  summary: 'Grant a ticket to this cluster',
   details: [
     'Allows the resources that depend on TICKET to run here. A constraint must refer to TICKET. Revoke the ticket at the other sites first: ' +
       'unless booth manages the tickets, each cluster knows only its own.',
@@ -38,7 +37,6 @@ export const ticketGrant = ticketCommand('grant', 'granted', {
 });
 
 export const ticketRevoke = ticketCommand('revoke', 'revoked', {
-  summary: 'Revoke a ticket',
   details: [
     "The constraint's on-loss setting decides what happens to the resources that depend on the ticket. By default they are stopped.",
   ],
@@ -46,7 +44,6 @@ export const ticketRevoke = ticketCommand('revoke', 'revoked', {
 });
 
 export const ticketStandby = ticketCommand('standby', 'standby', {
-  summary: 'Put a ticket in standby and stop its resources',
   details: [
     'The cluster keeps the ticket but cleanly stops the resources that depend on it. No node is fenced, regardless of on-loss. Use this before moving the ticket to another site.',
   ],
@@ -54,7 +51,6 @@ export const ticketStandby = ticketCommand('standby', 'standby', {
 });
 
 export const ticketActivate = ticketCommand('activate', 'active', {
-  summary: 'Take a ticket out of standby',
   details: ['If the ticket is granted, the resources that depend on it start again.'],
   next: null,
 });

@@ -28,7 +28,6 @@ async function printTokenUsage(context: CommandContext, { name, user, role, expi
 }
 
 export const tokenCreate: Command = {
-  summary: 'Create a token for remote API access',
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
   options: {
@@ -66,7 +65,6 @@ export const tokenCreate: Command = {
 };
 
 export const tokenList: Command = {
-  summary: 'List API tokens',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -93,7 +91,6 @@ export const tokenList: Command = {
 };
 
 export const tokenRevoke: Command = {
-  summary: 'Revoke an API token',
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
   options: {},
@@ -110,7 +107,6 @@ export const tokenRevoke: Command = {
 };
 
 export const tokenFingerprint: Command = {
-  summary: 'Show the certificate fingerprint for --fingerprint',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},

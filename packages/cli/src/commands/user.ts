@@ -30,7 +30,6 @@ function report(context: CommandContext, answer: CommandAnswer): void {
 }
 
 export const passwd: Command = {
-  summary: "Create a user or change a user's password",
   argumentsUsage: '[USER]',
   argumentCount: [0, 1],
   options: { role: { value: 'ROLE', help: 'viewer, operator or administrator (default for a new user)' } },
@@ -54,7 +53,6 @@ const currentRole = async (api: ApiClient, name: string) =>
   (await api.users()).find((user) => user.name === name)?.role ?? 'administrator';
 
 export const userList: Command = {
-  summary: 'List users',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
@@ -79,7 +77,6 @@ export const userList: Command = {
 };
 
 export const userRole: Command = {
-  summary: "Change a user's role",
   argumentsUsage: 'USER ROLE',
   argumentCount: [2, 2],
   options: {},
@@ -97,7 +94,6 @@ export const userRole: Command = {
 };
 
 export const userRemove: Command = {
-  summary: 'Delete a user',
   argumentsUsage: 'USER',
   argumentCount: [1, 1],
   options: {},
@@ -141,7 +137,6 @@ export const userRemove: Command = {
 };
 
 export const userSignOut: Command = {
-  summary: 'End all sessions of a user',
   argumentsUsage: 'USER',
   argumentCount: [1, 1],
   options: {},

@@ -12,7 +12,6 @@ const assumptionsIn = (given: readonly string[]): readonly string[] =>
   (given.some((word) => word.includes(' ')) ? given : [given.join(' ')]).flatMap((text) => text.split(/\s+and\s+/));
 
 export const whatIfCommand: Command = {
-  summary: 'Predict the effect of a failure or change',
   argumentsUsage: 'CHANGE...',
   argumentCount: [1, 100],
   options: { ...FILE_OPTIONS },

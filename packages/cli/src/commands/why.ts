@@ -43,7 +43,6 @@ async function lastArrival(context: CommandContext, resource: string): Promise<r
 }
 
 export const whyCommand: Command = {
-  summary: 'Explain where a resource runs and why',
   argumentsUsage: 'RESOURCE',
   argumentCount: [1, 1],
   options: {
@@ -84,7 +83,6 @@ async function askWhyNot(
 }
 
 export const whyNotCommand: Command = {
-  summary: 'Explain why a resource does not run on a node',
   argumentsUsage: 'RESOURCE NODE',
   argumentCount: [2, 2],
   options: {

@@ -89,7 +89,6 @@ async function readCredentials(
 }
 
 export const witnessAdd: Command = {
-  summary: 'Add a witness, and arm the watchdogs',
   argumentsUsage: 'URL',
   argumentCount: [1, 1],
   options: {

@@ -12,7 +12,6 @@ const NO_WITNESS = 'The cluster has no witness.';
 
 export const showWitness: Command = {
   ...NO_ARGUMENTS,
-  summary: 'Show the state of the witness and the watchdogs',
   options: {},
   details: ['Exits with 0 only in the state ready, in which either node would take over without an operator.'],
   async run(context) {
@@ -36,7 +35,6 @@ async function setArming(context: CommandContext, options: GivenOptions, verb: '
 
 export const witnessDisarm: Command = {
   ...NO_ARGUMENTS,
-  summary: 'Suspend the witness for planned network work',
   options: WITNESS_OPTIONS,
   details: [
     'Disarms both watchdogs, and gives the casting vote to the node with more services. If the nodes then lose contact, ' +
@@ -48,7 +46,6 @@ export const witnessDisarm: Command = {
 
 export const witnessArm: Command = {
   ...NO_ARGUMENTS,
-  summary: 'Resume the witness after planned network work',
   options: WITNESS_OPTIONS,
   details: ['Waits until both nodes use the witness and have armed their watchdogs.'],
   run: (context, _given, options) => setArming(context, options, 'arm'),
@@ -56,7 +53,6 @@ export const witnessArm: Command = {
 
 export const witnessRemove: Command = {
   ...NO_ARGUMENTS,
-  summary: 'Remove the witness, and disarm the watchdogs',
   options: { unfenced: { help: 'Also disable fencing, at the risk of split brain' }, ...WITNESS_OPTIONS },
   details: [
     'Refused unless each node has a fence device, or you pass --unfenced. Keep the witness running until the command has ' +
