@@ -75,6 +75,9 @@ importers:
       '@peculiar/x509':
         specifier: 1.14.3
         version: 1.14.3
+      eventsource-parser:
+        specifier: 4.1.3
+        version: 4.1.3
       fastify:
         specifier: 5.12.8
         version: 5.12.8

@@ -1,51 +1,24 @@
-/** Tests that the parser yields the same messages however the stream is split into chunks. */
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
-import { createStreamParser, type StreamMessage } from './event-stream.ts';
+/** Tests how the client reads a stream of events, and how it reports the end of one. */
+import type { IncomingMessage } from 'node:http';
+import { Readable } from 'node:stream';
+import { expect, it } from 'vitest';
+import { messagesOfStream } from './event-stream.ts';
 
-const parse = (pieces: readonly string[]): StreamMessage[] => {
-  const parser = createStreamParser();
-  return pieces.flatMap((piece) => parser.feed(piece));
-};
+const messagesOf = (chunks: readonly (string | Buffer)[]) =>
+  messagesOfStream(Promise.resolve(Readable.from(chunks, { objectMode: false }) as IncomingMessage), undefined);
 
-const lineText = fc.string({ maxLength: 12 }).map((text) => text.replace(/[\r\n]/g, '').replace(/^ /, ''));
-const message = fc.record({
-  event: fc.constantFrom('message', 'missed'),
-  id: fc.nat().map(String),
-  data: fc.array(lineText, { minLength: 1, maxLength: 3 }).map((lines) => lines.join('\n')),
+it('yields each complete message however the bytes are split, and then reports the closed stream', async () => {
+  const bytes = Buffer.from(': alive\n\nevent: missed\nnewer: field\ndata: 停止\n\ndata: 2\n\ndata: unfinished\n');
+  const messages = messagesOf([...bytes].map((byte) => Buffer.of(byte)));
+  expect((await messages.next()).value).toMatchObject({ event: 'missed', data: '停止' });
+  expect((await messages.next()).value).toMatchObject({ data: '2' });
+  await expect(messages.next()).rejects.toMatchObject({ code: 'NYX_API_UNREACHABLE' });
 });
-const written = ({ event, id, data }: StreamMessage): string =>
-  `: comment\nid: ${id}\nevent: ${event}\n${data
-    .split('\n')
-    .map((line) => `data: ${line}\n`)
-    .join('')}\n`;
 
-describe('the server-sent events parser', () => {
-  it('returns the original messages regardless of chunk boundaries', () => {
-    fc.assert(
-      fc.property(
-        fc.array(message, { maxLength: 5 }),
-        fc.infiniteStream(fc.integer({ min: 1, max: 7 })),
-        (messages, cuts) => {
-          const text = messages.map(written).join('');
-          const pieces: string[] = [];
-          for (let at = 0; at < text.length; ) {
-            const size = cuts.next().value ?? 1;
-            pieces.push(text.slice(at, at + size));
-            at += size;
-          }
-          expect(parse(pieces)).toEqual(messages);
-        },
-      ),
-    );
-  });
-
-  it.each([
-    ['comments and empty lines', ': still here\n\n\n', []],
-    ['an unfinished message', 'data: 1\n', []],
-    ['line ends of either kind', 'data: 1\r\n\r\n', [{ event: 'message', id: '', data: '1' }]],
-    ['a value without a space', 'data:1\n\n', [{ event: 'message', id: '', data: '1' }]],
-  ])('%s', (_name, text, messages) => {
-    expect(parse([text])).toEqual(messages);
-  });
+it.each([
+  ['one line', ''],
+  ['many lines', '\n'],
+])('rejects an oversized message of %s', async (_shape, lineEnd) => {
+  const chunks = Array<string>(17).fill(`data: ${'x'.repeat(1024 * 1024)}${lineEnd}`);
+  await expect(messagesOf(chunks).next()).rejects.toMatchObject({ code: 'NYX_API_UNEXPECTED_ANSWER' });
 });
