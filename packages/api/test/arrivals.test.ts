@@ -12,7 +12,14 @@ it.each<[JournalKind[], string]>([
   const events = [...kinds, 'failover' as const].map(
     (kind, seq) =>
       ({
-        ...{ seq, at, kind, message: kind, node: 'nyx-secondary', resource: null, cause: null, data: {} },
+        seq,
+        at,
+        kind,
+        message: kind,
+        node: 'nyx-secondary',
+        resource: null,
+        cause: null,
+        data: {},
         ...(kind === 'failover' && {
           resource: 'res_ip',
           cause: seq - 1,

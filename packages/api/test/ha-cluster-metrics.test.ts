@@ -126,7 +126,11 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
 
 describe('DRBD metrics', () => {
   const volume: ReplicatedVolume = {
-    ...{ resource: 'r0', volume: '0', role: 'Primary', disk: 'UpToDate', quorate: true },
+    resource: 'r0',
+    volume: '0',
+    role: 'Primary',
+    disk: 'UpToDate',
+    quorate: true,
     counters: { size: 1000, written: 4112, 'al-writes': 1 },
     copies: [{ nodeId: '1', role: 'Secondary', disk: 'Inconsistent', counters: { sent: 56, 'out-of-sync': 250 } }],
   };

@@ -390,7 +390,12 @@ export const failoverStatus = (): StatusView =>
 /** One replica is resynchronizing, and the replicas of another volume are in split brain. */
 export const replicasDifferStatus = (): StatusView => {
   const copy = (resource: string, node: string, change: object) => ({
-    ...{ resource, node, disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 },
+    resource,
+    node,
+    disk: 'UpToDate',
+    connection: 'Connected',
+    donePercent: null,
+    differingKib: 0,
     ...change,
   });
   return healthyStatus({

@@ -37,8 +37,13 @@ class Pair {
 
   constructor(contents: Readonly<Record<string, string>> = {}) {
     const host = (name: string): Host => ({
-      ...{ loaded: '0x08040b', files: {}, contents: contents[name] ?? '', role: 'Secondary', hasFiles: false },
-      ...{ metadata: new Set(), copies: new Map() },
+      loaded: '0x08040b',
+      files: {},
+      contents: contents[name] ?? '',
+      role: 'Secondary',
+      hasFiles: false,
+      metadata: new Set(),
+      copies: new Map(),
     });
     this.#hosts = new Map(Object.keys(ADDRESSES).map((name) => [name, host(name)]));
   }

@@ -10,8 +10,14 @@ nodes:
 witness: { backend: etcd, url: "https://10.0.0.9", watchdog: {} }
 `;
 const WITNESS = {
-  ...({ backend: 'etcd', url: 'https://10.0.0.9', reason: 'a reason', arbiter: 'witness' } as const),
-  ...{ castingVote: null, generation: 1, recorded: [], nodes: [] },
+  backend: 'etcd' as const,
+  url: 'https://10.0.0.9',
+  reason: 'a reason',
+  arbiter: 'witness' as const,
+  castingVote: null,
+  generation: 1,
+  recorded: [],
+  nodes: [],
 };
 
 let bed: NyxctlBed;

@@ -12,7 +12,10 @@ it('draws every phase on the scale of the axis, in a limited number of lanes', (
     fc.property(fc.array(fc.tuple(time, time), { minLength: 1, maxLength: 40, size: 'max' }), (periods) => {
       const phases = periods.map(
         ([startMs, lengthMs], index): IncidentPhase => ({
-          ...{ kind: 'operation', operation: 'start', subject: `resource-${index}`, service: `group-${index % 5}` },
+          kind: 'operation',
+          operation: 'start',
+          subject: `resource-${index}`,
+          service: `group-${index % 5}`,
           startedAt: new Date(startMs).toISOString(),
           endedAt: new Date(startMs + lengthMs).toISOString(),
         }),

@@ -10,9 +10,25 @@ import type { ClusterVerdict, HealthProblem, HealthSeverity, HealthState, NextSt
 
 /** The prefixes of problem ids. Among problems of equal severity and state, an earlier kind ranks first. */
 export const PROBLEM_KINDS = [
-  ...(['manager', 'quorum', 'fencing', 'outage', 'resource', 'maintenance', 'stop', 'node', 'standby'] as const),
-  ...(['unfenced', 'device', 'witness', 'data', 'link', 'warning', 'failure', 'failover', 'busy'] as const),
-];
+  'manager',
+  'quorum',
+  'fencing',
+  'outage',
+  'resource',
+  'maintenance',
+  'stop',
+  'node',
+  'standby',
+  'unfenced',
+  'device',
+  'witness',
+  'data',
+  'link',
+  'warning',
+  'failure',
+  'failover',
+  'busy',
+] as const;
 
 /** A problem before it has an id and an acknowledgment. The defaults describe a warning that degrades the cluster. */
 export interface ProblemDraft {

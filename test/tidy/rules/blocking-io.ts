@@ -18,8 +18,13 @@ const PROCESS_STARTER = 'packages/daemon/src/kernel/light-processes.ts';
  */
 const IN_MEMORY: ReadonlySet<string> = new Set(
   [
-    ...['kernel-files', 'control-group-root', 'resource-groups'],
-    ...['agent-process', 'pipe-pool', 'operation-records', 'mounted-devices'],
+    'kernel-files',
+    'control-group-root',
+    'resource-groups',
+    'agent-process',
+    'pipe-pool',
+    'operation-records',
+    'mounted-devices',
     // This module is exempt because it creates its temporary directory only inside `nyxctl`, never in the cluster
     // manager.
     'create-agents',

@@ -28,9 +28,28 @@ const PURE_LIBRARIES: readonly string[] = [
 
 /** Globals that read the time, produce random numbers, wait or perform I/O. */
 const FORBIDDEN_GLOBALS: ReadonlySet<string> = new Set([
-  ...['Date', 'performance', 'Temporal', 'crypto', 'fetch', 'WebSocket', 'console', 'process', 'globalThis', 'Promise'],
-  ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate', 'queueMicrotask'],
-  ...['AbortSignal', 'AbortController', 'EventEmitter', 'require', 'eval'],
+  'Date',
+  'performance',
+  'Temporal',
+  'crypto',
+  'fetch',
+  'WebSocket',
+  'console',
+  'process',
+  'globalThis',
+  'Promise',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+  'clearTimeout',
+  'clearInterval',
+  'clearImmediate',
+  'queueMicrotask',
+  'AbortSignal',
+  'AbortController',
+  'EventEmitter',
+  'require',
+  'eval',
 ]);
 
 export function coreRule(file: RepositoryFile): readonly Violation[] {

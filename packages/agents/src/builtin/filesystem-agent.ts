@@ -54,7 +54,11 @@ async function start(mountPoint: string, { parameters, programs }: BuiltinCall):
   if (isOnDevice) await programs.run('blockdev', '--flushbufs', device);
   const type = fstype === 'none' ? [] : ['-t', fstype];
   const { exitCode, errorLine } = await programs.run(
-    ...(['mount', ...type, ...(options === '' ? [] : ['-o', options]), device, mountPoint] as const),
+    'mount',
+    ...type,
+    ...(options === '' ? [] : ['-o', options]),
+    device,
+    mountPoint,
   );
   if (exitCode === 0) return SUCCESS;
   if (fstype !== 'none' && !isKnownToKernel(fstype))

@@ -76,7 +76,8 @@ function addition(
   const isIpv6 = address.includes(':');
   return [
     `${address}/${prefixLength}`,
-    ...['dev', interfaceName],
+    'dev',
+    interfaceName,
     ...(broadcast === '' || isIpv6 ? [] : ['broadcast', broadcast]),
     ...(iflabel === '' || isIpv6 ? [] : ['label', `${interfaceName}:${iflabel}`]),
     ...(lifetime === '' || !isIpv6 ? [] : ['preferred_lft', lifetime]),

@@ -118,8 +118,15 @@ const WEB_SERVER: Coverage = {
     // which always use the OCF script.
     ...Object.fromEntries(
       [
-        ...['port', 'testclient', 'status10url', 'status10regex', 'external_monitor30_cmd'],
-        ...['test20url', 'test20regex', 'test20conffile', 'test20name'],
+        'port',
+        'testclient',
+        'status10url',
+        'status10regex',
+        'external_monitor30_cmd',
+        'test20url',
+        'test20regex',
+        'test20conffile',
+        'test20name',
       ].map((name) => [name, anything]),
     ),
   },

@@ -30,8 +30,18 @@ export interface UnitFacts {
 const STARTED_BY = ['TriggeredBy', 'WantedBy', 'RequiredBy', 'BoundBy', 'UpheldBy'];
 
 export const HAZARD_PROPERTIES = [
-  ...['Id', 'Names', 'LoadState', 'ActiveState', 'UnitFileState', 'DropInPaths', 'SourcePath'],
-  ...['Type', 'RemainAfterExit', 'ExecStart', 'ConsistsOf', ...STARTED_BY],
+  'Id',
+  'Names',
+  'LoadState',
+  'ActiveState',
+  'UnitFileState',
+  'DropInPaths',
+  'SourcePath',
+  'Type',
+  'RemainAfterExit',
+  'ExecStart',
+  'ConsistsOf',
+  ...STARTED_BY,
 ].join(',');
 
 /** Returns the items of a list property. systemctl quotes an item that contains a backslash. */

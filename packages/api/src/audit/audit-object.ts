@@ -17,7 +17,12 @@ function knownNames(service: ClusterService): readonly unknown[] {
   return [
     ...[...nodes, ...service.users.known()].map(({ name }) => name),
     ...resources.flatMap(({ id, group }) => [id, group]),
-    ...['viewer', 'operator', 'administrator', 'read', 'operate', 'admin'],
+    'viewer',
+    'operator',
+    'administrator',
+    'read',
+    'operate',
+    'admin',
   ];
 }
 

@@ -43,22 +43,20 @@ const LINKS_MAX = 8;
 /** Interface types that end inside this host, such as those of containers and virtual machines. */
 const WITHIN_HOST: ReadonlySet<string> = new Set(['veth', 'tun', 'tap', 'vnet', 'dummy', 'ifb', 'netdevsim']);
 const OVER_ANOTHER: ReadonlySet<string> = new Set([
-  ...[
-    'wireguard',
-    'tun',
-    'ipip',
-    'sit',
-    'gre',
-    'gretap',
-    'ip6tnl',
-    'ip6gre',
-    'vti',
-    'vti6',
-    'xfrm',
-    'vxlan',
-    'geneve',
-    'ppp',
-  ],
+  'wireguard',
+  'tun',
+  'ipip',
+  'sit',
+  'gre',
+  'gretap',
+  'ip6tnl',
+  'ip6gre',
+  'vti',
+  'vti6',
+  'xfrm',
+  'vxlan',
+  'geneve',
+  'ppp',
 ]);
 
 /** Recognizes wireless interfaces by the prefix of their predictable names. */

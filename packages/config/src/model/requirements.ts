@@ -43,8 +43,18 @@ export function writtenRequirement(
 
 /** File systems whose server or lock manager coordinates the hosts that mount them. */
 const SHARED_FILE_SYSTEMS: readonly string[] = [
-  ...['nfs', 'nfs4', 'cifs', 'smb3', 'smbfs', 'glusterfs', 'ceph', 'cephfs', 'lustre'],
-  ...['gfs2', 'ocfs2', 'cvfs'],
+  'nfs',
+  'nfs4',
+  'cifs',
+  'smb3',
+  'smbfs',
+  'glusterfs',
+  'ceph',
+  'cephfs',
+  'lustre',
+  'gfs2',
+  'ocfs2',
+  'cvfs',
 ];
 
 /** True unless the parameters prove that the mount is shared or read-only on every node. */

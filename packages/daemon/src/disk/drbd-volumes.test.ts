@@ -14,7 +14,11 @@ exists -
 test("reports each volume's state, its resource's role and its peer devices", () => {
   expect(parseDrbdVolumes(NINE, ['r0'])).toMatchObject([
     {
-      ...{ resource: 'r0', volume: '0', role: 'Primary', disk: 'UpToDate', quorate: true },
+      resource: 'r0',
+      volume: '0',
+      role: 'Primary',
+      disk: 'UpToDate',
+      quorate: true,
       counters: { written: 4112, 'al-writes': 1, 'lower-pending': 2 },
       copies: [{ nodeId: '1', role: 'Secondary', disk: 'UpToDate', counters: { received: 5088, unacked: 3 } }],
     },

@@ -3,9 +3,30 @@ import { selectedLanguage, translated } from './message.ts';
 
 /** The fields of responses that hold a message, or a list of messages. */
 const MESSAGE_FIELDS = new Set([
-  ...['answers', 'blockedBy', 'cause', 'detail', 'error', 'exitReason', 'headline', 'how', 'lastError', 'message'],
-  ...['origin', 'passed', 'pending', 'reason', 'remarks', 'remedy', 'risk', 'sentence', 'summary', 'problem', 'why'],
-  ...['assumed', 'detection', 'witness'],
+  'answers',
+  'blockedBy',
+  'cause',
+  'detail',
+  'error',
+  'exitReason',
+  'headline',
+  'how',
+  'lastError',
+  'message',
+  'origin',
+  'passed',
+  'pending',
+  'reason',
+  'remarks',
+  'remedy',
+  'risk',
+  'sentence',
+  'summary',
+  'problem',
+  'why',
+  'assumed',
+  'detection',
+  'witness',
 ]);
 /** The fields whose content is for programs, or is named by the operator. */
 const DATA_FIELDS = new Set(['attributes', 'data', 'meta', 'object', 'parameters', 'params', 'settings']);
