@@ -83,6 +83,7 @@ export {
   FailureStatus,
   FencingStatus,
   InstanceStatus,
+  isSoftdog,
   LinkStatus,
   NodeState,
   NodeStatus,
@@ -92,6 +93,7 @@ export {
   StatusView,
   TakeoverGap,
   Warning,
+  WitnessStatus,
 } from './status-view.ts';
 export { hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
 export {
@@ -103,4 +105,3 @@ export {
   ServiceStatus,
   StepAction,
 } from './verdict.ts';
-export { isSoftdog, WitnessStatus } from './witness-status.ts';

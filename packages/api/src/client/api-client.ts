@@ -6,6 +6,8 @@
  */
 import type {
   AgentManual,
+  AuditListing,
+  AuditQuery,
   ConfigurationChange,
   ConfigurationCheck,
   ConfigurationPlan,
@@ -20,10 +22,12 @@ import type {
   JoiningNode,
   JoinPreview,
   JournalEntry,
+  LocalAction,
   NodeFiles,
   NodeStatus,
   Recovery,
   Registry,
+  RegistryEntry,
   ResourceDetails,
   ResourceLogListing,
   ResourceLogQuery,
@@ -61,9 +65,7 @@ import type {
   TokenSummary,
 } from '../schemas.ts';
 import { askAllNodes } from './ask-all-nodes.ts';
-import { type AuditCalls, auditCalls } from './audit-calls.ts';
 import { messagesOfStream } from './event-stream.ts';
-import { registryCalls } from './registry-calls.ts';
 import { createTransport, type Endpoint, type RequestOptions, type Transport } from './transport.ts';
 
 /** How long to wait for a change to complete. Passing `null` instead returns as soon as the change is accepted. */
@@ -332,6 +334,50 @@ const failoverTestCalls = (change: Change): Pick<ApiClient, 'startFailoverTest' 
   reportFailoverTest: (node, report) =>
     change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),
 });
+
+const AUDIT_PATH = '/api/v1/audit';
+
+export interface AuditCalls {
+  list(query: AuditQuery): Promise<AuditListing>;
+  /** Works only on the local socket. */
+  record(action: LocalAction): Promise<void>;
+}
+
+const auditCalls = (transport: Transport): AuditCalls => ({
+  list: (query) => askAllNodes(transport, AUDIT_PATH, query),
+  record: async (body) => void (await transport.request('POST', AUDIT_PATH, { body })),
+});
+
+const REGISTRY_PATH = '/api/v1/registry';
+const registryPathOf = (key: string): string => `${REGISTRY_PATH}/${encodeURIComponent(key)}`;
+
+/** The registry over REST, with the same interface as in the ring's client library. */
+function registryCalls(transport: Transport): Registry {
+  const call = (method: string, path: string, body?: unknown) =>
+    transport.request(method, path, { body }) as Promise<RegistryEntry>;
+  return {
+    get: (key) => call('GET', registryPathOf(key)),
+    set: (key, type, value) =>
+      call('PUT', registryPathOf(key), {
+        type,
+        value: typeof value === 'bigint' ? String(value) : value,
+      }) as ReturnType<Registry['set']>,
+    increment: (key, by = 1) => call('POST', `${registryPathOf(key)}/increment`, { by }),
+    delete: async (key) => void (await call('DELETE', registryPathOf(key))),
+    list: (prefix = '') => transport.request('GET', REGISTRY_PATH, { query: { prefix } }) as Promise<RegistryEntry[]>,
+    async watch(prefix = '') {
+      const closing = new AbortController();
+      const response = transport.stream(REGISTRY_PATH, { prefix }, closing.signal);
+      await response;
+      return {
+        close: () => closing.abort(),
+        async *[Symbol.asyncIterator]() {
+          for await (const { data } of messagesOfStream(response, closing.signal)) yield JSON.parse(data);
+        },
+      };
+    },
+  };
+}
 
 /** The calls for data that each node keeps outside the replicated state. */
 const nodeDataCalls = (transport: Transport): Pick<ApiClient, 'registry' | 'audit' | 'resourceLog'> => ({

@@ -5,19 +5,18 @@
 
 import { NODE_ID_MAX, t } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
+import { SCORE_INFINITY } from '../model/cluster-configuration.ts';
 import { LIMITS } from '../model/limits.ts';
-import { AlertSchema } from './alert-schema.ts';
 import { Constraint } from './constraint-schema.ts';
-import { ListenerSchema } from './listener-schema.ts';
 import { meta } from './meta-schema.ts';
 import { Operations } from './operation-schema.ts';
-import { Placement } from './placement-schema.ts';
 import { Duration, Entries, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
 import { NODE_LINKS_MAX, PortsSchema, TransportSchema } from './transport-schema.ts';
 import { WitnessSchema } from './witness.ts';
 
 const SECOND = 1000;
-const HOUR = 3_600_000;
+const MINUTE = 60 * SECOND;
+const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
 /** The maximum votes per node. A higher number is almost certainly a typo. */
@@ -332,6 +331,95 @@ const Watchdog = Mapping({
       description:
         'Treat a lost node as fenced after enough time has passed for its watchdog to reset it. Not allowed with `two-node`. Default: false.',
     }),
+  ),
+});
+
+const AlertSchema = Mapping({
+  to: OneOf(
+    ['mattermost', 'webhook', 'mail', 'ocf'],
+    'The recipient type: a Mattermost channel, a webhook that accepts JSON, email, or a Pacemaker-style alert agent.',
+  ),
+  webhook: Type.Optional(ParameterText),
+  recipients: Type.Optional(
+    Type.Array(VerbatimText, {
+      minItems: 1,
+      description: 'Email addresses, or the recipients to pass to an alert agent.',
+    }),
+  ),
+  program: Type.Optional(Text('path', 'The path of the alert agent, which must exist on every node.')),
+  parameters: Type.Optional(Entries('attribute-name', ParameterText, 'Additional parameters for the alert agent.')),
+  user: Type.Optional(VerbatimText),
+  events: Type.Optional(
+    Type.Array(
+      OneOf(
+        ['service', 'redundancy', 'failover', 'fencing', 'failure', 'node', 'operation'],
+        'A category of events to send to this alert recipient.',
+      ),
+      {
+        description:
+          'The events to send. Default: `service` and `redundancy`; for an alert agent, `fencing`, `node` and `operation`.',
+      },
+    ),
+  ),
+  language: Type.Optional(OneOf(['en', 'ja'], 'The language of the alerts: English or Japanese. Default: `en`.')),
+  timeout: Type.Optional(Duration('The timeout for one attempt to deliver an alert. Default: 10s.', 100, 5 * MINUTE)),
+});
+
+const ListenerSchema = Mapping(
+  {
+    addresses: Type.Optional(
+      Type.Union(
+        [
+          Type.Literal('all'),
+          Type.Literal('none'),
+          Type.Array(Text('network', 'An IP address or a network.'), { minItems: 1, maxItems: 128 }),
+        ],
+        {
+          description:
+            '`all` (the default), `none`, or a list of addresses and networks. Each node listens on its own addresses that match.',
+        },
+      ),
+    ),
+    'exclude-floating': Type.Optional(
+      Type.Boolean({ description: 'Do not listen on the floating addresses of resources. Default: false.' }),
+    ),
+  },
+  { description: 'The addresses on which the nodes serve the API and the web console.' },
+);
+
+const HealthScore = (description: string) =>
+  Type.Optional(
+    Type.Union([Type.Integer({ minimum: 1 - SCORE_INFINITY, maximum: SCORE_INFINITY - 1 }), Type.Literal('never')], {
+      description,
+    }),
+  );
+
+const Placement = Mapping({
+  'opt-in': Type.Optional(
+    Type.Boolean({
+      description: 'If true, a resource runs only on nodes that a location constraint prefers. Default: false.',
+    }),
+  ),
+  strategy: Type.Optional(
+    OneOf(
+      ['default', 'utilization', 'minimal', 'balanced'],
+      'How node capacity is used: ignored (`default`), enforced (`utilization`), enforced while using few nodes (`minimal`), or enforced while spreading the load (`balanced`).',
+    ),
+  ),
+  health: Type.Optional(
+    Mapping(
+      {
+        strategy: OneOf(
+          ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
+          'How `#health*` node attributes affect placement. Their values are `red`, `yellow`, `green` or a score.',
+        ),
+        base: HealthScore('The base health score of every node with the `progressive` strategy. Default: 0.'),
+        green: HealthScore('The score of a node health attribute that is `green`. Default: 0.'),
+        yellow: HealthScore('The score of a node health attribute that is `yellow`. Default: 0.'),
+        red: HealthScore('The score of a node health attribute that is `red`. Default: `never`.'),
+      },
+      { description: 'Node health settings, which apply to attributes whose names begin with #health.' },
+    ),
   ),
 });
 
