@@ -3,12 +3,11 @@
  * have no final period.
  */
 import { Type } from 'typebox';
+import { Nullable } from './nullable.ts';
 
 export type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/scheduler';
 
 const CLOSED = { additionalProperties: false } as const;
-type Schema = ReturnType<typeof Type.String> | ReturnType<typeof Type.Object> | ReturnType<typeof Type.Ref>;
-const Nullable = (schema: Schema) => Type.Union([schema, Type.Null()]);
 const words = (...all: readonly string[]) => Type.Union(all.map((word) => Type.Literal(word)));
 const text = (description: string) => Type.String({ description });
 const texts = Type.Array(Type.String());

@@ -3,9 +3,7 @@
  * risk if the confirmation is wrong.
  */
 import { type Static, Type } from 'typebox';
-
-const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
-  Type.Union([schema, Type.Null()]);
+import { Nullable } from './nullable.ts';
 
 /** An absent node that blocks the cluster, as seen by the local node. */
 export const UnconfirmedNode = Type.Object(

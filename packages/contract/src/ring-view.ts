@@ -1,9 +1,8 @@
 /** The API schema of `RingStatus`. The ring's client library defines that type and documents its fields. */
 import { Type } from 'typebox';
+import { Nullable } from './nullable.ts';
 
-type Schema = Parameters<typeof Type.Union>[0][number];
 const closed = { additionalProperties: false } as const;
-const Nullable = (schema: Schema) => Type.Union([schema, Type.Null()]);
 const OneOf = (...words: readonly string[]) => Type.Union(words.map((word) => Type.Literal(word)));
 
 const RingId = Type.Object({ seq: Type.Integer(), representative: Type.Integer() }, closed);

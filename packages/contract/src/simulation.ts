@@ -1,6 +1,7 @@
 /** The request and response of a cluster simulation, which is similar to `crm_simulate` and changes nothing. */
 import type { SimulationInput } from '@nyx/scheduler';
 import { Type } from 'typebox';
+import { Nullable } from './nullable.ts';
 
 export type { Simulation } from '@nyx/scheduler';
 
@@ -94,8 +95,6 @@ export const SimulationRequest = Type.Object(
 );
 export type SimulationRequest = SimulationInput & { readonly at?: string };
 
-const Nullable = (schema: ReturnType<typeof Type.String> | ReturnType<typeof Type.Object>) =>
-  Type.Union([schema, Type.Null()]);
 const names = Type.Array(Type.String());
 const optionalText = Nullable(Type.String());
 

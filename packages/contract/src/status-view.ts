@@ -5,11 +5,9 @@
  * configuration. Absent values are `null` rather than omitted.
  */
 import { type Static, Type } from 'typebox';
+import { Nullable } from './nullable.ts';
 import type { Override } from './overrides.ts';
 import type { ClusterVerdict, ServiceStatus } from './verdict.ts';
-
-const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
-  Type.Union([schema, Type.Null()]);
 
 const WitnessState = Type.Union([
   Type.Literal('ready', { description: 'Either node would take over without an operator if its peer failed now.' }),
