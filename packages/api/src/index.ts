@@ -1,3 +1,4 @@
+export { type ApiOptions, createApi } from './create-api.ts';
 export type { ListenerLaunch } from './io/listener-process.ts';
 export {
   API_DIRECTORY,
@@ -6,4 +7,3 @@ export {
   type StartedApi,
   startApi,
 } from './io/start-api.ts';
-export { type ApiOptions, createApi } from './server/create-api.ts';

@@ -6,9 +6,9 @@ import type { AddressInfo } from 'node:net';
 import { p256 } from '@noble/curves/nist.js';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
-import { authoritySeed } from '../src/io/authority-secret.ts';
-import { NodeCertificates } from '../src/io/certificate.ts';
-import type { KeyAndChain } from '../src/schemas.ts';
+import type { KeyAndChain } from '../src/protocol/schemas.ts';
+import { authoritySeed } from '../src/tls/authority-secret.ts';
+import { NodeCertificates } from '../src/tls/certificate.ts';
 import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
 import { createCertificate, type Request, verdictOn } from './openssl.ts';
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { connect, type TLSSocket } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
-import type { CertificateSource } from '../src/io/certificate.ts';
-import type { KeyAndChain } from '../src/schemas.ts';
+import type { KeyAndChain } from '../src/protocol/schemas.ts';
+import type { CertificateSource } from '../src/tls/certificate.ts';
 import { type ApiBed, apiBed, CERTIFICATE_SOURCE, systemPorts } from './fixtures.ts';
 import { createCertificate, type Request } from './openssl.ts';
 

@@ -7,10 +7,10 @@ import type { ReplicatedVolume } from '@nyx/contract';
 import { NyxError, type Random, silentLog } from '@nyx/foundation';
 import { Invitations } from '../src/access/invitations.ts';
 import { SessionKeys } from '../src/access/session-keys.ts';
+import { Sessions } from '../src/access/sessions.ts';
 import { Tokens } from '../src/access/tokens.ts';
 import { AuditTrail } from '../src/audit/audit-trail.ts';
 import { createApi, type StartApiOptions, type StartedApi, startApi } from '../src/index.ts';
-import { Sessions } from '../src/io/sessions.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { NodeCertificates } from '../src/io/certificate.ts';
 import { Pages } from '../src/listener/pages.ts';
 import { TlsServers } from '../src/listener/serve-listener.ts';
+import { NodeCertificates } from '../src/tls/certificate.ts';
 import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
 
 let directory: ReturnType<typeof temporaryDirectory>;

@@ -1,4 +1,4 @@
 /** The entry point of the certificate issuer thread in tests. */
-import { serveIssue } from '../src/io/issue-certificate.ts';
+import { serveIssue } from '../src/tls/issue-certificate.ts';
 
 await serveIssue();

@@ -1,7 +1,7 @@
 /** Tests password hashes: their format, and the limit on concurrent hashing. */
 import { argon2Sync } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { Passwords } from '../src/io/passwords.ts';
+import { Passwords } from '../src/access/passwords.ts';
 import { systemPorts } from './fixtures.ts';
 
 const passwords = new Passwords(systemPorts.random);

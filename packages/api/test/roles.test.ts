@@ -8,8 +8,8 @@ import { type IncomingMessage, request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ROUTE_TABLE } from '../src/access/route-table.ts';
+import { formatPeerToken } from '../src/access/session-token.ts';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
-import { formatPeerToken } from '../src/session-token.ts';
 import { apiBed, systemPorts } from './fixtures.ts';
 
 const ROLES = ['viewer', 'operator', 'administrator'] as const;

@@ -5,9 +5,9 @@
 import { createHmac } from 'node:crypto';
 import type { ClusterService, JoiningNode, NodeFiles, StoredInvitation } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
-import { INVITATION_SECRET_BYTES } from '../invitation.ts';
-import { digestOfSecret } from '../io/list-file.ts';
-import type { InvitationSummary } from '../schemas.ts';
+import { INVITATION_SECRET_BYTES } from '../protocol/invitation.ts';
+import type { InvitationSummary } from '../protocol/schemas.ts';
+import { digestOfSecret } from '../storage/list-file.ts';
 import { type Principal, requesterOf } from './principal.ts';
 import { limitedEndMs } from './tokens.ts';
 

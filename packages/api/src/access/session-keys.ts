@@ -9,7 +9,7 @@ import type { ClusterService } from '@nyx/contract';
 import type { Log } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';
-import { readStoredFile, writeStoredFile } from '../io/stored-file.ts';
+import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
 
 /** A session ends early if the manager that signed it restarts this many times. */
 const KEYS_PER_NODE = 16;

@@ -1,6 +1,6 @@
-export { arrivalsOf } from '../arrivals.ts';
-export { type Invitation, parseInvitation } from '../invitation.ts';
-export { PASSWORD_LENGTH_MIN } from '../password-length.ts';
+export { arrivalsOf } from '../protocol/arrivals.ts';
+export { type Invitation, parseInvitation } from '../protocol/invitation.ts';
+export { PASSWORD_LENGTH_MIN } from '../protocol/password-length.ts';
 export type {
   CertificateView,
   ClusterSample,
@@ -16,6 +16,6 @@ export type {
   PeerView,
   SessionView,
   TokenSummary,
-} from '../schemas.ts';
+} from '../protocol/schemas.ts';
 export { type ApiClient, createApiClient, type FollowedEvent, type Wait } from './api-client.ts';
 export type { Endpoint } from './transport.ts';

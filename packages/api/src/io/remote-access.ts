@@ -9,12 +9,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Warning } from '@nyx/contract';
 import { isNyxError, type Log, NyxError, t } from '@nyx/foundation';
 import type { ListenerSettings } from '../listener/control-protocol.ts';
-import type { CertificateView } from '../schemas.ts';
-import type { ServerCertificate } from './certificate.ts';
+import type { RunningServer } from '../listener/servers.ts';
+import type { CertificateView } from '../protocol/schemas.ts';
+import type { ServerCertificate } from '../tls/certificate.ts';
 import { ListenerControl } from './listener-control.ts';
 import { type ListenerLaunch, type ListenerProcess, listenerChild, listenerUnit } from './listener-process.ts';
 import { openListenerSockets } from './listener-sockets.ts';
-import type { RunningServer } from './servers.ts';
 
 interface ListenAddresses {
   /** The IP addresses to bind; `::` stands for all. */

@@ -11,17 +11,17 @@ import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, t, ty
 import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { Invitations } from '../access/invitations.ts';
 import { type KeyGroup, SessionKeys } from '../access/session-keys.ts';
+import { Sessions } from '../access/sessions.ts';
 import { Tokens } from '../access/tokens.ts';
 import { AuditTrail } from '../audit/audit-trail.ts';
-import type { CertificateView } from '../schemas.ts';
+import { createApi } from '../create-api.ts';
+import { listenOnSocket } from '../listener/servers.ts';
+import type { CertificateView } from '../protocol/schemas.ts';
 import { asRemote } from '../server/access.ts';
-import { createApi } from '../server/create-api.ts';
 import type { RouteOptions } from '../server/route-options.ts';
-import { type CertificateSource, NodeCertificates } from './certificate.ts';
-import { openOutageStore } from './outage-store.ts';
+import { openOutageStore } from '../storage/outage-store.ts';
+import { type CertificateSource, NodeCertificates } from '../tls/certificate.ts';
 import { RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
-import { listenOnSocket } from './servers.ts';
-import { Sessions } from './sessions.ts';
 
 export interface StartApiOptions extends RemoteAccessOptions, Pick<RouteOptions, 'askResourceLogs'> {
   readonly service: ClusterService;

@@ -3,7 +3,7 @@
  * applies them and replies with one line, and the manager repeats that every second. The repetition is both the health
  * check and the retry of failed addresses. The listener never speaks first, and exits when the connection closes.
  */
-import type { TlsCertificate } from '../io/certificate.ts';
+import type { TlsCertificate } from '../tls/certificate.ts';
 
 /** The manager's two sockets in the listener's directory. */
 export const CONTROL_SOCKET = 'control.sock';

@@ -11,12 +11,12 @@ import type { Duplex } from 'node:stream';
 import { isNyxError, NyxError, t } from '@nyx/foundation';
 import { translatedResponse } from '@nyx/foundation/language';
 import { isHealthCheck, PUBLIC_ROUTES } from '../access/public-routes.ts';
-import { REQUEST_TIMEOUT_MS } from '../io/servers.ts';
-import { forReader } from '../server/language.ts';
-import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
+import { forReader } from '../protocol/language.ts';
+import { pathOf, problemHeaders, problemOf } from '../protocol/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
 import { ConnectionSlots } from './connection-slots.ts';
 import type { Pages } from './pages.ts';
+import { REQUEST_TIMEOUT_MS } from './servers.ts';
 import { type Exchange, Upstream } from './upstream.ts';
 
 /** The maximum number of concurrent requests, including event streams. */

@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { TlsCertificate } from '../io/certificate.ts';
-import { listenWithTls, type TlsServer } from '../io/servers.ts';
+import type { TlsCertificate } from '../tls/certificate.ts';
 import { ConnectionSlots, endpointOf } from './connection-slots.ts';
 import {
   type BindResult,
@@ -17,6 +16,7 @@ import {
 } from './control-protocol.ts';
 import { Exchanges } from './exchanges.ts';
 import type { Pages } from './pages.ts';
+import { listenWithTls, type TlsServer } from './servers.ts';
 
 /** The maximum number of connections on all addresses, including those that have not authenticated yet. */
 const CONNECTIONS_MAX = 256;

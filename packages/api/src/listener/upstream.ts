@@ -10,10 +10,10 @@ import { json } from 'node:stream/consumers';
 import { NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { bearerTokenOf } from '../access/bearer-token.ts';
 import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address.ts';
-import { request as sendRequest } from '../node-http.ts';
-import type { Problem } from '../schemas.ts';
+import { CALLER_PATH, type Caller } from '../protocol/messages.ts';
+import { request as sendRequest } from '../protocol/node-http.ts';
+import type { Problem } from '../protocol/schemas.ts';
 import { FairQueue } from './fair-queue.ts';
-import { CALLER_PATH, type Caller } from './messages.ts';
 
 /** The client headers that are forwarded to the API. */
 const HEADERS_READ = ['accept', 'accept-language', 'authorization', 'content-type', 'last-event-id'] as const;

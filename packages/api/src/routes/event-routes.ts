@@ -3,10 +3,10 @@ import { type ClusterService, EventFilter, type JournalEntry } from '@nyx/contra
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
-import type { EventList } from '../schemas.ts';
+import { forReader } from '../protocol/language.ts';
+import type { EventList } from '../protocol/schemas.ts';
 import { checkEventFilter } from '../server/event-filter.ts';
 import { acceptsJsonAlone, eventText, streamEvents } from '../server/event-stream.ts';
-import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 type Matcher = (entry: JournalEntry) => boolean;

@@ -3,7 +3,7 @@
  */
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { Type } from 'typebox';
-import { forReader } from '../server/language.ts';
+import { forReader } from '../protocol/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 import { withServiceImpacts } from '../server/service-impacts.ts';
 

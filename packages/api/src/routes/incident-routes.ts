@@ -2,8 +2,8 @@
 import { Incident, IncidentDetail, IncidentQuery } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
+import { forReader } from '../protocol/language.ts';
 import { checkEventFilter } from '../server/event-filter.ts';
-import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const incidentRoutes: RoutePlugin = async (app, { history }) => {

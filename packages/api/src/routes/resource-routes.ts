@@ -2,7 +2,8 @@
 import { type ClusterService, type JournalEntry, ResourceDetails } from '@nyx/contract';
 import { isNyxError, NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { arrivalsOf } from '../arrivals.ts';
+import { arrivalsOf } from '../protocol/arrivals.ts';
+import { forReader } from '../protocol/language.ts';
 import {
   ChangeQuery,
   COMMAND_RESPONSES,
@@ -10,7 +11,6 @@ import {
   requireKnownNode,
   requireResource,
 } from '../server/command-route.ts';
-import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const ResourceParams = Type.Object({ id: Type.String() });

@@ -3,9 +3,15 @@
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
+import type { Sessions } from '../access/sessions.ts';
 import { ownerFor } from '../access/tokens.ts';
-import type { Sessions } from '../io/sessions.ts';
-import { type CreatedSession, NewPassword, PresentedPassword, type SessionView, UserName } from '../schemas.ts';
+import {
+  type CreatedSession,
+  NewPassword,
+  PresentedPassword,
+  type SessionView,
+  UserName,
+} from '../protocol/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import { optionalBody } from '../server/command-route.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';

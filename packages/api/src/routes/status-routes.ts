@@ -4,8 +4,8 @@
 
 import { type MessageLanguage, selectedLanguage } from '@nyx/foundation';
 import { Type } from 'typebox';
+import { forReader } from '../protocol/language.ts';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
-import { forReader } from '../server/language.ts';
 import { type RouteOptions, type RoutePlugin, statusOf } from '../server/route-options.ts';
 import { pagesAfter } from './event-routes.ts';
 

@@ -3,12 +3,12 @@ import { type ClusterCommand, type User, type UserCredentials, UserRole } from '
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
-import { authenticatorOf } from '../access/authenticator.ts';
 import { bearerTokenOf } from '../access/bearer-token.ts';
 import type { Authenticator } from '../access/principal.ts';
-import type { Sessions } from '../io/sessions.ts';
-import { type CommandAnswer, NewPassword, UserName } from '../schemas.ts';
+import type { Sessions } from '../access/sessions.ts';
+import { type CommandAnswer, NewPassword, UserName } from '../protocol/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
+import { authenticatorOf } from '../server/authenticator.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 

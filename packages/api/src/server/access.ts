@@ -13,8 +13,8 @@ import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address
 import { FailureLimit } from '../access/failure-limits.ts';
 import { type Authenticator, describePrincipal, type Principal } from '../access/principal.ts';
 import { type Access, accessOf, authorize } from '../access/route-table.ts';
-import { CALLER_HEADER } from '../listener/messages.ts';
-import { isSessionToken } from '../session-token.ts';
+import { isSessionToken } from '../access/session-token.ts';
+import { CALLER_HEADER } from '../protocol/messages.ts';
 
 declare module 'fastify' {
   interface FastifyRequest {

@@ -17,10 +17,10 @@ import type {
 import { withLocalWarnings } from '@nyx/contract/problems';
 import type { MonotonicClock } from '@nyx/foundation';
 import type { Invitations } from '../access/invitations.ts';
+import type { Sessions } from '../access/sessions.ts';
 import type { Tokens } from '../access/tokens.ts';
 import type { AuditTrail } from '../audit/audit-trail.ts';
-import type { Sessions } from '../io/sessions.ts';
-import type { CertificateView, KeyAndChain } from '../schemas.ts';
+import type { CertificateView, KeyAndChain } from '../protocol/schemas.ts';
 
 /** The dependencies of the routes. Each route uses only some of them. */
 export interface RouteOptions {

@@ -6,7 +6,7 @@
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { UserCredentials } from '@nyx/contract';
-import type { SessionKeys } from './access/session-keys.ts';
+import type { SessionKeys } from './session-keys.ts';
 
 type Owner = Pick<UserCredentials, 'name' | 'sessionSecret'>;
 

@@ -9,11 +9,11 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Warning } from '@nyx/contract';
 import { assert, NyxError, t, type WallClock } from '@nyx/foundation';
-import type { CertificateView, KeyAndChain } from '../schemas.ts';
+import type { CertificateView, KeyAndChain } from '../protocol/schemas.ts';
+import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
 import { type AuthoritySecret, authoritySerial } from './authority-secret.ts';
 import type { IssueTask } from './issue-certificate.ts';
 import { certificatesIn, readSiteCertificate, storeSiteCertificate } from './site-certificate.ts';
-import { readStoredFile, writeStoredFile } from './stored-file.ts';
 
 const DAY_MS = 86_400_000;
 const RENEWED_BEFORE_MS = 30 * DAY_MS;

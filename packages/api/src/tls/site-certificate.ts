@@ -8,8 +8,8 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { NyxError, t } from '@nyx/foundation';
-import type { KeyAndChain } from '../schemas.ts';
-import { readStoredFile, writeStoredFile } from './stored-file.ts';
+import type { KeyAndChain } from '../protocol/schemas.ts';
+import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
 
 const CERTIFICATE_FILE = 'certificate.pem';
 const KEY_FILE = 'key.pem';

@@ -7,12 +7,12 @@ import { type AddressInfo, connect, type Server as NetServer, type Socket } from
 import { dirname } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
-import type { ConnectionSlots } from '../listener/connection-slots.ts';
-import { createServer as createPlainServer } from '../node-http.ts';
-import { problemOf } from '../server/problem.ts';
-import type { TlsCertificate } from './certificate.ts';
+import { createServer as createPlainServer } from '../protocol/node-http.ts';
+import { problemOf } from '../protocol/problem.ts';
+import { isMissing } from '../storage/stored-file.ts';
+import type { TlsCertificate } from '../tls/certificate.ts';
+import type { ConnectionSlots } from './connection-slots.ts';
 import { present } from './secure-context.ts';
-import { isMissing } from './stored-file.ts';
 
 export interface RunningServer {
   /** Closes all connections, stops listening, and removes the socket file if there is one. */

@@ -1,7 +1,8 @@
 /** Authenticates a bearer token against the sessions, API tokens and invitations. */
-import type { RouteOptions } from '../server/route-options.ts';
-import { isSessionToken } from '../session-token.ts';
-import type { Authenticator } from './principal.ts';
+
+import type { Authenticator } from '../access/principal.ts';
+import { isSessionToken } from '../access/session-token.ts';
+import type { RouteOptions } from './route-options.ts';
 
 export const authenticatorOf = ({
   sessions,

@@ -1,8 +1,8 @@
 /** Selects the certificate of a TLS connection by the server name that the client sends (SNI, RFC 6066). */
 import type { Server } from 'node:tls';
-import type { KeyAndChain } from '../schemas.ts';
-import { CLUSTER_SERVER_NAME } from '../server-name.ts';
-import type { TlsCertificate } from './certificate.ts';
+import type { KeyAndChain } from '../protocol/schemas.ts';
+import { CLUSTER_SERVER_NAME } from '../protocol/server-name.ts';
+import type { TlsCertificate } from '../tls/certificate.ts';
 
 /**
  * The TLS 1.2 ciphers, with ECDSA first. Node.js adds the certificate selected by SNI to the default one instead of

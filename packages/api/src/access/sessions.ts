@@ -5,9 +5,11 @@
  */
 import type { ClusterService, UserCredentials, UserRole } from '@nyx/contract';
 import { type MonotonicClock, NyxError, type Random, t, type WallClock } from '@nyx/foundation';
-import { PasswordLimit } from '../access/failure-limits.ts';
-import type { Authenticator, Principal } from '../access/principal.ts';
-import type { CreatedSession, SignInCode } from '../schemas.ts';
+import type { CreatedSession, SignInCode } from '../protocol/schemas.ts';
+import { digestOfSecret } from '../storage/list-file.ts';
+import { PasswordLimit } from './failure-limits.ts';
+import { Passwords } from './passwords.ts';
+import type { Authenticator, Principal } from './principal.ts';
 import {
   formatPeerToken,
   formatSessionToken,
@@ -15,9 +17,7 @@ import {
   readSessionToken,
   SESSION_MS,
   type TokenKeys,
-} from '../session-token.ts';
-import { digestOfSecret } from './list-file.ts';
-import { Passwords } from './passwords.ts';
+} from './session-token.ts';
 
 const SESSION_ID_BYTES = 6;
 const SESSION_SECRET_BYTES = 32;

@@ -16,7 +16,7 @@ import {
   withPeriod,
 } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { Problem } from '../schemas.ts';
+import type { Problem } from './schemas.ts';
 
 const STATUS_OF_CODE: Partial<Record<NyxErrorCode, number>> = {
   NYX_API_INVALID_REQUEST: 400,
