@@ -73,7 +73,7 @@ const CAUGHT: readonly Case[] = [
   ['core-rule', 'the console', CORE, "console.log('x');"],
   ['core-rule', 'a global in a shorthand property', CORE, 'const clock = { performance };'],
   ['blocking-io', 'a file read by an agent', AGENT, "import { readFile } from 'node:fs/promises';"],
-  ['blocking-io', 'a synchronous call', 'packages/agents/src/io/host-files.ts', 'fs.statSync(path);'],
+  ['blocking-io', 'a synchronous call', 'packages/agents/src/host/host-files.ts', 'fs.statSync(path);'],
   ['blocking-io', 'a synchronous child process', 'packages/agents/src/io/pipe-pool.ts', "execFileSync('mkfifo');"],
   ['file-creation', 'a renamed writer', SHELL, "import { writeFile as put } from 'node:fs/promises';"],
   ['file-creation', 'the whole module', SHELL, "import * as fs from 'node:fs';"],
@@ -165,7 +165,7 @@ const ACCEPTED: readonly Case[] = [
   [
     'blocking-io',
     'a read from an in-memory file system',
-    'packages/agents/src/io/kernel-files.ts',
+    'packages/agents/src/host/kernel-files.ts',
     'readFileSync(path);',
   ],
   ['file-creation', 'an open for reading', SHELL, "import { openSync } from 'node:fs'; openSync(path, 'r');"],

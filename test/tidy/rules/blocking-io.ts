@@ -50,7 +50,7 @@ export function blockingIo({ path, source }: RepositoryFile): readonly Violation
   const violations: Violation[] = [];
   const report = (offset: number, message: string): void => {
     const remedy =
-      'Use io/host-files.ts for a configured path, io/kernel-files.ts for /proc and /sys, or run a program.';
+      'Use io/host-files.ts for a configured path, host/kernel-files.ts for /proc and /sys, or run a program.';
     violations.push({ path, line: source.lineAt(offset), rule: RULE, message, remedy });
   };
   const isInMemory = IN_MEMORY.has(path);

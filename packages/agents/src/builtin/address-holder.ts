@@ -5,7 +5,7 @@
  */
 import { createSocket } from 'node:dgram';
 import { gatewayOn } from '../core/route-tables.ts';
-import { readKernelFile } from '../io/kernel-files.ts';
+import { readKernelFile } from '../host/kernel-files.ts';
 import { type BuiltinCall, pollUntil } from './builtin-agent.ts';
 import { type AddressPlace, routes } from './network-place.ts';
 

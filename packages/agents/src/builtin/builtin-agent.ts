@@ -4,7 +4,7 @@
  * and spawn fewer processes.
  */
 import type { AgentMetadata } from '../core/agent-metadata.ts';
-import type { MountedDevices } from '../io/mounted-devices.ts';
+import type { MountedDevices } from '../host/mounted-devices.ts';
 
 /** The result of an external program that exited on its own. */
 export interface ProgramEnd {
@@ -58,7 +58,7 @@ export interface BuiltinAnswer {
 /**
  * Thrown by a built-in agent when the host is in an unusual state that the agent does not handle. The operation then
  * falls back to the OCF script (`io/hand-over.ts`). The message says what is unusual. An `Unresponsive` error from
- * `io/host-files.ts` has the same effect.
+ * `host/host-files.ts` has the same effect.
  */
 export class UnusualHostState extends Error {
   override readonly name = 'UnusualHostState';

@@ -7,9 +7,9 @@
  */
 import { directoryOf, exclusiveDeviceOf } from '../core/filesystem-parameters.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { canonicalPath, ensureDirectory, fileStatus } from '../io/host-files.ts';
-import { readKernelFile } from '../io/kernel-files.ts';
-import { isMounted, mountPointOf, mounts } from '../io/mount-table.ts';
+import { canonicalPath, ensureDirectory, fileStatus } from '../host/host-files.ts';
+import { readKernelFile } from '../host/kernel-files.ts';
+import { isMounted, mountPointOf, mounts } from '../host/mount-table.ts';
 import {
   type BuiltinAgent,
   type BuiltinAnswer,

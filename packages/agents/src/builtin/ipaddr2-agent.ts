@@ -11,7 +11,7 @@
  * interface is down, because the script would not find the address and would leave it configured.
  */
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { ensureDirectory, fileStatus } from '../io/host-files.ts';
+import { ensureDirectory, fileStatus } from '../host/host-files.ts';
 import { holderOf } from './address-holder.ts';
 import {
   type BuiltinAgent,

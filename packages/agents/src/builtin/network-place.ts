@@ -2,7 +2,7 @@
 import { networkInterfaces } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { addressDigits, networksWith } from '../core/route-tables.ts';
-import { readKernelFile } from '../io/kernel-files.ts';
+import { readKernelFile } from '../host/kernel-files.ts';
 import { type HostPrograms, UnusualHostState } from './builtin-agent.ts';
 
 export interface AddressPlace {

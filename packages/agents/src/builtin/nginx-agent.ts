@@ -6,9 +6,9 @@
  */
 import { basename, dirname, isAbsolute, join, matchesGlob, resolve } from 'node:path';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { canonicalPath, listDirectory, readProcessStrings, readSmallFile } from '../io/host-files.ts';
-import { readKernelFile, readKernelLink } from '../io/kernel-files.ts';
-import { processIds } from '../io/process-identity.ts';
+import { canonicalPath, listDirectory, readProcessStrings, readSmallFile } from '../host/host-files.ts';
+import { readKernelFile, readKernelLink } from '../host/kernel-files.ts';
+import { processIds } from '../host/process-identity.ts';
 import {
   type BuiltinAgent,
   type BuiltinAnswer,

@@ -9,10 +9,10 @@
 import { closeSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { errorMessage, type MonotonicClock, type WallClock } from '@nyx/foundation';
+import { hasOrdinaryScheduling } from '../host/process-identity.ts';
 import type { OutputReader } from './agent-log.ts';
 import { OutputTail } from './output-tail.ts';
 import type { PipePool } from './pipe-pool.ts';
-import { hasOrdinaryScheduling } from './process-identity.ts';
 import type { Pipe, ProcessEnd, StartProcess } from './start-process.ts';
 
 const GRACE_MAX_MS = 2000;

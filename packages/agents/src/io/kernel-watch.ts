@@ -10,8 +10,8 @@ import { networkInterfaces } from 'node:os';
 import { t } from '@nyx/foundation';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
 import { readNetworkNotice, type WatchedPart, watchedPart } from '../core/kernel-notices.ts';
+import { mountPointOf, mounts } from '../host/mount-table.ts';
 import { EventProgram } from './event-program.ts';
-import { mountPointOf, mounts } from './mount-table.ts';
 import type { DeathWatch, OnKernelNotice } from './node-agent-executor.ts';
 import type { ResourceGroups } from './resource-groups.ts';
 

@@ -12,12 +12,12 @@ import type { OperationRequest } from '../contract.ts';
 import { directoryOf, exclusiveDeviceOf, FILESYSTEM_AGENT } from '../core/filesystem-parameters.ts';
 import { handOverParameters } from '../core/implementation.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
+import { busyDevice, deviceNumberOf } from '../host/host-files.ts';
+import { listKernelDirectory, readKernelLink } from '../host/kernel-files.ts';
+import { type Mount, mountPointOf, mounts } from '../host/mount-table.ts';
+import type { MountedDevices } from '../host/mounted-devices.ts';
 import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
-import { busyDevice, deviceNumberOf } from './host-files.ts';
-import { listKernelDirectory, readKernelLink } from './kernel-files.ts';
-import { type Mount, mountPointOf, mounts } from './mount-table.ts';
-import type { MountedDevices } from './mounted-devices.ts';
 import { inSteps, type OperationSteps } from './operation-steps.ts';
 
 /**

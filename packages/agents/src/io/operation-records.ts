@@ -22,7 +22,7 @@ import {
   type ProcessIdentity,
   processAgeMs,
   processIdentity,
-} from './process-identity.ts';
+} from '../host/process-identity.ts';
 
 /** The environment variable that links an agent process to its record. */
 export const OPERATION_MARKER = 'NYX_OPERATION';

@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { isRecurringFailure } from '../core/recurring-report.ts';
+import { readKernelFile, readKernelLink } from '../host/kernel-files.ts';
 import type { ResourceAgentClass } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
-import { readKernelFile, readKernelLink } from './kernel-files.ts';
 import { inSteps } from './operation-steps.ts';
 
 /** Matches `/proc/PID/status`. The kernel cuts names to 15 characters. Any user can choose a name, so only root counts. */

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { dropInPath } from '../core/unit-drop-in.ts';
 import { HAZARD_PROPERTIES, propertyItems, startersOf, type UnitFacts } from '../core/unit-hazards.ts';
 import { unitProperties } from '../core/unit-state.ts';
-import { listDirectory, readSmallFile } from './host-files.ts';
+import { listDirectory, readSmallFile } from '../host/host-files.ts';
 import type { SystemdUnits } from './systemd-units.ts';
 
 const BUS_FILES_MAX = 500;

@@ -1,8 +1,8 @@
 /** The dialogs that the action buttons open. */
 import type { StatusView } from '@nyx/contract';
-import { LazyScreen } from '../screens/lazy-screen.tsx';
 import { isRecovering, openAct } from './act-buttons.tsx';
 import { ActQuestion } from './act-question.tsx';
+import { LazyScreen } from './lazy-screen.tsx';
 
 /** Renders the dialogs that are open. */
 export const ActDialog = ({ status }: { readonly status: StatusView }) => (

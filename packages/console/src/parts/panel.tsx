@@ -7,10 +7,10 @@ import type { ComponentChildren } from 'preact';
 import { ACTS } from '../model/acts.ts';
 import { hasMaintenance } from '../model/placement.ts';
 import { closePanel, place } from '../place.ts';
-import { LazyScreen } from '../screens/lazy-screen.tsx';
 import { texts } from '../texts/index.ts';
 import { ActButtons, StepButton } from './act-buttons.tsx';
 import { Icon } from './icon.tsx';
+import { LazyScreen } from './lazy-screen.tsx';
 import { RecentEvents } from './recent-events.tsx';
 
 function NodePanel({ status, name }: { readonly status: StatusView; readonly name: string }) {
