@@ -18,17 +18,17 @@ const PROCESS_STARTER = 'packages/daemon/src/kernel/light-processes.ts';
  */
 const IN_MEMORY: ReadonlySet<string> = new Set(
   [
-    'kernel-files',
-    'control-group-root',
-    'resource-groups',
-    'agent-process',
-    'pipe-pool',
-    'operation-records',
-    'mounted-devices',
+    'host/kernel-files',
+    'io/control-group-root',
+    'io/resource-groups',
+    'io/agent-process',
+    'io/pipe-pool',
+    'io/operation-records',
+    'host/mounted-devices',
     // This module is exempt because it creates its temporary directory only inside `nyxctl`, never in the cluster
     // manager.
-    'create-agents',
-  ].map((name) => `${AGENTS}io/${name}.ts`),
+    'io/create-agents',
+  ].map((name) => `${AGENTS}${name}.ts`),
 );
 
 /**
@@ -36,8 +36,8 @@ const IN_MEMORY: ReadonlySet<string> = new Set(
  * limit how many threads they occupy.
  */
 const ASYNCHRONOUS: ReadonlySet<string> = new Set([
-  ...['host-files', 'agent-files', 'script-state', 'metadata-reader', 'systemd-units'].map(
-    (name) => `${AGENTS}io/${name}.ts`,
+  ...['host/host-files', 'io/agent-files', 'io/script-state', 'io/metadata-reader', 'io/systemd-units'].map(
+    (name) => `${AGENTS}${name}.ts`,
   ),
   // It reads only /proc/locks, for which the kernel can take tens of milliseconds.
   `${AGENTS}io/package-manager.ts`,
@@ -50,7 +50,7 @@ export function blockingIo({ path, source }: RepositoryFile): readonly Violation
   const violations: Violation[] = [];
   const report = (offset: number, message: string): void => {
     const remedy =
-      'Use io/host-files.ts for a configured path, host/kernel-files.ts for /proc and /sys, or run a program.';
+      'Use host/host-files.ts for a configured path, host/kernel-files.ts for /proc and /sys, or run a program.';
     violations.push({ path, line: source.lineAt(offset), rule: RULE, message, remedy });
   };
   const isInMemory = IN_MEMORY.has(path);

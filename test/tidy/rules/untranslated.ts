@@ -3,9 +3,9 @@ import { isNode, isTest, type RepositoryFile, type SourceFile, type SyntaxNode, 
 import type { Violation } from '../violation.ts';
 
 const TRANSLATED = [
-  /^packages\/agents\/src\/(io\/|core\/(alert|unit-state|unit-hazards|fence-protocol))/,
-  /^packages\/api\/src\/(access|listener|server)\/(?!.*(metrics|openapi))/,
-  /^packages\/api\/src\/(io\/(sessions|passwords|remote-access|(site-)?certificate)|routes\/(?!health|registry|resource-routes))/,
+  /^packages\/agents\/src\/(host\/|io\/|core\/(alert|unit-state|unit-hazards|fence-protocol))/,
+  /^packages\/api\/src\/(access\/|create-api|listener\/(?!servers)|protocol\/problem|server\/)(?!.*(metrics|openapi))/,
+  /^packages\/api\/src\/(io\/remote-access|tls\/(site-)?certificate|routes\/(?!health|registry|resource-routes))/,
   /^packages\/config\/src\/checks\//,
   /^packages\/contract\/src\/problems/,
   /^packages\/crm\/src\/(?!agent-programs\/|io\/|storage\/|replicated\/state\/invariants)/,
