@@ -51,7 +51,6 @@ import { refuseManyEntries } from './server/json-size.ts';
 import { completeDocument, OPENAPI_BASE } from './server/openapi.ts';
 import { rateLimit } from './server/rate-limit.ts';
 import { hideDigests } from './server/redaction.ts';
-import { RequestThrottle } from './server/request-throttle.ts';
 import type { RouteOptions } from './server/route-options.ts';
 
 export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
@@ -310,4 +309,24 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   for (const plugin of ROUTE_PLUGINS) await app.register(plugin, { ...routeOptions, prefix: '/api/v1' });
   await app.ready();
   return app;
+}
+
+/**
+ * Throttles remote requests on the manager's main thread. Only one request proceeds per event loop iteration, so the
+ * manager's own work waits for at most one request.
+ */
+class RequestThrottle {
+  readonly #waiting: (() => void)[] = [];
+
+  /** Resolves when the caller may proceed, in call order. */
+  next(): Promise<void> {
+    return new Promise((resolve) => {
+      if (this.#waiting.push(resolve) === 1) setImmediate(() => this.#serve());
+    });
+  }
+
+  #serve(): void {
+    this.#waiting.shift()?.();
+    if (this.#waiting.length > 0) setImmediate(() => this.#serve());
+  }
 }

@@ -5,19 +5,29 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, watchFile } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Agents, type AgentsOptions, createAgents } from '@nyx/agents';
-import { type StartedApi, startApi } from '@nyx/api';
-import { listenAddresses, pauseAllowanceMs } from '@nyx/config';
-import { listenForPrograms, type ManagerEnd, type RunningManager, startManager, type WatchedAddresses } from '@nyx/crm';
-import { agentsBy, secretsIn, shareSecrets } from '@nyx/doctor';
+import { type Agents, type AgentsOptions, createAgents, type AgentCatalogue as NodeCatalogue } from '@nyx/agents';
+import { type ListenerLaunch, type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
+import { agentsNamed, type KnownAgents, listenAddresses, pauseAllowanceMs, readNewConfiguration } from '@nyx/config';
+import { AuditQuery, NodeAuditRecords } from '@nyx/contract';
+import {
+  type DescribeAgent,
+  listenForPrograms,
+  MANAGER_GROUP,
+  type ManagerEnd,
+  type OpenWitnessPort,
+  type RunningManager,
+  startManager,
+  type WatchedAddresses,
+} from '@nyx/crm';
+import { agentsBy, GroupSurvey, secretsIn, shareSecrets } from '@nyx/doctor';
+import { hostFiles } from '@nyx/doctor/host-files';
+import { thisHost } from '@nyx/doctor/this-host';
 import { assert, isNyxError, type Log } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
-import { describeAgentBy } from './agent-ports.ts';
-import { auditSurvey } from './audit-survey.ts';
-import { checkBootstrapFile } from './bootstrap-file.ts';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
@@ -25,8 +35,13 @@ import { DrbdWatch } from './disk/drbd-watch.ts';
 import { startDoctor } from './doctor.ts';
 import { equipmentOf } from './equipment.ts';
 import { lightProcesses } from './kernel/light-processes.ts';
-import { listenerLaunch } from './listener-launch.ts';
-import { type LocalConfiguration, managerStateIn } from './local-configuration.ts';
+import {
+  isBootstrapped,
+  type LocalConfiguration,
+  managerStateIn,
+  timingProblem,
+  unusableConfiguration,
+} from './local-configuration.ts';
 import { leaveOnStop } from './manager-leave.ts';
 import { ClientWatch } from './network/client-watch.ts';
 import { addressesOfHost, namesOfHost } from './network/names-of-host.ts';
@@ -37,7 +52,6 @@ import {
   MANAGER_LEFT_STATUS,
   MANAGER_SUPERVISION_NAME,
 } from './supervision/manager-child.ts';
-import { openWitnessPort } from './witness-port.ts';
 
 /**
  * The manager counts as hung after this long without a heartbeat. A large transition or swapping can block the event
@@ -272,3 +286,94 @@ async function leave(manager: RunningManager, log: Log): Promise<void> {
 
 /** Broadcasts with `wall`. Errors are ignored, because the message is also logged. */
 const broadcastToTerminals = (text: string): void => void execFile('wall', [text], () => {});
+
+/** Connects the manager to the witness clients, which are loaded only in a cluster that has a witness. */
+const openWitnessPort: OpenWitnessPort = async (location, credentials) => {
+  const { openWitness, proveStore } = await import('@nyx/witness');
+  const store = openWitness(location, credentials);
+  return { ...store, prove: (key) => proveStore(store, key) };
+};
+
+/** Connects this node's audit trail to those of the other nodes, for `nyxctl audit`. */
+const auditSurvey =
+  (ring: RingClient, log: Log): NonNullable<StartApiOptions['shareAuditTrail']> =>
+  async (respond) => {
+    const survey = new GroupSurvey(await ring.join('nyx.audit'), {
+      command: 'nyxctl audit',
+      question: AuditQuery,
+      answer: NodeAuditRecords,
+      respond,
+      log,
+    });
+    return (query, limitMs) => survey.ask(query, limitMs);
+  };
+
+/**
+ * Returns a function that looks up the action defaults (timeouts, intervals) in an agent's metadata. That function
+ * returns null if the agent is missing or its metadata is unreadable.
+ */
+function describeAgentBy(catalogue: NodeCatalogue): DescribeAgent {
+  return async (agent) => {
+    const metadata = await catalogue.metadata(agent);
+    if (isNyxError(metadata)) return null;
+    const operations = metadata.actions.map(({ name, timeoutMs, intervalMs, depth, role }) => ({
+      name,
+      timeoutMs,
+      intervalMs,
+      depth,
+      role,
+    }));
+    return { agent, operations };
+  };
+}
+
+/**
+ * Throws `NYX_HOST_CONFIGURATION_UNUSABLE` if the file is invalid and could become the cluster's first configuration.
+ * The check is skipped if this node has stored state or other managers are running, because the node then uses the
+ * cluster's configuration. The rules are those of `nyxctl config apply`, including the checks against installed agents.
+ */
+async function checkBootstrapFile(
+  { configurationFile: path, stateDirectory }: Pick<DaemonOptions, 'configurationFile' | 'stateDirectory'>,
+  { document }: Pick<LocalConfiguration, 'document'>,
+  ring: Pick<RingClient, 'status'>,
+  agentsOf: (names: readonly string[]) => Promise<KnownAgents>,
+): Promise<void> {
+  if (isBootstrapped(stateDirectory)) return;
+  const { groups } = await ring.status();
+  if (groups.some(({ group, members }) => group === MANAGER_GROUP && members.length > 0)) return;
+  const agents = await agentsOf(agentsNamed(document));
+  const surroundings = { host: thisHost(), files: hostFiles, checkTiming: timingProblem, agents };
+  const read = readNewConfiguration(document, path, surroundings);
+  if (!read.ok) throw unusableConfiguration(path, read.errors);
+}
+
+/** The run directory that nyx-listener.service uses. */
+const UNIT_RUN_DIRECTORY = '/run/nyx';
+/** The user and group ID on a host without the package's user. Neither Debian nor systemd allocates it. */
+const RESERVED_ID = 65_524;
+
+/** Reads the file instead of asking NSS, so that an unreachable directory server cannot delay the manager. */
+async function installedAccount(): Promise<ListenerLaunch['account']> {
+  const users = await readFile('/etc/passwd', 'utf8').catch(() => '');
+  const [, uid, gid] = /^nyx-listener:[^:]*:([1-9]\d*):([1-9]\d*):/m.exec(users) ?? [];
+  return uid === undefined ? null : { uid: Number(uid), gid: Number(gid) };
+}
+
+/** False for an ordinary user, and in a user namespace that maps only one user. */
+async function canChangeUser(): Promise<boolean> {
+  const map = await readFile('/proc/self/uid_map', 'utf8').catch(() => '');
+  return process.getuid?.() === 0 && !/^\s*0\s+\d+\s+1\s*$/.test(map);
+}
+
+/** Chooses how the listener runs: as a systemd unit or as the manager's child, and as which user. Never rejects. */
+async function listenerLaunch(runDirectory: string, log: Log): Promise<ListenerLaunch> {
+  const program = new URL('./nyx-listener.ts', import.meta.url);
+  if (!(await canChangeUser())) {
+    log.log('warn', "the listener runs as the manager's user, because no other user is available");
+    return { program, account: null };
+  }
+  const account = await installedAccount();
+  const unit = process.env.NYX_LISTENER_UNIT;
+  if (unit && account !== null && runDirectory === UNIT_RUN_DIRECTORY) return { unit, account };
+  return { program, account: account ?? { uid: RESERVED_ID, gid: RESERVED_ID } };
+}

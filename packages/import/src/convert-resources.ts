@@ -1,18 +1,19 @@
 /** Converts Pacemaker resources to Nyx resources. */
 import { basename } from 'node:path';
-import type {
-  CloneConfiguration,
-  ConfiguredParameters,
-  MonitorSettings,
-  OperationOptions,
-  OperationSettings,
-  PrimitiveConfiguration,
-  ResourceConfiguration,
-  ResourceMeta,
-  ResourceOperations,
-  WrittenMeta,
+import {
+  type CloneConfiguration,
+  type ConfiguredParameters,
+  drbdHandlerRemedy,
+  type MonitorSettings,
+  type OperationOptions,
+  type OperationSettings,
+  PACEMAKER_DRBD_HANDLERS,
+  type PrimitiveConfiguration,
+  type ResourceConfiguration,
+  type ResourceMeta,
+  type ResourceOperations,
+  type WrittenMeta,
 } from '@nyx/config';
-import { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS } from '@nyx/config';
 import { hasSecret, resourceId } from '@nyx/foundation';
 import {
   type CloneModel,
@@ -28,7 +29,6 @@ import {
   type ResourceModel,
 } from '@nyx/scheduler';
 import { nodeIn, writable } from './convert-constraints.ts';
-import { corosyncDependency } from './corosync-dependents.ts';
 import { blocking, changed, type Decisions } from './findings.ts';
 
 export interface ResourceConversion {
@@ -394,3 +394,30 @@ export const convertMeta = (meta: MetaAttributes): WrittenMeta =>
       return value === undefined ? [] : [[name, value]];
     }),
   );
+
+/** Agents, units and init scripts that run the distributed lock manager or use it. */
+const LOCK_MANAGER_AGENT =
+  /^(controld|dlm([-_]controld)?|(lvm2-)?(lvmlockd|lvmlocks|lvmlocking|clvmd?|cmirrord)|lvm2-cluster-activation|o2cb|ocfs2|gfs2?|evmsd|evmsscc)$/i;
+const COROSYNC_SERVICE = /^(sbd|cman|pacemaker|corosync(-qdevice|-notifyd)?)$/i;
+
+/** Parameter values that make a general-purpose agent depend on the lock manager. */
+const LOCK_MANAGER_PARAMETERS: readonly (readonly [name: string, value: RegExp])[] = [
+  ['fstype', /^(gfs2?|ocfs2)$/i],
+  ['vg_access_mode', /^(lvmlockd|clvmd)$/i],
+];
+
+/**
+ * Returns why the resource needs Corosync, which the last step of a migration stops, or `null` if it does not. The
+ * agent's class and provider are ignored.
+ */
+function corosyncDependency({ agent, parameters, conditionalParameters = [] }: PrimitiveModel): string | null {
+  const type = basename(agent.type).replace(/(@.*)?\.service$|\.pcmk$/, '');
+  if (COROSYNC_SERVICE.test(type)) return `${type} runs only with Corosync, which Nyx replaces. Remove the resource`;
+  const used = [parameters, ...conditionalParameters.map((block) => block.parameters)].flatMap((values) =>
+    LOCK_MANAGER_PARAMETERS.flatMap(([name, value]) => value.exec(values[name] ?? '')?.[0] ?? []),
+  );
+  const user = LOCK_MANAGER_AGENT.test(type) ? type : used[0];
+  return user === undefined
+    ? null
+    : `${user} depends on cluster locking (DLM) and therefore on Corosync, which Nyx replaces. Use storage that one node activates at a time, or stay with Pacemaker`;
+}

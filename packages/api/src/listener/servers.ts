@@ -5,14 +5,16 @@ import type { RequestListener, ServerOptions } from 'node:http';
 import { createSecureServer, type ServerHttp2Session } from 'node:http2';
 import { type AddressInfo, connect, type Server as NetServer, type Socket } from 'node:net';
 import { dirname } from 'node:path';
+import type { Server } from 'node:tls';
 import { NyxError } from '@nyx/foundation';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { createServer as createPlainServer } from '../protocol/node-http.ts';
 import { problemOf } from '../protocol/problem.ts';
+import type { KeyAndChain } from '../protocol/schemas.ts';
+import { CLUSTER_SERVER_NAME } from '../protocol/server-name.ts';
 import { isMissing } from '../storage/stored-file.ts';
 import type { TlsCertificate } from '../tls/certificate.ts';
 import type { ConnectionSlots } from './connection-slots.ts';
-import { present } from './secure-context.ts';
 
 export interface RunningServer {
   /** Closes all connections, stops listening, and removes the socket file if there is one. */
@@ -208,4 +210,20 @@ export async function listenWithTls(
     close: () => closing(server, endIdle, endAll),
     renew: (other) => present(server, other),
   };
+}
+
+/**
+ * The TLS 1.2 ciphers, with ECDSA first. Node.js adds the certificate selected by SNI to the default one instead of
+ * replacing it, so an RSA site certificate would otherwise be preferred to the ECDSA certificate of the cluster.
+ */
+const CIPHERS = 'ECDHE+ECDSA+AESGCM:ECDHE+ECDSA+CHACHA20:ECDHE+AESGCM:ECDHE+CHACHA20';
+
+const secureContext = ({ keyPem, certificatePem }: KeyAndChain) =>
+  ({ key: keyPem, cert: certificatePem, minVersion: 'TLSv1.2', ciphers: CIPHERS, honorCipherOrder: true }) as const;
+
+/** Makes `server` use these certificates for new connections. The client's server name selects one (SNI, RFC 6066). */
+function present(server: Pick<Server, 'setSecureContext' | 'addContext'>, certificate: TlsCertificate): void {
+  server.setSecureContext(secureContext(certificate.default));
+  // Node.js uses the context that was added last for a name.
+  server.addContext(CLUSTER_SERVER_NAME, secureContext(certificate.cluster));
 }

@@ -1,5 +1,6 @@
 /** Routes under `session`: sign in, sign out, get the caller's identity, and change the caller's password. */
 
+import type { ClusterCommand } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
@@ -14,8 +15,8 @@ import {
 } from '../protocol/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import { optionalBody } from '../server/command-route.ts';
+import { rateLimit } from '../server/rate-limit.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
-import { selfService } from '../server/self-service.ts';
 
 type App = Parameters<RoutePlugin>[0];
 
@@ -174,3 +175,22 @@ export const sessionRoutes: RoutePlugin = async (app, options) => {
   signInRoutes(app, options);
   ownRoutes(app, options);
 };
+
+/** Limits the changes that a user makes to their own credentials, because each is written to the disks of all nodes. */
+const CHANGES_PER_HOUR = 10;
+
+/**
+ * Returns a function that submits a user's command, or rejects with `NYX_API_TOO_MANY_CHANGES`. Each type of command has its own
+ * limit, so that sign-outs cannot block a password change.
+ */
+function selfService({ service, clock }: Pick<RouteOptions, 'service' | 'clock'>) {
+  const waitMs = rateLimit(clock, CHANGES_PER_HOUR, 3_600_000);
+  return async (user: string, command: ClusterCommand): Promise<void> => {
+    const retryAfterS = Math.ceil(waitMs(`${command.type} ${user}`) / 1000);
+    if (retryAfterS > 0) {
+      const detail = t`${user} has made this change ${CHANGES_PER_HOUR} times in an hour. Try again in ${Math.ceil(retryAfterS / 60)} min.`;
+      throw new NyxError('NYX_API_TOO_MANY_CHANGES', detail, { data: { retryAfterS } });
+    }
+    await service.submit(command, { by: user, reason: '', isSelfService: true });
+  };
+}

@@ -1,14 +1,14 @@
 /** `config plan` and `config apply`: preview and apply a configuration file. */
 
 import { resolve } from 'node:path';
-import { splitVersionComment } from '@nyx/config';
+import { splitVersionComment, withVersion } from '@nyx/config';
 import type { ConfigurationChange } from '@nyx/contract';
 import { rewriteConfigurationFile } from '@nyx/doctor/this-host';
+import { openForUpdate } from '@nyx/foundation/files';
 import type { Command, CommandContext } from '../command.ts';
 import { CONFIGURATION_FILE } from '../configuration-file.ts';
 import { DRAFT_OPTIONS, exitCodeOfPlan, showPlan, submitDraft } from '../draft.ts';
 import { originOf, readInputFile } from '../input-file.ts';
-import { noteVersion } from '../note-version.ts';
 import { withResolvedLinks } from '../resolved-links.ts';
 
 async function changeIn(context: CommandContext, path: string, isApplied = false): Promise<ConfigurationChange> {
@@ -55,3 +55,23 @@ export const configApply: Command = {
     });
   },
 };
+
+/** Sets the file's version line to `version`, if the file has such a line. Read and write errors are ignored. */
+async function noteVersion(path: string, version: number): Promise<void> {
+  try {
+    // The file is updated in place, so that it keeps its owner and mode.
+    const file = await openForUpdate(path);
+    try {
+      const { document, version: before } = splitVersionComment(await file.readFile('utf8'));
+      if (before === null) return;
+      const text = withVersion({ document, version });
+      await file.write(text, 0);
+      await file.truncate(Buffer.byteLength(text));
+    } finally {
+      await file.close();
+    }
+  } catch {
+    // Ignore a failure to update the file's version comment: the cluster has already applied the change. Applying the
+    // file again will be refused as outdated, with an explanation.
+  }
+}

@@ -3,11 +3,12 @@
  * through its API. A file is simulated locally with the same scheduler and needs no daemon.
  */
 import type { Simulation, SimulationRequest } from '@nyx/contract';
+import { printable } from '@nyx/foundation';
+import type { SimulatedAction, SimulatedTransition } from '@nyx/scheduler';
 import { ASSUMPTION_OPTIONS, readAssumption, readOutcome } from '../assumption.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { FILE_OPTIONS, modelOfFile, momentOption } from '../planned-model.ts';
-import { graphDot } from '../screens/graph-dot.ts';
 import { assumptionLines, simulationLines } from '../screens/simulation-lines.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -81,3 +82,24 @@ export const simulateCommand: Command = {
     return simulation.settled === false ? EXIT.failed : EXIT.done;
   },
 };
+
+const quoted = (text: string): string => `"${printable(text).replaceAll('\\', '\\\\').replaceAll('"', '\\"')}"`;
+
+const COLOURS: Readonly<Record<string, string>> = {
+  pseudo: 'color="orange" fontcolor="orange"',
+  fence: 'color="red" fontcolor="red"',
+  shutdown: 'color="blue" fontcolor="blue"',
+};
+
+const nodeLine = ({ id, kind, reason }: SimulatedAction): string => {
+  const tooltip = reason === null ? '' : ` tooltip=${quoted(reason)}`;
+  return `  ${quoted(id)} [ ${COLOURS[kind] ?? 'color="green" fontcolor="black"'}${tooltip} ]`;
+};
+
+/** Returns the actions and their ordering as a Graphviz graph. Names are escaped, so that none can break the syntax. */
+const graphDot = (actions: readonly SimulatedAction[], edges: SimulatedTransition['edges']): readonly string[] => [
+  'digraph "plan" {',
+  ...actions.map(nodeLine),
+  ...edges.map(({ first, then }) => `  ${quoted(first)} -> ${quoted(then)}`),
+  '}',
+];

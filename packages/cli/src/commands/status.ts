@@ -2,18 +2,19 @@
  * `status`: shows the cluster on one screen. If the manager does not respond, shows the ring's view in the same layout
  * and reports that the manager is down.
  */
+
+import { setTimeout as delay } from 'node:timers/promises';
 import type { StatusView } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { reportCheck } from '../monitoring-plugin.ts';
 import { statusOfRing } from '../ring-fallback.ts';
-import { rowsOf } from '../screens/repaint.ts';
+import { onScreen, paint, rowsOf } from '../screens/repaint.ts';
 import { shortStatusScreen, statusScreen } from '../screens/status-screen.ts';
 import { hangingText } from '../screens/text.ts';
 import { verdictSummary } from '../screens/verdict-lines.ts';
 import { UsageError } from '../usage-error.ts';
-import { watchStatus } from '../watch.ts';
 
 /** Returns the status from the manager, or from the ring process if the manager is down. */
 export async function readStatus(context: CommandContext): Promise<StatusView> {
@@ -75,3 +76,35 @@ export const status: Command = {
     return EXIT.done;
   },
 };
+
+const RETRY_MS = 1000;
+
+/**
+ * Shows each new status until the user presses Ctrl-C. Throws if neither the manager nor the ring process responds at
+ * the start. While the manager is down, polls the ring process instead of following the status stream.
+ */
+async function watchStatus(
+  context: CommandContext,
+  asJson: boolean,
+  readStatus: () => Promise<StatusView>,
+  screen: typeof statusScreen,
+): Promise<ExitCode> {
+  const { signal, terminal } = context;
+  const draw = (status: StatusView): void =>
+    asJson ? context.emit(status) : paint(terminal, screen(status, terminal, rowsOf(terminal)));
+  const first = await readStatus();
+  return onScreen(terminal, asJson, async () => {
+    draw(first);
+    while (!signal.aborted) {
+      try {
+        for await (const status of context.api().followStatus(signal)) draw(status);
+      } catch {
+        const status = await readStatus().catch(() => null);
+        if (status !== null) draw(status);
+        else terminal.note('nyxd is not responding on this host. Retrying.');
+        await delay(RETRY_MS, undefined, { signal }).catch(() => {});
+      }
+    }
+    return EXIT.done;
+  });
+}

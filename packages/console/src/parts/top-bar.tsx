@@ -1,12 +1,12 @@
 /** The top bar: the cluster name, the navigation, the node that supplies the data, and the user menu. */
 import type { StatusView } from '@nyx/contract';
+import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { seenMs } from '../live.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
 import { keepSession, send, session } from '../session.ts';
 import { LANGUAGES, type Language, language, setLanguage, texts } from '../texts/index.ts';
 import { secondsOf } from '../texts/times.ts';
-import { LOOKS, type Look, look, setTheme } from './look.ts';
 import { displayedHealth } from './verdict-banner.tsx';
 
 function Own() {
@@ -109,3 +109,19 @@ export const TopBar = ({ status }: { readonly status: StatusView }) => (
     <Title status={status} />
   </header>
 );
+
+const LOOKS = ['system', 'light', 'dark'] as const;
+type Look = (typeof LOOKS)[number];
+
+const LOOK_KEY = 'nyx-look';
+/** The color theme. The choice is stored in the browser. */
+const look = signal<Look>(LOOKS.find((each) => each === localStorage.getItem(LOOK_KEY)) ?? 'system');
+
+function setTheme(wanted: Look): void {
+  localStorage.setItem(LOOK_KEY, wanted);
+  look.value = wanted;
+}
+
+look.subscribe((worn) => {
+  document.documentElement.dataset.look = worn;
+});

@@ -3,13 +3,12 @@
  * configuration, and the actions that it would cause. Nothing changes until the draft is applied.
  */
 import type { CurrentConfiguration } from '@nyx/api/client';
-import type { ConfigurationPlan, StatusView } from '@nyx/contract';
+import type { ConfigurationPlan, EditableEntries, StatusView } from '@nyx/contract';
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { EntryLists } from '../forms/entry-lists.tsx';
-import { type AppliedChange, ApplyForm, ChangeResult, Pending, PlanView } from '../forms/review.tsx';
+import { type AppliedChange, ApplyForm, ChangeResult, Pending, PlanView, useLoaded } from '../forms/review.tsx';
 import { Versions } from '../forms/versions.tsx';
-import { mayConfigure } from '../parts/edit-buttons.tsx';
+import { FormButton, mayConfigure } from '../parts/edit-buttons.tsx';
 import { type Editor, openEditor } from '../parts/editor.ts';
 import { ApiError, get, post, session } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
@@ -165,5 +164,32 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
         }}
       />
     </>
+  );
+}
+
+/** Folded lists of all resources, fence devices and constraints. Each entry opens its form. */
+function EntryLists({ version }: { readonly version: number }) {
+  const t = formTexts();
+  const entries = useLoaded<EditableEntries>('configuration/entries', version);
+  return (
+    <div class="entry-lists">
+      {(['resource', 'fence', 'constraint'] as const).map((noun) => (
+        <div key={noun}>
+          <FormButton subject={{ noun }} words={t.adding[noun]} />
+          <details>
+            <summary>{t.lists[noun]}</summary>
+            <div class="matches">
+              {entries === null || entries instanceof ApiError ? (
+                <Pending error={entries} />
+              ) : (
+                { resource: entries.resources, fence: entries.fenceDevices, constraint: entries.constraints }[noun]
+                  .map((each) => ('id' in each ? each.id : each.text))
+                  .map((id) => <FormButton key={id} subject={{ noun, id }} words={id} />)
+              )}
+            </div>
+          </details>
+        </div>
+      ))}
+    </div>
   );
 }

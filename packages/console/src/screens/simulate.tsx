@@ -1,7 +1,6 @@
 /** The Simulate screen: shows how the cluster would react to each single failure, without changing anything. */
-import type { StatusView, WhatIfAnswer } from '@nyx/contract';
+import type { ResourceStatus, StatusView, WhatIfAnswer } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
-import { assumedStatus } from '../model/assumed.ts';
 import { ClusterDiagram, fitsDiagram } from '../parts/cluster-diagram.tsx';
 import { stateRevision, untilAnswered } from '../parts/queries.ts';
 import { ApiError, post } from '../session.ts';
@@ -200,4 +199,37 @@ export function SimulateScreen({ status }: { readonly status: StatusView }) {
       </div>
     </>
   );
+}
+
+function placed(resource: ResourceStatus, { after, impact }: WhatIfAnswer['placements'][number]): ResourceStatus {
+  const { id, instances } = resource;
+  const main = instances === null ? after[0] : after.find(({ role }) => role === 'Promoted');
+  return {
+    ...resource,
+    state: after.length > 0 ? 'started' : impact === 'down' ? 'blocked' : 'stopped',
+    node: main?.node ?? null,
+    activeOn: after.map(({ node }) => node),
+    instances: instances && after.map((place) => ({ id, ...place, failed: false })),
+    lastSeen: [],
+    operation: null,
+  };
+}
+
+/** Copies the placements of a `what-if` response into a status, so that the prediction is drawn like the real cluster. */
+function assumedStatus(status: StatusView, { placements, lostNodes }: WhatIfAnswer): StatusView {
+  return {
+    ...status,
+    nodes: status.nodes.map((node) => {
+      const isCut = lostNodes.includes(node.name) || lostNodes.includes(status.seenBy);
+      const links = isCut ? node.links.map((link) => ({ ...link, state: 'down' as const })) : node.links;
+      return lostNodes.includes(node.name) ? { ...node, links, state: 'lost', dc: false } : { ...node, links };
+    }),
+    resources: status.resources.map((resource) => {
+      const placement = placements.find((each) => each.resource === resource.id);
+      return placement ? placed(resource, placement) : resource;
+    }),
+    // The state of replication and the next takeover are not predicted, and the current ones would be wrong.
+    replicas: [],
+    services: [],
+  };
 }

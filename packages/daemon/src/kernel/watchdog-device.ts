@@ -18,7 +18,6 @@ import { openDeviceForWriting } from '@nyx/foundation/files';
 import type { WatchdogDevice, WatchdogHost, WatchdogSettings } from '@nyx/membership';
 import { errorText } from './availability.ts';
 import { type CLibrary, cLibrary } from './c-library.ts';
-import { killTimer } from './kill-timer.ts';
 import { WatchdogKeeper } from './watchdog-keeper.ts';
 
 const WDIOC_GETSUPPORT = 0x80285700;
@@ -164,4 +163,37 @@ function sysfsAttribute(path: string, attribute: string): string | null {
   } catch {
     return null;
   }
+}
+
+const CLOCK_MONOTONIC = 1;
+const TIMER_ABSTIME = 1;
+const SIGKILL = 9;
+const SECOND_NS = 1_000_000_000n;
+
+/**
+ * Implements `withDeadline` with a kernel timer that kills this process. Unlike a clock check, the timer also works
+ * while the process is stalled. Returns `null` if the kernel refuses it.
+ */
+function killTimer(library: CLibrary): WatchdogHost['withDeadline'] {
+  // `struct sigevent` has 64 bytes. The signal follows an 8-byte value, and SIGEV_SIGNAL is 0.
+  const event = new Int32Array(16).fill(SIGKILL, 2, 3);
+  const timer = new BigInt64Array(1);
+  if (library.timer_create(CLOCK_MONOTONIC, event, timer) !== 0) return null;
+  const set = (atNs: bigint): void => {
+    const setting = BigInt64Array.of(0n, 0n, atNs / SECOND_NS, atNs % SECOND_NS);
+    if (library.timer_settime(timer[0] ?? 0n, TIMER_ABSTIME, setting, null) !== 0)
+      throw new Error(`cannot set a kernel timer (${library.lastError()})`);
+  };
+  return (leftMs, action) => {
+    // The clock is read before `leftMs`, so a stall between the two makes the deadline earlier, never later.
+    const atNs = process.hrtime.bigint() + BigInt(Math.floor(leftMs() * 1e6));
+    set(atNs);
+    try {
+      // A timer that is set in the past fires only with the next interrupt.
+      if (process.hrtime.bigint() >= atNs) process.kill(process.pid, 'SIGKILL');
+      return action();
+    } finally {
+      set(0n);
+    }
+  };
 }

@@ -1,9 +1,10 @@
 /** Operator commands that the ring process handles: reloading the local files, checking a restart and rotating the key. */
+
+import { localDifferences } from '@nyx/config';
 import { isNyxError, type Log, NyxError } from '@nyx/foundation';
 import type { OperatorActions, RunningRing } from '@nyx/membership';
 import { KeyRotation } from './key-rotation.ts';
-import { applyReload, type LocalFiles, ringNodes } from './reload.ts';
-import { checkFilesForRestart, restartRefusal } from './restart-check.ts';
+import { applyReload, type LocalFiles, ringNodes, sharesKey } from './reload.ts';
 
 export interface OperatorOptions {
   /** The settings and keys that the ring was started with. */
@@ -90,5 +91,38 @@ export class Operator {
       'The CA certificate is derived from the cluster key and has changed too. ' +
         'Give the new one to Prometheus and remote clients: nyxctl certificate',
     ];
+  }
+}
+
+/** Returns the error for a restart that would fail for `reason`. */
+const restartRefusal = (reason: string, remedy: string): NyxError =>
+  new NyxError('NYX_HOST_RESTART_UNSAFE', `This node could not rejoin the cluster after a restart: ${reason}.`, {
+    remedy,
+  });
+
+/**
+ * Throws `NYX_HOST_RESTART_UNSAFE` unless a ring started with `next` can join peers that accept `running`. A restart
+ * leaves the resources running, so a node that cannot rejoin is fenced. If the restart is refused, the systemd unit
+ * shuts the node down gracefully instead.
+ */
+function checkFilesForRestart(running: LocalFiles, next: LocalFiles): void {
+  const { ring, allAtOnce } = localDifferences(running.settings, next.settings);
+  if (allAtOnce.length > 0) {
+    throw restartRefusal(
+      `its configuration file changes ${allAtOnce.join(', ')}, which must be the same on all running nodes`,
+      'Undo the change in the file. Or enable maintenance mode, stop nyxd on all nodes and then start it again.',
+    );
+  }
+  if (ring) {
+    throw restartRefusal(
+      'its configuration file has other nodes, links or quorum settings than the running ring',
+      'Undo the change in the file. If the file has the current configuration, first run: nyxctl reload',
+    );
+  }
+  if (!sharesKey(running, next)) {
+    throw restartRefusal(
+      `${next.settings.keyFile} does not contain the cluster key that is in use`,
+      'Copy the key file from another node. To replace the key on all nodes, run: nyxctl key rotate',
+    );
   }
 }

@@ -7,7 +7,7 @@
  */
 import { connect, type Socket } from 'node:net';
 import { ERROR_CATALOGUE, type Incarnation, type NodeId, NyxError, type NyxErrorCode } from '@nyx/foundation';
-import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
+import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus, WatchdogOrders } from '../contract.ts';
 import { ReceivedEncodings, SentEncodings } from '../core/remembered-encodings.ts';
 import {
   ClientFrame,
@@ -15,6 +15,7 @@ import {
   RingFrame,
   type RingFrameBody,
   type RingFrameBodyOf,
+  type WatchdogOperation,
 } from '../protocol/client.ts';
 import { UnreadEvents } from './event-queue.ts';
 import { CLIENT_FORMAT, decodePreamble, encodePreamble, FrameReader, PREAMBLE_BYTES } from './frame-stream.ts';
@@ -30,7 +31,6 @@ import {
   groupMessageEncoding,
   multicastFrameEncoding,
 } from './view-codec.ts';
-import { createWatchdogClient } from './watchdog-client.ts';
 
 export const DEFAULT_RING_SOCKET = '/run/nyx/ring.sock';
 /** Maximum size of a group message. */
@@ -473,3 +473,19 @@ class RingConnection implements RingClient {
     this.#multicasts.length = 0;
   }
 }
+
+type Ask = <Type extends 'done' | 'watchdog-armed' | 'silent-for'>(
+  operation: WatchdogOperation,
+  reply: Type,
+) => Promise<RingFrameBodyOf<Type>>;
+
+const createWatchdogClient = (ask: Ask): WatchdogOrders => ({
+  async arm(settings) {
+    const armed = await ask({ type: 'arm', ...settings }, 'watchdog-armed');
+    const { driver, timeoutMs, lastFeedWithinMs, measuredResetMs } = armed;
+    return { driver, timeoutMs, lastFeedWithinMs, ...(measuredResetMs > 0 && { measuredResetMs }) };
+  },
+  disarm: async () => void (await ask({ type: 'disarm' }, 'done')),
+  reset: async (isTest) => void (await ask({ type: 'reset', isTest }, 'done')),
+  silentMs: async (peer, enforceMs) => (await ask({ type: 'ask-silence', peer, enforceMs }, 'silent-for')).silentMs,
+});

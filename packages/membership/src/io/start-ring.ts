@@ -1,4 +1,6 @@
 /** Assembles the ring's components and runs the ring in this process. */
+
+import { randomBytes, randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import {
@@ -8,6 +10,7 @@ import {
   type MonotonicClock,
   type NodeId,
   NyxError,
+  type Random,
 } from '@nyx/foundation';
 import type { RingStatus } from '../contract.ts';
 import { TWO_NODE_SELF_FENCING_PROBLEM } from '../core/guard/guard-terms.ts';
@@ -17,6 +20,8 @@ import type { LinkedNode } from '../core/links/links-io.ts';
 import { NodeCore, type NodeDelivery } from '../core/node.ts';
 import { EXPECTED_VOTES_MAX } from '../core/quorum/expected-votes.ts';
 import { quorumOptionsProblem, quorumVotes } from '../core/quorum/quorum.ts';
+import { runtimeTree, statisticsTree } from '../core/registry/read-only-keys.ts';
+import type { ReadOnlySources } from '../core/registry/registry-core.ts';
 import { createMembershipCore } from '../core/ring/membership-core.ts';
 import {
   type ClusterNode,
@@ -31,12 +36,9 @@ import { ClientServer } from './client-server.ts';
 import { ClientService } from './client-service.ts';
 import { linkGroups } from './group-sockets.ts';
 import { LinkSockets } from './link-sockets.ts';
-import { localSettings } from './local-settings.ts';
 import { createNodeKeyring } from './node-keyring.ts';
-import { nodeRandom } from './node-random.ts';
 import { QueryBudget } from './query-budget.ts';
 import { RegistryService } from './registry-service.ts';
-import { registrySources } from './registry-sources.ts';
 import { RingDriver } from './ring-driver.ts';
 import {
   DEFAULT_RING_PORT,
@@ -454,4 +456,66 @@ class Ring implements RunningRing {
     this.#server.close();
     this.#end(how);
   }
+}
+
+/** Cryptographically secure random source from Node.js. */
+const nodeRandom: Random = {
+  bytes: (count) => new Uint8Array(randomBytes(count)),
+  below: (bound) => (bound === 1 ? 0 : randomInt(bound)),
+};
+
+interface CurrentSetup {
+  readonly options: RingOptions;
+  readonly nodes: readonly LinkedNode[];
+  readonly port: number;
+  readonly clock: MonotonicClock;
+}
+
+/** Returns the tree under `config.`. Each setting is named explicitly, because the options contain the cluster keys. */
+function configurationTree({ options, nodes, port }: CurrentSetup): object {
+  const { votes, ...quorum } = options.quorum;
+  return {
+    cluster: options.cluster,
+    nodes: new Map(nodes.map(({ name, id, addresses }) => [name, { id, links: addresses, votes: votes?.[name] ?? 1 }])),
+    ports: { ring: port },
+    linkPolicy: options.linkPolicy ?? 'passive',
+    transport: options.multicast ? 'multicast' : 'unicast',
+    multicast: options.multicast,
+    timing: options.timing,
+    quorum,
+    watchdog: { selfFencing: options.selfFencing ?? false },
+  };
+}
+
+/** Connects the registry's read-only keys to a running ring. */
+function registrySources(setup: () => CurrentSetup, status: () => RingStatus): ReadOnlySources {
+  const { clock } = setup();
+  const startMs = clock.nowMs();
+  return {
+    config: () => configurationTree(setup()),
+    runtime: () => runtimeTree(status().membership),
+    stats: () => statisticsTree(status(), Math.round(clock.nowMs() - startMs)),
+  };
+}
+
+/**
+ * Returns the settings that must be identical on every node, formatted as in rejection messages. Nodes compare these
+ * strings, so their format is part of the protocol.
+ *
+ * The cluster name is omitted because it is already part of key derivation, and the timing
+ * because it may differ between nodes.
+ */
+function localSettings(
+  options: RingOptions,
+  nodes: readonly LinkedNode[],
+  port: number,
+): Readonly<Record<string, string>> {
+  const settings: Record<string, string> = { port: String(port) };
+  for (const { id, name, addresses } of nodes) settings[`nodes.${name}`] = `id ${id}, links ${addresses.join(' and ')}`;
+  const { twoNode, waitForAll, votes } = options.quorum;
+  settings['quorum.two-node'] = String(twoNode);
+  settings['quorum.wait-for-all'] = String(waitForAll);
+  for (const [name, count] of Object.entries(votes ?? {})) settings[`quorum.votes.${name}`] = String(count);
+  settings['watchdog.self-fencing'] = String(options.selfFencing ?? false);
+  return settings;
 }

@@ -27,7 +27,6 @@ import {
 } from './links-io.ts';
 import type { PeerLinks } from './peer-links.ts';
 import { PeerTable } from './peer-table.ts';
-import { describeDifferences, notListedReason, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
 /** After a stall, this node runs for this many heartbeat intervals before it may suspect a peer. */
@@ -489,4 +488,34 @@ export class LinksCore {
     this.#effects = nothingGathered();
     return effects;
   }
+}
+
+const DIFFERENCES_SHOWN = 3;
+
+/**
+ * Returns a canonical serialization of the settings: equal settings give equal strings. Nodes with different node lists
+ * or quorum settings cannot safely form a ring, so they reject each other.
+ */
+function settingsText(settings: Readonly<Record<string, string>>): string {
+  const entries = Object.entries(settings).sort(([a], [b]) => (a < b ? -1 : 1));
+  return JSON.stringify(entries);
+}
+
+/** Rejection reason for a peer that does not list this node. */
+const notListedReason = (): string => t`the peer does not have this node in its node list`;
+
+/** Returns one sentence with both values of each differing setting, or an empty string if none differs. */
+function describeDifferences(
+  own: Readonly<Record<string, string>>,
+  other: ReadonlyMap<string, string>,
+  otherName: string,
+): string {
+  const names = [...new Set([...Object.keys(own), ...other.keys()])].sort();
+  const differing = names.filter((name) => own[name] !== other.get(name));
+  const described = differing
+    .slice(0, DIFFERENCES_SHOWN)
+    .map((name) => t`${name} is ${own[name] ?? 'not set'} here and ${other.get(name) ?? 'not set'} on ${otherName}`);
+  if (differing.length > DIFFERENCES_SHOWN)
+    described.push(t`and ${differing.length - DIFFERENCES_SHOWN} more settings differ`);
+  return described.join('; ');
 }
