@@ -15,7 +15,6 @@ import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
 import { testsWithoutTime } from './tests-without-time.ts';
 import { untranslated } from './untranslated.ts';
-import { words } from './words.ts';
 
 /** A rule that returns the violations in one file. */
 export type Rule = (file: RepositoryFile) => readonly Violation[];
@@ -29,7 +28,6 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'message-catalog': messageCatalog,
   untranslated,
   sizes,
-  words,
   'retired-terms': retiredTerms,
   'file-names': fileNames,
   'stray-files': strayFiles,

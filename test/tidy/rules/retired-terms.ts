@@ -2,12 +2,13 @@
  * Names, messages, comments and documents use the field's standard terms. This rule rejects the terms that Nyx has
  * retired. It cannot tell whether a sentence is clear: see "Writing" in CONTRIBUTING.md.
  */
-import { isNode, type RepositoryFile, type SourceFile, type SyntaxNode, walk } from '../source-file.ts';
+import { type RepositoryFile, type SourceFile, type SyntaxNode, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
-import { wordsOf } from './words.ts';
 
-/** Each retired term as a pattern over lower-case words, with its replacement. */
-const RETIRED_TERMS: readonly (readonly [pattern: string, replacement: string])[] = [
+/** Each term as a pattern over lower-case words, with its replacement. */
+type Terms = readonly (readonly [pattern: string, replacement: string])[];
+
+const RETIRED_TERMS: Terms = [
   ['isolat(?:e|es|ed|ing|ions?)', 'fence, fenced or fencing'],
   ['(?:management )?boards?', 'BMC'],
   ['in charge', 'DC'],
@@ -33,9 +34,26 @@ const RETIRED_TERMS: readonly (readonly [pattern: string, replacement: string])[
   ['whoever|somebody|a person|the word of', 'the operator, the node or whichever noun is meant'],
 ];
 
-const PATTERNS = RETIRED_TERMS.map(
-  ([pattern, replacement]) => [new RegExp(`(?<![\\w/.-])(?:${pattern})(?![\\w/-])`, 'gi'), replacement] as const,
-);
+/** Vague words, and the terms of other cluster software. Prose may mention them, but names in a package may not. */
+const RETIRED_IN_NAMES: Terms = [
+  ['master', 'promoted'],
+  ['slave', 'unpromoted'],
+  ['stonith', 'fencing'],
+  ['suicide', 'self-fencing'],
+  ['(?<!session |group )leader', 'DC, or representative for a ring'],
+  ['baton|lease', 'token'],
+  ['wish', 'score'],
+  ['nack', 'retransmit list'],
+  ['utils?|helpers?|misc|stuff', 'a word for the subject of the code'],
+];
+
+const patternsOf = (terms: Terms) =>
+  terms.map(([term, replacement]) => [new RegExp(`(?<![\\w/.-])(?:${term})(?![\\w/-])`, 'gi'), replacement] as const);
+const PATTERNS = patternsOf(RETIRED_TERMS);
+const NAME_PATTERNS = [...PATTERNS, ...patternsOf(RETIRED_IN_NAMES)];
+
+/** Code that reads or writes external names: Pacemaker's configuration and the OCF environment. */
+const FOREIGN_NAMES = /^packages\/(scheduler\/src\/cib\/|agents\/src\/core\/ocf-|import\/src\/)/;
 
 /** These files must spell out retired terms: the rule itself, and the lists of renamed settings and commands. */
 const EXEMPT = /^(?:test\/tidy\/rules(?:\/retired-terms|\.test)\.ts|docs\/guides\/upgrade\.md)$/;
@@ -47,19 +65,28 @@ interface Text {
 
 export function retiredTerms({ path, text, source }: RepositoryFile): readonly Violation[] {
   if (EXEMPT.test(path)) return [];
-  const texts: Text[] = [];
-  if (path.endsWith('.md')) texts.push({ text, line: 1 });
-  if (source) texts.push(...messagesOf(source));
-  texts.push({ text: wordsOf(path).join(' '), line: 1 });
-  if (source) texts.push(...commentsOf(source), ...declaredNamesOf(source));
-  return texts.flatMap((each) => violationsIn(path, each));
+  const prose = source ? [...messagesOf(source), ...commentsOf(source)] : [];
+  if (path.endsWith('.md')) prose.push({ text, line: 1 });
+  const names = [{ text: wordsOf(path), line: 1 }, ...(source ? declaredNamesOf(source) : [])];
+  const hasOwnNames = /^packages\/[^/]+\/src\//.test(path) && !FOREIGN_NAMES.test(path);
+  return [
+    ...prose.flatMap((each) => violationsIn(path, PATTERNS, each)),
+    ...names.flatMap((each) => violationsIn(path, hasOwnNames ? NAME_PATTERNS : PATTERNS, each)),
+  ];
 }
 
-function violationsIn(path: string, { text, line }: Text): readonly Violation[] {
+/** Splits a name into words: `startOfRing2` gives `start of ring`. */
+const wordsOf = (name: string): string =>
+  name
+    .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
+    .replace(/[^A-Za-z]+/g, ' ')
+    .toLowerCase();
+
+function violationsIn(path: string, patterns: typeof PATTERNS, { text, line }: Text): readonly Violation[] {
   // Skip single words in backticks. They name a stored field or an identifier, which is checked for retired terms where
   // it is declared.
   const prose = text.replaceAll(/`[^`\s]+`/g, '');
-  return PATTERNS.flatMap(([pattern, replacement]) =>
+  return patterns.flatMap(([pattern, replacement]) =>
     [...prose.matchAll(pattern)].map(({ 0: term, index }) => ({
       path,
       line: line + prose.slice(0, index).split('\n').length - 1,
@@ -93,10 +120,14 @@ const commentsOf = ({ comments, lineAt }: SourceFile): readonly Text[] =>
 function declaredNamesOf({ root, lineAt }: SourceFile): readonly Text[] {
   const texts: Text[] = [];
   const declares = (parent: SyntaxNode | null, property: string): boolean =>
-    property === 'id' || property === 'params' || (property === 'key' && isNode(parent) && parent.type !== 'Property');
+    property === 'id' ||
+    property === 'params' ||
+    // In a destructuring such as `const { theirs: ours } = …`, the declared name is the property's value, `ours`.
+    property === (parent?.type === 'Property' ? 'value' : 'key') ||
+    parent?.type === 'ArrayPattern';
   walk(root, (node, parent, property) => {
     if (!node.type.endsWith('Identifier') || typeof node.name !== 'string' || !declares(parent, property)) return;
-    texts.push({ text: wordsOf(node.name).join(' '), line: lineAt(node.start) });
+    texts.push({ text: wordsOf(node.name), line: lineAt(node.start) });
   });
   return texts;
 }
