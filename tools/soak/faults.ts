@@ -2,8 +2,9 @@
  * Random faults for the membership soak test. They are generated from a seed and applied one at a time, each for a
  * limited duration.
  */
+
+import type { RingBed } from '../../packages/membership/bench/bed.ts';
 import type { SeededNumbers } from '../lab/seeded-numbers.ts';
-import type { SoakBed } from './bed.ts';
 
 /** A ring process that can be paused, resumed, killed and restarted. */
 export interface SoakNode {
@@ -20,7 +21,7 @@ export interface Fault {
 }
 
 /** Returns the next random fault. */
-export function drawFault(random: SeededNumbers, bed: SoakBed, nodes: readonly SoakNode[]): Fault {
+export function drawFault(random: SeededNumbers, bed: RingBed, nodes: readonly SoakNode[]): Fault {
   const index = random.below(nodes.length);
   const other = (index + 1 + random.below(nodes.length - 1)) % nodes.length;
   const node = nodes[index] as SoakNode;
@@ -80,7 +81,7 @@ export function drawFault(random: SeededNumbers, bed: SoakBed, nodes: readonly S
   }
 }
 
-function losing(bed: SoakBed, from: number, to: number, percent: number, forMs: number): Fault {
+function losing(bed: RingBed, from: number, to: number, percent: number, forMs: number): Fault {
   return {
     words: `${percent} % of packets from node ${from + 1} to node ${to + 1} are lost for ${forMs} ms`,
     forMs,

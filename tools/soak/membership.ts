@@ -13,12 +13,12 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { RingBed } from '../../packages/membership/bench/bed.ts';
+import type { RingNodeArguments } from '../../packages/membership/bench/ring-node.ts';
 import { SeededNumbers } from '../lab/seeded-numbers.ts';
-import { SoakBed } from './bed.ts';
 import type { ClientLine } from './client.ts';
 import { drawFault, type SoakNode } from './faults.ts';
 import { OrderCheck } from './order-check.ts';
-import type { SoakNodeArguments } from './ring-node.ts';
 
 const { values } = parseArgs({
   options: {
@@ -36,8 +36,9 @@ const REUNION_MS = 60_000;
 const LAST_MESSAGES = 20;
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+const RING_NODE = pathOf('../../packages/membership/bench/ring-node.ts');
 const directory = mkdtempSync(join(tmpdir(), 'nyx-soak-'));
-const bed = new SoakBed(nodeCount);
+const bed = new RingBed(nodeCount);
 const check = new OrderCheck();
 
 /** Calls `onLine` for each JSON line that the process prints. */
@@ -51,13 +52,20 @@ function readLines(child: ChildProcess, onLine: (line: string) => void): void {
 }
 
 class RingProcess implements SoakNode {
-  readonly #arguments: SoakNodeArguments;
+  readonly #arguments: RingNodeArguments;
   #process: ChildProcess | null = null;
   starts = 0;
   unexpectedEnds = 0;
 
   constructor(index: number) {
-    this.#arguments = { index, addresses: bed.addresses, directory };
+    this.#arguments = {
+      index,
+      addresses: bed.addresses,
+      directory,
+      timing: 'default',
+      isMulticast: false,
+      waitForAll: nodeCount === 2,
+    };
   }
 
   get socketPath(): string {
@@ -66,7 +74,7 @@ class RingProcess implements SoakNode {
 
   start(): void {
     this.starts += 1;
-    const words = ['netns', 'exec', bed.namespace(this.#arguments.index), process.execPath, pathOf('ring-node.ts')];
+    const words = ['netns', 'exec', bed.namespace(this.#arguments.index), process.execPath, RING_NODE];
     const child = spawn('ip', [...words, JSON.stringify(this.#arguments)], { stdio: ['ignore', 'ignore', 'inherit'] });
     this.#process = child;
     child.on('exit', (code, signal) => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { connectRing } from '../src/client/index.ts';
 import type { TimingProfile } from '../src/index.ts';
-import type { BenchBed } from './bed.ts';
+import type { RingBed } from './bed.ts';
 import { LineProcess } from './line-process.ts';
 import { buildPrograms, type Programs } from './programs.ts';
 import type { RingNodeArguments } from './ring-node.ts';
@@ -39,12 +39,12 @@ export interface Contender {
 const START_DEADLINE_MS = 30_000;
 
 abstract class NodesInNamespaces {
-  protected readonly bed: BenchBed;
+  protected readonly bed: RingBed;
   protected readonly directory = mkdtempSync(join(tmpdir(), 'nyxbench-'));
   protected readonly nodes = new Map<number, LineProcess<MembersLine>>();
   readonly #clients: { readonly index: number; readonly process: LineProcess<unknown> }[] = [];
 
-  constructor(bed: BenchBed) {
+  constructor(bed: RingBed) {
     this.bed = bed;
   }
 
@@ -75,7 +75,7 @@ export class NyxContender extends NodesInNamespaces implements Contender {
   readonly #options: NyxOptions;
   readonly #programs: Programs;
 
-  constructor(bed: BenchBed, options: NyxOptions) {
+  constructor(bed: RingBed, options: NyxOptions) {
     super(bed);
     this.#options = options;
     this.#programs = buildPrograms(this.directory);
@@ -84,7 +84,14 @@ export class NyxContender extends NodesInNamespaces implements Contender {
   async start(index: number): Promise<void> {
     const { addresses } = this.bed;
     const { timing, isMulticast } = this.#options;
-    const words: RingNodeArguments = { index, addresses, directory: this.directory, timing, isMulticast };
+    const words: RingNodeArguments = {
+      index,
+      addresses,
+      directory: this.directory,
+      timing,
+      isMulticast,
+      waitForAll: false,
+    };
     const enter = ['ip', 'netns', 'exec', this.bed.namespace(index)];
     const node = new LineProcess<MembersLine>([...enter, ...this.#programs.ring, JSON.stringify(words)]);
     this.nodes.set(index, node);
@@ -121,7 +128,7 @@ export class NyxContender extends NodesInNamespaces implements Contender {
 export class CorosyncContender extends NodesInNamespaces implements Contender {
   readonly #program: string;
 
-  constructor(bed: BenchBed) {
+  constructor(bed: RingBed) {
     super(bed);
     this.#program = join(this.directory, 'corosync-client');
     execFileSync('gcc', ['-O2', '-o', this.#program, here('corosync-client.c'), '-lcpg']);

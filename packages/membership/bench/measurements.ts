@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { BenchBed } from './bed.ts';
+import type { RingBed } from './bed.ts';
 import type { Contender, MembersLine } from './contenders.ts';
 import type { LineProcess } from './line-process.ts';
 
@@ -21,13 +21,13 @@ export function median(values: readonly number[]): number | null {
  * Starts all nodes and returns one watching client per node. Each node needs one, because Corosync's client sees only
  * group members.
  */
-async function startAll(bed: BenchBed, contender: Contender): Promise<LineProcess<MembersLine>[]> {
+async function startAll(bed: RingBed, contender: Contender): Promise<LineProcess<MembersLine>[]> {
   for (let index = 0; index < bed.nodeCount; index += 1) await contender.start(index);
   return Array.from({ length: bed.nodeCount }, (_, index) => contender.watch(index));
 }
 
 /** Starts all nodes, waits until the first node sees them all, and returns that node's watcher. */
-async function formed(bed: BenchBed, contender: Contender): Promise<LineProcess<MembersLine>> {
+async function formed(bed: RingBed, contender: Contender): Promise<LineProcess<MembersLine>> {
   const [watcher] = await startAll(bed, contender);
   if (!watcher) throw new Error('a bed has at least one node');
   await settled(watcher, bed.nodeCount);
@@ -47,7 +47,7 @@ async function settled(watcher: LineProcess<MembersLine>, count: number): Promis
  * Kills the last node repeatedly. Returns the time from each kill until a client on the first node sees the new
  * membership.
  */
-export async function detectionMs(bed: BenchBed, contender: Contender, deaths: number): Promise<readonly number[]> {
+export async function detectionMs(bed: RingBed, contender: Contender, deaths: number): Promise<readonly number[]> {
   const watchers = await startAll(bed, contender);
   const victim = bed.nodeCount - 1;
   const took: number[] = [];
@@ -57,7 +57,8 @@ export async function detectionMs(bed: BenchBed, contender: Contender, deaths: n
     // Use a random delay, so that the simulated node failures are not correlated with the ring's timers.
     await delay(300 + Math.random() * 700);
     const diedAtMs = Date.now();
-    bed.cut(victim);
+    // The ports go down first, so that the peers see no sign of the exit.
+    bed.setPorts(victim, 'down');
     const cutMs = Date.now() - diedAtMs;
     contender.kill(victim);
     const noticed = await watcher.line(hasAll(bed.nodeCount - 1, diedAtMs), NOTICE_DEADLINE_MS);
@@ -68,7 +69,7 @@ export async function detectionMs(bed: BenchBed, contender: Contender, deaths: n
       `  failure ${death + 1}: ${Math.round(noticedMs)} ms (${cutMs} ms to take the ports down); ` +
         `members ${others.join(' then ')}`,
     );
-    bed.heal(victim);
+    bed.setPorts(victim, 'up');
     await contender.start(victim);
     watchers[victim] = contender.watch(victim);
   }
@@ -124,7 +125,7 @@ function hiccups(pid: number, isRealtimeAllowed: boolean): () => void {
 
 /** Counts membership changes on a saturated host during `minutes`, and records the highest suspicion timeout. */
 export async function falseAlarms(
-  bed: BenchBed,
+  bed: RingBed,
   contender: Contender,
   minutes: number,
   isRealtimeAllowed: boolean,
@@ -143,7 +144,7 @@ export async function falseAlarms(
 
 /** Measures client-to-client throughput in agreed messages per second, for each message size. */
 export async function throughput(
-  bed: BenchBed,
+  bed: RingBed,
   contender: Contender,
   lengths: readonly number[],
   durationMs: number,
@@ -170,7 +171,7 @@ export interface RoundTrip {
 }
 
 /** Measures the round-trip time of small messages between clients on two nodes, in microseconds. */
-export async function roundTripUs(bed: BenchBed, contender: Contender, count: number): Promise<RoundTrip> {
+export async function roundTripUs(bed: RingBed, contender: Contender, count: number): Promise<RoundTrip> {
   await formed(bed, contender);
   await contender.client<MembersLine>(1, 'receive').line(({ up }) => up !== undefined, FORMING_DEADLINE_MS);
   const pinger = contender.client<Partial<RoundTrip>>(0, 'round-trip', String(count));
@@ -190,7 +191,7 @@ const pssMiB = (pid: number): number => {
 
 /** Measures an idle ring's CPU time per minute and its memory usage. */
 export async function idleCost(
-  bed: BenchBed,
+  bed: RingBed,
   contender: Contender,
   seconds: number,
 ): Promise<{ readonly cpuSecondsPerMinute: number; readonly pssMiB: number }> {

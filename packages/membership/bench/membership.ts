@@ -18,7 +18,7 @@
 import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import type { TimingProfile } from '../src/index.ts';
-import { BenchBed } from './bed.ts';
+import { RingBed } from './bed.ts';
 import { type Contender, CorosyncContender, NyxContender } from './contenders.ts';
 import { detectionMs, falseAlarms, idleCost, median, roundTripUs, saturate, throughput } from './measurements.ts';
 
@@ -96,21 +96,20 @@ const isRealtimeAllowed = ((): boolean => {
   }
 })();
 
-type Make<Made = Contender> = (bed: BenchBed) => Made;
+type Make<Made = Contender> = (bed: RingBed) => Made;
 const nyx =
   (timing: TimingProfile = 'default', isRealtime = isRealtimeAllowed): Make =>
   (bed) =>
     new NyxContender(bed, { timing, isRealtime, isMulticast: false });
-const nyxMulticast = (bed: BenchBed): NyxContender =>
+const nyxMulticast = (bed: RingBed): NyxContender =>
   new NyxContender(bed, { timing: 'default', isRealtime: isRealtimeAllowed, isMulticast: true });
 const corosync: Make | null = haveCorosync() ? (bed) => new CorosyncContender(bed) : null;
 
-/** The running system under test, to be cleaned up on a signal. */
-let running: Contender | null = null;
+/** Removes the running system under test and its bed. */
+let cleanUp = (): void => {};
 for (const signal of ['SIGINT', 'SIGTERM'] as const) {
   process.on(signal, () => {
-    running?.close();
-    BenchBed.removeAll();
+    cleanUp();
     process.exit(1);
   });
 }
@@ -123,21 +122,23 @@ async function measured<Result, Made extends Contender>(
   part: (typeof PARTS)[number],
   nodeCount: number,
   make: Make<Made> | null,
-  measure: (bed: BenchBed, contender: Made) => Promise<Result>,
+  measure: (bed: RingBed, contender: Made) => Promise<Result>,
 ): Promise<Result | null> {
   if (!parts.has(part) || make === null) return null;
   say(`${part}: ${name}, ${nodeCount} nodes`);
-  const bed = new BenchBed(nodeCount);
+  const bed = new RingBed(nodeCount);
   const contender = make(bed);
-  running = contender;
+  cleanUp = () => {
+    cleanUp = () => {};
+    contender.close();
+    bed.remove();
+  };
   try {
     const result = await measure(bed, contender);
     say(`  ${JSON.stringify(result instanceof Map ? Object.fromEntries(result) : result)}`);
     return result;
   } finally {
-    contender.close();
-    running = null;
-    BenchBed.removeAll();
+    cleanUp();
   }
 }
 
@@ -186,7 +187,7 @@ async function load(): Promise<{ falseAlarms: number | null; underLoad: object }
 async function rates(): Promise<readonly object[]> {
   const rows: object[] = [];
   for (const nodes of nodeCounts) {
-    const ask = (bed: BenchBed, it: Contender) => throughput(bed, it, lengths, durationMs);
+    const ask = (bed: RingBed, it: Contender) => throughput(bed, it, lengths, durationMs);
     const own = await measured('Nyx', 'throughput', nodes, nyx(), ask);
     const multicast = await measured('Nyx, multicast', 'throughput', nodes, nyxMulticast, async (bed, it) => ({
       perSecond: Object.fromEntries(await ask(bed, it)),
@@ -208,7 +209,7 @@ async function rates(): Promise<readonly object[]> {
 }
 
 const ROUND_TRIPS = 2000;
-const trip = (bed: BenchBed, it: Contender) => roundTripUs(bed, it, ROUND_TRIPS);
+const trip = (bed: RingBed, it: Contender) => roundTripUs(bed, it, ROUND_TRIPS);
 const result = {
   detection: {
     default: await detection('Nyx', nyx()),

@@ -1,6 +1,6 @@
 /**
- * Runs one ring node for the benchmark. The first argument contains the options as JSON. Prints `up` once it accepts
- * clients.
+ * Runs one ring node for the benchmark or the soak test. The first argument contains the options as JSON. Prints `up`
+ * once it accepts clients.
  */
 import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import { startRing, TIMING_PROFILES, type TimingProfile } from '../src/index.ts';
@@ -13,9 +13,12 @@ export interface RingNodeArguments {
   readonly directory: string;
   readonly timing: TimingProfile;
   readonly isMulticast: boolean;
+  readonly waitForAll: boolean;
 }
 
-const { index, addresses, directory, timing, isMulticast } = JSON.parse(process.argv[2] ?? '{}') as RingNodeArguments;
+const { index, addresses, directory, timing, isMulticast, waitForAll } = JSON.parse(
+  process.argv[2] ?? '{}',
+) as RingNodeArguments;
 
 const ring = await startRing({
   cluster: 'bench',
@@ -28,11 +31,11 @@ const ring = await startRing({
   keys: [new Uint8Array(32).fill(1)],
   timing: TIMING_PROFILES[timing],
   multicast: isMulticast ? { group: null, port: null, ttl: 1 } : null,
-  quorum: { twoNode: addresses.length === 2, waitForAll: false },
+  quorum: { twoNode: addresses.length === 2, waitForAll },
   stateDirectory: `${directory}/state-${index}`,
   runDirectory: `${directory}/run-${index}`,
   log: silentLog,
-  realtime: { active: false, reason: 'set by the benchmark' },
-  manager: () => ({ state: 'down', restarts: 0, reason: 'no manager in the benchmark' }),
+  realtime: { active: false, reason: 'left to the test bed' },
+  manager: () => ({ state: 'down', restarts: 0, reason: 'no manager in the test bed' }),
 });
 process.stdout.write(`${JSON.stringify({ up: ring.socketPath })}\n`);
