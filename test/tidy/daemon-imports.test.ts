@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 test.each([
   ['nyxd', ['crm/src/index.ts', 'scheduler/src/index.ts', 'api/src/index.ts', 'report/src/part.ts']],
   ['nyx-manager', ['membership/src/index.ts', 'report/src/part.ts']],
-  ['nyx-listener', ['api/src/index.ts', 'api/src/protocol/schemas.ts', 'contract/src/index.ts']],
+  ['nyx-listener', ['api/src/index.ts', 'api/src/http/schemas.ts', 'contract/src/index.ts']],
 ])('%s does not load the code of other processes', async (program, foreign) => {
   const { metafile } = await build({
     absWorkingDir: join(import.meta.dirname, '../../packages'),

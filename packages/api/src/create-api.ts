@@ -10,10 +10,10 @@ import { joinSentences, type Log, NyxError, nearestWord, t } from '@nyx/foundati
 import { translatedResponse } from '@nyx/foundation/language';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { auditRequests } from './audit/audit-requests.ts';
-import { forReader } from './protocol/language.ts';
-import { BODY_BYTES_MAX } from './protocol/messages.ts';
-import { pathOf, sendProblem } from './protocol/problem.ts';
-import * as schemas from './protocol/schemas.ts';
+import { forReader } from './http/language.ts';
+import { BODY_BYTES_MAX } from './http/messages.ts';
+import { pathOf, sendProblem } from './http/problem.ts';
+import * as schemas from './http/schemas.ts';
 import { acknowledgmentRoutes } from './routes/acknowledgment-routes.ts';
 import { auditRoutes } from './routes/audit-routes.ts';
 import { certificateRoutes } from './routes/certificate-routes.ts';

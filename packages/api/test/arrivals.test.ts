@@ -1,7 +1,7 @@
 /** Tests which event is given as the cause of a move. */
 import type { JournalEntry, JournalKind } from '@nyx/contract';
 import { expect, it } from 'vitest';
-import { arrivalsOf } from '../src/protocol/arrivals.ts';
+import { arrivalsOf } from '../src/http/arrivals.ts';
 import { healthyStatus } from './statuses.ts';
 
 it.each<[JournalKind[], string]>([

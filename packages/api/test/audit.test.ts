@@ -7,7 +7,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { ROUTE_TABLE } from '../src/access/route-table.ts';
 import { AuditTrail } from '../src/audit/audit-trail.ts';
 import { createApiClient } from '../src/client/index.ts';
-import { request } from '../src/protocol/node-http.ts';
+import { request } from '../src/http/node-http.ts';
 import { apiBed } from './fixtures.ts';
 
 const PASSWORD = 'a-secret-password';

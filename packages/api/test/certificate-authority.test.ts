@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { p256 } from '@noble/curves/nist.js';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
-import type { KeyAndChain } from '../src/protocol/schemas.ts';
+import type { KeyAndChain } from '../src/http/schemas.ts';
 import { authoritySeed } from '../src/tls/authority-secret.ts';
 import { NodeCertificates } from '../src/tls/certificate.ts';
 import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { connect, type TLSSocket } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
-import type { KeyAndChain } from '../src/protocol/schemas.ts';
+import type { KeyAndChain } from '../src/http/schemas.ts';
 import type { CertificateSource } from '../src/tls/certificate.ts';
 import { type ApiBed, apiBed, CERTIFICATE_SOURCE, systemPorts } from './fixtures.ts';
 import { createCertificate, type Request } from './openssl.ts';

@@ -5,7 +5,7 @@ import { inLanguage } from '@nyx/foundation/language';
 import type { FastifyRequest } from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { CLIENT_ADDRESS_HEADER } from '../src/access/client-address.ts';
-import { languageOf } from '../src/protocol/language.ts';
+import { languageOf } from '../src/http/language.ts';
 import { visibleText } from '../src/server/redaction.ts';
 import { apiBed, localApi } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';

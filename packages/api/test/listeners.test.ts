@@ -7,7 +7,7 @@ import { connect as connectTls } from 'node:tls';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
-import { formatInvitation } from '../src/protocol/invitation.ts';
+import { formatInvitation } from '../src/http/invitation.ts';
 import { type ApiBed, apiBed } from './fixtures.ts';
 
 let bed: ApiBed;

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { KeyAndChain } from '../src/protocol/schemas.ts';
+import type { KeyAndChain } from '../src/http/schemas.ts';
 
 export interface Request {
   readonly subject?: string;

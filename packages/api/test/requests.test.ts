@@ -2,7 +2,7 @@
 import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import type { FastifyInstance, InjectOptions } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Problem } from '../src/protocol/schemas.ts';
+import type { Problem } from '../src/http/schemas.ts';
 import { localApi } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';

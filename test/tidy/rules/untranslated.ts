@@ -4,7 +4,7 @@ import type { Violation } from '../violation.ts';
 
 const TRANSLATED = [
   /^packages\/agents\/src\/(host\/|io\/|core\/(alert|unit-state|unit-hazards|fence-protocol))/,
-  /^packages\/api\/src\/(access\/|create-api|listener\/(?!servers)|protocol\/problem|server\/)(?!.*(metrics|openapi))/,
+  /^packages\/api\/src\/(access\/|create-api|listener\/(?!servers)|http\/problem|server\/)(?!.*(metrics|openapi))/,
   /^packages\/api\/src\/(io\/remote-access|tls\/(site-)?certificate|routes\/(?!health|registry|resource-routes))/,
   /^packages\/config\/src\/checks\//,
   /^packages\/contract\/src\/problems/,

@@ -5,8 +5,8 @@
 import { createHmac } from 'node:crypto';
 import type { ClusterService, JoiningNode, NodeFiles, StoredInvitation } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
-import { INVITATION_SECRET_BYTES } from '../protocol/invitation.ts';
-import type { InvitationSummary } from '../protocol/schemas.ts';
+import { INVITATION_SECRET_BYTES } from '../http/invitation.ts';
+import type { InvitationSummary } from '../http/schemas.ts';
 import { digestOfSecret } from '../storage/list-file.ts';
 import { type Principal, requesterOf } from './principal.ts';
 import { limitedEndMs } from './tokens.ts';

@@ -5,7 +5,7 @@
  */
 import type { ClusterService, UserCredentials, UserRole } from '@nyx/contract';
 import { type MonotonicClock, NyxError, type Random, t, type WallClock } from '@nyx/foundation';
-import type { CreatedSession, SignInCode } from '../protocol/schemas.ts';
+import type { CreatedSession, SignInCode } from '../http/schemas.ts';
 import { digestOfSecret } from '../storage/list-file.ts';
 import { PasswordLimit } from './failure-limits.ts';
 import { Passwords } from './passwords.ts';

@@ -1,7 +1,7 @@
 /** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
 import { type ClusterService, hasRole, type StoredToken, type UserRole } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
-import type { CreatedToken, TokenSummary } from '../protocol/schemas.ts';
+import type { CreatedToken, TokenSummary } from '../http/schemas.ts';
 import { digestOfSecret } from '../storage/list-file.ts';
 import { type Authenticator, type Principal, requesterOf } from './principal.ts';
 import type { Sessions } from './sessions.ts';

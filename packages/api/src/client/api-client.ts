@@ -63,7 +63,7 @@ import type {
   SessionView,
   SignInCode,
   TokenSummary,
-} from '../protocol/schemas.ts';
+} from '../http/schemas.ts';
 import { askAllNodes } from './ask-all-nodes.ts';
 import { messagesOfStream } from './event-stream.ts';
 import { createTransport, type Endpoint, type RequestOptions, type Transport } from './transport.ts';

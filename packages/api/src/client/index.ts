@@ -1,6 +1,6 @@
-export { arrivalsOf } from '../protocol/arrivals.ts';
-export { type Invitation, parseInvitation } from '../protocol/invitation.ts';
-export { PASSWORD_LENGTH_MIN } from '../protocol/password-length.ts';
+export { arrivalsOf } from '../http/arrivals.ts';
+export { type Invitation, parseInvitation } from '../http/invitation.ts';
+export { PASSWORD_LENGTH_MIN } from '../http/password-length.ts';
 export type {
   CertificateView,
   ClusterSample,
@@ -16,6 +16,6 @@ export type {
   PeerView,
   SessionView,
   TokenSummary,
-} from '../protocol/schemas.ts';
+} from '../http/schemas.ts';
 export { type ApiClient, createApiClient, type FollowedEvent, type Wait } from './api-client.ts';
 export type { Endpoint } from './transport.ts';

@@ -8,10 +8,10 @@ import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { connect as connectPlain, isIP, type Socket } from 'node:net';
 import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
-import { CALLER_HEADER } from '../protocol/messages.ts';
-import { request as sendRequest } from '../protocol/node-http.ts';
-import type { Problem } from '../protocol/schemas.ts';
-import { CLUSTER_SERVER_NAME } from '../protocol/server-name.ts';
+import { CALLER_HEADER } from '../http/messages.ts';
+import { request as sendRequest } from '../http/node-http.ts';
+import type { Problem } from '../http/schemas.ts';
+import { CLUSTER_SERVER_NAME } from '../http/server-name.ts';
 
 /**
  * The address of the API. Over the socket, `user` is the name recorded in the event log. Over TLS, `fingerprint` is the

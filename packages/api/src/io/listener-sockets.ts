@@ -4,9 +4,9 @@ import type { RequestListener } from 'node:http';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { ensureOwnDirectory, shareWithGroup } from '@nyx/foundation/files';
+import { IncomingMessage } from '../http/node-http.ts';
 import { CONTROL_SOCKET, REQUEST_SOCKET } from '../listener/control-protocol.ts';
 import { bindSocket, listenOnSocket, type RunningServer } from '../listener/servers.ts';
-import { IncomingMessage } from '../protocol/node-http.ts';
 
 /** A listener needs one connection for each of its 256 requests, and more while aborted ones are being closed. */
 const CONNECTIONS_MAX = 512;

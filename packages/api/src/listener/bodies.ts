@@ -8,7 +8,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Writable } from 'node:stream';
 import { NyxError, t } from '@nyx/foundation';
-import { BODY_BYTES_MAX, CONFIGURATION_BYTES_MAX } from '../protocol/messages.ts';
+import { BODY_BYTES_MAX, CONFIGURATION_BYTES_MAX } from '../http/messages.ts';
 
 /**
  * The limit on the total size of the request bodies that the listener buffers for one token or user. Without it, even a

@@ -8,7 +8,7 @@
  */
 import type { Socket } from 'node:net';
 import { clientNetworkOf } from '../access/client-address.ts';
-import type { Caller } from '../protocol/messages.ts';
+import type { Caller } from '../http/messages.ts';
 
 /** An object that occupies a slot and is destroyed on eviction: a connection, or the HTTP/2 stream of a request. */
 interface Destroyable {

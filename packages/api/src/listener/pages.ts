@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join, relative } from 'node:path';
-import { pathOf } from '../protocol/problem.ts';
+import { pathOf } from '../http/problem.ts';
 import { sendBody, type WriteQueue } from './bodies.ts';
 
 const TYPES: Readonly<Record<string, string>> = {

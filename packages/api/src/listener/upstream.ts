@@ -10,9 +10,9 @@ import { json } from 'node:stream/consumers';
 import { NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { bearerTokenOf } from '../access/bearer-token.ts';
 import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address.ts';
-import { CALLER_PATH, type Caller } from '../protocol/messages.ts';
-import { request as sendRequest } from '../protocol/node-http.ts';
-import type { Problem } from '../protocol/schemas.ts';
+import { CALLER_PATH, type Caller } from '../http/messages.ts';
+import { request as sendRequest } from '../http/node-http.ts';
+import type { Problem } from '../http/schemas.ts';
 import { FairQueue } from './fair-queue.ts';
 
 /** The client headers that are forwarded to the API. */

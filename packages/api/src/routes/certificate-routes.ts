@@ -1,6 +1,6 @@
 /** Routes for the TLS certificates of the local node. */
 import { Type } from 'typebox';
-import { CertificateView, Changed, KeyAndChain } from '../protocol/schemas.ts';
+import { CertificateView, Changed, KeyAndChain } from '../http/schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const certificateRoutes: RoutePlugin = async (app, { certificate, setSiteCertificate }) => {

@@ -1,8 +1,8 @@
 /** Routes under `configuration`: get the current configuration and its history; check, preview or apply a new one. */
 import type { ClusterService, ConfigurationChange } from '@nyx/contract';
 import { Type } from 'typebox';
-import { forReader } from '../protocol/language.ts';
-import { CONFIGURATION_BYTES_MAX } from '../protocol/messages.ts';
+import { forReader } from '../http/language.ts';
+import { CONFIGURATION_BYTES_MAX } from '../http/messages.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import { isAdministrator, visibleConfiguration } from '../server/redaction.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

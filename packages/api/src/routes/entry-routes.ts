@@ -1,7 +1,7 @@
 /** Routes under `configuration` that list, compare and draft single entries. They change nothing. */
 import { EditableEntries, EntryDifference, EntryDraftAnswer, EntryDraftRequest } from '@nyx/contract';
 import { Type } from 'typebox';
-import { forReader } from '../protocol/language.ts';
+import { forReader } from '../http/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const entryRoutes: RoutePlugin = async (app, { service }) => {

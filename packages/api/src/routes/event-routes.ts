@@ -3,8 +3,8 @@ import { type ClusterService, EventFilter, type JournalEntry } from '@nyx/contra
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
-import { forReader } from '../protocol/language.ts';
-import type { EventList } from '../protocol/schemas.ts';
+import { forReader } from '../http/language.ts';
+import type { EventList } from '../http/schemas.ts';
 import { checkEventFilter } from '../server/event-filter.ts';
 import { acceptsJsonAlone, eventText, streamEvents } from '../server/event-stream.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

@@ -4,7 +4,7 @@
 import type { StatusView, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { forReader } from '../protocol/language.ts';
+import { forReader } from '../http/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const ResourceParams = Type.Object({ id: Type.String() });

@@ -1,5 +1,5 @@
 /** Failover tests: one route starts a test, and the client that observed it reports the result through the other. */
-import { FailoverTestReport } from '../protocol/schemas.ts';
+import { FailoverTestReport } from '../http/schemas.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand, requireKnownNode } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 import { NodeParams } from './node-routes.ts';

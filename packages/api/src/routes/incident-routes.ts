@@ -2,7 +2,7 @@
 import { Incident, IncidentDetail, IncidentQuery } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { forReader } from '../protocol/language.ts';
+import { forReader } from '../http/language.ts';
 import { checkEventFilter } from '../server/event-filter.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 

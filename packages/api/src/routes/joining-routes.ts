@@ -2,8 +2,8 @@
 import { JoiningNode, JoinPreview } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { formatInvitation } from '../protocol/invitation.ts';
-import { ChangeReport } from '../protocol/schemas.ts';
+import { formatInvitation } from '../http/invitation.ts';
+import { ChangeReport } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 

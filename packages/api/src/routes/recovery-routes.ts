@@ -1,6 +1,6 @@
 /** `recovery`: shows what is known about absent nodes, and lets an operator confirm that they are powered off. */
 import { Type } from 'typebox';
-import { forReader } from '../protocol/language.ts';
+import { forReader } from '../http/language.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand, requireKnownNode } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 

@@ -3,7 +3,7 @@
 import type { RegistryType, RegistryWatch } from '@nyx/contract';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
-import { Changed } from '../protocol/schemas.ts';
+import { Changed } from '../http/schemas.ts';
 import { limitPerCaller } from '../server/caller-limit.ts';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';

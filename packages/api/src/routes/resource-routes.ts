@@ -2,8 +2,8 @@
 import { type ClusterService, type JournalEntry, ResourceDetails } from '@nyx/contract';
 import { isNyxError, NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { arrivalsOf } from '../protocol/arrivals.ts';
-import { forReader } from '../protocol/language.ts';
+import { arrivalsOf } from '../http/arrivals.ts';
+import { forReader } from '../http/language.ts';
 import {
   ChangeQuery,
   COMMAND_RESPONSES,

@@ -2,7 +2,7 @@
 import { NodeState, ResourceState } from '@nyx/contract';
 import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { CALLER_PATH, type Caller } from '../protocol/messages.ts';
+import { CALLER_PATH, type Caller } from '../http/messages.ts';
 import { EventCounts, formatMetrics } from '../server/metrics.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 

@@ -6,13 +6,7 @@ import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import type { Sessions } from '../access/sessions.ts';
 import { ownerFor } from '../access/tokens.ts';
-import {
-  type CreatedSession,
-  NewPassword,
-  PresentedPassword,
-  type SessionView,
-  UserName,
-} from '../protocol/schemas.ts';
+import { type CreatedSession, NewPassword, PresentedPassword, type SessionView, UserName } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import { optionalBody } from '../server/command-route.ts';
 import { rateLimit } from '../server/rate-limit.ts';

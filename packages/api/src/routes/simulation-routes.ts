@@ -1,7 +1,7 @@
 /** `simulate` and `plan`: dry runs. They change nothing. */
 import { CommandPlan, CommandRefusals, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/contract';
 import { Type } from 'typebox';
-import { forReader } from '../protocol/language.ts';
+import { forReader } from '../http/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 /** The size limit of a simulation request, large enough for hundreds of assumptions. */

@@ -4,7 +4,7 @@
 
 import { type MessageLanguage, selectedLanguage } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { forReader } from '../protocol/language.ts';
+import { forReader } from '../http/language.ts';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
 import { type RouteOptions, type RoutePlugin, statusOf } from '../server/route-options.ts';
 import { pagesAfter } from './event-routes.ts';

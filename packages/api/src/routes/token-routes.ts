@@ -3,7 +3,7 @@
 import { UserRole } from '@nyx/contract';
 import { formatDuration, NyxError, parseDurationMs, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { ChangeReport, TokenName, UserName } from '../protocol/schemas.ts';
+import { ChangeReport, TokenName, UserName } from '../http/schemas.ts';
 import { principalOf } from '../server/access.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 

@@ -1,6 +1,6 @@
 /** `status/trends` and `ring/trends`: samples from the last hour, kept in memory since the API started. */
 import { Type } from 'typebox';
-import type { ClusterSample } from '../protocol/schemas.ts';
+import type { ClusterSample } from '../http/schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 import { LinkTrends, SAMPLE_EVERY_MS, withSample } from '../server/trends.ts';
 

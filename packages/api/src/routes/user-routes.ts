@@ -6,7 +6,7 @@ import { Type } from 'typebox';
 import { bearerTokenOf } from '../access/bearer-token.ts';
 import type { Authenticator } from '../access/principal.ts';
 import type { Sessions } from '../access/sessions.ts';
-import { type CommandAnswer, NewPassword, UserName } from '../protocol/schemas.ts';
+import { type CommandAnswer, NewPassword, UserName } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import { authenticatorOf } from '../server/authenticator.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';

@@ -7,7 +7,7 @@ import type { NodeStatus } from '@nyx/contract';
 import { shared, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { createApiClient } from '../client/index.ts';
-import { PeerAddresses, type PeerView } from '../protocol/schemas.ts';
+import { PeerAddresses, type PeerView } from '../http/schemas.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 const ANSWER_MS = 2000;

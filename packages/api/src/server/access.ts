@@ -14,7 +14,7 @@ import { FailureLimit } from '../access/failure-limits.ts';
 import { type Authenticator, describePrincipal, type Principal } from '../access/principal.ts';
 import { type Access, accessOf, authorize } from '../access/route-table.ts';
 import { isSessionToken } from '../access/session-token.ts';
-import { CALLER_HEADER } from '../protocol/messages.ts';
+import { CALLER_HEADER } from '../http/messages.ts';
 
 declare module 'fastify' {
   interface FastifyRequest {

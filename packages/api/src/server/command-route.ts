@@ -6,7 +6,7 @@ import type { ClusterCommand, ClusterService } from '@nyx/contract';
 import { formatDuration, joinSentences, NyxError, nearestWord, parseDurationMs, t } from '@nyx/foundation';
 import type { FastifyReply } from 'fastify';
 import { type Static, Type } from 'typebox';
-import type { CommandAnswer } from '../protocol/schemas.ts';
+import type { CommandAnswer } from '../http/schemas.ts';
 
 const WAIT_DEFAULT_MS = 60_000;
 const WAIT_MAX_MS = 3_600_000;

@@ -7,7 +7,7 @@
 import type { ServerResponse } from 'node:http';
 import { translatedResponse } from '@nyx/foundation/language';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { forReader } from '../protocol/language.ts';
+import { forReader } from '../http/language.ts';
 import { visibleText } from './redaction.ts';
 
 const KEEP_ALIVE_MS = 15_000;

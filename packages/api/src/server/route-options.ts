@@ -20,7 +20,7 @@ import type { Invitations } from '../access/invitations.ts';
 import type { Sessions } from '../access/sessions.ts';
 import type { Tokens } from '../access/tokens.ts';
 import type { AuditTrail } from '../audit/audit-trail.ts';
-import type { CertificateView, KeyAndChain } from '../protocol/schemas.ts';
+import type { CertificateView, KeyAndChain } from '../http/schemas.ts';
 
 /** The dependencies of the routes. Each route uses only some of them. */
 export interface RouteOptions {

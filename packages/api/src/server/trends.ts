@@ -3,7 +3,7 @@
  * in a metrics system.
  */
 import type { StatusView } from '@nyx/contract';
-import type { ClusterSample, LinkTrend } from '../protocol/schemas.ts';
+import type { ClusterSample, LinkTrend } from '../http/schemas.ts';
 
 export const SAMPLE_EVERY_MS = 10_000;
 const SAMPLES_MAX = 360;

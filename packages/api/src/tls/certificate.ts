@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Warning } from '@nyx/contract';
 import { assert, NyxError, t, type WallClock } from '@nyx/foundation';
-import type { CertificateView, KeyAndChain } from '../protocol/schemas.ts';
+import type { CertificateView, KeyAndChain } from '../http/schemas.ts';
 import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
 import { type AuthoritySecret, authoritySerial } from './authority-secret.ts';
 import type { IssueTask } from './issue-certificate.ts';

@@ -23,7 +23,7 @@ import {
   NameConstraints,
 } from '@peculiar/asn1-x509';
 import * as x509 from '@peculiar/x509';
-import { CLUSTER_SERVER_NAME } from '../protocol/server-name.ts';
+import { CLUSTER_SERVER_NAME } from '../http/server-name.ts';
 import { type AuthoritySecret, authoritySeed, authoritySerial } from './authority-secret.ts';
 
 const DAY_MS = 86_400_000;

@@ -8,7 +8,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { NyxError, t } from '@nyx/foundation';
-import type { KeyAndChain } from '../protocol/schemas.ts';
+import type { KeyAndChain } from '../http/schemas.ts';
 import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
 
 const CERTIFICATE_FILE = 'certificate.pem';
