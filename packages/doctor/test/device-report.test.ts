@@ -3,7 +3,7 @@ import { deviceReport, deviceTest } from '../src/core/device-report.ts';
 
 const asked = (node: string, device: string, target: string, error = '') => ({
   node,
-  facts: { devices: [{ device, agent: 'fence_ipmilan', target, trouble: error, durationMs: 12 }] },
+  facts: { devices: [{ device, agent: 'fence_ipmilan', target, failure: error, durationMs: 12 }] },
 });
 
 it.each([

@@ -66,7 +66,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     inputChains: ['inet filter input'],
     problems: [],
     secrets: [{ name: 'bmc', digest: 'a1' }],
-    devices: [{ device: `power-${peer}`, agent: 'fence_ipmilan', target: peer, trouble: '', durationMs: 1500 }],
+    devices: [{ device: `power-${peer}`, agent: 'fence_ipmilan', target: peer, failure: '', durationMs: 1500 }],
     ring: { links: [0, 1].map((link) => ({ peer, link, isUp: true })), refused: [], watchdogTrouble: '' },
     hasWatchdogDevice: false,
     disk: { path: '/var/lib/nyx', freeBytes: 2 ** 34 },
@@ -205,7 +205,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     cluster.document = DOCUMENT.replace(/, 10\.77\.1\.\d/g, '');
   },
   'fencing-fails': ({ alpha }) => {
-    of(alpha.devices).trouble = 'Unable to obtain correct plug status or plug is not available';
+    of(alpha.devices).failure = 'Unable to obtain correct plug status or plug is not available';
   },
   'fencing-lies': ({ alpha }) => {
     of(alpha.devices).power = 'off';

@@ -22,9 +22,9 @@ export const isFalselyOff = ({ power, target }: DeviceAnswer, hosts: readonly As
   power === 'off' && hosts.some(({ node }) => node === target);
 
 function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHost[]): TestReport['attempts'][number] {
-  const { target, trouble, power, durationMs } = answer;
-  if (trouble !== '')
-    return { works: false, message: t`${node} could not get the power status of ${target}: ${trouble}` };
+  const { target, failure, power, durationMs } = answer;
+  if (failure !== '')
+    return { works: false, message: t`${node} could not get the power status of ${target}: ${failure}` };
   const summary = t`${node} got the power status of ${target} in ${Math.round(durationMs)} ms`;
   if (isFalselyOff(answer, hosts)) {
     return {

@@ -54,7 +54,7 @@ const DeviceAnswer = Type.Object({
   agent: Type.String(),
   target: Type.String(),
   /** The error message, or empty if the query succeeded. */
-  trouble: Type.String(),
+  failure: Type.String(),
   /** The reported power state, if the query succeeded. */
   power: Type.Optional(Type.Union([Type.Literal('on'), Type.Literal('off')])),
   durationMs: Type.Number({ minimum: 0 }),

@@ -31,11 +31,11 @@ const fencingFails: FindingKind = {
         // Skip fence devices that are misconfigured. The configuration check already reports them, with the right
         // remedy.
         .filter(
-          ({ device, trouble }) => trouble !== '' && !deviceDefects(configuration?.fencing.devices ?? []).has(device),
+          ({ device, failure }) => failure !== '' && !deviceDefects(configuration?.fencing.devices ?? []).has(device),
         )
-        .map(({ device, agent, target, trouble }) => ({
+        .map(({ device, agent, target, failure }) => ({
           nodes: [node],
-          message: t`${node} would not be able to fence ${target} through ${device} (${agent}): ${trouble}`,
+          message: t`${node} would not be able to fence ${target} through ${device} (${agent}): ${failure}`,
           remedy: joinSentences([
             t`Fix the error that ${agent} reports.`,
             configuration?.witness?.watchdog
@@ -70,7 +70,7 @@ const fencingSlow: FindingKind = {
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.devices
-        .filter(({ trouble, durationMs }) => trouble === '' && durationMs > DEVICE_SLOW_MS)
+        .filter(({ failure, durationMs }) => failure === '' && durationMs > DEVICE_SLOW_MS)
         .map(({ device, target, durationMs }) => ({
           nodes: [node],
           message: t`${device} takes ${describeDuration(durationMs)} to report the power status of ${target} to ${node}: a failover takes at least that long`,

@@ -59,7 +59,7 @@ function passedChecks(examined: Examined): readonly string[] {
   });
   const devices = hosts.flatMap(({ node, facts }) =>
     facts.devices
-      .filter((answer) => answer.trouble === '' && !isFalselyOff(answer, hosts))
+      .filter((answer) => answer.failure === '' && !isFalselyOff(answer, hosts))
       .map(
         ({ device, target, durationMs }) =>
           t`${node} queried the power status of ${target} through ${device} in ${describeDuration(durationMs)}`,

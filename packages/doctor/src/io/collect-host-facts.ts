@@ -204,7 +204,7 @@ async function deviceAnswers(
     // Do not query a misconfigured device: its agent would reply, and the reply would look like a successful test.
     const problem = defects.get(device)?.problem;
     return [
-      problem === undefined ? askDevice(look, use, target) : { device, agent, target, trouble: problem, durationMs: 0 },
+      problem === undefined ? askDevice(look, use, target) : { device, agent, target, failure: problem, durationMs: 0 },
     ];
   });
   return Promise.all(asked);
@@ -238,9 +238,9 @@ async function askDevice(
     const problem = works
       ? ''
       : exitReason || t`the fence agent ended with status ${status} and did not report a power state`;
-    return { ...result, trouble: problem, durationMs, ...(isKnown ? { power } : {}) };
+    return { ...result, failure: problem, durationMs, ...(isKnown ? { power } : {}) };
   } catch (error) {
-    return { ...result, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };
+    return { ...result, failure: isNyxError(error) ? error.message : String(error), durationMs: 0 };
   }
 }
 
