@@ -14,7 +14,7 @@ import { addOrderConstraints, orderAntiColocated } from './constraints/order.ts'
 import { addTicketConstraints } from './constraints/ticket.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
 import { applyOrderings } from './ordering/apply.ts';
-import { keepOrder, unassignUnpaired } from './ordering/keep-order.ts';
+import { keepOrder } from './ordering/keep-order.ts';
 import { orderProbes } from './ordering/probes.ts';
 import { propagateOrders } from './ordering/propagate.ts';
 import { buildCluster } from './state/build-cluster.ts';
@@ -35,7 +35,6 @@ export function run(model: ClusterModel, placementRules?: PlacementRules): Clust
   for (const resource of cluster.resources) addInternalOrders(cluster, resource);
   handleConfigChanges(cluster);
   assignAll(cluster);
-  if (model.keepsOrder) unassignUnpaired(cluster);
   forgetRemovedFailures(cluster);
   addProbes(cluster);
   for (const resource of cluster.resources) addActions(cluster, resource);

@@ -3,5 +3,6 @@ caught-by: --cluster --scenario shapes --seeds 200 --from 36
 edits:
   - file: packages/scheduler/src/ordering/keep-order.ts
     find: |
-      clear(down, ACTION.optional);
-    replace: ''
+      isRepeated(dependent, node) || isInterrupted(seenFrom(dependency, prospect, node)),
+    replace: |
+      isRepeated(dependent, node),

@@ -3,6 +3,6 @@ caught-by: --cluster --scenario shapes --seeds 200 --from 16
 edits:
   - file: packages/scheduler/src/ordering/keep-order.ts
     find: |
-      clear(up, ACTION.runnable);
+      const rules = [blockDependents, takeDependentsDown,
     replace: |
-      {}
+      const rules = [takeDependentsDown,

@@ -6,6 +6,7 @@
  * which can be of any kind.
  */
 import { setNextRole } from '../actions/action.ts';
+import { pairingsOf } from '../constraints/dependencies.ts';
 import { INFINITY } from '../model/score.ts';
 import { anyAvailable, isAvailable } from '../state/availability.ts';
 import {
@@ -16,6 +17,8 @@ import {
   type NodeScores,
   type Resource,
   ROLE,
+  topOf,
+  wholeTree,
 } from '../state/cluster.ts';
 import { metaFlag } from '../state/meta.ts';
 import { addToScore, ban, copyScores } from '../state/node-scores.ts';
@@ -163,12 +166,47 @@ function assignClone(cluster: Cluster, clone: Resource, stopIfFails: boolean): v
   clone.assigning = true;
   if (clone.clone.promotable) addPromotionScores(clone);
   for (const { primary } of colocationsOf(cluster, clone)) assignResource(cluster, primary, null, stopIfFails);
-  addDependentScores(cluster, clone, dependentsOf(clone));
+  // The clone's scores also rank the promotions. A resource that is placed by the unpromoted role would draw the promotion
+  // to the node that it needs unpromoted, move away, and draw it there.
+  const { keepsOrder } = cluster.model;
+  const dependents = dependentsOf(clone).filter(({ primaryRole }) => !keepsOrder || primaryRole !== ROLE.unpromoted);
+  addDependentScores(cluster, clone, dependents);
+  if (keepsOrder) banUnpaired(cluster, clone);
   clone.children = sortInstances(cluster, clone.children);
   assignInstances(cluster, clone, clone.clone);
   if (clone.clone.promotable) setInstanceRoles(cluster, clone);
   clone.provisional = false;
   clone.assigning = false;
+}
+
+/**
+ * Bans an interleaved clone from the nodes without an instance of its prerequisite. Its instances then go where they can
+ * start, and so do the resources that are colocated with them.
+ */
+function banUnpaired(cluster: Cluster, clone: Resource): void {
+  for (const { id, alternatives, isSymmetric } of pairingsOf(cluster, clone)) {
+    const [member] = alternatives.flat();
+    // A prerequisite that is colocated with this clone is assigned after it.
+    if (!member || waitsForAssignment(topOf(member))) continue;
+    assignResource(cluster, topOf(member), null, true);
+    const exempt = isSymmetric ? [] : locationsOf(clone, true);
+    for (const node of clone.scores.keys()) {
+      const isPaired = alternatives.some((members) => members.every(({ assignedTo }) => assignedTo === node));
+      if (!isPaired && !exempt.includes(node)) ban(clone, node, 'interleave', id);
+    }
+  }
+}
+
+/** True if a top-level resource is being assigned, or is colocated, directly or not, with one that is. */
+function waitsForAssignment(resource: Resource): boolean {
+  const found = new Set([resource]);
+  for (const top of found) {
+    for (const each of top.provisional ? wholeTree(top) : []) {
+      if (each.assigning) return true;
+      for (const { primary } of each.colocationsAsDependent) found.add(topOf(primary));
+    }
+  }
+  return false;
 }
 
 /**

@@ -6,7 +6,7 @@
 import type { OrderConstraint, OrderedOperation, OrderSetConstraint } from '../model/constraint.ts';
 import { type Cluster, primitivesOf, type Resource, topOf, wholeTree } from '../state/cluster.ts';
 import { namedResource } from './named-resource.ts';
-import { invert, isSymmetric } from './order.ts';
+import { invert, isRising, isSymmetric } from './order.ts';
 
 /** The operation that gives a resource the role which it needs or provides. */
 export type RisingOperation = 'start' | 'promote';
@@ -22,6 +22,8 @@ export interface Dependency {
   readonly isLocal: boolean;
   /** False if a dependent needs the prerequisite only to begin its role, and not to keep it. */
   readonly isSymmetric: boolean;
+  /** The instances of a clone whose start or promotion restarts a dependent even if another instance stays up. */
+  readonly follows: 'none' | 'own-node' | 'all';
 }
 
 /** One operation of some primitives. */
@@ -66,9 +68,6 @@ function linksOf(cluster: Cluster, constraint: Link['constraint']): readonly Lin
 const allLinks = (cluster: Cluster): readonly Link[] =>
   cluster.model.constraints.orders.flatMap((constraint) => linksOf(cluster, constraint));
 
-const isRising = (operation: OrderedOperation): operation is RisingOperation =>
-  operation === 'start' || operation === 'promote';
-
 /** Returns the dependencies of groups and mandatory orders. Those on unmanaged resources are left out. */
 export const dependenciesOf = (cluster: Cluster): readonly Dependency[] => [
   ...cluster.resources.flatMap(wholeTree).flatMap(withinGroup),
@@ -87,6 +86,7 @@ function withinGroup(group: Resource): readonly Dependency[] {
       then: operation,
       isLocal: false,
       isSymmetric: true,
+      follows: 'none',
     })),
   );
 }
@@ -96,12 +96,24 @@ function ofLink({ constraint, firsts, firstAction: first, dependent, thenAction:
   const alternatives = firsts.flatMap((each) => (each.clone ? each.children : [each])).map(membersThatCount);
   if (!alternatives.flat().some(({ managed }) => managed)) return [];
   const needsOne = 'sets' in constraint || constraint.requireAll === false;
-  const isPaired = firsts.every(({ clone }) => clone?.min === 0) && dependent.clone?.interleave === true;
+  const needsEach = !needsOne && firsts.every(({ clone }) => clone?.min === 0);
   // Only some nodes have a promoted instance, so a promotion is never paired by node.
-  const isLocal = isPaired && !needsOne && first === 'start';
+  const isLocal = needsEach && dependent.clone?.interleave === true && first === 'start';
+  const follows = !needsEach ? 'none' : dependent.clone?.interleave === false ? 'all' : 'own-node';
   const dependents = primitivesOf(dependent).filter(({ managed }) => managed);
-  return [{ alternatives, first, dependents, then, isLocal, isSymmetric: isSymmetric(constraint) }];
+  return [{ alternatives, first, dependents, then, isLocal, isSymmetric: isSymmetric(constraint), follows }];
 }
+
+/** Returns the dependencies by which an instance of the clone can start only beside an instance of another clone. */
+export const pairingsOf = (cluster: Cluster, clone: Resource): readonly (Dependency & { readonly id: string })[] =>
+  cluster.model.constraints.orders
+    .filter((order) => !('sets' in order) && namedResource(cluster, order.then) === clone)
+    .flatMap((order) =>
+      linksOf(cluster, order)
+        .flatMap(ofLink)
+        .filter(({ isLocal, then }) => isLocal && then === 'start')
+        .map((dependency) => ({ ...dependency, id: order.id })),
+    );
 
 /** The cluster starts a group without its unmanaged members, so they count only if there are no others. */
 function membersThatCount(resource: Resource): readonly Resource[] {

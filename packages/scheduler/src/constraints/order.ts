@@ -31,6 +31,10 @@ const INVERSE: Readonly<Record<OrderedOperation, OrderedOperation>> = {
 /** Returns the operation that undoes `operation`. */
 export const invert = (operation: OrderedOperation): OrderedOperation => INVERSE[operation];
 
+/** True if the operation gives a resource a role. */
+export const isRising = (operation: OrderedOperation): operation is 'start' | 'promote' =>
+  operation === 'start' || operation === 'promote';
+
 /** Adds an ordering, plus the equivalent orderings for the case that either resource is live-migrated. */
 export function order(cluster: Cluster, first: OrderEnd, then: OrderEnd, flags: number, id = 'internal'): void {
   if (flags === ORDER.none) return;
@@ -102,7 +106,13 @@ function addSimple(cluster: Cluster, constraint: OrderConstraint): void {
   const then = namedResource(cluster, constraint.then);
   if (!first || !then) return;
   const symmetric = isSymmetric(constraint);
-  const flags = flagsOf(kind, firstAction, symmetric ? 'symmetric' : 'asymmetric');
+  // `keep-order.ts` restarts the dependents of a clone. Propagation would also restart them for an instance whose start
+  // is blocked, and do so again in every plan.
+  const omitted =
+    cluster.model.keepsOrder && first.clone && isRising(firstAction) && isRising(thenAction)
+      ? ORDER.firstImpliesThen
+      : 0;
+  const flags = flagsOf(kind, firstAction, symmetric ? 'symmetric' : 'asymmetric') & ~omitted;
   const minimum = minimumInstances(first, constraint);
   if (minimum > 0) orderAfterSome(cluster, id, first, firstAction, then, thenAction, flags, minimum);
   else orderOperations(cluster, first, firstAction, then, thenAction, flags, id);

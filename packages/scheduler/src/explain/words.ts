@@ -80,6 +80,8 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
       return source === '' ? t`no promotion score was set` : t`promotion score of ${source.replace(/^master-/, '')}`;
     case 'shutdown-lock':
       return t`a shutdown lock holds the resource on ${source} until that node rejoins`;
+    case 'interleave':
+      return t`the clone that must start first does not run on that node (constraint ${source})`;
     case 'clone-limit':
       return score < 0
         ? t`${source} already has its maximum number of instances on that node`

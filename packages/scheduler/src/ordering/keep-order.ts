@@ -9,6 +9,7 @@
  * 2. It goes down before the prerequisite changes, even if the change is a start. So every later plan sees the same
  *    reason for the restart, until the dependent has stopped.
  * 3. It comes up after the prerequisite has changed.
+ * 4. If it cannot go down, a healthy prerequisite stays up.
  */
 
 import { actionsOn, clearFlag, has, orderActions } from '../actions/action.ts';
@@ -24,32 +25,20 @@ import {
 } from '../constraints/dependencies.ts';
 import { invert } from '../constraints/order.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import { type Action, type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
-import { placeResource } from '../state/place.ts';
+import { type Action, type Cluster, type Node, primitivesOf, type Resource, ROLE, topOf } from '../state/cluster.ts';
 import { probesOf } from './probes.ts';
 import { propagateOrders } from './propagate.ts';
 
 /** Adds the restarts and orderings that the rules above require. Runs after all other orderings have been propagated. */
 export function keepOrder(cluster: Cluster): void {
   const dependencies = dependenciesOf(cluster);
+  // A rule applies only once the rules before it change nothing. A restart for the sake of a start that turns out to be
+  // blocked would be repeated by every plan.
+  const rules = [blockDependents, takeDependentsDown, ...(mayHold(cluster) ? [holdPrerequisite] : []), followInstances];
   // Actions only become required or unrunnable, never the reverse, so this ends.
-  while (dependencies.filter(takeDependentsDown).length > 0) propagateOrders(cluster);
+  while (rules.some((rule) => dependencies.filter(rule).length > 0)) propagateOrders(cluster);
   for (const dependency of dependencies) orderChanges(cluster, dependency);
   for (const exclusion of exclusionsOf(cluster)) orderExclusion(cluster, exclusion);
-}
-
-/**
- * Unassigns each instance of an interleaved clone that will have no prerequisite on its node. Runs before actions are
- * created: a start that is planned and then blocked would make every plan restart the resources after the clone.
- */
-export function unassignUnpaired(cluster: Cluster): void {
-  const paired = dependenciesOf(cluster).filter((each) => each.isLocal && each.isSymmetric && each.then === 'start');
-  const unpaired = ({ alternatives, dependents }: Dependency): readonly Resource[] =>
-    dependents.filter(
-      ({ assignedTo }) => assignedTo && !alternatives.some(([first]) => first?.assignedTo === assignedTo),
-    );
-  for (let found = paired.flatMap(unpaired); found.length > 0; found = paired.flatMap(unpaired))
-    for (const dependent of found) placeResource(cluster, dependent, null, true, true);
 }
 
 /** Fencing implies the stops on an unclean node. A live migration changes nothing for other resources. */
@@ -107,31 +96,38 @@ function seenFrom({ isLocal }: Dependency, prospect: Prospect, node: Node | null
   return { changes: here(changes), probes: here(probes), steady: here(steady), future: here(future) };
 }
 
-/** Applies rule 1, and blocks the dependents of a prerequisite that will not be up. Returns true if it changed the plan. */
-function takeDependentsDown(dependency: Dependency): boolean {
+/** A probe may still find the prerequisite running. */
+const isInterrupted = ({ steady, probes }: Prospect): boolean => steady.length === 0 && probes.length === 0;
+
+/** Makes the actions unrunnable. Like the rules below, returns true if that changed the plan. */
+function block(actions: readonly Action[]): boolean {
+  const runnable = actions.filter((action) => has(action, ACTION.runnable));
+  for (const action of runnable) clearFlag(action, ACTION.runnable);
+  return runnable.length > 0;
+}
+
+/** Blocks the dependents of a prerequisite that will not be up. */
+function blockDependents(dependency: Dependency): boolean {
   const { dependents, then, isSymmetric } = dependency;
   const prospect = prospectOf(dependency);
-  let isChanged = false;
-  const clear = (action: Action, flag: number): void => {
-    isChanged ||= has(action, flag);
-    clearFlag(action, flag);
+  const lacksPrerequisite = (up: Action): boolean => {
+    const seen = seenFrom(dependency, prospect, up.node);
+    return (isSymmetric || !has(up, ACTION.optional)) && isInterrupted(seen) && seen.future.length === 0;
   };
-  // A probe may still find the prerequisite running.
-  const isInterrupted = ({ steady, probes }: Prospect): boolean => steady.length === 0 && probes.length === 0;
-  for (const dependent of dependents) {
-    const rising = actionsOn(dependent, then, null);
-    for (const up of rising.filter((action) => isSymmetric || !has(action, ACTION.optional))) {
-      const seen = seenFrom(dependency, prospect, up.node);
-      if (isInterrupted(seen) && seen.future.length === 0) clear(up, ACTION.runnable);
-    }
-    for (const node of isSymmetric ? nodesInRole(dependent, then) : []) {
+  return block(dependents.flatMap((dependent) => actionsOn(dependent, then, null)).filter(lacksPrerequisite));
+}
+
+/** Takes each dependent out of its role on the nodes that `isDue` selects, and back into it if the plan allows that. */
+function restartDependents(dependency: Dependency, isDue: (dependent: Resource, node: Node) => boolean): boolean {
+  const { dependents, then, isSymmetric } = dependency;
+  let isChanged = false;
+  for (const dependent of isSymmetric ? dependents : []) {
+    for (const node of nodesInRole(dependent, then)) {
       const [down] = actionsOn(dependent, invert(then), node);
-      if (!down || !has(down, ACTION.optional)) continue;
-      // Propagation repeats a promotion without a demotion, and the next plan would not know that it is still due.
-      const isRepeated = rising.some((up) => up.node === node && isChange(up) && !up.inFlight);
-      if (!isRepeated && !isInterrupted(seenFrom(dependency, prospect, node))) continue;
-      clear(down, ACTION.optional);
-      for (const up of rising) {
+      if (!down || !has(down, ACTION.optional) || !isDue(dependent, node)) continue;
+      clearFlag(down, ACTION.optional);
+      isChanged = true;
+      for (const up of actionsOn(dependent, then, null)) {
         orderActions(down, up, ORDER.ordered | ORDER.firstImpliesThen);
         up.reason ??= `required ${dependency.alternatives[0]?.[0]?.baseId} ${dependency.first}`;
       }
@@ -139,6 +135,65 @@ function takeDependentsDown(dependency: Dependency): boolean {
   }
   return isChanged;
 }
+
+const isPlanned = (action: Action): boolean => isChange(action) && !action.inFlight;
+
+/** Applies rule 1. */
+function takeDependentsDown(dependency: Dependency): boolean {
+  const prospect = prospectOf(dependency);
+  // Propagation repeats a promotion without a demotion, and the next plan would not know that it is still due.
+  const isRepeated = (dependent: Resource, node: Node): boolean =>
+    actionsOn(dependent, dependency.then, node).some(isPlanned);
+  return restartDependents(
+    dependency,
+    (dependent, node) => isRepeated(dependent, node) || isInterrupted(seenFrom(dependency, prospect, node)),
+  );
+}
+
+/** Restarts the dependents that follow an instance of a clone into its role, although another instance is steady. */
+function followInstances(dependency: Dependency): boolean {
+  const { alternatives, first, follows } = dependency;
+  if (follows === 'none') return false;
+  const primitives = alternatives.flat();
+  // A probe may still show that the start is needless or blocked.
+  const unknown = primitives.flatMap(probesOf).map(({ node }) => node);
+  const rising = changesOf({ primitives, operation: first }).filter(
+    (up) => isPlanned(up) && !unknown.includes(up.node),
+  );
+  return restartDependents(dependency, (_, node) => rising.some((up) => follows === 'all' || up.node === node));
+}
+
+/** Without quorum or a ticket, other nodes may start the resources, so every stop must be attempted. */
+const mayHold = ({ quorate, model }: Cluster): boolean =>
+  quorate && model.tickets.every(({ granted, standby }) => granted && !standby);
+
+const isReachable = (node: Node | null): boolean => node?.online === true && !node.unclean && !node.pending;
+
+/** Applies rule 4. Propagation blocks only the stop that directly follows the stop of a blocked resource. */
+function holdPrerequisite(dependency: Dependency): boolean {
+  const { alternatives, first, dependents, then, isSymmetric } = dependency;
+  const stuck = dependents
+    .flatMap((dependent) => nodesInRole(dependent, then).flatMap((node) => actionsOn(dependent, invert(then), node)))
+    .filter((down) => isReachable(down.node) && !has(down, ACTION.runnable | ACTION.optional | ACTION.pseudo));
+  if (!isSymmetric || stuck.length === 0) return false;
+  const prospect = prospectOf(dependency);
+  const healthy = alternatives.filter((members) => !members.some(({ failed }) => failed)).flat();
+  const held = stuck
+    .map((down) => seenFrom(dependency, prospect, down.node))
+    .flatMap(({ steady, changes }) => (steady.length === 0 ? changes : []))
+    .filter((change) => change.task === invert(first) && isPlanned(change) && isReachable(change.node));
+  const withSuccessors = (member: Resource): readonly Action[] =>
+    held
+      .filter(({ resource }) => resource === member)
+      .flatMap((down) => [down, ...actionsOn(member, 'stop', down.node), ...promotionsInstead(member)]);
+  return block(healthy.flatMap(withSuccessors));
+}
+
+/** Returns the promotions that may count on the demotion of a member. A blocked demotion does not block them by itself. */
+const promotionsInstead = (member: Resource): readonly Action[] =>
+  member.role === ROLE.promoted
+    ? changesOf({ primitives: primitivesOf(topOf(member)), operation: 'promote' }).filter(isPlanned)
+    : [];
 
 /** Applies rules 2 and 3. */
 function orderChanges(cluster: Cluster, dependency: Dependency): void {

@@ -7,7 +7,7 @@ import { clearFlag, findAction, has, orderActions } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
 import { findCompatibleInstance } from '../assign/interleave.ts';
 import { type Action, type Node, type Resource, ROLE } from '../state/cluster.ts';
-import { currentRoleOf, placeResource } from '../state/place.ts';
+import { currentRoleOf, nextRoleOf, placeResource } from '../state/place.ts';
 import { flagsOf, originalTask } from './collective.ts';
 import { type Propagation, revisitAfter } from './propagation.ts';
 
@@ -94,6 +94,9 @@ function updateInterleaved(propagation: Propagation, step: OrderStep, changes: C
   const firstTask = originalTask(first);
   for (const thenInstance of collective.children) {
     const firstInstance = findCompatibleInstance(propagation.cluster, thenInstance, firstClone, ROLE.unknown, current);
+    // The order with an instance that has no partner in the required role is left to `keep-order.ts`.
+    const isPartner = firstInstance && (firstTask !== 'promote' || nextRoleOf(firstInstance) === ROLE.promoted);
+    if (!isPartner && propagation.cluster.model.keepsOrder) continue;
     if (!firstInstance) {
       const mandatory = (type & (ORDER.unrunnableFirstBlocks | ORDER.firstImpliesThen)) !== 0;
       if (!current && mandatory && placeResource(propagation.cluster, thenInstance, null, true, true))

@@ -19,6 +19,7 @@ export interface ScoreContribution {
     | 'promotion'
     | 'shutdown-lock'
     | 'clone-limit'
+    | 'interleave'
     | 'target-role'
     | 'ticket'
     | 'quorum'

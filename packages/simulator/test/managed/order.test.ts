@@ -202,6 +202,83 @@ describe('a clone', () => {
     const { log } = started(clones, ['order: [pair, cache, data]'], []).cluster;
     expect(log.filter((line) => line.includes(' data '))).toHaveLength(3);
   });
+
+  it('does not restart the clone after it for an instance whose start is blocked', () => {
+    const clones = [clone('pair', 'instances: 2'), clone('cache'), clone('data', 'interleave: false')];
+    const { log } = started(clones, ['order: [pair, cache, data]', 'colocate: pair, with: cache'], []).cluster;
+    expect(log.filter((line) => line.includes(' data '))).toHaveLength(3);
+  });
+
+  it.each([
+    ['interleave: true', ['node-3']],
+    ['interleave: false', ['node-1', 'node-2', 'node-3']],
+  ])('with %s restarts on %j, with notifications, when its prerequisite is recovered on node-3', (setting, nodes) => {
+    const clones = [clone('cache'), clone('data', `notify: true, ${setting}`)];
+    const { cluster, changes, notifications } = started(clones, ['order: [cache, data]'], []);
+    cluster.host('node-3').agents?.crashResource('cache');
+    cluster.runUntil(() => changes().length > 0, 30_000);
+    cluster.settle();
+    const expected = ['start', 'stop'].flatMap((operation) => nodes.map((node) => `${operation} data ${node}`));
+    expect(changes().toSorted()).toEqual(expected);
+    expect(notifications).toEqual(expect.arrayContaining(['pre-stop node-3', 'post-start node-3']));
+  });
+
+  it.each(['true', 'false'])('runs only beside its interleaved prerequisite, with symmetrical: %s', (symmetrical) => {
+    const constraints = [
+      'locate: cache, avoid: node-1, score: must',
+      `order: [cache, data], symmetrical: ${symmetrical}`,
+      'colocate: db, with: data',
+      'locate: db, prefer: node-1, score: 5000',
+    ];
+    const { cluster } = started([DB, clone('data', 'instances: 2'), clone('cache')], constraints, []);
+    const starts = cluster.log.filter((line) => line.startsWith('start data'));
+    expect(starts.toSorted()).toEqual(['start data node-2', 'start data node-3']);
+    expect(['node-2', 'node-3']).toContain(cluster.placeOf('db'));
+  });
+
+  it('that is ordered after a promotion also starts on the nodes without a promoted instance', () => {
+    const constraints = [...PROMOTED_ON_2, 'locate: data, avoid: node-1, score: must', 'order: [promote data, cache]'];
+    const { log } = started([promotable(), clone('cache')], constraints, ['promote data']).cluster;
+    const lines = log.filter((line) => /^promote | cache /.test(line));
+    expect(lines[0]).toBe('promote data node-2');
+    expect(lines.slice(1).toSorted()).toEqual(['start cache node-1', 'start cache node-2', 'start cache node-3']);
+  });
+});
+
+it.each(['colocate: db, with', 'separate: db, from'])('a promotion does not chase `%s: unpromoted data`', (tie) => {
+  const db = 'db: { agent: ocf:heartbeat:Dummy, stickiness: 500 }';
+  const constraints = [
+    `${tie}: unpromoted data`,
+    'locate: [data, db], avoid: node-3, score: must',
+    ...['node-1', 'node-2'].map((node) => `locate: promoted data, prefer: ${node}, score: 100`),
+  ];
+  const { cluster, changes } = started([promotable(), db], constraints, []);
+  expect(cluster.log.filter((line) => line.startsWith('demote'))).toEqual([]);
+  expect(cluster.placeOf('db')).not.toBeNull();
+  cluster.runFor(SLOW_MS);
+  expect(changes()).toEqual([]);
+});
+
+it.each([
+  ['promote data', promotable()],
+  ['data', `data: ${DUMMY}`],
+])('`%s` stays in place while its dependent cannot stop because of a blocked resource', (step, data) => {
+  const front = 'front: { agent: ocf:heartbeat:Dummy, operations: { stop: { on-fail: block } } }';
+  const constraints = [
+    `locate: ${step.replace('promote', 'promoted')}, prefer: node-2, score: 500`,
+    'locate: [worker, front], prefer: node-1',
+    `order: [${step}, worker, front]`,
+  ];
+  const lines = [data, `worker: ${DUMMY}`, front].map((each) => `  ${each}\n`).join('');
+  const cluster = Scene.started({
+    nodeCount: 3,
+    document: document(`${lines}constraints: [${constraints.map((each) => `{ ${each} }`).join(', ')}]\n`, 3),
+    agent: ({ operation, resource }) => (operation === 'stop' && resource === 'front' ? { exitCode: 1 } : null),
+  });
+  const from = cluster.log.length;
+  cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });
+  cluster.runFor(SLOW_MS);
+  expect(cluster.log.slice(from)).toEqual(['stop front node-1']);
 });
 
 describe('a post-notification', () => {

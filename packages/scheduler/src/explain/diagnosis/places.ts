@@ -46,13 +46,13 @@ export function whyBanned(lookup: PlanIndex, member: ResourceAssignment, node: s
     if (unavailable)
       return mergeCauses([unavailable, ...(own ?? []).filter((cause) => !followsFrom(cause, unavailable.key))]);
     if (own) return mergeCauses(own);
-    const lacking = missingInterleavedInstance(lookup, member, node);
+    const lacking = missingInterleavedInstance(lookup, member, candidate);
     if (lacking.length > 0) return lacking;
     return mergeCauses(against(lookup, member, candidate, () => true) ?? []);
   });
 }
 
-const isOwn = ({ kind }: ScoreContribution): boolean => kind !== 'colocation' && kind !== 'clone-limit';
+const isOwn = ({ kind }: ScoreContribution): boolean => !['colocation', 'clone-limit', 'interleave'].includes(kind);
 
 /**
  * Explains why the selected score contributions ban the resource from the node. Returns `null` if those contributions
@@ -89,15 +89,18 @@ function lowering(
 }
 
 /**
- * An instance of an interleaved clone needs an instance of the clone ordered before it on the same node. The scores do
- * not show this requirement.
+ * An instance of an interleaved clone needs an instance of the clone ordered before it on the same node. Without
+ * `keepsOrder`, the scores do not show this requirement.
  */
 function missingInterleavedInstance(
   lookup: PlanIndex,
   { resource, nextNode }: ResourceAssignment,
-  node: string,
+  { node, contributions }: Candidate,
 ): readonly Cause[] {
-  if (nextNode !== null || lookup.cloneOf(resource)?.meta.interleave !== 'true') return [];
+  const isLacking = lookup.model.keepsOrder
+    ? contributions.some(({ kind }) => kind === 'interleave')
+    : nextNode === null;
+  if (!isLacking || lookup.cloneOf(resource)?.meta.interleave !== 'true') return [];
   return lookup.model.constraints.orders.flatMap((order) => {
     if ('sets' in order || !lookup.refersTo(order.then, resource) || !lookup.cloneOf(order.first)) return [];
     const { id, first, firstAction, then, thenAction, kind } = order;
@@ -164,6 +167,7 @@ function causeOf(
           },
         ),
       ];
+    case 'interleave':
     case 'other':
       return [asScored(member, node, part)];
     default:
