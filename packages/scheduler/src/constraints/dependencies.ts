@@ -104,14 +104,17 @@ function ofLink({ constraint, firsts, firstAction: first, dependent, thenAction:
   return [{ alternatives, first, dependents, then, isLocal, isSymmetric: isSymmetric(constraint), follows }];
 }
 
-/** Returns the dependencies by which an instance of the clone can start only beside an instance of another clone. */
+/**
+ * Returns the dependencies by which an instance of the clone is placed only beside an instance of another clone. As in
+ * Pacemaker, a symmetrical order does that even if it names only the promotion of the instance.
+ */
 export const pairingsOf = (cluster: Cluster, clone: Resource): readonly (Dependency & { readonly id: string })[] =>
   cluster.model.constraints.orders
     .filter((order) => !('sets' in order) && namedResource(cluster, order.then) === clone)
     .flatMap((order) =>
       linksOf(cluster, order)
         .flatMap(ofLink)
-        .filter(({ isLocal, then }) => isLocal && then === 'start')
+        .filter(({ isLocal, isSymmetric, then }) => isLocal && (isSymmetric || then === 'start'))
         .map((dependency) => ({ ...dependency, id: order.id })),
     );
 
