@@ -4,6 +4,7 @@
  */
 
 import type { OrderConstraint, OrderedOperation, OrderSetConstraint } from '../model/constraint.ts';
+import { INFINITY } from '../model/score.ts';
 import { type Cluster, primitivesOf, type Resource, topOf, wholeTree } from '../state/cluster.ts';
 import { namedResource } from './named-resource.ts';
 import { invert, isRising, isSymmetric } from './order.ts';
@@ -98,11 +99,20 @@ function ofLink({ constraint, firsts, firstAction: first, dependent, thenAction:
   const needsOne = 'sets' in constraint || constraint.requireAll === false;
   const needsEach = !needsOne && firsts.every(({ clone }) => clone?.min === 0);
   // Only some nodes have a promoted instance, so a promotion is never paired by node.
-  const isLocal = needsEach && dependent.clone?.interleave === true && first === 'start';
+  const isLocal = needsEach && first === 'start' && (dependent.clone?.interleave ?? runsBeside(dependent, firsts));
   const follows = !needsEach ? 'none' : dependent.clone?.interleave === false ? 'all' : 'own-node';
   const dependents = primitivesOf(dependent).filter(({ managed }) => managed);
   return [{ alternatives, first, dependents, then, isLocal, isSymmetric: isSymmetric(constraint), follows }];
 }
+
+/** True if a mandatory colocation confines a primitive or a group to the nodes of one of the clones. */
+const runsBeside = (resource: Resource, clones: readonly Resource[]): boolean =>
+  wholeTree(topOf(resource))
+    .flatMap(({ colocationsAsDependent }) => colocationsAsDependent)
+    .some(
+      ({ primary, score, nodeAttribute }) =>
+        score >= INFINITY && nodeAttribute === '#uname' && clones.includes(primary),
+    );
 
 /**
  * Returns the dependencies by which an instance of the clone is placed only beside an instance of another clone. As in

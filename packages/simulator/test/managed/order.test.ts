@@ -236,6 +236,21 @@ describe('a clone', () => {
     expect(['node-2', 'node-3']).toContain(cluster.placeOf('db'));
   });
 
+  it('keeps a colocated dependent from starting on a node where the start of its instance is blocked', () => {
+    const constraints = ['order: [cache, db]', 'colocate: db, with: cache', 'locate: db, prefer: node-1, score: 10'];
+    const { cluster } = started([DB, clone('cache', 'instances: 2')], constraints, []);
+    cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: true });
+    cluster.ask('node-2', { type: 'stop', resource: 'db' });
+    cluster.settle();
+    cluster.ask('node-2', { type: 'unstandby', nodes: ['node-1'] });
+    cluster.restartManager('node-3', 2 * SLOW_MS);
+    cluster.runFor(100);
+    cluster.ask('node-2', { type: 'start', resource: 'db' });
+    cluster.runFor(SLOW_MS);
+    expect(cluster.placeOf('db')).not.toBe('node-1');
+    cluster.runUntil(() => cluster.placeOf('db') !== null);
+  });
+
   it('that is ordered after a promotion also starts on the nodes without a promoted instance', () => {
     const constraints = [...PROMOTED_ON_2, 'locate: data, avoid: node-1, score: must', 'order: [promote data, cache]'];
     const { log } = started([promotable(), clone('cache')], constraints, ['promote data']).cluster;
