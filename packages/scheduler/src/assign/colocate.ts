@@ -132,6 +132,10 @@ function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, 
       if (place && !isBlocked(instance)) places.push(place);
     }
     keepOnly(dependent, colocation, new Map(places.map((place) => [place, 0])));
+    // The node scores of an instance that is already assigned do not decide its role.
+    const own = isPlacedInstance(dependent) && cluster.model.keepsOrder ? locationOf(dependent, false) : null;
+    const isApart = own !== null && places.every((place) => placeOf(colocation, place) !== placeOf(colocation, own));
+    if (isApart && colocation.dependentRole === ROLE.promoted) dependent.promotionPriority = -INFINITY;
     return;
   }
   for (const instance of clone.children) applyColocation(cluster, dependent, instance, colocation);

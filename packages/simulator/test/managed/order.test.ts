@@ -251,6 +251,17 @@ describe('a clone', () => {
     cluster.runUntil(() => cluster.placeOf('db') !== null);
   });
 
+  it('without `interleave` is promoted only beside an instance of the clone that its promotion is colocated with', () => {
+    const constraints = [
+      'locate: promoted data, prefer: node-1, score: 100',
+      'locate: promoted data, prefer: node-3, score: 9000',
+      'locate: cache, prefer: node-1, score: 500',
+      'colocate: promoted data, with: cache',
+    ];
+    const { log } = started([clone('cache', 'instances: 1'), promotable('interleave: false')], constraints, []).cluster;
+    expect(log.filter((line) => line.startsWith('promote'))).toEqual(['promote data node-1']);
+  });
+
   it('that is ordered after a promotion also starts on the nodes without a promoted instance', () => {
     const constraints = [...PROMOTED_ON_2, 'locate: data, avoid: node-1, score: must', 'order: [promote data, cache]'];
     const { log } = started([promotable(), clone('cache')], constraints, ['promote data']).cluster;
