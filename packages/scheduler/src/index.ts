@@ -1,6 +1,5 @@
 /** The public API of the scheduler, a pure function that computes a plan and its explanations from a cluster model. */
 
-export { withMaskedDigests } from './actions/mask-digests.ts';
 export { parseXml } from './cib/parse-xml.ts';
 export { type ReadCibOptions, readCib } from './cib/read-cib.ts';
 export type { XmlElement } from './cib/xml-tree.ts';
@@ -16,10 +15,17 @@ export type {
   WhyAnswer,
   WhyNotAnswer,
 } from './explain/reasons.ts';
+export {
+  type SimulatedAction,
+  type SimulatedScore,
+  type SimulatedTransition,
+  type Simulation,
+  type SimulationInput,
+  simulate,
+} from './explain/simulate.ts';
 export { whatIf } from './explain/what-if.ts';
 export { why, whyNot } from './explain/why.ts';
 export { intervalWords, operationWords, resultWords } from './explain/words.ts';
-export { ON_FAIL_POLICIES, type OnFail } from './history/on-fail.ts';
 export {
   type EndedOperation,
   type FailureSelection,
@@ -56,6 +62,7 @@ export type {
   ResourceHistory,
 } from './model/history.ts';
 export type { NodeKind, NodeModel, NodePresence } from './model/node.ts';
+export { ON_FAIL_POLICIES, type OnFail } from './model/on-fail.ts';
 export {
   type ClusterOptions,
   DEFAULT_OPTIONS,
@@ -93,6 +100,7 @@ export type {
   SummaryVerb,
   TransitionGraph,
 } from './plan/schedule.ts';
+export { type PresentFailure, type ResourceActivity, resourceActivity } from './replay/resource-activity.ts';
 export { calendarFields, parseIntervalMs, parseMoment } from './rules/calendar.ts';
 export { type ConditionReading, conditionText, readCondition } from './rules/condition-text.ts';
 export { holds } from './rules/evaluate.ts';
@@ -100,15 +108,8 @@ export { schedule } from './schedule.ts';
 export { type Applied, type ApplyOptions, applyPlan, type Execution } from './simulate/apply-plan.ts';
 export { inject } from './simulate/inject.ts';
 export type { InjectedNodeState, Injection, OperationName, OperationOutcome } from './simulate/injection.ts';
+export { withMaskedDigests } from './simulate/mask-digests.ts';
 export { type Round, type Settled, settle } from './simulate/settle.ts';
-export {
-  type SimulatedAction,
-  type SimulatedScore,
-  type SimulatedTransition,
-  type Simulation,
-  type SimulationInput,
-  simulate,
-} from './simulate/simulate.ts';
 export { withPresentSettings } from './state/present-settings.ts';
 export type {
   ClusterStatus,
@@ -119,4 +120,3 @@ export type {
   PrimitiveStatus,
 } from './status/cluster-status.ts';
 export { describeStatus } from './status/describe-status.ts';
-export { type PresentFailure, type ResourceActivity, resourceActivity } from './status/resource-activity.ts';

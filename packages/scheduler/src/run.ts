@@ -3,7 +3,6 @@
 import { addActions, addInternalOrders } from './actions/by-kind.ts';
 import { forgetRemovedFailures, handleConfigChanges } from './actions/config-changes.ts';
 import { addFencingAndShutdowns } from './actions/fencing.ts';
-import { markInFlight } from './actions/in-flight.ts';
 import { addProbes } from './actions/probes.ts';
 import { assignAll } from './assign/assignment-order.ts';
 import { addColocationConstraints } from './constraints/colocation.ts';
@@ -17,7 +16,8 @@ import { applyOrderings } from './ordering/apply.ts';
 import { keepOrder } from './ordering/keep-order.ts';
 import { orderProbes } from './ordering/probes.ts';
 import { propagateOrders } from './ordering/propagate.ts';
-import { buildCluster } from './state/build-cluster.ts';
+import { buildCluster } from './replay/build-cluster.ts';
+import { markInFlight } from './replay/in-flight.ts';
 import type { Cluster, PlacementRules } from './state/cluster.ts';
 
 /** Runs all phases and returns the final working state, with assignments, actions and orderings. */

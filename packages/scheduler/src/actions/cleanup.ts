@@ -1,9 +1,9 @@
 /** Schedules the deletion of a resource's history on a node, after its stop and before its next start. */
 import { orderOperations } from '../constraints/order.ts';
+import { operationKey } from '../state/action.ts';
+import { ORDER } from '../state/action-flags.ts';
 import type { Cluster, Node, Resource } from '../state/cluster.ts';
-import { operationKey } from './action.ts';
-import { ORDER } from './flags.ts';
-import { obtainAction } from './obtain.ts';
+import { obtainAction } from '../state/obtain-action.ts';
 
 export function scheduleCleanup(cluster: Cluster, resource: Resource, node: Node, optional: boolean): void {
   if (resource.failed || node.unclean || !node.online) return;

@@ -7,12 +7,12 @@ import { compareNumbers } from '../assign/instance-order.ts';
 import { colocate } from '../constraints/colocation.ts';
 import { orderOperations } from '../constraints/order.ts';
 import { INFINITY } from '../model/score.ts';
+import { has, operationKey, setFlag } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Resource, topOf } from '../state/cluster.ts';
 import { metaFlag } from '../state/meta.ts';
-import { has, operationKey, setFlag } from './action.ts';
-import { ACTION, ORDER } from './flags.ts';
+import { obtainAction } from '../state/obtain-action.ts';
 import { addNotifications } from './notify.ts';
-import { obtainAction } from './obtain.ts';
 
 /** A callback that is invoked for each child of a group or clone. */
 export type ForPart = (cluster: Cluster, part: Resource) => void;

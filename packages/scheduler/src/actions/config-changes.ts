@@ -6,18 +6,18 @@
 
 import { order } from '../constraints/order.ts';
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
+import { removedKey } from '../replay/history-resource.ts';
+import { operationKey, setFlag } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { isAvailable } from '../state/availability.ts';
 import { type Cluster, isAnonymousClone, type Node, type Resource, topOf } from '../state/cluster.ts';
+import { changeSince } from '../state/digests.ts';
 import { countFailures } from '../state/failures.ts';
 import { sortRecords } from '../state/history-index.ts';
-import { removedKey } from '../state/history-resource.ts';
 import { stripInstance } from '../state/names.ts';
+import { clearFailCount, obtainAction, stopAction } from '../state/obtain-action.ts';
 import { findOperation } from '../state/operations.ts';
-import { operationKey, setFlag } from './action.ts';
 import { scheduleCleanup } from './cleanup.ts';
-import { changeSince } from './digests.ts';
-import { ACTION, ORDER } from './flags.ts';
-import { clearFailCount, obtainAction, stopAction } from './obtain.ts';
 import { cancelAction } from './recurring.ts';
 import { triggerUnfencing } from './unfencing.ts';
 

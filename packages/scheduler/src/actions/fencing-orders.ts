@@ -3,9 +3,9 @@
  * pseudo-actions.
  */
 
+import { orderActions, setFlag } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, primitivesOf, type Resource, topOf } from '../state/cluster.ts';
-import { orderActions, setFlag } from './action.ts';
-import { ACTION, ORDER } from './flags.ts';
 import { notifyAfterFencing } from './notify.ts';
 
 /** Orders the actions of every managed resource relative to the fencing of `target`. */

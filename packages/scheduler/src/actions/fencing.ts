@@ -3,12 +3,12 @@
  * after fencing.
  */
 import { order } from '../constraints/order.ts';
+import { clearFlag, orderActions } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import type { Action, Cluster, Node, Resource } from '../state/cluster.ts';
 import { canFence, fenceAction } from '../state/fencing-need.ts';
-import { clearFlag, orderActions } from './action.ts';
+import { obtainAction } from '../state/obtain-action.ts';
 import { orderAgainstFencing, skipStopsWithoutFencing } from './fencing-orders.ts';
-import { ACTION, ORDER } from './flags.ts';
-import { obtainAction } from './obtain.ts';
 
 export function addFencingAndShutdowns(cluster: Cluster): void {
   const managed = cluster.resources.some(hasManaged);

@@ -6,10 +6,10 @@
  * ordering. The notify operations themselves are created later, when the actions of each instance are final.
  */
 import { INFINITY } from '../model/score.ts';
+import { findAction, has, notifyKey, orderActions, setFlag } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, type Resource, ROLE, topOf } from '../state/cluster.ts';
-import { findAction, has, notifyKey, orderActions, setFlag } from './action.ts';
-import { ACTION, ORDER } from './flags.ts';
-import { obtainAction } from './obtain.ts';
+import { obtainAction } from '../state/obtain-action.ts';
 
 /** The notification pseudo-actions around one operation of a clone. */
 interface Notification {

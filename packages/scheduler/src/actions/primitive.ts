@@ -8,13 +8,20 @@ import { usesCapacity } from '../assign/utilization.ts';
 import { colocate } from '../constraints/colocation.ts';
 import { order, orderOperations } from '../constraints/order.ts';
 import { INFINITY } from '../model/score.ts';
+import { clearFlag, has, operationKey, setFlag, setNextRole } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { isAvailable } from '../state/availability.ts';
 import { type Action, type Cluster, type Node, type Resource, ROLE, type RoleRank, topOf } from '../state/cluster.ts';
+import {
+  demoteAction,
+  obtainAction,
+  promoteAction,
+  pseudoAction,
+  startAction,
+  stopAction,
+} from '../state/obtain-action.ts';
 import { activeNodes, currentNode } from '../state/place.ts';
-import { clearFlag, has, operationKey, setFlag, setNextRole } from './action.ts';
 import { scheduleCleanup } from './cleanup.ts';
-import { ACTION, ORDER } from './flags.ts';
-import { demoteAction, obtainAction, promoteAction, pseudoAction, startAction, stopAction } from './obtain.ts';
 import { addRecurringActions } from './recurring.ts';
 import { orderAfterUnfencing, requireUnfencingOrders } from './unfencing.ts';
 

@@ -2,12 +2,12 @@
 
 import { compareNumbers } from '../assign/instance-order.ts';
 import { order } from '../constraints/order.ts';
+import { clearFlag, has, operationKey } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, primitivesOf, type Resource, ROLE, topOf } from '../state/cluster.ts';
 import { metaFlag } from '../state/meta.ts';
+import { obtainAction } from '../state/obtain-action.ts';
 import { locationsOf } from '../state/place.ts';
-import { clearFlag, has, operationKey } from './action.ts';
-import { ACTION, ORDER } from './flags.ts';
-import { obtainAction } from './obtain.ts';
 import { orderAfterUnfencing } from './unfencing.ts';
 
 export function addProbes(cluster: Cluster): void {

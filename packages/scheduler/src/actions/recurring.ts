@@ -1,11 +1,11 @@
 /** Decides which recurring operations are started, kept or canceled, based on a resource's next role and node. */
 import { order } from '../constraints/order.ts';
 import type { OperationModel } from '../model/resource.ts';
+import { actionsWithKey, clearFlag, has, operationKey } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, type Resource, ROLE, type RoleRank } from '../state/cluster.ts';
 import { rankOf } from '../state/meta.ts';
-import { actionsWithKey, clearFlag, has, operationKey } from './action.ts';
-import { ACTION, ORDER } from './flags.ts';
-import { obtainAction, startAction } from './obtain.ts';
+import { obtainAction, startAction } from '../state/obtain-action.ts';
 import { isDiscoveryAllowed } from './probes.ts';
 
 const NEVER_RECURRING = new Set([

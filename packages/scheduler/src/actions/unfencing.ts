@@ -1,9 +1,9 @@
 /** Decides when a node must be unfenced (the fencing action `on`) and which actions wait for that. */
 import { order } from '../constraints/order.ts';
+import { orderActions } from '../state/action.ts';
+import { ORDER } from '../state/action-flags.ts';
 import type { Action, Cluster, Node, Resource } from '../state/cluster.ts';
 import { fenceAction } from '../state/fencing-need.ts';
-import { orderActions } from './action.ts';
-import { ORDER } from './flags.ts';
 
 const concerns = (cluster: Cluster, resource: Resource): boolean =>
   (resource.fenceDevice && cluster.haveUnfencing) || resource.needsUnfencing;

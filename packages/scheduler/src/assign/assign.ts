@@ -5,9 +5,10 @@
  * All kinds are in one file because they are mutually recursive: a primitive first assigns its colocation primaries,
  * which can be of any kind.
  */
-import { setNextRole } from '../actions/action.ts';
+
 import { pairingsOf } from '../constraints/dependencies.ts';
 import { INFINITY } from '../model/score.ts';
+import { setNextRole } from '../state/action.ts';
 import { anyAvailable, isAvailable } from '../state/availability.ts';
 import {
   type CloneState,

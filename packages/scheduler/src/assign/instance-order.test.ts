@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { did, NOW_SECONDS, STARTED, smallCib } from '../../test/small-cib.ts';
 import { readCib } from '../cib/read-cib.ts';
 import { applyCriteria } from '../constraints/criteria.ts';
-import { buildCluster } from '../state/build-cluster.ts';
+import { buildCluster } from '../replay/build-cluster.ts';
 import { sortInstances } from './instance-order.ts';
 
 it('sorts instances that are active on allowed nodes by instance number, regardless of node scores', () => {

@@ -4,11 +4,12 @@
  * The resource agent sets a promotion score for each node (the node attribute `master-RESOURCE`). Location constraints
  * and colocations for the promoted role add to that score.
  */
-import { setNextRole } from '../actions/action.ts';
+
 import { hasInfluence } from '../constraints/colocation.ts';
 import { ticketForbidsPromotion } from '../constraints/ticket.ts';
 import { addScores, INFINITY, parseScore } from '../model/score.ts';
 import type { Promotion, ScoreContribution } from '../plan/schedule.ts';
+import { setNextRole } from '../state/action.ts';
 import { isAvailable } from '../state/availability.ts';
 import {
   type CloneState,

@@ -2,7 +2,7 @@
  * Reads a resource's operations from a CIB, including those of its template and the operation defaults for its agent.
  */
 
-import { isOnFail } from '../history/on-fail.ts';
+import { isOnFail } from '../model/on-fail.ts';
 import type { ConditionalOnFail, OperationModel, ResourceAgent, Role } from '../model/resource.ts';
 import { parseMoment } from '../rules/calendar.ts';
 import type { RuleContext } from '../rules/evaluate.ts';

@@ -1,8 +1,8 @@
-import { forgetShutdownLock } from '../actions/obtain.ts';
 import { INFINITY } from '../model/score.ts';
 import { type Cluster, type Node, type Resource, topOf } from '../state/cluster.ts';
 import { thresholdReached } from '../state/failures.ts';
 import { addToScore, ban, scoreNode } from '../state/node-scores.ts';
+import { forgetShutdownLock } from '../state/obtain-action.ts';
 import { recheckAfter } from '../state/recheck.ts';
 import { applyLocations } from './location.ts';
 

@@ -1,5 +1,5 @@
 /** Converts location constraints into node scores, and passes them on to the children of groups and clones. */
-import { parametersOn } from '../actions/digests.ts';
+
 import type { LocationConstraint } from '../model/constraint.ts';
 import { INFINITY, parseScore } from '../model/score.ts';
 import { holds } from '../rules/evaluate.ts';
@@ -12,6 +12,7 @@ import {
   ROLE,
   type RoleRank,
 } from '../state/cluster.ts';
+import { parametersOn } from '../state/digests.ts';
 import { metaFlag, rankOf } from '../state/meta.ts';
 import { addToScore, newScore } from '../state/node-scores.ts';
 import { namedResource } from './named-resource.ts';

@@ -5,9 +5,6 @@
  * ordering.
  */
 
-import { setFlag } from '../actions/action.ts';
-import { ACTION, ORDER } from '../actions/flags.ts';
-import { pseudoAction } from '../actions/obtain.ts';
 import type {
   OrderConstraint,
   OrderedOperation,
@@ -16,7 +13,10 @@ import type {
   ResourceSet,
 } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
+import { setFlag } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Colocation, type OrderedEnd, type Resource, ROLE } from '../state/cluster.ts';
+import { pseudoAction } from '../state/obtain-action.ts';
 import { namedResource } from './named-resource.ts';
 
 type Symmetry = 'symmetric' | 'asymmetric' | 'inverse';

@@ -2,9 +2,9 @@
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import type { ActionKind } from '../plan/schedule.ts';
+import { resourceActivity } from '../replay/resource-activity.ts';
 import { type Settled, settle } from '../simulate/settle.ts';
 import { stripInstance } from '../state/names.ts';
-import { resourceActivity } from '../status/resource-activity.ts';
 
 interface Place {
   readonly node: string;

@@ -1,12 +1,12 @@
 /** Builds the transition graph: the actions to execute and the dependencies between them. */
 
-import { has } from '../actions/action.ts';
-import { digestsFor, parametersOn } from '../actions/digests.ts';
-import { ACTION, ORDER } from '../actions/flags.ts';
 import { addNotifyOperations } from '../actions/notify.ts';
 import { flagsOf } from '../ordering/collective.ts';
 import type { ActionKind, GraphAction, GraphEdge, TransitionGraph } from '../plan/schedule.ts';
+import { has } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import type { Action, Cluster, Node, Relation, Resource } from '../state/cluster.ts';
+import { digestsFor, parametersOn } from '../state/digests.ts';
 import { failureHandling, HANDLING, settingsOf } from '../state/operations.ts';
 import { breakLoops } from './loops.ts';
 import type { Pair } from './pair.ts';

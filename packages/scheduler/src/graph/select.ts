@@ -1,7 +1,7 @@
 /** Decides which actions and which orderings are included in the transition graph. */
 
-import { has } from '../actions/action.ts';
-import { ACTION, ORDER } from '../actions/flags.ts';
+import { has } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import type { Action, Relation } from '../state/cluster.ts';
 
 /** True if the action belongs in the transition graph. */

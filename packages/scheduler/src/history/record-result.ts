@@ -8,9 +8,9 @@
  * to INFINITY, which bans the resource from the node until the failure is cleared.
  */
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
+import { ON_FAIL_POLICIES } from '../model/on-fail.ts';
 import type { OperationModel, ResourceAgent } from '../model/resource.ts';
 import { addScores, INFINITY } from '../model/score.ts';
-import { ON_FAIL_POLICIES } from './on-fail.ts';
 import { changesResource, judgeResult } from './result.ts';
 
 /** The operation history and fail counts, as contained in every cluster model. */

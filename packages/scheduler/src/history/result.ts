@@ -2,7 +2,7 @@
  * Classifies the result of an operation as expected, a probe finding or a failure, and checks whether a failure has
  * expired.
  *
- * `state/history-replay.ts` derives the resource's role from results, and `record-result.ts` updates the fail counts.
+ * `replay/history-replay.ts` derives the resource's role from results, and `record-result.ts` updates the fail counts.
  */
 import type { OperationRecord } from '../model/history.ts';
 

@@ -74,7 +74,7 @@ export interface ResourceHistory {
   readonly operations: readonly OperationRecord[];
   /**
    * Failures from before the resource's state on this node last became unknown. They do not determine the state. A
-   * failure matters only if its `on-fail` policy survives a probe (`history/on-fail.ts`).
+   * failure matters only if its `on-fail` policy survives a probe (`on-fail.ts`).
    */
   readonly earlierFailures?: readonly OperationRecord[];
   /**

@@ -7,7 +7,7 @@
  * `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`.
  * Durations in meta attributes are strings with a unit.
  */
-import type { OnFail } from '../history/on-fail.ts';
+import type { OnFail } from './on-fail.ts';
 
 export type Role = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
 

@@ -1,9 +1,9 @@
 /** Resolves orderings between resource operations to orderings between the actual actions. */
 
-import { actionsWithKey, clearFlag, operationKey, orderActions } from '../actions/action.ts';
-import { ACTION, ORDER } from '../actions/flags.ts';
-import { obtainAction } from '../actions/obtain.ts';
+import { actionsWithKey, clearFlag, operationKey, orderActions } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type OrderedEnd, type Ordering, type Resource, ROLE } from '../state/cluster.ts';
+import { obtainAction } from '../state/obtain-action.ts';
 import { currentRoleOf } from '../state/place.ts';
 
 export function applyOrderings(cluster: Cluster): void {

@@ -1,8 +1,8 @@
 /** Blocks the dependents of a mandatory colocation when its primary cannot start or be promoted. */
 
-import { clearFlag, findAction, has } from '../actions/action.ts';
-import { ACTION } from '../actions/flags.ts';
 import { INFINITY } from '../model/score.ts';
+import { clearFlag, findAction, has } from '../state/action.ts';
+import { ACTION } from '../state/action-flags.ts';
 import { type Action, type Resource, ROLE, topOf } from '../state/cluster.ts';
 
 import { type Propagation, revisitAfter } from './propagation.ts';

@@ -3,8 +3,8 @@
  * pseudo-action that other resources are ordered against.
  */
 
-import { clearFlag, findAction, notifyKey, operationKey } from '../actions/action.ts';
-import { ACTION } from '../actions/flags.ts';
+import { clearFlag, findAction, notifyKey, operationKey } from '../state/action.ts';
+import { ACTION } from '../state/action-flags.ts';
 import type { Action, Node, Resource } from '../state/cluster.ts';
 import { locationOf, locationsOf } from '../state/place.ts';
 

@@ -12,9 +12,6 @@
  * 4. If it cannot go down, a healthy prerequisite stays up.
  */
 
-import { actionsOn, clearFlag, has, orderActions } from '../actions/action.ts';
-import { ACTION, ORDER } from '../actions/flags.ts';
-import { awaitedProbe } from '../actions/in-flight.ts';
 import {
   type Dependency,
   dependenciesOf,
@@ -25,6 +22,9 @@ import {
 } from '../constraints/dependencies.ts';
 import { invert } from '../constraints/order.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { awaitedProbe } from '../replay/in-flight.ts';
+import { actionsOn, clearFlag, has, orderActions } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, primitivesOf, type Resource, ROLE, topOf } from '../state/cluster.ts';
 import { probesOf } from './probes.ts';
 import { propagateOrders } from './propagate.ts';

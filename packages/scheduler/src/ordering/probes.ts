@@ -1,8 +1,8 @@
 /** Orders the actions of other resources after a probe whose result could make their restart or stop unnecessary. */
 
-import { has, orderActions } from '../actions/action.ts';
-import { ACTION, ORDER } from '../actions/flags.ts';
 import { findCompatibleInstance } from '../assign/interleave.ts';
+import { has, orderActions } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import {
   type Action,
   type Cluster,

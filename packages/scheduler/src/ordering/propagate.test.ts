@@ -4,12 +4,12 @@
 import { isNyxError } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { did, planOf, STARTED, smallCib } from '../../test/small-cib.ts';
-import { operationKey, orderActions } from '../actions/action.ts';
-import { ORDER } from '../actions/flags.ts';
-import { obtainAction } from '../actions/obtain.ts';
 import { readCib } from '../cib/read-cib.ts';
-import { buildCluster } from '../state/build-cluster.ts';
+import { buildCluster } from '../replay/build-cluster.ts';
+import { operationKey, orderActions } from '../state/action.ts';
+import { ORDER } from '../state/action-flags.ts';
 import type { Resource } from '../state/cluster.ts';
+import { obtainAction } from '../state/obtain-action.ts';
 import { propagateOrders } from './propagate.ts';
 
 const dummy = (id: string, inner = ''): string =>

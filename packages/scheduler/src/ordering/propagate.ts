@@ -3,8 +3,8 @@
  * unrunnable because another action is.
  */
 import { NyxError, t } from '@nyx/foundation';
-import { clearFlag, has, orderActions, setFlag } from '../actions/action.ts';
-import { ACTION, ORDER } from '../actions/flags.ts';
+import { clearFlag, has, orderActions, setFlag } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Relation, type Resource, topOf } from '../state/cluster.ts';
 import { locationOf } from '../state/place.ts';
 import { blockColocated } from './block-colocated.ts';

@@ -3,9 +3,9 @@
  * primitives, also to the members for groups and clones, and pairwise for interleaved clones.
  */
 
-import { clearFlag, findAction, has, orderActions } from '../actions/action.ts';
-import { ACTION, ORDER } from '../actions/flags.ts';
 import { findCompatibleInstance } from '../assign/interleave.ts';
+import { clearFlag, findAction, has, orderActions } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Node, type Resource, ROLE } from '../state/cluster.ts';
 import { currentRoleOf, nextRoleOf, placeResource } from '../state/place.ts';
 import { flagsOf, originalTask } from './collective.ts';

@@ -1,8 +1,8 @@
 /** Summarizes a plan with one entry per changed resource, using the verbs of Pacemaker's transition summary. */
 
-import { actionsOn, has } from '../actions/action.ts';
-import { ACTION } from '../actions/flags.ts';
 import type { AssignedRole, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
+import { actionsOn, has } from '../state/action.ts';
+import { ACTION } from '../state/action-flags.ts';
 import {
   type Action,
   type Cluster,

@@ -8,7 +8,7 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { TicketModel } from '../model/constraint.ts';
 import type { NodeModel } from '../model/node.ts';
 import { changeResource } from '../model/resource-tree.ts';
-import { isUniqueClone } from '../state/build-resources.ts';
+import { isUniqueClone } from '../replay/build-resources.ts';
 import { stripInstance } from '../state/names.ts';
 import { withoutNodeState } from './forget-node.ts';
 import type { InjectedNodeState, Injection, OperationOutcome } from './injection.ts';

@@ -1,7 +1,7 @@
 /**
  * The working state of one scheduler run: nodes, resources, actions and orderings.
  *
- * It is built from the cluster model (`build-cluster.ts`, `history-*.ts`), is modified by the phases in `run.ts`, and
+ * It is built from the cluster model (`replay/build-cluster.ts`, `history-*.ts`), is modified by the phases in `run.ts`, and
  * never escapes the run. The order of each list is significant because it breaks ties.
  */
 import type { ClusterModel } from '../model/cluster-model.ts';

@@ -2,8 +2,8 @@
  * Decides whether a node can be fenced, and marks the nodes that must be. `actions/fencing.ts` schedules the fencing.
  */
 
-import { obtainClusterAction } from '../actions/action.ts';
-import { ACTION } from '../actions/flags.ts';
+import { obtainClusterAction } from './action.ts';
+import { ACTION } from './action-flags.ts';
 import type { Action, Cluster, Node } from './cluster.ts';
 
 /** True if this partition is both able and allowed to fence the node. */

@@ -1,7 +1,7 @@
 /**
  * Resolves the effective settings of a resource's operation: interval, timeout, role and failure handling (`on-fail`).
  */
-import { isOnFail, ON_FAIL_POLICIES, type OnFail } from '../history/on-fail.ts';
+import { isOnFail, ON_FAIL_POLICIES, type OnFail } from '../model/on-fail.ts';
 import type { OperationModel } from '../model/resource.ts';
 import { holds } from '../rules/evaluate.ts';
 import { type Cluster, type Resource, ROLE, type RoleRank } from './cluster.ts';

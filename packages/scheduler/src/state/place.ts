@@ -2,8 +2,8 @@
  * Queries the current and assigned nodes and roles of a resource of any kind, and records an assignment. The code in
  * `assign/` chooses the node.
  */
-import { clearFlag, setNextRole } from '../actions/action.ts';
-import { ACTION } from '../actions/flags.ts';
+import { clearFlag, setNextRole } from './action.ts';
+import { ACTION } from './action-flags.ts';
 import { isAvailable } from './availability.ts';
 import { type Cluster, type Node, noteChange, type Resource, ROLE, type RoleRank } from './cluster.ts';
 

@@ -5,7 +5,7 @@
 
 import { healthOf } from '../constraints/health.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import { buildCluster } from '../state/build-cluster.ts';
+import { buildCluster } from '../replay/build-cluster.ts';
 import { type Cluster, type Node, primitivesOf, type Resource, ROLE, wholeTree } from '../state/cluster.ts';
 import { promotableTop, targetRole } from '../state/target.ts';
 import type {

@@ -2,8 +2,7 @@
  * Finds or creates actions, and decides whether each is required and runnable, based on quorum, the state of its node,
  * and whether its resource is managed.
  */
-import { type Action, type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
-import { fenceNode } from '../state/fencing-need.ts';
+
 import {
   actionsWithKey,
   clearFlag,
@@ -14,7 +13,9 @@ import {
   setFlag,
   setNextRole,
 } from './action.ts';
-import { ACTION } from './flags.ts';
+import { ACTION } from './action-flags.ts';
+import { type Action, type Cluster, type Node, type Resource, ROLE } from './cluster.ts';
+import { fenceNode } from './fencing-need.ts';
 
 function needsOf(resource: Resource, task: string): Action['needs'] {
   if (task !== 'start' && task !== 'promote') return 'nothing';

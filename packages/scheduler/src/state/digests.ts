@@ -3,8 +3,8 @@ import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { OperationRecord, ParameterDigests } from '../model/history.ts';
 import { holds } from '../rules/evaluate.ts';
-import type { Cluster, Node, Resource } from '../state/cluster.ts';
-import { findOperation } from '../state/operations.ts';
+import type { Cluster, Node, Resource } from './cluster.ts';
+import { findOperation } from './operations.ts';
 
 export type ParameterChange = 'none' | 'restart' | 'reload';
 

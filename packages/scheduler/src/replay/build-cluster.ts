@@ -1,17 +1,17 @@
 /** Builds the scheduler's working state from the model: first nodes, then resources, then history. */
 
-import { withPendingRecords } from '../actions/in-flight.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { configuredTree, primitivesIn } from '../model/resource-tree.ts';
+import { type Cluster, type PlacementRules, primitivesOf, type Resource } from '../state/cluster.ts';
+import { indexFailCounts } from '../state/failures.ts';
+import { indexHistory } from '../state/history-index.ts';
+import { PLACEMENT_RULES } from '../state/placement-rules.ts';
+import { nextSettingsChange, withPresentSettings } from '../state/present-settings.ts';
 import { buildNodes, judgeNodes } from './build-nodes.ts';
 import { buildClone, buildGroup, buildPrimitive, giveInitialNodes } from './build-resources.ts';
-import { type Cluster, type PlacementRules, primitivesOf, type Resource } from './cluster.ts';
-import { indexFailCounts } from './failures.ts';
 import { applyHistory } from './history-apply.ts';
-import { indexHistory } from './history-index.ts';
-import { PLACEMENT_RULES } from './placement-rules.ts';
-import { nextSettingsChange, withPresentSettings } from './present-settings.ts';
+import { withPendingRecords } from './in-flight.ts';
 
 /** True if any fence device provides unfencing or any resource requires it. */
 function usesUnfencing(model: ClusterModel, fenceDevices: readonly PrimitiveModel[]): boolean {

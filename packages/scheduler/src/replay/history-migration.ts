@@ -3,9 +3,9 @@
  * target. Either record may be missing, failed, or superseded by later operations on either node.
  */
 import type { OperationRecord } from '../model/history.ts';
-import { type Cluster, type Node, type Resource, ROLE } from './cluster.ts';
-import { changedAfter, foundStoppedAfter, historyOf, isUnknownOn } from './history-index.ts';
-import { addRunning } from './running.ts';
+import { type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
+import { changedAfter, foundStoppedAfter, historyOf, isUnknownOn } from '../state/history-index.ts';
+import { addRunning } from '../state/running.ts';
 
 interface Migrating {
   readonly node: Node;

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { dummy, MEMBERS, serviceOn, twoNodes } from '../../test/models.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { schedule } from '../schedule.ts';
-import { applyPlan } from './apply-plan.ts';
-import { inject } from './inject.ts';
+import { applyPlan } from '../simulate/apply-plan.ts';
+import { inject } from '../simulate/inject.ts';
 
 const after = (model: ClusterModel): ClusterModel => applyPlan(model, schedule(model)).model;
 const activeOn = (model: ClusterModel): readonly string[] =>

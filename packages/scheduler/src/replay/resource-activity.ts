@@ -10,10 +10,10 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { AssignedRole } from '../plan/schedule.ts';
 import { assignedRole } from '../report/summary.ts';
-import { buildCluster } from '../state/build-cluster.ts';
 import { type Cluster, type Node, primitivesOf, type Resource } from '../state/cluster.ts';
 import { historyOf, sortRecords } from '../state/history-index.ts';
 import { failureHandling, HANDLING } from '../state/operations.ts';
+import { buildCluster } from './build-cluster.ts';
 
 /** A failure that has not been recovered and still determines the resource's current state. */
 export interface PresentFailure {

@@ -3,20 +3,20 @@
  * is active, and applies its failure handling.
  */
 import { assertNever } from '@nyx/foundation';
-import { clearFlag, operationKey, setFlag, setNextRole } from '../actions/action.ts';
-import { ACTION } from '../actions/flags.ts';
-import { demoteAction, forgetShutdownLock, obtainAction, stopAction } from '../actions/obtain.ts';
 import { hasExpired } from '../history/result.ts';
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
-import { type Action, type Cluster, type Node, type Resource, ROLE } from './cluster.ts';
-import { fenceNode } from './fencing-need.ts';
-import { sortRecords } from './history-index.ts';
+import { clearFlag, operationKey, setFlag, setNextRole } from '../state/action.ts';
+import { ACTION } from '../state/action-flags.ts';
+import { type Action, type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
+import { fenceNode } from '../state/fencing-need.ts';
+import { sortRecords } from '../state/history-index.ts';
+import { ban } from '../state/node-scores.ts';
+import { demoteAction, forgetShutdownLock, obtainAction, stopAction } from '../state/obtain-action.ts';
+import { HANDLING } from '../state/operations.ts';
+import { addRunning } from '../state/running.ts';
+import { targetRole } from '../state/target.ts';
 import { forgetChangedFailures, type Replay, replayEarlierFailure, replayRecord, setActive } from './history-replay.ts';
 import { findHistoryResource, linkRemovedContainer } from './history-resource.ts';
-import { ban } from './node-scores.ts';
-import { HANDLING } from './operations.ts';
-import { addRunning } from './running.ts';
-import { targetRole } from './target.ts';
 
 /** Applies the history of all nodes. That of an offline node counts only for fencing and for shutdown locks. */
 export function applyHistory(cluster: Cluster): void {

@@ -1,9 +1,10 @@
 /**
- * Low-level functions to create, find, flag and order actions. `obtain.ts` decides whether an action is runnable; other
+ * Low-level functions to create, find, flag and order actions. `obtain-action.ts` decides whether an action is runnable; other
  * files decide which actions exist.
  */
-import { type Action, type Cluster, type Node, noteChange, type Resource } from '../state/cluster.ts';
-import { ACTION, ORDER } from './flags.ts';
+
+import { ACTION, ORDER } from './action-flags.ts';
+import { type Action, type Cluster, type Node, noteChange, type Resource } from './cluster.ts';
 
 export const has = (action: Action, flag: number): boolean => (action.flags & flag) !== 0;
 export const setFlag = (action: Action, flag: number): void => setFlags(action, action.flags | flag);

@@ -3,25 +3,26 @@
  *
  * `history-migration.ts` handles live migrations, and `history-apply.ts` applies the outcome to the resource.
  */
-import { setNextRole } from '../actions/action.ts';
-import { hasOtherParameters } from '../actions/digests.ts';
-import { clearFailCount } from '../actions/obtain.ts';
+
 import { hasExpired, isProbe, OCF, plainExitCode } from '../history/result.ts';
 import type { OperationRecord } from '../model/history.ts';
-import { type Cluster, isAnonymousClone, type Node, type Resource, ROLE, topOf } from './cluster.ts';
-import { countFailures } from './failures.ts';
-import { canFence } from './fencing-need.ts';
-import { compareRecords } from './history-index.ts';
+import { setNextRole } from '../state/action.ts';
+import { type Cluster, isAnonymousClone, type Node, type Resource, ROLE, topOf } from '../state/cluster.ts';
+import { hasOtherParameters } from '../state/digests.ts';
+import { countFailures } from '../state/failures.ts';
+import { canFence } from '../state/fencing-need.ts';
+import { compareRecords } from '../state/history-index.ts';
+import { ban } from '../state/node-scores.ts';
+import { clearFailCount } from '../state/obtain-action.ts';
+import { type FailureHandling, failureHandling, HANDLING, type Handling, survivesProbe } from '../state/operations.ts';
+import { recheckAfter } from '../state/recheck.ts';
+import { promotableTop } from '../state/target.ts';
 import {
   replayMigrateFromFailure,
   replayMigrateTo,
   replayMigrateToFailure,
   replayUnfinishedMigrateTo,
 } from './history-migration.ts';
-import { ban } from './node-scores.ts';
-import { type FailureHandling, failureHandling, HANDLING, type Handling, survivesProbe } from './operations.ts';
-import { recheckAfter } from './recheck.ts';
-import { promotableTop } from './target.ts';
 
 /** The state accumulated from the records replayed so far. */
 export interface Replay {

@@ -3,7 +3,7 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord, ParameterDigests, ResourceHistory } from '../model/history.ts';
 import { run } from '../run.ts';
 import type { Cluster } from '../state/cluster.ts';
-import { changeSince } from './digests.ts';
+import { changeSince } from '../state/digests.ts';
 
 /** Differs from every real digest. */
 const CHANGED = 'changed';

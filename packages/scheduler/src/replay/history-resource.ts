@@ -4,10 +4,10 @@
  */
 import type { ResourceHistory } from '../model/history.ts';
 import type { PrimitiveModel } from '../model/resource.ts';
+import { type Cluster, isAnonymousClone, type Node, primitivesOf, type Resource, topOf } from '../state/cluster.ts';
+import { stripInstance } from '../state/names.ts';
+import { ban, firstScore, newScore } from '../state/node-scores.ts';
 import { createInstance, newResource } from './build-resources.ts';
-import { type Cluster, isAnonymousClone, type Node, primitivesOf, type Resource, topOf } from './cluster.ts';
-import { stripInstance } from './names.ts';
-import { ban, firstScore, newScore } from './node-scores.ts';
 
 /** Returns the resource for a history entry, or `null` if it is not configured and the entry names no agent. */
 export function findHistoryResource(cluster: Cluster, node: Node, entry: ResourceHistory): Resource | null {

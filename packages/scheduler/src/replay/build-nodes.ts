@@ -1,9 +1,9 @@
 /** Builds the working state of each node from the model, and determines whether it is online, unclean or pending. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { NodeModel } from '../model/node.ts';
-import type { Cluster, Node } from './cluster.ts';
-import { fenceNode } from './fencing-need.ts';
-import { compareNames } from './names.ts';
+import type { Cluster, Node } from '../state/cluster.ts';
+import { fenceNode } from '../state/fencing-need.ts';
+import { compareNames } from '../state/names.ts';
 
 function addNode(cluster: Cluster, model: NodeModel): void {
   const node: Node = {

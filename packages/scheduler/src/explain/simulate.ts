@@ -3,18 +3,18 @@
  * result is plain data and omits resource parameters, which may contain secrets.
  */
 
-import { ineffectiveConstraints } from '../explain/diagnosis/ineffective-constraints.ts';
-import { PlanIndex } from '../explain/diagnosis/plan-index.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { GraphAction, GraphEdge, Schedule, SummaryEntry } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
+import type { Execution } from '../simulate/apply-plan.ts';
+import { inject } from '../simulate/inject.ts';
+import type { Injection, OperationOutcome } from '../simulate/injection.ts';
+import { requireNode, requirePrimitive } from '../simulate/model-names.ts';
+import { hasWork, settle } from '../simulate/settle.ts';
 import type { ClusterStatus } from '../status/cluster-status.ts';
 import { describeStatus } from '../status/describe-status.ts';
-import type { Execution } from './apply-plan.ts';
-import { inject } from './inject.ts';
-import type { Injection, OperationOutcome } from './injection.ts';
-import { requireNode, requirePrimitive } from './model-names.ts';
-import { hasWork, settle } from './settle.ts';
+import { ineffectiveConstraints } from './diagnosis/ineffective-constraints.ts';
+import { PlanIndex } from './diagnosis/plan-index.ts';
 
 export interface SimulationInput {
   /** The events to inject before scheduling, in order. */

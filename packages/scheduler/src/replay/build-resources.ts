@@ -13,11 +13,11 @@ import {
   ROLE,
   type RoleRank,
   topOf,
-} from './cluster.ts';
-import { metaDurationMs, metaFlag, metaNumber, metaScore } from './meta.ts';
-import { stripInstance } from './names.ts';
-import { copyScores, firstScore } from './node-scores.ts';
-import { applyTarget } from './target.ts';
+} from '../state/cluster.ts';
+import { metaDurationMs, metaFlag, metaNumber, metaScore } from '../state/meta.ts';
+import { stripInstance } from '../state/names.ts';
+import { copyScores, firstScore } from '../state/node-scores.ts';
+import { applyTarget } from '../state/target.ts';
 
 const MULTIPLE_ACTIVE = ['stop_start', 'stop_only', 'block', 'stop_unexpected'] as const;
 

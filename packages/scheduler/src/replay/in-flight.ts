@@ -10,13 +10,13 @@
 import { changesResource, judgeResult } from '../history/result.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { InFlightAction, OperationRecord, ResourceHistory } from '../model/history.ts';
+import { actionsWithKey, clearFlag, operationKey, orderActions, setFlag } from '../state/action.ts';
+import { ACTION, ORDER } from '../state/action-flags.ts';
 import type { Action, Cluster, Node, Resource } from '../state/cluster.ts';
 import { fenceAction } from '../state/fencing-need.ts';
 import { sortRecords } from '../state/history-index.ts';
 import { stripInstance } from '../state/names.ts';
-import { actionsWithKey, clearFlag, operationKey, orderActions, setFlag } from './action.ts';
-import { ACTION, ORDER } from './flags.ts';
-import { obtainAction } from './obtain.ts';
+import { obtainAction } from '../state/obtain-action.ts';
 
 const OPERATIONS: Readonly<Record<InFlightAction['kind'], string | null>> = {
   probe: 'monitor',
