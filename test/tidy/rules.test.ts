@@ -50,6 +50,7 @@ const CAUGHT: readonly Case[] = [
     'packages/crm/src/a.ts',
     "import { x } from '../../agents/src/x.ts';",
   ],
+  ['import-table', 'planning in replicated code', REPLICA, "import { schedule } from '@nyx/scheduler';"],
   ['import-table', 'the scheduler in the history checker', HISTORY, "import '@nyx/scheduler';"],
   ['import-table', 'the simulator in the history checker', HISTORY, "import '../managed/a.ts';"],
   ['import-table', 'a dynamic import', 'packages/crm/src/a.ts', "\nconst x = import('@nyx/agents');", 2],

@@ -25,18 +25,9 @@ export {
 } from './explain/simulate.ts';
 export { whatIf } from './explain/what-if.ts';
 export { why, whyNot } from './explain/why.ts';
-export { intervalWords, operationWords, resultWords } from './explain/words.ts';
-export {
-  type EndedOperation,
-  type FailureSelection,
-  forgetFailures,
-  isRepeated,
-  type OperationHistory,
-  type RecordingRules,
-  recordResult,
-} from './history/record-result.ts';
-export { changesResource, judgeResult, OCF, plainExitCode, type ResultMeaning } from './history/result.ts';
-export { hasSurelyStopped } from './history/surely-stopped.ts';
+export { intervalWords, operationWords } from './explain/words.ts';
+export type { EndedOperation, FailureSelection, OperationHistory, RecordingRules } from './history/record-result.ts';
+export type { ResultMeaning } from './history/result.ts';
 export type { ClusterModel, FenceDeviceModel, FencingLevel, OverrideModel } from './model/cluster-model.ts';
 export type {
   ColocationConstraint,
@@ -62,14 +53,8 @@ export type {
   ResourceHistory,
 } from './model/history.ts';
 export type { NodeKind, NodeModel, NodePresence } from './model/node.ts';
-export { ON_FAIL_POLICIES, type OnFail } from './model/on-fail.ts';
-export {
-  type ClusterOptions,
-  DEFAULT_OPTIONS,
-  type NodeHealthStrategy,
-  type NoQuorumPolicy,
-  type PlacementStrategy,
-} from './model/options.ts';
+export type { OnFail } from './model/on-fail.ts';
+export type { ClusterOptions, NodeHealthStrategy, NoQuorumPolicy, PlacementStrategy } from './model/options.ts';
 export type {
   CloneModel,
   ConditionalMeta,
@@ -83,7 +68,7 @@ export type {
   Role,
 } from './model/resource.ts';
 export type { Condition } from './model/rule.ts';
-export { addScores, formatScore, INFINITY, parseScore } from './model/score.ts';
+export { addScores, formatScore, parseScore } from './model/score.ts';
 export { withSharedNames } from './model/shared-names.ts';
 export type {
   ActionKind,
@@ -100,10 +85,10 @@ export type {
   SummaryVerb,
   TransitionGraph,
 } from './plan/schedule.ts';
-export { type PresentFailure, type ResourceActivity, resourceActivity } from './replay/resource-activity.ts';
-export { calendarFields, parseIntervalMs, parseMoment } from './rules/calendar.ts';
+export * from './replay/index.ts';
+export type { PresentFailure, ResourceActivity } from './replay/resource-activity.ts';
+export { parseIntervalMs } from './rules/calendar.ts';
 export { type ConditionReading, conditionText, readCondition } from './rules/condition-text.ts';
-export { holds } from './rules/evaluate.ts';
 export { schedule } from './schedule.ts';
 export { type Applied, type ApplyOptions, applyPlan, type Execution } from './simulate/apply-plan.ts';
 export { inject } from './simulate/inject.ts';

@@ -7,11 +7,18 @@ import { checkModel } from './model/check.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
 import { primitivesIn } from './model/resource-tree.ts';
 import type { Candidate, NodeVerdict, Promotion, ResourceAssignment, Schedule } from './plan/schedule.ts';
-import { assignedRole, summarize } from './report/summary.ts';
+import { summarize } from './report/summary.ts';
 import { nextChange } from './rules/next-change.ts';
 import { run } from './run.ts';
 import { isAvailable } from './state/availability.ts';
-import { type Cluster, type PlacementRules, primitivesOf, type Resource, topOf } from './state/cluster.ts';
+import {
+  assignedRole,
+  type Cluster,
+  type PlacementRules,
+  primitivesOf,
+  type Resource,
+  topOf,
+} from './state/cluster.ts';
 import { contributionsOf } from './state/node-scores.ts';
 
 /**

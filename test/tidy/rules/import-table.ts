@@ -126,6 +126,11 @@ export function importTable(file: RepositoryFile): readonly Violation[] {
 function packageProblem(path: string, from: string, { specifier, typeOnly }: ModuleReference) {
   if (HISTORY_CHECKER.test(path) && specifier.startsWith('@nyx/'))
     return { message: `this file may not import ${specifier}`, remedy: INDEPENDENT };
+  if (path.startsWith('packages/crm/src/replicated/') && specifier === '@nyx/scheduler' && !typeOnly) {
+    const remedy =
+      'Import @nyx/scheduler/replay. If a replica planned, every change of placement would need a feature level.';
+    return { message: 'replicated code may import only the types of @nyx/scheduler', remedy };
+  }
   // A package may import itself by name, as its examples do.
   if (!specifier.startsWith('@nyx/') || matches(specifier, [`@nyx/${from}`, `@nyx/${from}/*`])) return null;
   const allowed = MAY_IMPORT[from];

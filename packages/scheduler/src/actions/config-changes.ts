@@ -5,6 +5,7 @@
  */
 
 import { order } from '../constraints/order.ts';
+import { sortRecords } from '../history/result.ts';
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
 import { removedKey } from '../replay/history-resource.ts';
 import { operationKey, setFlag } from '../state/action.ts';
@@ -13,7 +14,6 @@ import { isAvailable } from '../state/availability.ts';
 import { type Cluster, isAnonymousClone, type Node, type Resource, topOf } from '../state/cluster.ts';
 import { changeSince } from '../state/digests.ts';
 import { countFailures } from '../state/failures.ts';
-import { sortRecords } from '../state/history-index.ts';
 import { stripInstance } from '../state/names.ts';
 import { clearFailCount, obtainAction, stopAction } from '../state/obtain-action.ts';
 import { findOperation } from '../state/operations.ts';

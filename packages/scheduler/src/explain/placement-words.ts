@@ -4,6 +4,7 @@
  */
 
 import { joinClauses, listed, t } from '@nyx/foundation';
+import { resultWords } from '../history/result-words.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { formatScore } from '../model/score.ts';
 import type { ResourceAssignment, Schedule, ScoreContribution } from '../plan/schedule.ts';
@@ -16,7 +17,7 @@ import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
 import { plannedNodes } from './diagnosis/root-causes.ts';
 import { whyUnmanaged } from './diagnosis/unmanaged.ts';
-import { contributionWords, operationWords, resultWords } from './words.ts';
+import { contributionWords, operationWords } from './words.ts';
 
 /**
  * Explains why the plan assigns the primitive or instance to its node, or to no node. The ID of a cloned primitive

@@ -1,6 +1,6 @@
 /** Tests the descriptions of operation results. */
 import { describe, expect, it } from 'vitest';
-import { resultWords } from './words.ts';
+import { resultWords } from '../history/result-words.ts';
 
 describe('the result of an operation', () => {
   it.each([

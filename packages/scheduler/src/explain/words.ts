@@ -1,7 +1,5 @@
 /** Formats parts of a plan as text for operators. */
-import { formatDuration, inEnglish, listed, t, translated } from '@nyx/foundation';
-import { OCF } from '../history/result.ts';
-import type { OperationRecord } from '../model/history.ts';
+import { formatDuration, listed, t, translated } from '@nyx/foundation';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import { calendarFields } from '../rules/calendar.ts';
 import { stripInstance } from '../state/names.ts';
@@ -99,38 +97,6 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
     default:
       return reasonWords(source);
   }
-}
-
-const STATUS_WORDS: Readonly<Record<string, () => string>> = {
-  'timed-out': () => t`timed out`,
-  cancelled: () => t`cancelled`,
-  'not-installed': () => t`the agent is not installed`,
-  'not-supported': () => t`the agent does not support it`,
-  'not-connected': () => t`no connection`,
-};
-
-/**
- * Describes the unexpected result of an operation, including the agent's exit reason:
- * `exit code 1, the port is in use`.
- */
-export function resultWords({
-  status,
-  exitCode,
-  expectedExitCode,
-  exitReason,
-}: Pick<OperationRecord, 'status' | 'exitCode' | 'expectedExitCode' | 'exitReason'>): string {
-  const how = (): string => STATUS_WORDS[status]?.() ?? exitCodeWords(exitCode, expectedExitCode);
-  // If the agent gave no reason, the exit reason already starts with the meaning of the exit code. Do not repeat it.
-  if (exitReason?.startsWith(inEnglish(how))) return translated(exitReason);
-  return exitReason ? t`${how()}, ${exitReason}` : how();
-}
-
-/** Describes an exit code. A monitor also fails if it finds a healthy resource in the wrong role. */
-function exitCodeWords(exitCode: number, expected: number): string {
-  if (exitCode === OCF.notRunning) return t`not running`;
-  if (exitCode === expected || (exitCode !== OCF.ok && exitCode !== OCF.promoted)) return t`exit code ${exitCode}`;
-  if (expected === OCF.notRunning) return t`running but should be stopped`;
-  return exitCode === OCF.ok ? t`not promoted` : t`promoted but should not be`;
 }
 
 type Place = { readonly role: string; readonly nodes: readonly string[] };

@@ -6,8 +6,7 @@
  * returns "not running" is not enough, because parts of the resource may remain active until it is stopped.
  */
 import type { OperationRecord } from '../model/history.ts';
-import { sortRecords } from '../state/history-index.ts';
-import { changesResource, isProbe, judgeResult, OCF, plainExitCode } from './result.ts';
+import { changesResource, isProbe, judgeResult, OCF, plainExitCode, sortRecords } from './result.ts';
 
 /**
  * Returns the latest record that gives information about the resource's state. Skips `role=Stopped` monitors that found

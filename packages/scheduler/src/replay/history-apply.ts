@@ -3,13 +3,12 @@
  * is active, and applies its failure handling.
  */
 import { assertNever } from '@nyx/foundation';
-import { hasExpired } from '../history/result.ts';
+import { hasExpired, sortRecords } from '../history/result.ts';
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
 import { clearFlag, operationKey, setFlag, setNextRole } from '../state/action.ts';
 import { ACTION } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
 import { fenceNode } from '../state/fencing-need.ts';
-import { sortRecords } from '../state/history-index.ts';
 import { ban } from '../state/node-scores.ts';
 import { demoteAction, forgetShutdownLock, obtainAction, stopAction } from '../state/obtain-action.ts';
 import { HANDLING } from '../state/operations.ts';

@@ -4,14 +4,13 @@
  * `history-migration.ts` handles live migrations, and `history-apply.ts` applies the outcome to the resource.
  */
 
-import { hasExpired, isProbe, OCF, plainExitCode } from '../history/result.ts';
+import { compareRecords, hasExpired, isProbe, OCF, plainExitCode } from '../history/result.ts';
 import type { OperationRecord } from '../model/history.ts';
 import { setNextRole } from '../state/action.ts';
 import { type Cluster, isAnonymousClone, type Node, type Resource, ROLE, topOf } from '../state/cluster.ts';
 import { hasOtherParameters } from '../state/digests.ts';
 import { countFailures } from '../state/failures.ts';
 import { canFence } from '../state/fencing-need.ts';
-import { compareRecords } from '../state/history-index.ts';
 import { ban } from '../state/node-scores.ts';
 import { clearFailCount } from '../state/obtain-action.ts';
 import { type FailureHandling, failureHandling, HANDLING, type Handling, survivesProbe } from '../state/operations.ts';

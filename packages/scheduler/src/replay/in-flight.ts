@@ -7,14 +7,13 @@
  * actions of the resource on the migration target. An in-flight action never waits for anything.
  */
 
-import { changesResource, judgeResult } from '../history/result.ts';
+import { changesResource, judgeResult, sortRecords } from '../history/result.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { InFlightAction, OperationRecord, ResourceHistory } from '../model/history.ts';
 import { actionsWithKey, clearFlag, operationKey, orderActions, setFlag } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
 import type { Action, Cluster, Node, Resource } from '../state/cluster.ts';
 import { fenceAction } from '../state/fencing-need.ts';
-import { sortRecords } from '../state/history-index.ts';
 import { stripInstance } from '../state/names.ts';
 import { obtainAction } from '../state/obtain-action.ts';
 

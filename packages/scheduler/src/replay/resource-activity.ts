@@ -5,13 +5,12 @@
  * It replays the history with the scheduler's own code, so that live status, simulations and plans always agree on the
  * current state. Safety checks use the stricter `history/surely-stopped.ts`.
  */
-import { changesResource, judgeResult } from '../history/result.ts';
+import { changesResource, judgeResult, sortRecords } from '../history/result.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { AssignedRole } from '../plan/schedule.ts';
-import { assignedRole } from '../report/summary.ts';
-import { type Cluster, type Node, primitivesOf, type Resource } from '../state/cluster.ts';
-import { historyOf, sortRecords } from '../state/history-index.ts';
+import { assignedRole, type Cluster, type Node, primitivesOf, type Resource } from '../state/cluster.ts';
+import { historyOf } from '../state/history-index.ts';
 import { failureHandling, HANDLING } from '../state/operations.ts';
 import { buildCluster } from './build-cluster.ts';
 

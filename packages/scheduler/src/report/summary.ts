@@ -1,6 +1,6 @@
 /** Summarizes a plan with one entry per changed resource, using the verbs of Pacemaker's transition summary. */
 
-import type { AssignedRole, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
+import type { SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
 import { actionsOn, has } from '../state/action.ts';
 import { ACTION } from '../state/action-flags.ts';
 import {
@@ -10,16 +10,12 @@ import {
   primitivesOf,
   type Resource,
   ROLE,
+  ROLE_NAMES,
   type RoleRank,
 } from '../state/cluster.ts';
 import { currentNode } from '../state/place.ts';
 
-const ROLE_NAMES = ['Unknown', 'Stopped', 'Started', 'Unpromoted', 'Promoted'] as const;
 const roleName = (role: RoleRank): string => ROLE_NAMES[role];
-
-/** Converts an internal role to the reported role. An unknown role is reported as `Stopped`. */
-export const assignedRole = (role: RoleRank): AssignedRole =>
-  role === ROLE.unknown ? 'Stopped' : (ROLE_NAMES[role] as AssignedRole);
 
 export function summarize(cluster: Cluster): readonly SummaryEntry[] {
   return [

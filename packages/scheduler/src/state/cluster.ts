@@ -10,7 +10,7 @@ import type { FailCount, OperationRecord, ResourceHistory } from '../model/histo
 import type { NodeKind, NodeModel } from '../model/node.ts';
 import type { CloneModel, MetaAttributes, PrimitiveModel, ResourceAgent } from '../model/resource.ts';
 import { INFINITY } from '../model/score.ts';
-import type { ScoreContribution } from '../plan/schedule.ts';
+import type { AssignedRole, ScoreContribution } from '../plan/schedule.ts';
 
 /** Roles in ascending order, so that they can be compared numerically. */
 export const ROLE = { unknown: 0, stopped: 1, started: 2, unpromoted: 3, promoted: 4 } as const;
@@ -410,3 +410,9 @@ export function primitivesOf(resource: Resource): readonly Resource[] {
 export function wholeTree(resource: Resource): readonly Resource[] {
   return [resource, ...resource.children.flatMap(wholeTree)];
 }
+
+export const ROLE_NAMES = ['Unknown', 'Stopped', 'Started', 'Unpromoted', 'Promoted'] as const;
+
+/** Converts an internal role to the reported role. An unknown role is reported as `Stopped`. */
+export const assignedRole = (role: RoleRank): AssignedRole =>
+  role === ROLE.unknown ? 'Stopped' : (ROLE_NAMES[role] as AssignedRole);

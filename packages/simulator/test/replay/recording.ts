@@ -59,6 +59,8 @@ export function replay({ node, document, initialState, deliveries }: Omit<Record
       if (delivery.configuration.kind === 'regular')
         replica.takeMembers(delivery.configuration, { incarnation: 0, absent: [], silentMs: {} });
     }
+    // A state with a field that its schema lacks could be neither sent as a snapshot nor loaded again.
+    environment.readSnapshot(JSON.stringify({ ...replica.state, journal: replica.state.journal.slice(-1) }));
     return replica.integrity.fault?.reason ?? digestOf(replica.state);
   });
 }

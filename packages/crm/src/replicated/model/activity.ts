@@ -4,7 +4,8 @@
  */
 
 import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
-import { type ClusterModel, type ResourceActivity, resourceActivity } from '@nyx/scheduler';
+import type { ClusterModel, ResourceActivity } from '@nyx/scheduler';
+import { resourceActivity } from '@nyx/scheduler/replay';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { withoutDrainingNodes } from './draining.ts';
 import { wholeModel } from './whole-model.ts';

@@ -9,16 +9,16 @@ import {
   placedPrimitives,
   primitiveOf,
 } from '@nyx/config';
-import {
-  type ClusterModel,
-  type ColocationConstraint,
-  type Condition,
-  INFINITY,
-  type LocationConstraint,
-  type OrderConstraint,
-  type ResourceSet,
-  type TicketConstraint,
+import type {
+  ClusterModel,
+  ColocationConstraint,
+  Condition,
+  LocationConstraint,
+  OrderConstraint,
+  ResourceSet,
+  TicketConstraint,
 } from '@nyx/scheduler';
+import { INFINITY } from '@nyx/scheduler/replay';
 import { phraseText, renderPhrase } from '../../reporting/phrases.ts';
 import { isDiscoveryDisabled } from '../rules/discovery.ts';
 import { isOwner } from '../rules/ownership.ts';

@@ -18,16 +18,16 @@ import {
   withHonoredRequirements,
 } from '@nyx/config';
 import { assert } from '@nyx/foundation';
-import {
-  type CloneModel,
-  type ClusterModel,
-  type Condition,
-  DEFAULT_OPTIONS,
-  type InFlightAction,
-  type NodeModel,
-  type PrimitiveModel,
-  type ResourceModel,
+import type {
+  CloneModel,
+  ClusterModel,
+  Condition,
+  InFlightAction,
+  NodeModel,
+  PrimitiveModel,
+  ResourceModel,
 } from '@nyx/scheduler';
+import { DEFAULT_OPTIONS } from '@nyx/scheduler/replay';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import { isLeaving } from '../machines/node-machine.ts';
 import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../rules/access.ts';

@@ -4,7 +4,8 @@
  */
 
 import { type ClusterConfiguration, isExcludedFrom, primitiveOf } from '@nyx/config';
-import { type Condition, holds } from '@nyx/scheduler';
+import type { Condition } from '@nyx/scheduler';
+import { holds } from '@nyx/scheduler/replay';
 import { plannedValues } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { findInstance } from '../state/instance.ts';

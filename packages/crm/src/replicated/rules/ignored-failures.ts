@@ -9,7 +9,8 @@
  */
 
 import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
-import { OCF, type OnFail, type OperationModel, type OperationRecord } from '@nyx/scheduler';
+import type { OnFail, OperationModel, OperationRecord } from '@nyx/scheduler';
+import { OCF } from '@nyx/scheduler/replay';
 import { type Instance, isVerifiedByProbe } from '../state/instance.ts';
 import { operationModels } from './operation-settings.ts';
 

@@ -1,6 +1,6 @@
 /** Lists the failures of instances for the status and for alerts, and cleans them up. */
 
-import { judgeResult, resultWords } from '@nyx/scheduler';
+import { judgeResult, resultWords } from '@nyx/scheduler/replay';
 import { type ClusterState, isNodeOnline } from './cluster-state.ts';
 import { clearFailures, findInstance, type Instance, type InstanceKey, sendEvent } from './instance.ts';
 import { isoTime } from './journal.ts';

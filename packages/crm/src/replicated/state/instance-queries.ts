@@ -4,7 +4,8 @@
  */
 
 import { type ClusterConfiguration, namesInState, placedPrimitives, primitiveOf } from '@nyx/config';
-import { type GraphAction, OCF, type OperationRecord } from '@nyx/scheduler';
+import type { GraphAction, OperationRecord } from '@nyx/scheduler';
+import { OCF } from '@nyx/scheduler/replay';
 import type { InstanceState } from '../machines/instance-machine.ts';
 import { isMember } from '../machines/node-machine.ts';
 import { type ClusterState, isNodeOnline } from './cluster-state.ts';

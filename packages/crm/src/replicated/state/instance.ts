@@ -3,7 +3,8 @@
  * record is the same as a blank one: the state is `unknown`, and Nyx has never started the resource there.
  */
 
-import { forgetFailures, judgeResult, type OperationRecord, type ParameterDigests } from '@nyx/scheduler';
+import type { OperationRecord, ParameterDigests } from '@nyx/scheduler';
+import { forgetFailures, judgeResult } from '@nyx/scheduler/replay';
 import Type, { type Static } from 'typebox';
 import {
   Flag,

@@ -5,7 +5,7 @@
  * They run hundreds of times during a takeover, so each must be cheap: no scheduling, parsing or pass over the journal.
  */
 
-import { changesResource } from '@nyx/scheduler';
+import { changesResource } from '@nyx/scheduler/replay';
 import { isBusy } from '../machines/instance-machine.ts';
 import { isOnline } from '../machines/node-machine.ts';
 import { type ClusterState, isNodeOnline } from './cluster-state.ts';

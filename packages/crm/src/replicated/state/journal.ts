@@ -3,7 +3,7 @@
  */
 
 import type { JournalEntry } from '@nyx/contract';
-import { calendarFields } from '@nyx/scheduler';
+import { calendarFields } from '@nyx/scheduler/replay';
 import { type ClusterEvent, kindOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
 

@@ -2,13 +2,14 @@
 
 import { inEnglish, listed, t } from '@nyx/foundation';
 import { isProbe, judgeResult, OCF } from '../../history/result.ts';
+import { resultWords } from '../../history/result-words.ts';
 import type { OperationRecord } from '../../model/history.ts';
 import { INFINITY, parseScore } from '../../model/score.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { allRecordsOf } from '../../state/history-index.ts';
 import { metaDurationMs } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
-import { momentWords, operationWords, resultWords } from '../words.ts';
+import { momentWords, operationWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';
 

@@ -5,7 +5,7 @@
 import { type ClusterConfiguration, splitVersionComment } from '@nyx/config';
 import type { ClusterCommand, StoredToken } from '@nyx/contract';
 import { assertNever } from '@nyx/foundation';
-import { parseMoment } from '@nyx/scheduler';
+import { parseMoment } from '@nyx/scheduler/replay';
 import { activityOf } from '../../model/activity.ts';
 import { may } from '../../rules/authority.ts';
 import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitted } from '../../state/cluster-state.ts';

@@ -7,7 +7,7 @@
  * It gets no further operations until its node reports that the agent can be launched (`member/launch-retries.ts`).
  */
 
-import { judgeResult } from '@nyx/scheduler';
+import { judgeResult } from '@nyx/scheduler/replay';
 import type { Result } from '../../messages/messages.ts';
 import { isDiscoveryDisabled } from '../../rules/discovery.ts';
 import { launchFailureEvent } from '../../rules/launch-reports.ts';

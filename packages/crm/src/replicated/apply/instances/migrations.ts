@@ -7,7 +7,7 @@
  */
 
 import { mayMigrate, namesInState, placedPrimitives, primitiveOf } from '@nyx/config';
-import { OCF } from '@nyx/scheduler';
+import { OCF } from '@nyx/scheduler/replay';
 import { phraseText } from '../../../reporting/phrases.ts';
 import { isOnline } from '../../machines/node-machine.ts';
 import type { DispatchedOperation, Result } from '../../messages/messages.ts';

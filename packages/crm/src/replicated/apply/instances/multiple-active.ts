@@ -4,10 +4,10 @@
  */
 
 import { placesOf, primitiveOf, restartsIfTwice } from '@nyx/config';
-import { type EndedOperation, hasSurelyStopped, OCF } from '@nyx/scheduler';
+import type { EndedOperation } from '@nyx/scheduler';
+import { hasSurelyStopped, OCF } from '@nyx/scheduler/replay';
 import { isOnline } from '../../machines/node-machine.ts';
-import type { ClusterState, NodeRecord } from '../../state/cluster-state.ts';
-import { isNodeFabricFenced } from '../../state/cluster-state.ts';
+import { type ClusterState, isNodeFabricFenced, type NodeRecord } from '../../state/cluster-state.ts';
 import { findInstance, type Instance } from '../../state/instance.ts';
 import { hasMigratedAway, isPromoted, mayRun } from '../../state/instance-queries.ts';
 import { writeEntry } from '../../state/journal.ts';

@@ -1,15 +1,15 @@
 /** Begins operations on instances, and records their results in the instance's state, history and failures. */
 
 import { primitiveOf } from '@nyx/config';
+import type { EndedOperation } from '@nyx/scheduler';
 import {
   changesResource,
-  type EndedOperation,
   judgeResult,
   OCF,
   ON_FAIL_POLICIES,
   plainExitCode,
   recordResult,
-} from '@nyx/scheduler';
+} from '@nyx/scheduler/replay';
 import type { OperationParameters } from '../../../reporting/resource-events.ts';
 import type { InstanceEvent } from '../../machines/instance-machine.ts';
 import { isLeaving, isOnline } from '../../machines/node-machine.ts';

@@ -1,7 +1,7 @@
 /** Applies the results that nodes report: updates the instance and writes the events. */
 
 import { placesOf, primitiveOf } from '@nyx/config';
-import { isRepeated, judgeResult, OCF } from '@nyx/scheduler';
+import { isRepeated, judgeResult, OCF } from '@nyx/scheduler/replay';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { ResultParameters } from '../../../reporting/resource-events.ts';
 import { isLeaving } from '../../machines/node-machine.ts';
