@@ -11,6 +11,7 @@ import { type Cluster, isAnonymousClone, type Node, type Resource, ROLE, topOf }
 import { hasOtherParameters } from '../state/digests.ts';
 import { countFailures } from '../state/failures.ts';
 import { canFence } from '../state/fencing-need.ts';
+import { allRecordsOf } from '../state/history-index.ts';
 import { ban } from '../state/node-scores.ts';
 import { clearFailCount } from '../state/obtain-action.ts';
 import { type FailureHandling, failureHandling, HANDLING, type Handling, survivesProbe } from '../state/operations.ts';
@@ -58,7 +59,7 @@ export function setActive(resource: Resource): void {
 export function replayRecord(cluster: Cluster, replay: Replay, record: OperationRecord): void {
   if (record.operation === 'notify' || record.operation === 'meta-data') return;
   const entry: Entry = { record, status: record.status, exitCode: exitCodeOf(record) };
-  const expired = checkExpiry(cluster, replay, record);
+  const expired = checkExpiry(cluster, replay, record) && !awaitsRecovery(cluster, replay, record);
   remap(cluster, replay, entry, expired && !cluster.placementRules.expiredStopBlocks);
   const { resource, node } = replay;
   const asExpected = entry.exitCode === record.expectedExitCode && record.status !== 'not-installed';
@@ -184,6 +185,20 @@ function blockIfUnrecoverable(cluster: Cluster, { resource, node }: Replay, reco
   if (record.operation !== 'stop' || canFence(cluster, node)) return;
   resource.managed = false;
   resource.blocked = true;
+}
+
+/**
+ * True if the record is a failed monitor whose recovery has not begun. Such a record outlasts the `failure-timeout`.
+ * Otherwise the resource would count as running again while its dependents stop, and they would start without it.
+ */
+function awaitsRecovery(cluster: Cluster, { resource, node }: Replay, record: OperationRecord): boolean {
+  if (!cluster.model.keepsOrder || record.intervalMs === 0 || !resource.managed || node.maintenance) return false;
+  const { handling } = failureHandling(cluster, resource, record.operation, record.intervalMs);
+  if ((handling !== HANDLING.restart && handling !== HANDLING.demote) || exitCodeOf(record) === record.expectedExitCode)
+    return false;
+  const history = cluster.history.get(node.name)?.get(resource.historyName ?? resource.id);
+  const isLater = ({ callId, status }: OperationRecord): boolean => status !== 'pending' && callId > record.callId;
+  return history !== undefined && !allRecordsOf(history).some(isLater);
 }
 
 /** True if the record has expired. Also schedules the clearing of expired fail counts. */

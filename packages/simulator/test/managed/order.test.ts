@@ -63,6 +63,14 @@ describe('a dependent', () => {
     },
   );
 
+  it('waits for the recovery of a prerequisite whose failure expires during the stop of the dependent', () => {
+    const db = 'db: { agent: ocf:heartbeat:Dummy, failure-timeout: 1s, operations: { monitor: { interval: 1s } } }';
+    const { cluster, changes, untilBegun } = started([db, APP], [...APART, 'order: [db, app]'], ['stop front']);
+    cluster.crash('db');
+    untilBegun('start front node-1');
+    expect(changes()).toEqual([...STOP_APP, 'stop db node-2', 'start db node-2', ...START_APP]);
+  });
+
   it('is named in the status while its lost prerequisite waits for its stop', () => {
     const { cluster, untilBegun } = started([DB, APP], [...APART, 'order: [db, app]'], ['stop front']);
     cluster.kill('node-2');
