@@ -96,8 +96,9 @@ function seenFrom({ isLocal }: Dependency, prospect: Prospect, node: Node | null
   return { changes: here(changes), probes: here(probes), steady: here(steady), future: here(future) };
 }
 
-/** A probe may still find the prerequisite running. */
-const isInterrupted = ({ steady, probes }: Prospect): boolean => steady.length === 0 && probes.length === 0;
+/** A probe may still find the prerequisite running. But a change does not wait for a probe that cannot run. */
+const isInterrupted = ({ steady, probes, changes }: Prospect): boolean =>
+  steady.length === 0 && probes.every((probe) => changes.length > 0 && !has(probe, ACTION.runnable));
 
 /** Makes the actions unrunnable. Like the rules below, returns true if that changed the plan. */
 function block(actions: readonly Action[]): boolean {

@@ -95,6 +95,25 @@ describe('a dependent', () => {
     ]);
   });
 
+  it('stops before a demotion although a node without a manager has not probed the prerequisite', () => {
+    const constraints = [
+      'locate: app, prefer: node-1',
+      ...PROMOTED_ON_2,
+      'order: [{ any: [promote data] }, app]',
+      'locate: promoted data, prefer: node-1, score: 100',
+    ];
+    const { cluster, changes, untilBegun } = started([promotable(), APP], constraints, ['monitor data']);
+    cluster.lose('node-3');
+    cluster.boot('node-3');
+    cluster.runUntil(() => cluster.host('node-3').manager !== null);
+    cluster.runFor(SLOW_MS / 2);
+    cluster.restartManager('node-3', 2 * SLOW_MS);
+    cluster.runFor(100);
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });
+    untilBegun('demote data node-2');
+    expect(changes().filter((line) => /^(stop|demote)/.test(line))).toEqual([...STOP_APP, 'demote data node-2']);
+  });
+
   it('keeps running while one alternative of `any` stays up, and restarts when both are interrupted', () => {
     const constraints = [...APART, 'locate: queue, prefer: node-2', 'order: [{ any: [db, queue] }, app]'];
     const { cluster, changes } = started([DB, APP, `queue: ${DUMMY}`], constraints, []);
