@@ -406,7 +406,11 @@ export const GATES = {
   'first-probes': (actions, { state, plan }) =>
     awaitsFirstProbes(state, plan) ? actions.filter(({ kind }) => !makesRun(kind) && kind !== 'migrateTo') : actions,
   // The instance records prove that the resource is not active, or promoted, on too many other nodes.
-  exclusivity: (actions, input) => actions.filter((action) => isExclusive(input, action)),
+  exclusivity: (actions, input) => {
+    const passed: GraphAction[] = [];
+    for (const action of actions) if (isExclusive(input, action, passed)) passed.push(action);
+    return passed;
+  },
   // The node has access to the shared devices.
   unfencing: (actions, { state, configuration }) =>
     actions.filter((action) => !awaitsAccess(state, configuration, action)),

@@ -89,8 +89,15 @@ export function startDenialOf(partition: Partition, action: CheckedAction): Deni
   return activation && denialOf(partition, activation);
 }
 
-/** False if the action starts or promotes a resource that may already have that role on as many other nodes as allowed. */
-export function isExclusive({ state, configuration, partitionRole }: Partition, action: CheckedAction): boolean {
+/**
+ * False if the action starts or promotes a resource that may already have that role on as many other nodes as allowed.
+ * `alongside` are the actions that begin at the same time, which the state does not show yet.
+ */
+export function isExclusive(
+  { state, configuration, partitionRole }: Partition,
+  action: CheckedAction,
+  alongside: readonly CheckedAction[] = [],
+): boolean {
   const activation = activationOf(action);
   if (activation === null) return true;
   if (configuration === null) return false;
@@ -98,10 +105,13 @@ export function isExclusive({ state, configuration, partitionRole }: Partition, 
   // `requires: quorum` and `nothing` accept a second instance on a lost node, and `nothing` even without quorum.
   const requires = weakRequirementOf(configuration, activation.resource);
   const ignoresLostNodes = requires === 'nothing' || (requires === 'quorum' && partitionRole === 'primary');
+  const beginsOn = alongside
+    .filter(({ kind, recordedAs }) => kind === activation.kind && recordedAs === activation.resource)
+    .map(({ node }) => node);
   const elsewhere = state.nodes
     .filter((other) => other.name !== activation.node && other.name !== activation.from)
     .filter((other) => !(ignoresLostNodes && other.condition === 'lost'))
-    .filter((other) => !isSurelyIdle(state, configuration, activation, other));
+    .filter((other) => beginsOn.includes(other.name) || !isSurelyIdle(state, configuration, activation, other));
   return elsewhere.length < maxNodesFor(configuration, activation);
 }
 
