@@ -1,5 +1,5 @@
-description: A resource is stopped because a resource that it depends on is being probed again.
-caught-by: --script packages/simulator/test/clusters/slow-probe-after-manager-restart.txt
+description: An action begins that is planned only because a running instance is being probed again.
+caught-by: --script packages/simulator/test/clusters/replica-of-unprobed-primary-keeps-its-monitor.txt
 edits:
   - file: packages/crm/src/dc/cycle.ts
     find: |
