@@ -11,6 +11,18 @@ import type { XmlElement } from './xml-tree.ts';
 const DEPTH_MAX = 100;
 const ELEMENTS_MAX = 5_000_000;
 
+type Position = Pick<XmlElement, 'line' | 'column'>;
+
+/** The parser takes everything up to the next semicolon for an entity, and would report an unrelated error far away. */
+function bareAmpersandIn(text: string): Position | null {
+  const found = text
+    .matchAll(/<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)|&(?![\w#]+;)/gs)
+    .find(([each]) => each === '&');
+  if (!found) return null;
+  const before = text.slice(0, found.index);
+  return { line: before.split('\n').length, column: found.index - before.lastIndexOf('\n') };
+}
+
 /** Returns the root element. Throws `NYX_SCHEDULER_INVALID_CIB` if the XML is not well-formed. */
 export function parseXml(text: string): XmlElement {
   const parser = new SaxesParser({ xmlns: false, position: true });
@@ -20,12 +32,16 @@ export function parseXml(text: string): XmlElement {
   // Collect attributes one by one into plain objects of a uniform shape. The parser's own attribute tables are slow to
   // copy and to retain.
   let attributes: Record<string, string> = {};
-  const fail = (message: string): never => {
-    throw new NyxError('NYX_SCHEDULER_INVALID_CIB', `line ${parser.line}, column ${parser.column}: ${message}`, {
-      data: { line: parser.line, column: parser.column },
+  const fail = (message: string, { line, column }: Position = parser): never => {
+    throw new NyxError('NYX_SCHEDULER_INVALID_CIB', `line ${line}, column ${column}: ${message}`, {
+      data: { line, column },
     });
   };
-  parser.on('error', (error) => fail(error.message.replace(/^\d+:\d+:\s*/, '')));
+  parser.on('error', (error) => {
+    const ampersand = bareAmpersandIn(text.slice(0, parser.position));
+    if (ampersand) fail('"&" must be written as "&amp;"', ampersand);
+    fail(error.message.replace(/^\d+:\d+:\s*/, ''));
+  });
   parser.on('doctype', () => fail('a DOCTYPE declaration is not allowed'));
   parser.on('attribute', ({ name, value }) => {
     attributes[name] = value;

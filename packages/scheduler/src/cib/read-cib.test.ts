@@ -16,6 +16,7 @@ describe('errors', () => {
     ['<cib><unclosed>', 'line 1'],
     ['<!DOCTYPE cib [<!ENTITY a "b">]><cib/>', 'a DOCTYPE declaration is not allowed'],
     ['<a>'.repeat(101), 'line 1, column 303: elements are nested more than 100 deep'],
+    ['<cib><!-- & -->\n<a id="a&b"/>\n</cib>', 'line 2, column 9: "&" must be written as'],
     ['<other/>', 'the root element is <other>, not <cib>'],
     [cib('<primitive class="ocf" type="Dummy"/>'), 'line 3'],
     [cib(DUMMY + DUMMY), 'the id "web" is already used at line 3'],
