@@ -97,13 +97,11 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
   const outcome = decideMove(context, command);
   // These refusals are reported when the command is delivered.
   if ('code' in outcome && !mayBeLeaving(view, resource, to)) return null;
-  if (!('code' in outcome)) {
-    // Only a plan shows that an instance is pinned or blocked, so the replicas cannot refuse its move.
-    const planned = decideMove(context, command, activityIn(clusterModel(view), configuration));
-    if ('code' in planned) return planned;
-    outcome.then(assumed.lastSeq);
-  }
+  if (!('code' in outcome)) outcome.then(assumed.lastSeq);
   const model = clusterModel({ ...view, state: assumed });
+  // Only the plan for the move shows that an instance is pinned or blocked, so the replicas cannot refuse it.
+  const planned = decideMove(context, command, activityIn(model, configuration));
+  if ('code' in planned && !('code' in outcome)) return planned;
   const plan = view.schedule(model);
   const [placed] = primitivesNamed(configuration, resource);
   const isPromotable = placed?.clone?.promotion != null;

@@ -51,6 +51,14 @@ it('a resource that is blocked by its failed stop cannot be moved', () => {
   expect(refusal?.message).toBe('cannot move mail: it is unmanaged');
 });
 
+it.each([null, 'node-2'])('a resource under a dependent in maintenance mode cannot be moved (to %s)', (node) => {
+  const cluster = started(['{ order: [backup, mail] }']);
+  cluster.ask('node-2', { type: 'maintenance', begins: true, nodes: [], resources: ['mail'] });
+  cluster.settle();
+  const { refusal } = cluster.ask('node-2', { type: 'move', resource: 'backup', node });
+  expect(refusal?.code).toBe('NYX_CLUSTER_MOVE_REFUSED');
+});
+
 it.each([['stop'], ['demote and stop']])(
   'a promoted instance that fails to %s is fenced after one attempt',
   (failing) => {
