@@ -11,8 +11,10 @@
  *
  * The DC never changes the state. Each decision is a message, which takes effect on every member, including the DC, in
  * `replicated/apply-message.ts`. The nodes then run the agents and multicast the results, which begin the next cycle.
- * So if the DC fails, the next DC finds all unfinished work in the state. And because only one node runs this code at
- * a time, changing it needs no feature level, as long as the other members understand its messages.
+ * So if the DC fails, the next DC finds all unfinished work in the state.
+ *
+ * A partition has one DC, so a change to this file needs no feature level, as long as the other members understand its
+ * messages. The turns of a fence race do (`fencing/delay.ts`): there, the DCs of two partitions must agree.
  */
 
 import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
@@ -277,7 +279,8 @@ export class Controller {
    * not help, the model tells the scheduler to block the resource instead (`scheduling/spared-nodes.ts`).
    *
    * One state machine for each target then waits for its turn, orders the attempts and retries them
-   * (`fencing/fencing-machine.ts`). Only the delivered `succeeded` message lets a later plan take over.
+   * (`fencing/fencing-machine.ts`). The node that a `started` message names launches the fence agent
+   * (`member/fencing/agent-runs.ts`). Only the delivered `succeeded` message lets a later plan take over.
    */
   #fence(view: ControllerView, plan: Schedule, effects: Effects): void {
     if (may(view, 'fence')) this.fencing.reconcile(view, neededTargets(view, plan), effects);

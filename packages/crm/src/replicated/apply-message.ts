@@ -3,7 +3,7 @@
  *
  * The ring delivers every message to all members in one agreed order, and each member applies it by itself:
  *
- * 1. **Admit.** A message from the wrong sender, or from an earlier epoch, has no effect.
+ * 1. **Admit.** A message from the wrong sender, or from an earlier epoch, only counts as a revision.
  * 2. **Handle.** One handler changes the state, writes events, and lists the work that follows as *consequences*, such
  *    as running an agent or writing to disk. Each member then does its own share of that work (`manager-core.ts`).
  * 3. **Follow up.** The facts that many messages can affect are derived again, such as which node is the DC.
@@ -13,7 +13,7 @@
  *
  * The same state and the same message must give the same new state on every member, also while two releases share a
  * cluster. So an edit under `replicated/` that changes the resulting state, or the form of a message, needs a feature
- * level (`docs/internals/crm/feature-levels.md`). The replay test (`packages/simulator/test/replay`) notices such edits.
+ * level (`docs/internals/crm/feature-levels.md`). The replay test (`packages/simulator/test/replay`) notices most such edits.
  */
 
 import type { ClusterCommand } from '@nyx/contract';
@@ -171,8 +171,8 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   overdue: applyOverdue,
   dampened: applyDampened,
   incidents: applyIncidentUpdate,
-  // A result updates the instance's state and history, and does no more. A failed stop, too, is only recorded
-  // here: the DC's next plan asks for the fencing (`#fence` in `dc/cycle.ts`).
+  // The node that ran an agent reports its result, which is recorded in the instance's state and history. No
+  // recovery is decided here. After a failed stop, the DC's next plan asks for the fencing (`#fence` in `dc/cycle.ts`).
   result: (context, body) => {
     if (body.sent) noteSent(context, body.sent);
     applyResult(context, body);

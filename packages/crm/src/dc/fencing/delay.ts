@@ -12,6 +12,8 @@
  *
  * Safety does not depend on these delays, because no resource is taken over until fencing has been verified. A delay
  * that is too short can power off the wrong node, or both nodes.
+ *
+ * Each node computes the turns of both, so a change to their order or length needs a feature level.
  */
 
 import {
