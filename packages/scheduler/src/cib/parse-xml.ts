@@ -15,12 +15,12 @@ type Position = Pick<XmlElement, 'line' | 'column'>;
 
 /** The parser takes everything up to the next semicolon for an entity, and would report an unrelated error far away. */
 function bareAmpersandIn(text: string): Position | null {
-  const found = text
-    .matchAll(/<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)|&(?![\w#]+;)/gs)
-    .find(([each]) => each === '&');
-  if (!found) return null;
-  const before = text.slice(0, found.index);
-  return { line: before.split('\n').length, column: found.index - before.lastIndexOf('\n') };
+  for (const { 0: match, index } of text.matchAll(/<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)|&(?![\w#]+;)/gs)) {
+    if (match !== '&') continue;
+    const before = text.slice(0, index);
+    return { line: before.split('\n').length, column: index - before.lastIndexOf('\n') };
+  }
+  return null;
 }
 
 /** Returns the root element. Throws `NYX_SCHEDULER_INVALID_CIB` if the XML is not well-formed. */

@@ -96,10 +96,24 @@ function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step
   // An agent that is still powering the target on leaves an unsettled order.
   endFencing(state, target);
   node.fencing = {
-    ...{ id: state.revision, steps: 0, target, incarnation, phase: 'ended', action, causeSeq, delayMs },
+    id: state.revision,
+    steps: 0,
+    target,
+    incarnation,
+    phase: 'ended',
+    action,
+    causeSeq,
+    delayMs,
     ...purpose,
-    ...{ attempt: 0, device: null, agent: null, by: null, switchesPower: true, sinceMs: writer.epochMs },
-    ...{ lastError: null, startedSeq: null, lateResponseMs: 0 },
+    attempt: 0,
+    device: null,
+    agent: null,
+    by: null,
+    switchesPower: true,
+    sinceMs: writer.epochMs,
+    lastError: null,
+    startedSeq: null,
+    lateResponseMs: 0,
     unsettled: node.fencing?.unsettled ?? null,
   };
   return node.fencing;
