@@ -86,7 +86,9 @@ function addForActive(
   if (wrongRole) {
     // Cancel a monitor for the wrong role only if it would keep running. A restart ends the monitor anyway, and
     // `config-changes.ts` handles one whose parameters changed.
-    if (goesOn) cancelForRole(cluster, resource, node, operation, role);
+    // A cancellation also erases the monitor's failure, which the next plan needs to continue the recovery.
+    const isRecovered = cluster.model.keepsOrder && resource.managed && resource.failed && resource.stopIfFailed;
+    if (goesOn && !isRecovered) cancelForRole(cluster, resource, node, operation, role);
     return;
   }
   const action = obtainAction(cluster, resource, key, operation.name, node, goesOn && running.some(hasResult));

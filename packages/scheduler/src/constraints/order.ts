@@ -106,14 +106,18 @@ function addSimple(cluster: Cluster, constraint: OrderConstraint): void {
   const then = namedResource(cluster, constraint.then);
   if (!first || !then) return;
   const symmetric = isSymmetric(constraint);
-  // `keep-order.ts` restarts the dependents of a clone. Propagation would also restart them for an instance whose start
-  // is blocked, and do so again in every plan.
-  const omitted =
-    cluster.model.keepsOrder && first.clone && isRising(firstAction) && isRising(thenAction)
-      ? ORDER.firstImpliesThen
-      : 0;
-  const flags = flagsOf(kind, firstAction, symmetric ? 'symmetric' : 'asymmetric') & ~omitted;
-  const minimum = minimumInstances(first, constraint);
+  const { keepsOrder } = cluster.model;
+  let flags = flagsOf(kind, firstAction, symmetric ? 'symmetric' : 'asymmetric');
+  // Propagation restarts `then` even if the first action is blocked, and would do so again in every plan.
+  if (keepsOrder && flags & ORDER.firstImpliesThen) {
+    // A stop or demotion is not a state that a later plan could see, so such an order only defines a sequence.
+    if (!isRising(firstAction) || !isRising(thenAction))
+      flags = (flags & ~ORDER.firstImpliesThen) | ORDER.thenImpliesFirst;
+    // `keep-order.ts` restarts the dependents of a clone.
+    else if (first.clone) flags &= ~ORDER.firstImpliesThen;
+  }
+  // A clone without instances has no stop to count, so a minimum would block `then` forever.
+  const minimum = keepsOrder && !isRising(firstAction) ? 0 : minimumInstances(first, constraint);
   if (minimum > 0) orderAfterSome(cluster, id, first, firstAction, then, thenAction, flags, minimum);
   else orderOperations(cluster, first, firstAction, then, thenAction, flags, id);
   if (!symmetric) return;

@@ -82,11 +82,13 @@ function uniqueIds(actions: readonly Action[]): readonly string[] {
 }
 
 /**
- * True if the ordering prevents a resource from becoming multiple-active: stop before start, or fencing before
- * recovery.
+ * True if the ordering is guaranteed, or prevents a resource from becoming multiple-active: stop before start, or
+ * fencing before recovery.
  */
-const isVital = (first: Action, then: Action): boolean =>
-  (first.resource !== null && first.resource === then.resource) || first.task === 'stonith';
+const isVital = ({ action: first, flags }: Relation, then: Action): boolean =>
+  (flags & ORDER.guaranteed) !== 0 ||
+  (first.resource !== null && first.resource === then.resource) ||
+  first.task === 'stonith';
 
 /** Returns the effective orderings among the selected actions, as pairs of indexes. */
 function ordersAmong(actions: readonly Action[]): readonly Pair[] {
@@ -100,7 +102,7 @@ function ordersAmong(actions: readonly Action[]): readonly Pair[] {
       const first = places.get(relation.action);
       if (first === undefined || !isOrderingEffective(action, relation)) continue;
       const yields = waitsForRoom(relation) || waitsForMigrated(relation) || onlySerializes(relation);
-      pairs.push({ first, then, yields, vital: isVital(relation.action, action) });
+      pairs.push({ first, then, yields, vital: isVital(relation, action) });
     }
     if (!hasInFlight) return;
     for (const inFlight of inFlightPredecessors(action)) {

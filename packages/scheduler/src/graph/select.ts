@@ -20,7 +20,8 @@ export function isInGraph(action: Action): boolean {
   return node.online && !node.unclean;
 }
 
-const ENTAILS_NOTHING = ORDER.ordered | ORDER.firstImpliesThenGraphed | ORDER.thenImpliesFirstGraphed;
+const ENTAILS_NOTHING =
+  ORDER.ordered | ORDER.firstImpliesThenGraphed | ORDER.thenImpliesFirstGraphed | ORDER.guaranteed;
 
 /** True if `then` must wait for the other action of this ordering in the transition graph. */
 export function isOrderingEffective(then: Action, relation: Relation): boolean {

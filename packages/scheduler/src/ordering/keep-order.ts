@@ -10,6 +10,8 @@
  *    reason for the restart, until the dependent has stopped.
  * 3. It comes up after the prerequisite has changed.
  * 4. If it cannot go down, a healthy prerequisite stays up.
+ *
+ * The orderings that these rules add are the last to be dropped if the plan has a cycle.
  */
 
 import {
@@ -26,6 +28,7 @@ import { awaitedProbe } from '../replay/in-flight.ts';
 import { actionsOn, clearFlag, has, orderActions } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, primitivesOf, type Resource, ROLE, topOf } from '../state/cluster.ts';
+import { blockMisplaced } from './keep-colocation.ts';
 import { probesOf } from './probes.ts';
 import { propagateOrders } from './propagate.ts';
 
@@ -34,9 +37,11 @@ export function keepOrder(cluster: Cluster): void {
   const dependencies = dependenciesOf(cluster);
   // A rule applies only once the rules before it change nothing. A restart for the sake of a start that turns out to be
   // blocked would be repeated by every plan.
-  const rules = [blockDependents, takeDependentsDown, ...(mayHold(cluster) ? [holdPrerequisite] : []), followInstances];
+  const holds = mayHold(cluster) ? [holdPrerequisite] : [];
+  const rules = [blockDependents, takeDependentsDown, forbidMigrations, ...holds, followInstances];
   // Actions only become required or unrunnable, never the reverse, so this ends.
-  while (rules.some((rule) => dependencies.filter(rule).length > 0)) propagateOrders(cluster);
+  while (blockMisplaced(cluster) || rules.some((rule) => dependencies.filter(rule).length > 0))
+    propagateOrders(cluster);
   for (const dependency of dependencies) orderChanges(cluster, dependency);
   for (const exclusion of exclusionsOf(cluster)) orderExclusion(cluster, exclusion);
 }
@@ -71,6 +76,8 @@ function prospectOf({ alternatives, first }: Dependency): Prospect {
   const willHaveRole = (member: Resource, node: Node): boolean =>
     member.assignedTo === node &&
     member.nextRole >= (first === 'promote' ? ROLE.promoted : ROLE.started) &&
+    // A promotion is not even planned if the start before it cannot run.
+    (actionsOn(member, first, node).length > 0 || nodesInRole(member, first).includes(node)) &&
     actionsOn(member, first, node).every((action) => has(action, ACTION.runnable));
   return {
     changes: alternatives.flatMap(changesIn),
@@ -113,7 +120,10 @@ function blockDependents(dependency: Dependency): boolean {
   const prospect = prospectOf(dependency);
   const lacksPrerequisite = (up: Action): boolean => {
     const seen = seenFrom(dependency, prospect, up.node);
-    return (isSymmetric || !has(up, ACTION.optional)) && isInterrupted(seen) && seen.future.length === 0;
+    if (seen.future.length > 0) return false;
+    if (has(up, ACTION.optional)) return isSymmetric && isInterrupted(seen);
+    // The action would not wait for a probe that cannot run.
+    return seen.steady.length === 0 && seen.probes.every((probe) => !has(probe, ACTION.runnable));
   };
   return block(dependents.flatMap((dependent) => actionsOn(dependent, then, null)).filter(lacksPrerequisite));
 }
@@ -149,6 +159,28 @@ function takeDependentsDown(dependency: Dependency): boolean {
     dependency,
     (dependent, node) => isRepeated(dependent, node) || isInterrupted(seenFrom(dependency, prospect, node)),
   );
+}
+
+/**
+ * Replaces a live migration by a stop and a start if the prerequisite is interrupted on both nodes, or if it has stops
+ * and starts. A clone stops before it starts, so the migration could neither precede the stops nor follow the starts.
+ */
+function forbidMigrations(dependency: Dependency): boolean {
+  const { dependents, first, then, isSymmetric } = dependency;
+  const stops = (isSymmetric && then === 'start' ? dependents : [])
+    .flatMap((dependent) => dependent.runningOn.flatMap((node) => actionsOn(dependent, 'stop', node)))
+    .filter((stop) => has(stop, ACTION.migratable) && !stop.inFlight);
+  if (stops.length === 0) return false;
+  const prospect = prospectOf(dependency);
+  const isRestarting = [first, invert(first)].every((task) =>
+    prospect.changes.some((change) => change.task === task && !change.inFlight),
+  );
+  const isLost = (node: Node | null): boolean => isInterrupted(seenFrom(dependency, prospect, node));
+  const forbidden = stops.filter(
+    ({ node, resource }) => isRestarting || (isLost(node) && isLost(resource?.assignedTo ?? null)),
+  );
+  for (const stop of forbidden) clearFlag(stop, ACTION.migratable);
+  return forbidden.length > 0;
 }
 
 /** Restarts the dependents that follow an instance of a clone into its role, although another instance is steady. */
@@ -260,7 +292,7 @@ function orderAll(
   { model }: Cluster,
   firsts: readonly Action[],
   thens: readonly Action[],
-  flags: number = ORDER.ordered,
+  flags: number = ORDER.ordered | ORDER.guaranteed,
 ): void {
   for (const first of firsts) {
     if (has(first, ACTION.pseudo) || (!first.inFlight && isListed(model.unlaunchable, first))) continue;

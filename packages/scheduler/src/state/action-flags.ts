@@ -81,4 +81,6 @@ export const ORDER = {
   afterFencing: 524_288,
   /** If `then` is required and is not a live migration, `first` cannot be a live migration either. */
   thenForbidsMigration: 1_048_576,
+  /** A guarantee depends on the ordering, so a cycle is broken at another ordering if possible. */
+  guaranteed: 2_097_152,
 } as const;
