@@ -54,6 +54,8 @@ const MOVED = 'lose 1; promote data@2';
 const CLONES = 'start clone@1; start clone@2';
 const TOLD = 'start told@1; post-start told@1; start told@2; post-start told@1; post-start told@2';
 const THIRD_TOLD = 'start told@3; post-start told@1; post-start told@2; post-start told@3';
+const CHAIN = '{ order: [a, b, c] }';
+const BESIDE = 'start a@1; start b@1; start c@1';
 const ANY = '{ order: [{ any: [a, c] }, b] }';
 
 /** The constraints, the log, and the rule that the log violates. */
@@ -82,6 +84,13 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   [AB, `${UP}; inquorate 1; stop a@1`],
   [AB, 'start a@1; start b@1; inquorate 1; stop a@1', 'stop-order'],
   ['{ order: [a, b], symmetrical: false }', `${UP}; stop a@1; settled; start a@1; settled`],
+  [CHAIN, `${BESIDE}; stop c@1 = 1; stop a@1`, 'stop-order'],
+  [CHAIN, `${BESIDE}; stop c@1 = 1; inquorate 1; stop a@1`],
+  [`${CHAIN}, { ticket: site, allows: a }`, `${BESIDE}; stop c@1 = 1; stop a@1`],
+  [`${CHAIN}, { ticket: site, allows: a }`, `${BESIDE}; stop c@1; stop a@1`, 'stop-order'],
+  [CHAIN, `${BESIDE}; unmanage c; stop a@1`, 'stop-order'],
+  [CHAIN, `${UP}; start c@2; unmanage c; stop a@1`],
+  [CHAIN, `${UP}; start c@3; unmanage c; stop a@1`, 'stop-order'],
 
   [AB, `${UP}; lose 1; settled`, 'requirement'],
   [AB, `${UP}; crash a@1; settled`],
@@ -109,6 +118,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['{ order: [[a, c], b] }', `start c@1 (; start a@1; start c@1 ); start b@2`],
   [ANY, `${UP}; start c@1; stop a@1; settled`],
   [ANY, 'start b@2', 'start-order'],
+  [ANY, `${UP}; start c@1; monitor c@1 = 7; settled; stop a@1`, 'stop-order'],
+  ['{ order: [{ any: [a, blocking] }, b] }', `${UP}; start blocking@1; monitor blocking@1 = 7; settled; stop a@1`],
   [ANY, `${UP}; start c@1; stop a@1 (; stop c@1`, 'stop-order'],
   [ANY, `${UP}; lose 1; start c@3; settled`, 'restart'],
 
@@ -121,7 +132,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['{ order: [stop a, b] }', 'start b@2; stop b@2 (; start a@1', 'overlap'],
 
   ['{ order: [clone, other] }', 'start clone@1; start other@2', 'start-order'],
-  ['{ order: [whole, other] }', 'start whole@1; start other@2'],
+  ['{ order: [whole, other] }', 'start whole@1; start other@2', 'start-order'],
+  ['{ order: [clone, whole] }', 'start clone@1; start whole@2'],
   ['{ order: [clone, other] }', `${CLONES}; start other@1; stop clone@2; start clone@2; settled`],
   ['{ order: [clone, other] }', `${CLONES}; start other@1; crash clone@1; start clone@1; settled`, 'restart'],
   ['{ order: [clone, b] }, { colocate: b, with: clone }', `${CLONES}; start b@1; stop clone@1`, 'stop-order'],

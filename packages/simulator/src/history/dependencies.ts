@@ -70,13 +70,31 @@ export class Dependencies {
     return instances.of(dependent).flatMap((instance): readonly HistoryProblem[] => {
       const isBusy = NEEDS_PREREQUISITE[role].includes(instance.operation);
       if (!(isBusy || isUpAs(instance, role)) || instances.isExempt(instance)) return [];
-      if (!instances.areConnected(instance, prerequisite)) return [];
+      if (!instances.areConnected(instance, prerequisite) || this.#mayBeLeftUp(instance, prerequisite)) return [];
       const candidates = this.#candidates(dependency, instance);
       if (!candidates.includes(prerequisite)) return [];
-      if (candidates.some((each) => each !== prerequisite && seemsUpAs(each, needs))) return [];
+      // The cluster does not act on the failure of a blocked instance, so that instance still counts as an alternative.
+      if (candidates.some((each) => each !== prerequisite && (seemsUpAs(each, needs) || each.isBlocked))) return [];
       const when = isBusy ? `during the ${instance.operation} of ${nameOf(instance)}` : `under ${nameOf(instance)}`;
       return [{ rule: 'stop-order', message: `the ${operation} of ${nameOf(prerequisite)} began ${when}` }];
     });
+  }
+
+  /** True if the dependent cannot stop because of a resource after it, and the prerequisite need not wait for it. */
+  #mayBeLeftUp(dependent: LoggedInstance, prerequisite: LoggedInstance): boolean {
+    const instances = this.#instances;
+    const { dependencies, hasTickets } = instances.rules;
+    const later = new Set([dependent.primitive]);
+    for (const id of later)
+      for (const each of dependencies) if (each.prerequisites.includes(id)) later.add(each.dependent);
+    const holders = [...later].flatMap((id) => instances.of(id)).filter((each) => instances.isExempt(each));
+    // Other nodes may take over, so every stop is attempted. The log does not show whether a ticket is granted.
+    if (hasTickets || instances.inquorate.has(prerequisite.node)) return holders.length > 0;
+    // An unmanaged resource makes the resources before it on its own node unmanaged too, but not those on other nodes.
+    return (
+      prerequisite.node !== dependent.node &&
+      holders.some(({ primitive, node }) => node === dependent.node && instances.isUnmanaged(primitive, node))
+    );
   }
 
   /**

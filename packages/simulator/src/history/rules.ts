@@ -56,6 +56,7 @@ export interface Rules {
   readonly dependencies: readonly DependencyRule[];
   readonly exclusions: readonly ExclusionRule[];
   readonly colocations: readonly ColocationRule[];
+  readonly hasTickets: boolean;
 }
 
 interface CloneOptions {
@@ -87,6 +88,7 @@ interface WrittenConstraint {
   readonly from?: string;
   readonly score?: number | 'must';
   readonly by?: string;
+  readonly ticket?: string;
 }
 
 interface WrittenDocument {
@@ -108,9 +110,10 @@ const OPPOSITE: Readonly<Record<string, string>> = {
 
 /** Returns the rules of a valid configuration. */
 export function readRules(text: string): Rules {
-  const reader = new RuleReader(parse(text) as WrittenDocument);
-  const { primitives, dependencies, exclusions, colocations } = reader;
-  return { primitives, dependencies, exclusions, colocations };
+  const document = parse(text) as WrittenDocument;
+  const { primitives, dependencies, exclusions, colocations } = new RuleReader(document);
+  const hasTickets = (document.constraints ?? []).some(({ ticket }) => ticket !== undefined);
+  return { primitives, dependencies, exclusions, colocations, hasTickets };
 }
 
 class RuleReader {
@@ -213,7 +216,7 @@ class RuleReader {
    */
   #isInterleaved(prerequisite: string, dependent: string): boolean {
     const [first, then] = [prerequisite, dependent].map((id) => this.primitives.get(id)?.clone);
-    if (!first || first.interleave === false || first.minimum !== undefined) return false;
+    if (!first || first.minimum !== undefined) return false;
     if (then) return then.interleave !== false;
     return this.colocations.some(
       ({ dependent: { members }, primary, isApart, locations }) =>
@@ -253,5 +256,6 @@ export function rulesDuringChange(before: Rules, after: Rules): Rules {
     ],
     exclusions: after.exclusions.filter(isKept),
     colocations: [],
+    hasTickets: before.hasTickets || after.hasTickets,
   };
 }

@@ -230,12 +230,6 @@ describe('a clone', () => {
     expect(log.filter((line) => line.includes(' data '))).toHaveLength(3);
   });
 
-  it('does not restart the clone after it for an instance whose start is blocked', () => {
-    const clones = [clone('pair', 'instances: 2'), clone('cache'), clone('data', 'interleave: false')];
-    const { log } = started(clones, ['order: [pair, cache, data]', 'colocate: pair, with: cache'], []).cluster;
-    expect(log.filter((line) => line.includes(' data '))).toHaveLength(3);
-  });
-
   it.each([
     ['interleave: true', ['node-3']],
     ['interleave: false', ['node-1', 'node-2', 'node-3']],
