@@ -1,6 +1,7 @@
 /** Pairs the instances of two interleaved clones by the node that they run on. */
+import { isAvailable } from '../state/availability.ts';
 import { type Cluster, type Node, type Resource, ROLE, type RoleRank } from '../state/cluster.ts';
-import { currentRoleOf, locationOf, nextRoleOf } from '../state/place.ts';
+import { currentNode, currentRoleOf, locationOf, nextRoleOf } from '../state/place.ts';
 import { sortNodes } from './node-order.ts';
 
 /** True if the resource or any of its descendants is blocked. */
@@ -39,5 +40,9 @@ export function findCompatibleInstance(
   if (candidates.size === 0) return null;
   const nodes = [...resource.scores].filter(([node]) => candidates.has(node));
   const best = sortNodes(cluster, nodes, null)[0];
-  return best ? (candidates.get(best[0]) ?? null) : null;
+  if (!best) return null;
+  // The load of the nodes depends on which instances run, so a tie that it decides can move an instance back and forth.
+  const running = cluster.model.keepsOrder ? currentNode(resource) : null;
+  const own = nodes.find(([node, { value }]) => node === running && isAvailable(node) && value === best[1].value);
+  return candidates.get((own ?? best)[0]) ?? null;
 }

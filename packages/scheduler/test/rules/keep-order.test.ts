@@ -199,6 +199,17 @@ describe('a resource that is colocated with a clone', () => {
     expect(all).not.toContain('start web n2');
   });
 
+  it('stays beside its instance although an equally good node has fewer resources', () => {
+    const { all } = planFor({
+      resources: [dummy('db'), clone('cache'), clone('web', { 'clone-max': '1', 'resource-stickiness': '0' })],
+      active: [runningOn('n2', 'db'), ...NODES.map((node) => runningOn(node, 'cache')), runningOn('n2', 'web')],
+      orders: [],
+      locations: [locate('db', 'n2', 100)],
+      colocation: { dependent: 'web', primary: 'cache', score: INFINITY },
+    });
+    expect(all).toEqual([]);
+  });
+
   it('leaves an instance that stays unpromoted, if it is separated from that role', () => {
     const { all } = planFor({
       resources: [dummy('db', STOPPED), promotable('data'), dummy('web')],
