@@ -26,7 +26,7 @@ import { addToScore, ban, copyScores } from '../state/node-scores.ts';
 import { currentNode, locationsOf, placeResource } from '../state/place.ts';
 import { applyColocation } from './colocate.ts';
 import { addDependentScores } from './colocated-scores.ts';
-import { colocationsOf, dependentsOf } from './colocations.ts';
+import { attractingDependentsOf, colocationsOf, dependentsOf } from './colocations.ts';
 import { parentScore, sortInstances } from './instance-order.ts';
 import { sortNodes } from './node-order.ts';
 import { addPromotionScores, setInstanceRoles } from './promotable.ts';
@@ -167,12 +167,8 @@ function assignClone(cluster: Cluster, clone: Resource, stopIfFails: boolean): v
   clone.assigning = true;
   if (clone.clone.promotable) addPromotionScores(clone);
   for (const { primary } of colocationsOf(cluster, clone)) assignResource(cluster, primary, null, stopIfFails);
-  // The clone's scores also rank the promotions. A resource that is placed by the unpromoted role would draw the promotion
-  // to the node that it needs unpromoted, move away, and draw it there.
-  const { keepsOrder } = cluster.model;
-  const dependents = dependentsOf(clone).filter(({ primaryRole }) => !keepsOrder || primaryRole !== ROLE.unpromoted);
-  addDependentScores(cluster, clone, dependents);
-  if (keepsOrder) banUnpaired(cluster, clone);
+  addDependentScores(cluster, clone, attractingDependentsOf(cluster, clone));
+  if (cluster.model.keepsOrder) banUnpaired(cluster, clone);
   clone.children = sortInstances(cluster, clone.children);
   assignInstances(cluster, clone, clone.clone);
   if (clone.clone.promotable) setInstanceRoles(cluster, clone);

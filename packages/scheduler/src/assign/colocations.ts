@@ -4,7 +4,7 @@
 import { compareColocations, hasInfluence } from '../constraints/colocation.ts';
 import { attributeOf } from '../constraints/location.ts';
 import { INFINITY } from '../model/score.ts';
-import { type Cluster, type Colocation, isClone, type Node, type Resource } from '../state/cluster.ts';
+import { type Cluster, type Colocation, isClone, type Node, type Resource, ROLE } from '../state/cluster.ts';
 
 /**
  * Returns the value that a colocation compares to decide whether two nodes are the same location: the node name, or the
@@ -49,6 +49,13 @@ function hasUnmanagedBefore(group: Resource, member: Resource): boolean {
 export const dependentsOf = (resource: Resource): readonly Colocation[] =>
   allDependentsOf(resource).filter((each) => hasInfluence(each, resource));
 
+/**
+ * Like {@link dependentsOf}, for scores that can rank promotions. With `keepsOrder`, the dependents of the unpromoted role
+ * are left out. They would draw the promotion to the node that they need unpromoted, move away, and draw it there.
+ */
+export const attractingDependentsOf = ({ model }: Cluster, resource: Resource): readonly Colocation[] =>
+  dependentsOf(resource).filter(({ primaryRole }) => !model.keepsOrder || primaryRole !== ROLE.unpromoted);
+
 /** Like {@link dependentsOf}, but includes colocations whose dependent has no influence. */
 function allDependentsOf(resource: Resource): readonly Colocation[] {
   const found = new Set<Colocation>();
@@ -92,7 +99,7 @@ export function neighborsOf(
 ): readonly ColocatedNeighbor[] {
   const neighbors = towardsPrimaries
     ? colocationsOf(cluster, resource).map((colocation) => ({ colocation, other: colocation.primary }))
-    : dependentsOf(resource)
+    : attractingDependentsOf(cluster, resource)
         .filter((colocation) => hasInfluence(colocation))
         .map((colocation) => dependentNeighbor(cluster, colocation));
   const { passesOnScores } = cluster.placementRules;

@@ -58,13 +58,13 @@ const locate = (resource: string, node: string, score: number): LocationConstrai
 });
 const promoteOn = (resource: string, node: string): LocationConstraint => ({
   ...locate(resource, node, 100),
+  id: `promoted ${resource} on ${node}`,
   role: 'Promoted',
 });
 
-/** The history of a promoted instance whose monitor has failed. */
-function failedOn(node: string, resource: string): ResourceHistory {
+function promotedOn(node: string, resource: string, monitorExitCode = 8): ResourceHistory {
   const done = { status: 'done', intervalMs: 0, exitCode: 0, expectedExitCode: 0 } as const;
-  const monitor = { intervalMs: 9000, exitCode: 1, expectedExitCode: 8 };
+  const monitor = { intervalMs: 9000, exitCode: monitorExitCode, expectedExitCode: 8 };
   const operations = [
     { ...done, id: 'promote', operation: 'promote', callId: 1 },
     { ...done, id: 'monitor', operation: 'monitor', callId: 2, ...monitor },
@@ -78,23 +78,23 @@ interface Situation {
   readonly active: readonly ResourceHistory[];
   readonly orders: readonly OrderConstraint[];
   readonly locations?: readonly LocationConstraint[];
-  readonly colocation?: Omit<ColocationConstraint, 'id'>;
+  readonly colocations?: readonly Omit<ColocationConstraint, 'id'>[];
   /** The node whose manager is absent. */
   readonly joining?: string;
 }
 
-function modelOf({ resources, active, orders, locations = [], colocation, joining }: Situation): ClusterModel {
+function modelOf({ resources, active, orders, locations = [], colocations = [], joining }: Situation): ClusterModel {
   const stopped = NODES.filter((node) => node !== joining)
     .flatMap((node) => resources.map(({ id }) => stoppedOn(node, id)))
     .filter(({ node, resource }) => !active.some((each) => each.node === node && each.resource === resource));
-  const colocations = colocation ? [{ id: 'colocation', ...colocation }] : [];
+  const named = colocations.map((each) => ({ ...each, id: `${each.dependent} with ${each.primary}` }));
   return twoNodes({
     keepsOrder: true,
     dc: 'n1',
     nodes: NODES.map((name) => ({ ...member(name, name), presence: name === joining ? 'joining' : 'member' })),
     resources,
     history: [...active, ...stopped],
-    constraints: { orders, locations, colocations, tickets: [] },
+    constraints: { orders, locations, colocations: named, tickets: [] },
   });
 }
 
@@ -160,7 +160,7 @@ describe('a dependent', () => {
     active: [...active.map((node) => runningOn(node, 'cache')), runningOn('n1', 'guest')],
     orders: [order('cache', 'guest')],
     locations: [locate('cache', 'n1', -INFINITY)],
-    colocation: { dependent: 'guest', primary: 'cache', score: INFINITY },
+    colocations: [{ dependent: 'guest', primary: 'cache', score: INFINITY }],
   });
 
   it('migrates to an instance of its prerequisite that stays up', () => {
@@ -194,7 +194,7 @@ describe('a resource that is colocated with a clone', () => {
       active: [runningOn('n1', 'cache')],
       orders: [order('db', 'cache', { symmetrical: false })],
       locations: [locate('web', 'n2', 100)],
-      colocation: { dependent: 'web', primary: 'cache', score: INFINITY },
+      colocations: [{ dependent: 'web', primary: 'cache', score: INFINITY }],
     });
     expect(all).not.toContain('start web n2');
   });
@@ -205,7 +205,36 @@ describe('a resource that is colocated with a clone', () => {
       active: [runningOn('n2', 'db'), ...NODES.map((node) => runningOn(node, 'cache')), runningOn('n2', 'web')],
       orders: [],
       locations: [locate('db', 'n2', 100)],
-      colocation: { dependent: 'web', primary: 'cache', score: INFINITY },
+      colocations: [{ dependent: 'web', primary: 'cache', score: INFINITY }],
+    });
+    expect(all).toEqual([]);
+  });
+
+  it('does not flee from an instance to another node that has one too, if the separation is optional', () => {
+    const web = clone('web', { 'clone-max': '1', 'resource-stickiness': '100' });
+    const placeAfter = (node: string): string => {
+      const { all } = planFor({
+        resources: [clone('cache'), web],
+        active: [...NODES.map((each) => runningOn(each, 'cache')), runningOn(node, 'web')],
+        orders: [],
+        colocations: [{ dependent: 'web', primary: 'cache', score: -500 }],
+      });
+      return all.find((line) => line.startsWith('start web'))?.slice(-2) ?? node;
+    };
+    expect(placeAfter(placeAfter('n1'))).toBe(placeAfter('n1'));
+  });
+
+  it('does not draw a promotion to its node through the unpromoted role of another clone', () => {
+    const promoted = ['disk', 'data'];
+    const { all } = planFor({
+      resources: [...promoted.map(promotable), dummy('web', { 'resource-stickiness': '500' })],
+      active: [...promoted.flatMap((id) => [promotedOn('n1', id), runningOn('n2', id)]), runningOn('n2', 'web')],
+      orders: [],
+      locations: promoted.flatMap((id) => NODES.map((node) => promoteOn(id, node))),
+      colocations: [
+        { dependent: 'data', dependentRole: 'Promoted', primary: 'disk', primaryRole: 'Promoted', score: INFINITY },
+        { dependent: 'web', primary: 'data', primaryRole: 'Unpromoted', score: INFINITY },
+      ],
     });
     expect(all).toEqual([]);
   });
@@ -216,13 +245,13 @@ describe('a resource that is colocated with a clone', () => {
       active: [...NODES.map((node) => runningOn(node, 'data')), runningOn('n1', 'web')],
       orders: [order('db', 'promote data')],
       locations: [promoteOn('data', 'n1')],
-      colocation: { dependent: 'web', primary: 'data', primaryRole: 'Unpromoted', score: -INFINITY },
+      colocations: [{ dependent: 'web', primary: 'data', primaryRole: 'Unpromoted', score: -INFINITY }],
     });
     expect(all).toContain('stop web n1');
   });
 });
 
 it('keeps the failed monitor of an instance that is recovered into the unpromoted role', () => {
-  const { all } = planFor({ resources: [promotable('data')], active: [failedOn('n1', 'data')], orders: [] });
+  const { all } = planFor({ resources: [promotable('data')], active: [promotedOn('n1', 'data', 1)], orders: [] });
   expect(all.filter((line) => line.endsWith('n1'))).toEqual(['demote data n1', 'start data n1', 'stop data n1']);
 });
