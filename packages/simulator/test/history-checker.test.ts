@@ -122,6 +122,7 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['{ order: [{ any: [a, blocking] }, b] }', `${UP}; start blocking@1; monitor blocking@1 = 7; settled; stop a@1`],
   [ANY, `${UP}; start c@1; stop a@1 (; stop c@1`, 'stop-order'],
   [ANY, `${UP}; lose 1; start c@3; settled`, 'restart'],
+  [ANY, `${UP}; start c@3 (; lose 1; start c@3 ); settled`],
 
   ['{ order: [a, b, c], kind: serialize }', 'start c@1; start b@1; start a@2'],
   ['{ order: [a, b, c], kind: serialize }', 'start c@1 (; start a@2', 'overlap'],
@@ -152,6 +153,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['{ colocate: b, with: a }', `${UP}; stop b@2; start b@1; settled`],
   ['{ colocate: b, with: a }', `${UP}; settled`, 'colocation'],
   ['{ colocate: b, with: a }', `${UP}; unmanage b; settled`],
+  ['{ colocate: b, with: a }, { order: [stop c, stop b] }', `${UP}; start c@2; unmanage c; settled`],
+  ['{ colocate: b, with: a }, { order: [stop b, stop c] }', `${UP}; start c@2; unmanage c; settled`, 'colocation'],
   ['{ colocate: b, with: a, score: 100 }', `${UP}; settled`],
   ['{ colocate: b, with: a, by: rack }', `${UP}; settled`],
   ['{ colocate: b, with: promoted data }', `${PROMOTED}; start b@2; settled`, 'colocation'],

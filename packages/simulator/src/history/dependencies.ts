@@ -10,7 +10,7 @@ import {
   type Period,
   seemsUpAs,
 } from './instances.ts';
-import type { ActiveRole, DependencyRule } from './rules.ts';
+import type { ActiveRole, DependencyRule, Rules } from './rules.ts';
 
 /** The operations of a dependent that need its prerequisite, by the role that the constraint names. */
 const NEEDS_PREREQUISITE: Readonly<Record<ActiveRole, readonly (string | null)[]>> = {
@@ -23,6 +23,16 @@ const keyOf = (dependency: DependencyRule): string => JSON.stringify(dependency)
 const describeNeed = ({ prerequisites, needs }: DependencyRule): string =>
   `${needs === 'promoted' ? 'promoted ' : ''}${prerequisites.join(' or ')}`;
 
+/** Returns the pairs of primitives of which the first stops or is demoted before the second. */
+const stopOrders = ({ dependencies, exclusions }: Rules): readonly (readonly [string, string])[] => [
+  ...dependencies.flatMap(({ dependent, prerequisites }) => prerequisites.map((each) => [dependent, each] as const)),
+  ...exclusions
+    .filter(({ step, during }) => step.operation in LEAVES && during.operation in LEAVES)
+    .map(({ step, during }) => [during.resource, step.resource] as const),
+];
+
+const isCurrent = ({ state }: Period): boolean => state === 'up' || state === 'failed';
+
 export class Dependencies {
   readonly #instances: Instances;
   /**
@@ -30,6 +40,8 @@ export class Dependencies {
    * started with, and those that began before the last of them ended. It is due a restart once all of them are over.
    */
   readonly #reliances = new Map<LoggedInstance, Map<string, Period[]>>();
+  /** For each instance, the periods whose end the cluster could not know of when its latest start or promotion began. */
+  readonly #currentAtBegin = new Map<LoggedInstance, readonly Period[]>();
 
   constructor(instances: Instances) {
     this.#instances = instances;
@@ -37,6 +49,11 @@ export class Dependencies {
 
   /** Judges an operation that begins. Call this before the instance's state changes. */
   begin(instance: LoggedInstance, operation: string): readonly HistoryProblem[] {
+    if (operation in ENTERS)
+      this.#currentAtBegin.set(
+        instance,
+        this.#instances.all.flatMap(({ periods }) => Object.values(periods)).filter(isCurrent),
+      );
     return this.#instances.rules.dependencies.flatMap((dependency) => {
       const { dependent, role, prerequisites, needs, isSymmetrical } = dependency;
       if (dependent === instance.primitive && ENTERS[operation] === role)
@@ -83,13 +100,12 @@ export class Dependencies {
   /** True if the dependent cannot stop because of a resource after it, and the prerequisite need not wait for it. */
   #mayBeLeftUp(dependent: LoggedInstance, prerequisite: LoggedInstance): boolean {
     const instances = this.#instances;
-    const { dependencies, hasTickets } = instances.rules;
+    const pairs = stopOrders(instances.rules);
     const later = new Set([dependent.primitive]);
-    for (const id of later)
-      for (const each of dependencies) if (each.prerequisites.includes(id)) later.add(each.dependent);
+    for (const id of later) for (const [first, then] of pairs) if (then === id) later.add(first);
     const holders = [...later].flatMap((id) => instances.of(id)).filter((each) => instances.isExempt(each));
     // Other nodes may take over, so every stop is attempted. The log does not show whether a ticket is granted.
-    if (hasTickets || instances.inquorate.has(prerequisite.node)) return holders.length > 0;
+    if (instances.rules.hasTickets || instances.inquorate.has(prerequisite.node)) return holders.length > 0;
     // An unmanaged resource makes the resources before it on its own node unmanaged too, but not those on other nodes.
     return (
       prerequisite.node !== dependent.node &&
@@ -108,7 +124,11 @@ export class Dependencies {
       for (const instance of this.#instances.of(dependency.dependent)) {
         const periods = this.#reliances.get(instance)?.get(keyOf(dependency));
         if (!periods || !this.#candidates(dependency, instance).includes(prerequisite)) continue;
-        const takesOver = periods.some(({ state }) => state === 'up' || state === 'failed');
+        // An operation that has begun cannot wait for the dependents of an instance that is lost meanwhile.
+        const takesOver = periods.some(
+          (each) =>
+            isCurrent(each) || (each.state === 'gone' && this.#currentAtBegin.get(prerequisite)?.includes(each)),
+        );
         if (isFound || takesOver || held.has(instance.primitive)) periods.push(prerequisite.periods[role]);
       }
     }
@@ -139,9 +159,8 @@ export class Dependencies {
   heldPrimitives(): ReadonlySet<string> {
     const { all, rules } = this.#instances;
     const held = new Set(all.filter((each) => this.#instances.isExempt(each)).map(({ primitive }) => primitive));
-    for (const id of held)
-      for (const { dependent, prerequisites } of rules.dependencies)
-        if (dependent === id) for (const prerequisite of prerequisites) held.add(prerequisite);
+    const pairs = held.size > 0 ? stopOrders(rules) : [];
+    for (const id of held) for (const [first, then] of pairs) if (first === id) held.add(then);
     return held;
   }
 
