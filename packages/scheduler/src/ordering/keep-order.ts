@@ -3,7 +3,7 @@
  * knows nothing of the plans before it. See `docs/decisions/0043-order-without-memory.md`.
  *
  * A prerequisite changes only while its dependents are down. A *change* is a planned action or an operation in flight.
- * An instance is *steady* if it has the required role and no change. Then:
+ * An instance is *steady* if it has the required role, no change and no recovery due. Then:
  *
  * 1. A dependent goes down unless an instance of its prerequisite is steady.
  * 2. It goes down before the prerequisite changes, even if the change is a start. So every later plan sees the same
@@ -35,6 +35,9 @@ import { propagateOrders } from './propagate.ts';
 /** Adds the restarts and orderings that the rules above require. Runs after all other orderings have been propagated. */
 export function keepOrder(cluster: Cluster): void {
   const dependencies = dependenciesOf(cluster);
+  // Propagation can notice that a group will not start only after it has restarted some dependents for that start.
+  if (cluster.actions.some((action) => action.task === 'running' && !has(action, ACTION.runnable | ACTION.optional)))
+    propagateOrders(cluster);
   // A rule applies only once the rules before it change nothing. A restart for the sake of a start that turns out to be
   // blocked would be repeated by every plan.
   const holds = mayHold(cluster) ? [holdPrerequisite] : [];
@@ -52,6 +55,10 @@ const isChange = (action: Action): boolean =>
   (has(action, ACTION.runnable) &&
     !has(action, ACTION.optional | ACTION.migratable) &&
     (!has(action, ACTION.pseudo) || action.node?.unclean === true));
+
+const isRequired = (action: Action): boolean => !has(action, ACTION.optional);
+
+const isReachable = (node: Node | null): boolean => node?.online === true && !node.unclean && !node.pending;
 
 const changesOf = ({ primitives, operation }: Step): readonly Action[] =>
   primitives.flatMap((primitive) => actionsOn(primitive, operation, null).filter(isChange));
@@ -72,7 +79,10 @@ function prospectOf({ alternatives, first }: Dependency): Prospect {
   const changesIn = (primitives: readonly Resource[]): readonly Action[] =>
     [invert(first), first].flatMap((operation) => changesOf({ primitives, operation }));
   const isSteady = (member: Resource, node: Node): boolean =>
-    nodesInRole(member, first).includes(node) && !changesIn([member]).some((change) => change.node === node);
+    nodesInRole(member, first).includes(node) &&
+    !changesIn([member]).some((change) => change.node === node) &&
+    // An unmanaged resource can hold up the recovery of a failed one.
+    !(member.failed && isReachable(node) && actionsOn(member, invert(first), node).some(isRequired));
   const willHaveRole = (member: Resource, node: Node): boolean =>
     member.assignedTo === node &&
     member.nextRole >= (first === 'promote' ? ROLE.promoted : ROLE.started) &&
@@ -199,8 +209,6 @@ function followInstances(dependency: Dependency): boolean {
 /** Without quorum or a ticket, other nodes may start the resources, so every stop must be attempted. */
 const mayHold = ({ quorate, model }: Cluster): boolean =>
   quorate && model.tickets.every(({ granted, standby }) => granted && !standby);
-
-const isReachable = (node: Node | null): boolean => node?.online === true && !node.unclean && !node.pending;
 
 /** Applies rule 4. Propagation blocks only the stop that directly follows the stop of a blocked resource. */
 function holdPrerequisite(dependency: Dependency): boolean {

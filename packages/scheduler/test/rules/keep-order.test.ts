@@ -10,6 +10,7 @@ import {
   type ResourceModel,
   schedule,
 } from '../../src/index.ts';
+import { primitivesIn } from '../../src/model/resource-tree.ts';
 import { INFINITY } from '../../src/model/score.ts';
 import { dummy, member, runningOn, stoppedOn, twoNodes } from '../models.ts';
 
@@ -85,7 +86,7 @@ interface Situation {
 
 function modelOf({ resources, active, orders, locations = [], colocations = [], joining }: Situation): ClusterModel {
   const stopped = NODES.filter((node) => node !== joining)
-    .flatMap((node) => resources.map(({ id }) => stoppedOn(node, id)))
+    .flatMap((node) => resources.flatMap(primitivesIn).map(({ id }) => stoppedOn(node, id)))
     .filter(({ node, resource }) => !active.some((each) => each.node === node && each.resource === resource));
   const named = colocations.map((each) => ({ ...each, id: `${each.dependent} with ${each.primary}` }));
   return twoNodes({
@@ -151,6 +152,26 @@ describe('a dependent', () => {
       resources: [clone('cache', { ...STOPPED, 'clone-min': '1' }), dummy('web', STOPPED)],
       active: [runningOn('n1', 'web')],
       orders: [order('stop cache', 'stop web')],
+    });
+    expect(all).toEqual(['stop web n1']);
+  });
+
+  it('stays down while an unmanaged member holds up the recovery of its prerequisite', () => {
+    const members = [dummy('db'), dummy('queue', { 'is-managed': 'false' })];
+    const crashed = runningOn('n1', 'db').operations.map((each) =>
+      each.intervalMs > 0 ? { ...each, exitCode: 7 } : each,
+    );
+    const { all } = planFor({
+      resources: [
+        { kind: 'clone', id: 'base', meta: {}, child: { kind: 'group', id: 'base', meta: {}, members } },
+        dummy('web'),
+      ],
+      active: [
+        { node: 'n1', resource: 'db', operations: crashed },
+        ...['queue', 'web'].map((id) => runningOn('n1', id)),
+      ],
+      orders: [order('base', 'web')],
+      locations: [locate('base', 'n2', -INFINITY)],
     });
     expect(all).toEqual(['stop web n1']);
   });
