@@ -20,7 +20,11 @@ const KEEPS_RUNNING: readonly SummaryEntry['verb'][] = ['Start', 'Promote', 'Rel
 export function withPinnedInstances(cluster: ConfiguredState, model: ClusterModel): ClusterModel {
   // Without quorum or a ticket, other nodes may start the resources, so the stops must be attempted.
   if (!model.quorate || model.tickets.some(({ granted, standby }) => !granted || standby)) return model;
-  const needed = neededByUnmanaged(cluster);
+  return withPins(cluster, model, neededByUnmanaged(cluster));
+}
+
+/** Pins those of `needed` that the plan would stop. A pinned instance can displace another one, so this repeats. */
+function withPins(cluster: ConfiguredState, model: ClusterModel, needed: readonly Pin[]): ClusterModel {
   if (needed.length === 0) return model;
   // The summary also has the changes that the unmanaged resource blocks. They would stop the dependents after it in vain.
   const { summary } = schedule(model);
@@ -32,7 +36,9 @@ export function withPinnedInstances(cluster: ConfiguredState, model: ClusterMode
         nameInState(cluster.configuration, resource ?? '') === pin.resource,
     ),
   );
-  return { ...model, pinned };
+  if (pinned.length === 0) return model;
+  const others = needed.filter((pin) => !pinned.includes(pin));
+  return withPins(cluster, { ...model, pinned: [...(model.pinned ?? []), ...pinned] }, others);
 }
 
 function neededByUnmanaged({ state, configuration }: ConfiguredState): readonly Pin[] {

@@ -171,6 +171,19 @@ describe('a dependent', () => {
     expect(changes()).toEqual([]);
   });
 
+  it('in maintenance mode keeps a prerequisite that another one displaces by staying too', () => {
+    const resources = [DB, `data: ${DUMMY}`, `worker: ${DUMMY}`];
+    const constraints = ['locate: [db, data, worker], prefer: node-1', 'order: [[db, data], worker]'];
+    const { cluster, changes } = started(resources, constraints, []);
+    cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: ['worker'] });
+    const apart = [...constraints, 'locate: db, avoid: node-1, score: must', 'separate: data, from: db'];
+    const lines = resources.map((resource) => `  ${resource}\n`).join('');
+    const changed = document(`${lines}constraints: [${apart.map((each) => `{ ${each} }`).join(', ')}]\n`, 3);
+    cluster.ask('node-1', { type: 'configure', document: changed, origin: 'changed.yaml' });
+    cluster.settle();
+    expect(changes()).toEqual([]);
+  });
+
   it('stops before its prerequisite although the same change removes it', () => {
     const { cluster, untilBegun } = started([DB, APP], [...APART, 'order: [db, app]'], ['stop front']);
     const changed = document('  db: { agent: ocf:heartbeat:Dummy, target-role: Stopped }\n', 3);
