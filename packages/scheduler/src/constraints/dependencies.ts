@@ -140,11 +140,20 @@ export const exclusionsOf = (cluster: Cluster): readonly Exclusion[] => [
   ...allLinks(cluster).flatMap(exclusionsOfLink),
 ];
 
-const withinClone = (clone: Resource): readonly Exclusion[] =>
-  (['start', 'stop', 'promote', 'demote'] as const).map((operation) => {
+function withinClone(clone: Resource): readonly Exclusion[] {
+  const whole = (['start', 'stop', 'promote', 'demote'] as const).map((operation): Exclusion => {
     const step = { primitives: primitivesOf(clone), operation };
     return { steps: [step, step], isSerialized: false };
   });
+  // An instance is ordered after the start of a whole group, which has no effect if one member cannot start.
+  const starts = clone.children
+    .filter(({ kind }) => kind === 'group')
+    .map(({ children }): Step => ({ primitives: children, operation: 'start' }));
+  const pairs = starts.flatMap((then, index) =>
+    starts.slice(0, index).map((first): Exclusion => ({ steps: [first, then], isSerialized: true })),
+  );
+  return [...whole, ...pairs];
+}
 
 function exclusionsOfLink({ constraint, firsts, firstAction, dependent, thenAction }: Link): readonly Exclusion[] {
   const isSerialized = constraint.kind === 'serialize';

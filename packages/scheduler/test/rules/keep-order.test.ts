@@ -272,6 +272,18 @@ describe('a resource that is colocated with a clone', () => {
   });
 });
 
+it('starts one instance of an ordered clone at a time although its last member is not started', () => {
+  const members = [dummy('db'), dummy('web', STOPPED)];
+  const child = { kind: 'group', id: 'stack', meta: {}, members } as const;
+  const { all, first } = planFor({
+    resources: [{ kind: 'clone', id: 'stack', meta: { ordered: 'true' }, child }],
+    active: [],
+    orders: [],
+  });
+  expect(all).toEqual(['start db n1', 'start db n2']);
+  expect(first).toHaveLength(1);
+});
+
 it('keeps the failed monitor of an instance that is recovered into the unpromoted role', () => {
   const { all } = planFor({ resources: [promotable('data')], active: [promotedOn('n1', 'data', 1)], orders: [] });
   expect(all.filter((line) => line.endsWith('n1'))).toEqual(['demote data n1', 'start data n1', 'stop data n1']);
