@@ -35,6 +35,7 @@ function eventsOf(step: string): readonly HistoryEvent[] {
   if (verb === 'managers-lost') return [{ type: 'managers-lost' }];
   if (verb === 'crash') return [{ type: 'crash', resource, node }];
   if (verb === 'lose') return [{ type: 'node-lost', node: place }];
+  if (verb === 'rejoin') return [{ type: 'rejoined', node: place }];
   if (verb === 'inquorate') return [{ type: 'quorum', node: place, isQuorate: false }];
   if (verb === 'unmanage') return [{ type: 'unmanaged', instances: [{ resource, node: null }] }];
   if (verb === 'manage') return [{ type: 'unmanaged', instances: [] }];
@@ -123,6 +124,7 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   [ANY, `${UP}; start c@1; stop a@1 (; stop c@1`, 'stop-order'],
   [ANY, `${UP}; lose 1; start c@3; settled`, 'restart'],
   [ANY, `${UP}; start c@3 (; lose 1; start c@3 ); settled`],
+  [ANY, `start c@1; stop c@1 = 1; ${UP}; stop a@1; start a@1; monitor c@1; stop c@1; settled`],
 
   ['{ order: [a, b, c], kind: serialize }', 'start c@1; start b@1; start a@2'],
   ['{ order: [a, b, c], kind: serialize }', 'start c@1 (; start a@2', 'overlap'],
@@ -168,6 +170,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; stop told@1 (; post-stop told@2; stop told@1 ); settled`, 'missing-notification'],
   ['', `${TOLD}; stop told@1 (; managers-lost; stop told@1 ); settled`],
   ['', `${TOLD}; managers-lost; stop told@1; settled`, 'missing-notification'],
+  ['', `${TOLD}; promote told@1 (; rejoin 1; promote told@1 ); settled`],
+  ['', `${TOLD}; rejoin 1; promote told@1; post-promote told@1; settled`, 'missing-notification'],
   ['', `${TOLD}; promote told@1; lose 1; settled`],
   ['', `${TOLD}; promote told@1; post-promote told@1; lose 1; settled`],
   ['', `${TOLD}; ${THIRD_TOLD}; promote told@1; post-promote told@3; lose 1; settled`, 'missing-notification'],

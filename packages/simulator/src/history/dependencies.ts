@@ -123,13 +123,15 @@ export class Dependencies {
       if (dependency.needs !== role || !dependency.prerequisites.includes(prerequisite.primitive)) continue;
       for (const instance of this.#instances.of(dependency.dependent)) {
         const periods = this.#reliances.get(instance)?.get(keyOf(dependency));
-        if (!periods || !this.#candidates(dependency, instance).includes(prerequisite)) continue;
+        const candidates = this.#candidates(dependency, instance);
+        if (!periods || !candidates.includes(prerequisite)) continue;
         // An operation that has begun cannot wait for the dependents of an instance that is lost meanwhile.
         const takesOver = periods.some(
           (each) =>
             isCurrent(each) || (each.state === 'gone' && this.#currentAtBegin.get(prerequisite)?.includes(each)),
         );
-        if (isFound || takesOver || held.has(instance.primitive)) periods.push(prerequisite.periods[role]);
+        const mayStayUp = candidates.some((each) => each !== prerequisite && each.isBlocked);
+        if (isFound || takesOver || mayStayUp || held.has(instance.primitive)) periods.push(prerequisite.periods[role]);
       }
     }
   }

@@ -24,7 +24,7 @@ export class Notifications {
   readonly #announced = new Map<LoggedInstance, Set<string>>();
   /** The clones that have had a notification. Without `notify`, that is the only sign that the agent supports them. */
   readonly #notified = new Set<string | undefined>();
-  /** The instances whose latest operation began before all managers were lost. */
+  /** The instances whose latest operation began in a state that may have been lost since. */
   readonly #forgotten = new Set<LoggedInstance>();
   /** True if a node may have been fenced since the cluster last settled, which counts as a stop of its instances. */
   #hasLostNode = false;
@@ -80,6 +80,12 @@ export class Notifications {
   loseNode(node: string): void {
     this.#due = this.#due.filter(({ subject, result }) => subject.node !== node || result.isReported);
     this.#hasLostNode = true;
+  }
+
+  /** The state that is kept may not know the operations that the node has begun in its own partition. */
+  rejoin(node: string): void {
+    this.#due = this.#due.filter(({ subject, result }) => subject.node !== node || result.isReported);
+    for (const instance of this.#instances.all) if (instance.node === node) this.#forgotten.add(instance);
   }
 
   /** The disks may have an older record of the due notifications, so some may be omitted and others repeated. */

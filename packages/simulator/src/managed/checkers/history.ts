@@ -23,6 +23,8 @@ export class HistoryFollowsConstraints implements ManagedChecker {
   readonly #inquorate = new Set<string>();
   /** The configuration that each host's manager had at its latest step. */
   readonly #documents = new Map<ManagedHost, string>();
+  /** The hosts that are each the DC of a quorate partition, if there are several. */
+  #rivals: readonly ManagedHost[] = [];
   #document = '';
   #unmanaged = '[]';
   /** How many looks in a row have found the cluster settled, with no entry in between. */
@@ -82,7 +84,18 @@ export class HistoryFollowsConstraints implements ManagedChecker {
     const { document } = core.state.committed;
     if (this.#documents.get(host) !== document) this.#configure(document);
     this.#documents.set(host, document);
-    if (type !== 'plan') for (const each of this.#cluster.hosts) this.#noteQuorum(each);
+    if (type === 'plan') return;
+    for (const each of this.#cluster.hosts) this.#noteQuorum(each);
+    this.#noteRivals();
+  }
+
+  #noteRivals(): void {
+    const dcs = this.#cluster.hosts.filter(
+      ({ name, manager }) => manager?.core.quorate && manager.core.state.dc === name,
+    );
+    if (dcs.length === 1 && this.#rivals.every(({ isPowered }) => isPowered))
+      for (const { name } of this.#rivals) this.#log({ type: 'rejoined', node: name });
+    if (dcs.length > 0) this.#rivals = dcs.length > 1 ? dcs : [];
   }
 
   #configure(document: string): void {
