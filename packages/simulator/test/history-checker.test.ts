@@ -177,6 +177,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; ${THIRD_TOLD}; promote told@1; post-promote told@3; lose 1; settled`, 'missing-notification'],
   ['', `${TOLD}; promote told@1 = 1; settled`],
   ['', `${TOLD}; pre-stop told@2; settled`],
+  ['', `${TOLD}; crash told@2; stop told@1; pre-stop told@2; post-stop told@2`],
+  ['', `${TOLD}; crash told@2; pre-stop told@2; post-stop told@2`, 'false-notification'],
   ['', `${TOLD}; pre-stop told@2; post-stop told@2`, 'false-notification'],
   ['', `${TOLD}; pre-start told@2; managers-lost; post-start told@2`],
   ['', `${TOLD}; pre-stop told@2; lose 1; post-stop told@2`],

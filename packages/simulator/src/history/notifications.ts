@@ -1,11 +1,12 @@
 /** Enforces that successful operations of a clone get their post-notifications, and that canceled ones get none. */
 import type { HistoryProblem } from './entries.ts';
-import { type Instances, isUpAs, type LoggedInstance, nameOf, type Period } from './instances.ts';
+import { type Instances, isUpAs, type LoggedInstance, nameOf, type Period, seemsUpAs } from './instances.ts';
 
 /** A post-notification that an instance must get, unless its period ends first. */
 interface Due {
   readonly recipient: LoggedInstance;
-  readonly period: Period;
+  /** `null` if the recipient had failed. It may get the notification, but need not. */
+  readonly period: Period | null;
   readonly operation: string;
   readonly subject: LoggedInstance;
   /**
@@ -52,8 +53,11 @@ export class Notifications {
     if (!NOTIFIED.includes(operation) || !(clone?.notify ?? this.#notified.has(this.#parentOf(subject)))) return;
     const result = { isReported: false };
     const due = this.#peersOf(subject)
-      .filter((recipient) => isUpAs(recipient, 'started'))
-      .map((recipient) => ({ recipient, period: recipient.periods.started, operation, subject, result }));
+      .filter((recipient) => seemsUpAs(recipient, 'started'))
+      .map((recipient) => {
+        const period = isUpAs(recipient, 'started') ? recipient.periods.started : null;
+        return { recipient, period, operation, subject, result };
+      });
     this.#due = [...this.#due, ...due];
     this.excuse();
   }
@@ -106,7 +110,7 @@ export class Notifications {
 
   settle(): readonly HistoryProblem[] {
     this.excuse();
-    const missing = this.#due.filter(({ period }) => period.state === 'up');
+    const missing = this.#due.filter(({ period }) => period?.state === 'up');
     this.#due = [];
     this.#hasLostNode = false;
     return missing.map(({ recipient, operation, subject }) => ({
