@@ -176,7 +176,7 @@ describe('a dependent', () => {
     const constraints = ['locate: [db, data, worker], prefer: node-1', 'order: [[db, data], worker]'];
     const { cluster, changes } = started(resources, constraints, []);
     cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: ['worker'] });
-    const apart = [...constraints, 'locate: db, avoid: node-1, score: must', 'separate: data, from: db'];
+    const apart = ['order: [[db, data], worker]', 'locate: db, avoid: node-1, score: must', 'separate: data, from: db'];
     const lines = resources.map((resource) => `  ${resource}\n`).join('');
     const changed = document(`${lines}constraints: [${apart.map((each) => `{ ${each} }`).join(', ')}]\n`, 3);
     cluster.ask('node-1', { type: 'configure', document: changed, origin: 'changed.yaml' });
