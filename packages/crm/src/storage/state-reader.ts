@@ -13,7 +13,10 @@ function schemaProblem(value: unknown): string | null {
   validator ??= Compile(withoutUnknownFields(ClusterState)) as unknown as Validator;
   if (validator.Check(value)) return null;
   const [first] = validator.Errors(value);
-  return `the state is malformed at ${first?.instancePath || 'its root'}: ${first?.message ?? 'no match'}`;
+  const problem = first?.schemaPath.endsWith('/additionalProperties')
+    ? 'this release does not know the field'
+    : first?.message;
+  return `the state is malformed at ${first?.instancePath || 'its root'}: ${problem ?? 'no match'}`;
 }
 
 /** Parses a snapshot. Throws if it is not a state. */

@@ -164,7 +164,8 @@ describe('the state directory', () => {
     const ballast = 'x'.repeat(1_000_000);
     await store.writeJournal([entry(1)]);
     for (let revision = 1; revision <= 20; revision++) {
-      await store.writeState(JSON.stringify({ ...stateWith(revision), document: ballast }));
+      const state = stateWith(revision);
+      await store.writeState(JSON.stringify({ ...state, committed: { ...state.committed, document: ballast } }));
     }
     await store.close();
     expect(readFileSync(log()).length).toBeLessThan(11_000_000);
