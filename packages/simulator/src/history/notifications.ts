@@ -5,7 +5,7 @@ import { type Instances, isUpAs, type LoggedInstance, nameOf, type Period, seems
 /** A post-notification that an instance must get, unless its period ends first. */
 interface Due {
   readonly recipient: LoggedInstance;
-  /** `null` if the recipient had failed. It may get the notification, but need not. */
+  /** `null` if the notification is excused, for example because the recipient had failed. It may still arrive. */
   readonly period: Period | null;
   readonly operation: string;
   readonly subject: LoggedInstance;
@@ -48,14 +48,14 @@ export class Notifications {
   }
 
   succeed(subject: LoggedInstance, operation: string): void {
-    if (this.#forgotten.has(subject)) return;
     const clone = this.#instances.rules.primitives.get(subject.primitive)?.clone;
     if (!NOTIFIED.includes(operation) || !(clone?.notify ?? this.#notified.has(this.#parentOf(subject)))) return;
     const result = { isReported: false };
     const due = this.#peersOf(subject)
       .filter((recipient) => seemsUpAs(recipient, 'started'))
       .map((recipient) => {
-        const period = isUpAs(recipient, 'started') ? recipient.periods.started : null;
+        const isRequired = isUpAs(recipient, 'started') && !this.#forgotten.has(subject);
+        const period = isRequired ? recipient.periods.started : null;
         return { recipient, period, operation, subject, result };
       });
     this.#due = [...this.#due, ...due];
@@ -82,30 +82,35 @@ export class Notifications {
 
   /** A node that is lost or fenced may not have been able to report its last results. */
   loseNode(node: string): void {
-    this.#due = this.#due.filter(({ subject, result }) => subject.node !== node || result.isReported);
+    this.#waive(({ subject, result }) => subject.node === node && !result.isReported);
     this.#hasLostNode = true;
   }
 
   /** The state that is kept may not know the operations that the node has begun in its own partition. */
   rejoin(node: string): void {
-    this.#due = this.#due.filter(({ subject, result }) => subject.node !== node || result.isReported);
+    this.#waive(({ subject, result }) => subject.node === node && !result.isReported);
     for (const instance of this.#instances.all) if (instance.node === node) this.#forgotten.add(instance);
   }
 
   /** The disks may have an older record of the due notifications, so some may be omitted and others repeated. */
   loseManagers(): void {
     this.#announced.clear();
-    this.#due = [];
+    this.#waive(() => true);
     for (const instance of this.#instances.all) this.#forgotten.add(instance);
   }
 
-  /** Drops the notifications that the cluster cannot send, because an instance is exempt or in another partition. */
+  /** Waives the notifications that the cluster cannot send, because an instance is exempt or in another partition. */
   excuse(): void {
     const instances = this.#instances;
-    this.#due = this.#due.filter(
+    this.#waive(
       ({ recipient, subject }) =>
-        !instances.isExempt(recipient) && !instances.isExempt(subject) && instances.areConnected(recipient, subject),
+        instances.isExempt(recipient) || instances.isExempt(subject) || !instances.areConnected(recipient, subject),
     );
+  }
+
+  /** The operations have succeeded, so a notification that is no longer required is still true if it arrives. */
+  #waive(isWaived: (due: Due) => boolean): void {
+    this.#due = this.#due.map((due) => (isWaived(due) ? { ...due, period: null } : due));
   }
 
   settle(): readonly HistoryProblem[] {
