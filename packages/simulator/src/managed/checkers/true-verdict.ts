@@ -2,7 +2,7 @@
  * Compares the verdict and the services of every responding node with the true state of the simulation. A check applies
  * only once the node can know the truth, and counts as evaluated only then.
  */
-import { type PlacedPrimitive, placedPrimitives, type StatusView } from '@nyx/crm/core';
+import { type PlacedPrimitive, placedPrimitives, type StatusView, stoppingBefore } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -47,17 +47,32 @@ function primitivesNamed({ manager }: ManagedHost, ids: readonly string[]): read
 export const servesOn = (host: ManagedHost, { primitive, clone, meta }: PlacedPrimitive): boolean =>
   hasRoleOn(host, primitive.id, clone?.promotion && meta.targetRole === 'Started' ? 'promoted' : 'active');
 
+/** The primitives that an operator has stopped, and those that a mandatory order stops with them. */
+function stoppedByOperator(host: ManagedHost, { overrides }: StatusView): ReadonlySet<string> {
+  const configuration = host.manager?.core.configuration;
+  if (!configuration) return new Set();
+  const constraints = configuration.constraints.filter(
+    (each) => each.kind === 'order' && each.strictness === 'mandatory',
+  );
+  const dependentsOf = stoppingBefore({ ...configuration, constraints });
+  const isNamed = ({ primitive, group, clone }: PlacedPrimitive): boolean =>
+    overrides.some(
+      ({ kind, resource }) => kind === 'stop' && [primitive.id, group, clone?.id].some((id) => id && id === resource),
+    );
+  const named = placedPrimitives(configuration).filter(isNamed);
+  return new Set(named.flatMap(({ primitive }) => [primitive.id, ...dependentsOf(primitive.id)]));
+}
+
 /** The members without which a service is down: not those from a stopped one on, and not the non-critical ones. */
 export function essentialMembers(
   host: ManagedHost,
-  { overrides }: StatusView,
+  status: StatusView,
   { resources }: Service,
 ): readonly PlacedPrimitive[] {
   const members = primitivesNamed(host, resources);
+  const byOperator = stoppedByOperator(host, status);
   const stopped = members.findIndex(
-    ({ primitive, meta }) =>
-      meta.targetRole === 'Stopped' ||
-      overrides.some(({ kind, resource }) => kind === 'stop' && resource === primitive.id),
+    ({ primitive, meta }) => meta.targetRole === 'Stopped' || byOperator.has(primitive.id),
   );
   const wanted = stopped > 0 ? members.slice(0, stopped) : members;
   return wanted.some(({ meta }) => meta.critical) ? wanted.filter(({ meta }) => meta.critical) : wanted;
