@@ -119,6 +119,8 @@ export interface ClusterModel {
   readonly justStopped?: readonly { readonly resource: string; readonly node: string }[];
   /** Instances whose node cannot launch their agent, named as in the operation history. `keepsOrder` exempts them. */
   readonly unlaunchable?: readonly { readonly resource: string; readonly node: string }[];
+  /** The operations that were running on a node when its manager exited. Their agents may still be running. */
+  readonly unfinished?: readonly { readonly resource: string; readonly node: string; readonly operation: string }[];
   /**
    * Active instances that count as unmanaged while their node is online, because the unmanaged resource `dependent`
    * needs them there. Each is named as in the operation history.

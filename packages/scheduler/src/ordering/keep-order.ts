@@ -284,8 +284,8 @@ function orderExclusion(cluster: Cluster, { steps: [one, other], isSerialized }:
 
 /** An agent outlives its manager. Returns the probes that will show that the step has ended on the nodes without one. */
 const unfinished = (cluster: Cluster, { primitives, operation }: Step): readonly Action[] =>
-  cluster.model.history
-    .filter(({ operations }) => operations.some((each) => each.status === 'pending' && each.operation === operation))
+  (cluster.model.unfinished ?? [])
+    .filter((each) => each.operation === operation)
     .flatMap(({ node: name, resource }) => {
       const node = cluster.nodeByName.get(name);
       if (!node?.pending) return [];

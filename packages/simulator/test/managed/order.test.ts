@@ -341,6 +341,20 @@ it.each([
   expect(cluster.log.slice(from)).toEqual(['stop front node-1']);
 });
 
+it('a stop waits for the stop before it although the manager of that node exits meanwhile', () => {
+  const { cluster, changes, untilBegun } = started([DB, APP], [...APART, 'order: [stop db, stop app]'], ['stop db']);
+  cluster.ask('node-1', { type: 'stop', resource: 'db' });
+  untilBegun('stop db node-2');
+  cluster.restartManager('node-2', SLOW_MS);
+  cluster.runFor(100);
+  cluster.ask('node-1', { type: 'stop', resource: 'app' });
+  cluster.runFor(SLOW_MS / 2);
+  expect(changes()).toEqual(['stop db node-2']);
+  cluster.runFor(SLOW_MS);
+  cluster.settle();
+  expect(changes()).toEqual(['stop db node-2', ...STOP_APP]);
+});
+
 describe('a post-notification', () => {
   it.each(['node-1', 'node-3'])('reaches every instance although the manager of %s exits meanwhile', (restarted) => {
     const { cluster, untilBegun, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, [

@@ -24,12 +24,15 @@ export function resourceAgent(name: string): ResourceAgent {
 export function instanceModels(
   state: ClusterState,
   configuration: ClusterConfiguration,
-): Pick<ClusterModel, 'history' | 'suspected' | 'unlaunchable' | 'failCounts'> {
+): Pick<ClusterModel, 'history' | 'suspected' | 'unlaunchable' | 'unfinished' | 'failCounts'> {
   const online = new Set(onlineNames(state));
   return {
     history: state.instances.flatMap((instance) => historyModel(configuration, instance, online) ?? []),
     suspected: state.instances.filter(isSuspected).map(({ resource, node }) => ({ resource, node })),
     unlaunchable: launchFailures(state).map(({ resource, node }) => ({ resource, node })),
+    unfinished: state.instances
+      .filter(({ node }) => !online.has(node))
+      .flatMap(({ resource, node, pending }) => pending.map(({ operation }) => ({ resource, node, operation }))),
     failCounts: state.instances.flatMap(failCountModels),
   };
 }
