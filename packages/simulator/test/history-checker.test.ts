@@ -183,6 +183,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; pre-start told@2; managers-lost; post-start told@2`],
   ['', `${TOLD}; stop told@1 (; managers-lost; stop told@1 ); pre-stop told@2; post-stop told@2`],
   ['', `${TOLD}; managers-lost; pre-stop told@2; post-stop told@2`, 'false-notification'],
+  ['', `${TOLD}; promote told@1; promote told@2; post-promote told@1; pre-promote told@1; post-promote told@1`],
+  ['', `${TOLD}; promote told@1; post-promote told@1; pre-promote told@1; post-promote told@1`, 'false-notification'],
   ['', `${TOLD}; pre-stop told@2; lose 1; post-stop told@2`],
 
   ['', `configure ${AB}; start b@2`],

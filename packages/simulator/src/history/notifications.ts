@@ -74,7 +74,9 @@ export class Notifications {
     }
     const delivered = this.#due.filter((due) => due.recipient === recipient && due.operation === operation);
     for (const { result, subject } of delivered) result.isReported ||= recipient.node !== subject.node;
-    this.#due = this.#due.filter((due) => !delivered.includes(due));
+    // One notification can cover several operations. But the cluster may learn of some later, and announce them then.
+    this.#due = this.#due.filter((due) => due !== delivered[0]);
+    this.#waive((due) => delivered.includes(due));
     if (delivered.length > 0 || !announced.has(operation) || (operation === 'stop' && this.#hasLostNode)) return [];
     const message = `${nameOf(recipient)} got ${notification}, but no ${operation} has begun since its pre-${operation}`;
     return [{ rule: 'false-notification', message }];
