@@ -35,7 +35,6 @@ function eventsOf(step: string): readonly HistoryEvent[] {
   if (verb === 'managers-lost') return [{ type: 'managers-lost' }];
   if (verb === 'crash') return [{ type: 'crash', resource, node }];
   if (verb === 'lose') return [{ type: 'node-lost', node: place }];
-  if (verb === 'rejoin') return [{ type: 'rejoined', node: place }];
   if (verb === 'inquorate') return [{ type: 'quorum', node: place, isQuorate: false }];
   if (verb === 'unmanage') return [{ type: 'unmanaged', instances: [{ resource, node: null }] }];
   if (verb === 'manage') return [{ type: 'unmanaged', instances: [] }];
@@ -170,8 +169,6 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; stop told@1 (; post-stop told@2; stop told@1 ); settled`, 'missing-notification'],
   ['', `${TOLD}; stop told@1 (; managers-lost; stop told@1 ); settled`],
   ['', `${TOLD}; managers-lost; stop told@1; settled`, 'missing-notification'],
-  ['', `${TOLD}; promote told@1 (; rejoin 1; promote told@1 ); settled`],
-  ['', `${TOLD}; rejoin 1; promote told@1; post-promote told@1; settled`, 'missing-notification'],
   ['', `${TOLD}; promote told@1; lose 1; settled`],
   ['', `${TOLD}; promote told@1; post-promote told@1; lose 1; settled`],
   ['', `${TOLD}; ${THIRD_TOLD}; promote told@1; post-promote told@3; lose 1; settled`, 'missing-notification'],

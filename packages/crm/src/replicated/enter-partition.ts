@@ -25,6 +25,7 @@ import type { Summary } from './messages/messages.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
 import { expireOwnership } from './rules/ownership.ts';
+import { mergeNotifications } from './rules/post-notifications.ts';
 import { type ClusterState, findNode, isNodeFabricFenced } from './state/cluster-state.ts';
 import { writeEntry, writeTrigger } from './state/journal.ts';
 
@@ -54,6 +55,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   // Never reuse an event number that a member has seen, on either side of a partition.
   state.lastSeq = Math.max(...summaries.map((summary) => summary.lastSeq));
   markDivergedUncertain(context, agreement);
+  for (const summary of summaries) if (agreement.behind.includes(summary.name)) mergeNotifications(state, summary);
   for (const member of present) {
     // After a fault the records of resources may be wrong, and a member without quorum must find all that it has to stop.
     if (!agreement.live || source.hasFault || agreement.behind.includes(member.name))

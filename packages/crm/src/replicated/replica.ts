@@ -40,6 +40,7 @@ import { Integrity } from './integrity.ts';
 import type { Envelope, MessageOf, OrderedBody, Snapshot, Summary } from './messages/messages.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
+import { openNotificationsOf } from './rules/post-notifications.ts';
 import { type ClusterState, emptyState, findNode, isNodeOnline, versionOf } from './state/cluster-state.ts';
 import { type Writer, writeEntry } from './state/journal.ts';
 import { hasCastingVote, usesWitness } from './state/witness-terms.ts';
@@ -283,6 +284,7 @@ export class Replica {
       alertedOutsidePrimary: state.alerting.incidents
         .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))
         .map(({ subject }) => subject),
+      notifications: this.#historyId === null ? [] : openNotificationsOf(state, name),
     };
   }
 

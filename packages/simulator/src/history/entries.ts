@@ -33,8 +33,6 @@ export type HistoryEvent =
   | { readonly type: 'quorum'; readonly node: string; readonly isQuorate: boolean }
   /** No manager runs on any node. The replicated state is written with a delay, so its latest changes may be lost. */
   | { readonly type: 'managers-lost' }
-  /** The node had quorum in one of two partitions that have rejoined without fencing. Only one of their states is kept. */
-  | { readonly type: 'rejoined'; readonly node: string }
   /** The complete list of the instances that are unmanaged, in maintenance mode, or whose agent cannot be launched. */
   | { readonly type: 'unmanaged'; readonly instances: readonly InstanceSelector[] }
   /** Every lost node is fenced, and no operation is in flight or planned. */
@@ -76,8 +74,6 @@ export function describeEntry(entry: HistoryEvent): string {
       return `${entry.node} is lost`;
     case 'managers-lost':
       return 'no manager is running';
-    case 'rejoined':
-      return `${entry.node} has rejoined the other partition`;
     case 'quorum':
       return `${entry.node} is ${entry.isQuorate ? 'quorate' : 'inquorate'}`;
     case 'unmanaged': {

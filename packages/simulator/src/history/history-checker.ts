@@ -55,9 +55,6 @@ export class HistoryChecker {
       case 'managers-lost':
         this.#notifications.loseManagers();
         break;
-      case 'rejoined':
-        this.#notifications.rejoin(entry.node);
-        break;
       case 'quorum':
         if (entry.isQuorate) instances.inquorate.delete(entry.node);
         else instances.inquorate.add(entry.node);

@@ -88,12 +88,6 @@ export class Notifications {
     this.#hasLostNode = true;
   }
 
-  /** The state that is kept may not know the operations that the node has begun in its own partition. */
-  rejoin(node: string): void {
-    this.#waive(({ subject, result }) => subject.node === node && !result.isReported);
-    for (const instance of this.#instances.all) if (instance.node === node) this.#forgotten.add(instance);
-  }
-
   /** The disks may have an older record of the due notifications, so some may be omitted and others repeated. */
   loseManagers(): void {
     this.#announced.clear();

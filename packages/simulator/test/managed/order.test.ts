@@ -369,6 +369,44 @@ describe('a post-notification', () => {
     expect(posts.toSorted()).toEqual(['post-promote node-1', 'post-promote node-3']);
   });
 
+  describe.each([
+    ['kept', 0],
+    ['replaced', 50],
+  ])('of a recovery in a partition whose state is %s', (_, peerReports) => {
+    const [node, peer] = ['node-2', 'node-1'];
+    const resource = `  ${promotable('notify: true')}\nconstraints: [{ locate: promoted data, prefer: ${node} }]\n`;
+
+    it.each(['demote', 'post-demote'])('reaches both instances if the nodes rejoin during the %s', (moment) => {
+      const seen: string[] = [];
+      let isPartitioned = false;
+      const cluster = Scene.started({
+        document: document(resource),
+        deviceWorks: () => false,
+        agent: ({ operation, notify }, on) => {
+          const name = notify?.event ? `${notify.event.type}-${notify.event.operation}` : operation;
+          seen.push(`${name} ${on}`);
+          return isPartitioned && name === moment ? { durationMs: SLOW_MS } : null;
+        },
+      });
+      seen.length = 0;
+      isPartitioned = true;
+      cluster.cut(node);
+      cluster.runFor(SLOW_MS);
+      // The partition that has applied more messages keeps its state.
+      for (let count = 1; count <= peerReports; count++) {
+        cluster.impair(peer, count % 2 === 0 ? null : 'no carrier');
+        cluster.runFor(20);
+      }
+      cluster.host(node).agents?.crashResource('data');
+      cluster.runUntil(() => seen.includes(`${moment} ${node}`), 60_000, moment);
+      isPartitioned = false;
+      cluster.heal();
+      cluster.runFor(3 * SLOW_MS);
+      cluster.settle();
+      expect(seen).toContain(`post-demote ${peer}`);
+    });
+  });
+
   it('is not sent for an operation that was announced and then canceled', () => {
     const { cluster, changes, notifications } = started([promotable('notify: true')], PROMOTED_ON_2, ['notify data']);
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true });

@@ -37,6 +37,7 @@ const summary = (name: string, changes: Partial<Summary> = {}): Summary => ({
   silentMs: {},
   absent: [],
   alertedOutsidePrimary: [],
+  notifications: [],
   boot: 'first',
   unobservedPeers: [],
   mayBeFabricFenced: false,

@@ -68,6 +68,37 @@ export type ComponentRecord = Static<typeof ComponentRecord>;
 
 const Voters = Type.Array(Type.Object({ name: Name, id: Count, votes: Count }));
 
+const InstanceLocations = Type.Array(Type.Object({ resource: Name, node: Name }));
+
+/** Where the instances of a clone run and will run. Agents receive these lists with clone notifications. */
+const InstanceLists = Type.Object({
+  start: InstanceLocations,
+  stop: InstanceLocations,
+  promote: InstanceLocations,
+  demote: InstanceLocations,
+  active: InstanceLocations,
+  promoted: InstanceLocations,
+  unpromoted: InstanceLocations,
+  inactive: Type.Array(Name),
+  availableNodes: Type.Array(Name),
+  allNodes: Type.Array(Name),
+});
+export type InstanceLists = Static<typeof InstanceLists>;
+
+const NotifiedOperation = OneOf('start', 'stop', 'promote', 'demote');
+export type NotifiedOperation = Static<typeof NotifiedOperation>;
+
+/** An operation on a clone instance, with the lists that its notifications carry. */
+export const NotifiedEvent = Type.Object({ operation: NotifiedOperation, lists: InstanceLists });
+
+/** The post-notifications that one instance causes or has yet to get; see `rules/post-notifications.ts`. */
+const OpenNotifications = Type.Object({
+  resource: Name,
+  node: Name,
+  unannounced: Nullable(NotifiedEvent),
+  due: Type.Array(NotifiedEvent),
+});
+
 /**
  * Describes a member and its replica. Every member sends one after each group change, and again when its reason to wait
  * changes.
@@ -115,6 +146,8 @@ export const Summary = Type.Object({
    * alerts.
    */
   alertedOutsidePrimary: Type.Array(Nullable(Name)),
+  /** The open post-notifications that concern its node. Another partition may not know of them. */
+  notifications: Type.Array(OpenNotifications),
   /** Identifies the current boot of its host. */
   boot: Type.String(),
   /** Nodes that may have run the cluster while its host was off, regardless of what its disk records. */
@@ -202,29 +235,6 @@ export const BootstrapMessage = Type.Object({
 export const Durable = Type.Object({ type: Type.Literal('durable'), commandId: Name });
 /** The sender could not write the proposal to disk. */
 export const NotDurable = Type.Object({ type: Type.Literal('not-durable'), commandId: Name, reason: Type.String() });
-
-const InstanceLocations = Type.Array(Type.Object({ resource: Name, node: Name }));
-
-/** Where the instances of a clone run and will run. Agents receive these lists with clone notifications. */
-const InstanceLists = Type.Object({
-  start: InstanceLocations,
-  stop: InstanceLocations,
-  promote: InstanceLocations,
-  demote: InstanceLocations,
-  active: InstanceLocations,
-  promoted: InstanceLocations,
-  unpromoted: InstanceLocations,
-  inactive: Type.Array(Name),
-  availableNodes: Type.Array(Name),
-  allNodes: Type.Array(Name),
-});
-export type InstanceLists = Static<typeof InstanceLists>;
-
-const NotifiedOperation = OneOf('start', 'stop', 'promote', 'demote');
-export type NotifiedOperation = Static<typeof NotifiedOperation>;
-
-/** An operation on a clone instance, with the lists that its notifications carry. */
-export const NotifiedEvent = Type.Object({ operation: NotifiedOperation, lists: InstanceLists });
 
 /** The progress of a clone's notifications; see `dc/planning/notifications.ts`. */
 export const NotificationProgress = Type.Object({

@@ -1,24 +1,25 @@
 /**
  * Records which post-notifications are due. They are part of the instance records, so they outlast the plan, the DC and
- * the recipient's manager. `dc/planning/notifications.ts` sends them.
+ * the recipient's manager, and a merge of two partitions keeps those of both. `dc/planning/notifications.ts` sends them.
  */
 
 import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import { type InstanceState, isBusy } from '../machines/instance-machine.ts';
-import type { DispatchedOperation, NotifiedOperation } from '../messages/messages.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
-import type { Instance } from '../state/instance.ts';
+import type { DispatchedOperation, NotifiedOperation, Summary } from '../messages/messages.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type Instance, instanceRecord } from '../state/instance.ts';
 import { startParametersOf } from '../state/instance-queries.ts';
 
-const STATE_AFTER: Readonly<Record<NotifiedOperation, InstanceState>> = {
-  start: 'started',
-  stop: 'stopped',
-  promote: 'promoted',
-  demote: 'started',
+const STATES_AFTER: Readonly<Record<NotifiedOperation, readonly InstanceState[]>> = {
+  start: ['started'],
+  stop: ['stopped'],
+  promote: ['promoted'],
+  // The recovery of a crashed instance begins with a demotion, after which a probe finds it stopped.
+  demote: ['started', 'stopped'],
 };
 
 /** Whether the other instances of a clone are notified of this kind of operation. */
-export const isNotifiedOperation = (kind: string): kind is NotifiedOperation => Object.hasOwn(STATE_AFTER, kind);
+export const isNotifiedOperation = (kind: string): kind is NotifiedOperation => Object.hasOwn(STATES_AFTER, kind);
 
 /** Notes the beginning of an operation whose success has to be announced. */
 export function expectOutcome(instance: Instance, { kind, notify }: DispatchedOperation): void {
@@ -35,10 +36,43 @@ export function noteOutcome(state: ClusterState, configuration: ClusterConfigura
   instance.unannounced = null;
   const cloneOf = ({ resource }: Instance) => configuration && primitiveOf(configuration, resource)?.clone?.id;
   const clone = cloneOf(instance);
-  if (!clone || instance.state !== STATE_AFTER[unannounced.operation]) return;
+  if (!clone || !STATES_AFTER[unannounced.operation].includes(instance.state)) return;
   for (const recipient of state.instances) {
-    if (startParametersOf(recipient) === null || cloneOf(recipient) !== clone) continue;
+    if (!maySurvive(state, recipient) || cloneOf(recipient) !== clone) continue;
     recipient.dueNotifications = [...without(recipient, unannounced.operation), unannounced];
+  }
+}
+
+/** A partitioned node may have started its instance without this state knowing. */
+const maySurvive = (state: ClusterState, instance: Instance): boolean =>
+  startParametersOf(instance) !== null ||
+  (instance.state === 'unknown' && findNode(state, instance.node)?.uncertain === true);
+
+/** Returns the open post-notifications of the node's operations, and those that its instances have yet to get. */
+export const openNotificationsOf = ({ instances }: ClusterState, name: string): Summary['notifications'] =>
+  instances
+    .map(({ resource, node, unannounced, dueNotifications }) => ({
+      resource,
+      node,
+      unannounced: node === name ? unannounced : null,
+      due: dueNotifications.filter(
+        ({ operation, lists }) => node === name || lists[operation].some((subject) => subject.node === name),
+      ),
+    }))
+    .filter(({ unannounced, due }) => unannounced !== null || due.length > 0);
+
+/**
+ * Adds the open post-notifications of a member whose state is about to be replaced. Those of a fenced member are
+ * dropped: its fencing was announced as a stop, and an older notification after that would name the wrong roles.
+ */
+export function mergeNotifications(state: ClusterState, { name, notifications }: Summary): void {
+  if (findNode(state, name)?.condition === 'fenced') return;
+  for (const { unannounced, due, ...key } of notifications) {
+    const instance = instanceRecord(state, key);
+    instance.unannounced = unannounced ?? instance.unannounced;
+    const known = instance.dueNotifications;
+    const missing = due.filter(({ operation }) => known.every((each) => each.operation !== operation));
+    if (key.node === name || maySurvive(state, instance)) instance.dueNotifications = [...missing, ...known];
   }
 }
 

@@ -230,7 +230,7 @@ export function sendEvent(instance: Instance, event: InstanceEvent): void {
   if (event === 'NODE_JOINED' && instance.startedWith?.isAssumed) instance.startedWith = null;
   // A busy instance gets its next state from the result, but a cleanup still has to discard the failures before it.
   if (state === 'unknown' || state === 'fabricFenced' || (event === 'REPROBE' && isBusy(state))) resetHistory(instance);
-  if (instance.startedWith === null) instance.dueNotifications = [];
+  if (state === 'stopped' || event === 'NODE_FENCED') instance.dueNotifications = [];
   if (event === 'NODE_FENCED' || event === 'NODE_FABRIC_FENCED') {
     endOnFailPolicies(instance);
     instance.unannounced = null;

@@ -23,8 +23,6 @@ export class HistoryFollowsConstraints implements ManagedChecker {
   readonly #inquorate = new Set<string>();
   /** The configuration that each host's manager had at its latest step. */
   readonly #documents = new Map<ManagedHost, string>();
-  /** The hosts that are each the DC of a quorate partition, if there are several. */
-  #dcs: readonly ManagedHost[] = [];
   #document = '';
   #unmanaged = '[]';
   /** How many looks in a row have found the cluster settled, with no entry in between. */
@@ -86,16 +84,6 @@ export class HistoryFollowsConstraints implements ManagedChecker {
     this.#documents.set(host, document);
     if (type === 'plan') return;
     for (const each of this.#cluster.hosts) this.#noteQuorum(each);
-    this.#noteRejoin();
-  }
-
-  #noteRejoin(): void {
-    const dcs = this.#cluster.hosts.filter(
-      ({ name, manager }) => manager?.core.quorate && manager.core.state.dc === name,
-    );
-    if (dcs.length === 1 && this.#dcs.every(({ isPowered }) => isPowered))
-      for (const { name } of this.#dcs) this.#log({ type: 'rejoined', node: name });
-    if (dcs.length > 0) this.#dcs = dcs.length > 1 ? dcs : [];
   }
 
   #configure(document: string): void {
