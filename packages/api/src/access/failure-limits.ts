@@ -7,7 +7,7 @@
  * blocked, so an attacker cannot lock the operator out.
  */
 import { type MonotonicClock, NyxError, t } from '@nyx/foundation';
-import { clientNetworkOf } from './client-address.ts';
+import { clientNetworkOf } from '@nyx/foundation/connections';
 
 const FAILURES_MAX = 10;
 /**

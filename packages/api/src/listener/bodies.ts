@@ -3,7 +3,7 @@
  * retain.
  *
  * A listener that reaches its memory limit is restarted, which disconnects all clients. The number of requests is
- * limited in `connection-slots.ts`.
+ * limited by `ConnectionSlots`.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Writable } from 'node:stream';

@@ -9,12 +9,12 @@ import type { Http2ServerRequest } from 'node:http2';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isNyxError, NyxError, t } from '@nyx/foundation';
+import { ConnectionSlots, PipeliningGuard } from '@nyx/foundation/connections';
 import { translatedResponse } from '@nyx/foundation/language';
 import { isHealthCheck, PUBLIC_ROUTES } from '../access/public-routes.ts';
 import { forReader } from '../http/language.ts';
 import { pathOf, problemHeaders, problemOf } from '../http/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
-import { ConnectionSlots } from './connection-slots.ts';
 import type { Pages } from './pages.ts';
 import { REQUEST_TIMEOUT_MS } from './servers.ts';
 import { type Exchange, Upstream } from './upstream.ts';
@@ -72,8 +72,7 @@ export class Exchanges {
   readonly #slots = new ConnectionSlots<Carrier>(REQUESTS, (carrier) => carrier);
   readonly #bodies = new RequestBodies();
   readonly #anonymousQueues = new WeakMap<object, WriteQueue>();
-  /** The streams and connections with a request whose response is not complete yet. */
-  readonly #busy = new WeakSet<Carrier>();
+  readonly #pipelining = new PipeliningGuard<Carrier>();
 
   constructor(socketPath: string, pages: Pages, connections: Pick<ConnectionSlots<Socket>, 'identify'>) {
     this.#upstream = new Upstream(socketPath);
@@ -86,15 +85,14 @@ export class Exchanges {
     const carrier = carrierOf(request);
     if (carrier.destroyed) return;
     const headerBytes = request.rawHeaders.reduce((sum, text) => sum + text.length, 0);
-    // Reject HTTP pipelining, which would let a client queue an unlimited number of requests.
-    if (this.#busy.has(carrier) || headerBytes > HEADER_BYTES_MAX) {
+    if (headerBytes > HEADER_BYTES_MAX) {
       carrier.destroy();
       return;
     }
-    this.#busy.add(carrier);
+    if (!this.#pipelining.admit(carrier)) return;
     this.#slots.take(carrier, request.socket.remoteAddress);
     response.once('close', () => {
-      this.#busy.delete(carrier);
+      this.#pipelining.release(carrier);
       this.#slots.leave(carrier);
     });
     // Always drain the body. Otherwise it would stay buffered for as long as the client does not read the response.

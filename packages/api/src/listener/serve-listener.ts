@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { ConnectionSlots, endpointOf } from '@nyx/foundation/connections';
 import type { TlsCertificate } from '../tls/certificate.ts';
-import { ConnectionSlots, endpointOf } from './connection-slots.ts';
 import {
   type BindResult,
   CONTROL_SOCKET,

@@ -7,6 +7,7 @@ import { type AddressInfo, connect, type Server as NetServer, type Socket } from
 import { dirname } from 'node:path';
 import type { Server } from 'node:tls';
 import { NyxError } from '@nyx/foundation';
+import type { ConnectionSlots } from '@nyx/foundation/connections';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { createServer as createPlainServer } from '../http/node-http.ts';
 import { problemOf } from '../http/problem.ts';
@@ -14,7 +15,6 @@ import type { KeyAndChain } from '../http/schemas.ts';
 import { CLUSTER_SERVER_NAME } from '../http/server-name.ts';
 import { isMissing } from '../storage/stored-file.ts';
 import type { TlsCertificate } from '../tls/certificate.ts';
-import type { ConnectionSlots } from './connection-slots.ts';
 
 export interface RunningServer {
   /** Closes all connections, stops listening, and removes the socket file if there is one. */

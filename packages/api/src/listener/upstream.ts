@@ -8,12 +8,12 @@ import { hash } from 'node:crypto';
 import type { IncomingMessage, RequestOptions, ServerResponse } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { clientNetworkOf, FairQueue } from '@nyx/foundation/connections';
 import { bearerTokenOf } from '../access/bearer-token.ts';
-import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address.ts';
+import { CLIENT_ADDRESS_HEADER } from '../access/client-address.ts';
 import { CALLER_PATH, type Caller } from '../http/messages.ts';
 import { request as sendRequest } from '../http/node-http.ts';
 import type { Problem } from '../http/schemas.ts';
-import { FairQueue } from './fair-queue.ts';
 
 /** The client headers that are forwarded to the API. */
 const HEADERS_READ = ['accept', 'accept-language', 'authorization', 'content-type', 'last-event-id'] as const;

@@ -7,9 +7,10 @@
 import type { RequestListener, ServerResponse } from 'node:http';
 import { isIP } from 'node:net';
 import { type MonotonicClock, NyxError, printable, t } from '@nyx/foundation';
+import { clientNetworkOf } from '@nyx/foundation/connections';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { bearerTokenOf, missingTokenError } from '../access/bearer-token.ts';
-import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address.ts';
+import { CLIENT_ADDRESS_HEADER } from '../access/client-address.ts';
 import { FailureLimit } from '../access/failure-limits.ts';
 import { type Authenticator, describePrincipal, type Principal } from '../access/principal.ts';
 import { type Access, accessOf, authorize } from '../access/route-table.ts';

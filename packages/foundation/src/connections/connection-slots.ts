@@ -7,8 +7,7 @@
  * slots.
  */
 import type { Socket } from 'node:net';
-import { clientNetworkOf } from '../access/client-address.ts';
-import type { Caller } from '../http/messages.ts';
+import { clientNetworkOf } from './client-network.ts';
 
 /** An object that occupies a slot and is destroyed on eviction: a connection, or the HTTP/2 stream of a request. */
 interface Destroyable {
@@ -48,7 +47,7 @@ export class ConnectionSlots<Occupant extends Destroyable> {
    * After a client has authenticated, counts its connection or request slot against its token instead of its IP
    * address.
    */
-  identify(occupant: Occupant, caller: Caller): void {
+  identify(occupant: Occupant, caller: { readonly name: string; readonly isAdmin: boolean }): void {
     const slot = this.#taken.get(this.#keyOf(occupant));
     if (slot === undefined) return;
     slot.client = `token ${caller.name}`;

@@ -1,7 +1,7 @@
 /** Tests which client is evicted when all slots are taken. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clientNetworkOf } from '../access/client-address.ts';
+import { clientNetworkOf } from './client-network.ts';
 import { ConnectionSlots } from './connection-slots.ts';
 
 const COUNT = 8;
