@@ -1,9 +1,12 @@
 /** The contract of a witness store, checked against real servers on loopback addresses. */
 import { execFile, spawn } from 'node:child_process';
 import { randomInt, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { chownSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { connect as connectTls } from 'node:tls';
 import { inspect, promisify } from 'node:util';
 import { witnessFacts } from '@nyx/doctor';
 import { openWitness, proveStore, type StoreLocation, type WitnessStore } from '@nyx/witness';
@@ -167,6 +170,58 @@ describe('the Nyx witness server', () => {
   it('refuses a second server on its directory, and a name that is a path', async () => {
     await expect(nyxd('--address=127.0.0.1', '--port=0')).rejects.toThrow('another witness server');
     await expect(tokenFor('../escape')).rejects.toThrow('not a valid name');
+  });
+});
+
+describe('the Nyx witness server under attack', () => {
+  const { open, server } = useServer('nyx');
+  const endpoint = () => ({ host: server().host.address, port: server().host.port });
+  const request = (headers: string): string => `GET /v1/records/key HTTP/1.1\r\n${headers}\r\n`;
+  const validRequest = (): string => request(`host: a\r\nauthorization: Bearer ${server().credentials}\r\n`);
+  const closing = (socket: Socket) => new Promise((resolve) => socket.on('error', () => {}).on('close', resolve));
+
+  async function connectSecurely(): Promise<Socket> {
+    const socket = connectTls({ ...endpoint(), rejectUnauthorized: false });
+    onTestFinished(() => void socket.destroy());
+    await once(socket, 'secureConnect');
+    return socket;
+  }
+
+  it.each([
+    ['pipelined requests', () => validRequest().repeat(20)],
+    ['requests that Node.js would answer itself', () => request('host: a\r\nexpect: a\r\n').repeat(20)],
+    ['a request after too many empty lines', () => '\r\n'.repeat(20_000) + validRequest()],
+  ])('closes a connection without answering %s', async (_name, text) => {
+    const socket = await connectSecurely();
+    const answers: string[] = [];
+    socket.on('data', (chunk) => answers.push(String(chunk))).write(text());
+    await closing(socket);
+    expect(answers).toEqual([]);
+    expect(await open().read('key')).toBeNull();
+  });
+
+  it('keeps and admits clusters while strangers at many addresses hold all connections', async () => {
+    const established = await connectSecurely();
+    const ask = async (): Promise<string> => {
+      established.write(validRequest());
+      return String(await once(established, 'data'));
+    };
+    await ask();
+    const strangers: Socket[] = [];
+    onTestFinished(() => {
+      for (const socket of strangers) socket.destroy();
+    });
+    const evicted = Promise.withResolvers<unknown>();
+    for (let index = 0; index < 1100; index++) {
+      const socket = connect({ ...endpoint(), localAddress: `127.0.1.${1 + (index % 40)}` }).resume();
+      strangers.push(socket);
+      closing(socket).then(evicted.resolve);
+      await once(socket, 'connect');
+    }
+    await evicted.promise;
+    expect(await open().swap('held', null, 'text')).toBe(true);
+    expect(strangers.filter(({ destroyed }) => !destroyed).length).toBeGreaterThan(1000);
+    expect(await ask()).toContain('204');
   });
 });
 

@@ -1,11 +1,12 @@
 /** One token per cluster, of the form NAME.SECRET. Only its digest is stored. Changes apply to a running server at once. */
 
 import { hash, randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { readdir, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { syncDirectory } from '@nyx/foundation/files';
-import { createDurableDirectory, createFileOnce, onErrno, readOptionalFile } from './state-directory.ts';
+import { createDurableDirectory, createFileOnce, onErrno } from './state-directory.ts';
 
 const NAME = /^[A-Za-z0-9][\w-]{0,62}$/;
 const refusal = (message: string, remedy: string) => new NyxError('NYX_WITNESS_SERVER_FAILED', message, { remedy });
@@ -40,10 +41,17 @@ export class ClusterTokens {
     await syncDirectory(this.#directory);
   }
 
-  /** Returns the name of the token's cluster, or `null`. The time of comparing digests reveals nothing about a token. */
-  async clusterOf(token: string): Promise<string | null> {
+  /**
+   * Returns the name of the token's cluster, or `null`. The time of comparing digests reveals nothing about a token. The file
+   * is read synchronously, from the page cache, so that strangers cannot occupy the threads that write the records.
+   */
+  clusterOf(token: string): string | null {
     const [name = ''] = token.split('.');
-    const digest = NAME.test(name) ? await readOptionalFile(join(this.#directory, name)) : null;
-    return digest === hash('sha256', token) ? name : null;
+    if (!NAME.test(name)) return null;
+    try {
+      return readFileSync(join(this.#directory, name), 'utf8') === hash('sha256', token) ? name : null;
+    } catch (error) {
+      return onErrno('ENOENT', null)(error as NodeJS.ErrnoException);
+    }
   }
 }

@@ -5,25 +5,21 @@
  * - PUT needs `If-Match` or `If-None-Match: *`. It answers 204 once the text is on disk, 412 on a conflict, or 507 if full.
  */
 import { once } from 'node:events';
-import type { IncomingMessage } from 'node:http';
-import { createServer, type Server } from 'node:https';
-import type { AddressInfo, Socket } from 'node:net';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { createSecureContext } from 'node:tls';
 import type { Log } from '@nyx/foundation';
+import { PipeliningGuard } from '@nyx/foundation/connections';
 import { readBoundedBody } from '../bounded-body.ts';
 import type { VersionedText } from '../client/store.ts';
+import { type Connection, createAdmittingServer } from './admission.ts';
 import { ClusterRecords } from './cluster-records.ts';
 import { loadServerIdentity } from './identity.ts';
 import { lockStateDirectory } from './state-directory.ts';
 import { ClusterTokens } from './tokens.ts';
 
 const RECORD_BYTES_MAX = 4096;
-const CONNECTIONS_MAX = { total: 4096, perAddress: 128 };
-const TIMEOUTS_MS = {
-  handshakeTimeout: 10_000,
-  requestTimeout: 10_000,
-  connectionsCheckingInterval: 5000,
-  keepAliveTimeout: 30_000,
-};
+const IDLE_TIMEOUT_MS = 30_000;
 const SWAP_STATUS = { written: 204, conflict: 412, full: 507 };
 
 interface ServerOptions {
@@ -34,17 +30,17 @@ interface ServerOptions {
   readonly log: Log;
 }
 
-/** Returns the function that answers a request with a record or an HTTP status. It never rejects. */
-function responderFor({
-  directory,
-  log,
-}: ServerOptions): (request: IncomingMessage) => Promise<VersionedText | number> {
+/** Answers a request with a record or an HTTP status. Never rejects. */
+type Responder = (request: IncomingMessage, connection: Connection) => Promise<VersionedText | number>;
+
+function responderFor({ directory, log }: ServerOptions): Responder {
   const tokens = new ClusterTokens(directory);
   const clusters = new Map<string, ClusterRecords>();
-  const respond = async (request: IncomingMessage): Promise<VersionedText | number> => {
+  const respond: Responder = async (request, connection) => {
     const { headers, method, url = '' } = request;
-    const cluster = await tokens.clusterOf(/^Bearer (.+)$/.exec(headers.authorization ?? '')?.[1] ?? '');
+    const cluster = tokens.clusterOf(/^Bearer (.+)$/.exec(headers.authorization ?? '')?.[1] ?? '');
     if (cluster === null) return 401;
+    connection.authenticate(cluster);
     const key = /^\/v1\/records\/(\w[\w.-]{0,199})$/.exec(url)?.[1];
     if (key === undefined) return 404;
     const text = await readBoundedBody(request, RECORD_BYTES_MAX).catch(() => null);
@@ -60,28 +56,33 @@ function responderFor({
     log.log(result === 'full' ? 'warn' : 'debug', 'a cluster requested a write', { cluster, record: key, result });
     return SWAP_STATUS[result];
   };
-  return (request) =>
-    respond(request).catch((error: NodeJS.ErrnoException) => {
+  return (request, connection) =>
+    respond(request, connection).catch((error: NodeJS.ErrnoException) => {
       log.log('error', 'the state directory is unusable', { reason: error.message });
       return error.code === 'ENOSPC' || error.code === 'EDQUOT' ? 507 : 500;
     });
 }
 
-/** Keeps a single host from using up the connections. */
-function limitConnections(server: Server): void {
-  const counts = new Map<string | undefined, number>();
-  server.maxConnections = CONNECTIONS_MAX.total;
-  server.on('connection', (socket: Socket) => {
-    const address = socket.remoteAddress;
-    const count = counts.get(address) ?? 0;
-    if (count >= CONNECTIONS_MAX.perAddress) return void socket.destroy();
-    counts.set(address, count + 1);
-    socket.once('close', () => {
-      const remaining = (counts.get(address) ?? 1) - 1;
-      if (remaining === 0) counts.delete(address);
-      else counts.set(address, remaining);
-    });
-  });
+/** Returns the function that speaks HTTP on a connection, one request at a time. The first error ends the connection. */
+function httpServing(respond: Responder): (connection: Connection) => void {
+  const connections = new WeakMap<object, Connection>();
+  const pipelining = new PipeliningGuard<Connection>();
+  async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const connection = connections.get(request.socket);
+    if (!connection || !pipelining.admit(connection)) return;
+    const answer = await respond(request, connection);
+    const isError = typeof answer === 'number' && answer !== 204 && answer !== 412;
+    if (!isError) pipelining.release(connection);
+    if (typeof answer !== 'number') response.writeHead(200, { etag: answer.version }).end(answer.text);
+    else response.writeHead(answer, isError ? { connection: 'close' } : {}).end();
+  }
+  // Node.js would itself answer a request without `Host` or with `Expect`, and then accept the next one.
+  const server = createServer({ keepAliveTimeout: IDLE_TIMEOUT_MS, requireHostHeader: false }, handle);
+  server.on('checkExpectation', handle).setTimeout(IDLE_TIMEOUT_MS);
+  return (connection) => {
+    connections.set(connection.secure, connection);
+    server.emit('connection', connection.secure);
+  };
 }
 
 /**
@@ -92,19 +93,10 @@ export async function startWitnessServer(options: ServerOptions): Promise<void> 
   const { directory, log } = options;
   const lock = await lockStateDirectory(directory);
   const { pem, fingerprint } = await loadServerIdentity(directory);
-  const respond = responderFor(options);
-  const server = createServer(
-    { key: pem, cert: pem, minVersion: 'TLSv1.3', ...TIMEOUTS_MS },
-    async (request, response) => {
-      const answer = await respond(request);
-      if (typeof answer !== 'number') response.writeHead(200, { etag: answer.version }).end(answer.text);
-      else response.writeHead(answer, answer === 204 || answer === 412 ? {} : { connection: 'close' }).end();
-    },
-  );
+  const secureContext = createSecureContext({ key: pem, cert: pem, minVersion: 'TLSv1.3' });
+  const server = createAdmittingServer(secureContext, httpServing(responderFor(options)));
   // This reference also keeps the garbage collector from closing the lock.
   server.on('close', () => void lock.close());
-  server.setTimeout(TIMEOUTS_MS.keepAliveTimeout);
-  limitConnections(server);
   await once(server.listen(options.port, options.address), 'listening');
   server.on('error', (error) => log.log('error', 'a connection could not be accepted', { reason: error.message }));
   log.log('info', 'the witness is listening', { port: (server.address() as AddressInfo).port, fingerprint });
