@@ -83,6 +83,7 @@ export {
   placedPrimitives,
   restartsIfTwice,
 } from './model/effective-meta.ts';
+export { exclusiveRole } from './model/exclusive-role.ts';
 export { deviceDefects, isFabricAgent, needsUnfencing, plugsOf } from './model/fence-agents.ts';
 export {
   type DeviceUse,
@@ -139,4 +140,4 @@ export { DocumentSchema, SETTINGS } from './schema/document-schema.ts';
 export { editorSchema } from './schema/editor-schema.ts';
 export { type SchemaNode, schemaNode } from './schema/schema-vocabulary.ts';
 export { PORT_MAX, TTL_MAX } from './schema/transport-schema.ts';
-export { shortestWatchdogMs, toWitness, witnessEntry } from './schema/witness.ts';
+export { shortestWatchdogMs, toWitness, WATCHDOG_TIMEOUT_MAX_MS, witnessEntry } from './schema/witness.ts';

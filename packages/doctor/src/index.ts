@@ -3,6 +3,7 @@
  * them.
  */
 export { FINDING_KINDS } from './core/findings.ts';
+export { outageCost } from './core/outage-cost.ts';
 export type { HostCheckContext } from './io/collect-host-facts.ts';
 export { examineAlone } from './io/examine-alone.ts';
 export { DOCTOR_GROUP, Examiner } from './io/examiner.ts';

@@ -75,6 +75,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
 }
 
 interface Cluster {
+  events?: Examined['events'];
   alpha: Changeable<HostFacts>;
   beta: Changeable<HostFacts>;
   clocksMs: [number, number];
@@ -95,14 +96,21 @@ function examined(change: (cluster: Cluster) => void): Examined {
     lastFailoverTest: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', downtimeMs: 3400, rejoined: true },
   };
   change(cluster);
-  const { alpha, beta, clocksMs, document, silent, lastFailoverTest, unmeasuredDevices } = cluster;
+  const { alpha, beta, clocksMs, document, silent, lastFailoverTest, unmeasuredDevices, events } = cluster;
   const hosts = [alpha, beta].map((facts, index) => ({
     node: facts.hostName,
     facts,
     clockMs: clocksMs[index] ?? null,
   }));
   const answered = hosts.filter(({ node }) => !silent.some((each) => each.node === node));
-  return { configuration: configurationOf(document), hosts: answered, silent, lastFailoverTest, unmeasuredDevices };
+  return {
+    configuration: configurationOf(document),
+    hosts: answered,
+    silent,
+    lastFailoverTest,
+    unmeasuredDevices,
+    events,
+  };
 }
 
 const of = <Item>(items: readonly Item[] | null, index = 0): Item => {
@@ -134,6 +142,13 @@ resources:
     cluster.alpha.addresses.push('192.168.2.100');
   };
 
+const withStopOf =
+  (durationMs: number) =>
+  (cluster: Cluster): void => {
+    withWitness({})(cluster);
+    cluster.events = [{ kind: 'operation-finished', resource: 'address', data: { operation: 'stop', durationMs } }];
+  };
+
 /** For each kind of finding, a change that causes that finding and no other. */
 const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'witness-fails': withWitness({
@@ -145,6 +160,11 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'witness-on-node': withWitness({ addresses: ['192.168.2.1'] }),
   'witness-on-floating-address': withWitness({ addresses: ['192.168.2.100'] }),
+  'watchdog-too-short': withStopOf(3000),
+  'stop-time-unmeasured': (cluster) => {
+    withWitness({})(cluster);
+    cluster.events = [];
+  },
   'watchdog-is-softdog': withWitness({ watchdog: { exists: true, driver: 'Software Watchdog' } }),
   'watchdog-in-vm': withWitness({ isVirtualMachine: true }),
   'node-absent': (cluster) => {
@@ -378,4 +398,15 @@ it('accepts a witness with watchdogs in place of fence devices, unless a watchdo
   expect(judge(examined(withWitness({ watchdog: { exists: false, driver: null } }))).findings).toMatchObject([
     { message: 'beta has no usable watchdog: /dev/watchdog does not exist' },
   ]);
+});
+
+it('accepts the watchdog timeout that it has recommended, and still says what an outage costs', () => {
+  const recommended = /at least (\w+)\./.exec(judge(examined(withStopOf(3000))).findings[0]?.remedy ?? '')?.[1];
+  const raised = examined((cluster) => {
+    withStopOf(3000)(cluster);
+    cluster.document = cluster.document.replace('watchdog: {}', `watchdog: { timeout: ${recommended} }`);
+  });
+  expect(judge(raised).findings).toEqual([]);
+  expect(judge(raised).passed.join()).toContain('a network outage of more than 1.5 s can stop the services');
+  expect(judge(examined(withStopOf(300_000))).findings[0]?.remedy).toContain('No watchdog timeout is long enough');
 });

@@ -15,6 +15,7 @@ import { Duration, Mapping, OneOf, Text } from './schema-vocabulary.ts';
 
 const REQUEST_TIMEOUT_MS = 1500;
 const WATCHDOG_TIMEOUT_MS = 3000;
+export const WATCHDOG_TIMEOUT_MAX_MS = 255_000;
 
 export const WitnessSchema = Mapping(
   {
@@ -34,7 +35,7 @@ export const WitnessSchema = Mapping(
       Mapping(
         {
           device: Type.Optional(Text('path', 'The watchdog device. Default: /dev/watchdog.')),
-          timeout: Type.Optional(Duration('The timeout of the device. Default: 3s.', 3000, 255_000)),
+          timeout: Type.Optional(Duration('The timeout of the device. Default: 3s.', 3000, WATCHDOG_TIMEOUT_MAX_MS)),
         },
         {
           description: 'The watchdog that resets a node which has lost its peer and cannot win or stop its resources.',
@@ -88,11 +89,12 @@ export const witnessEntry = ({ location, watchdog, isDisarmed }: WitnessConfigur
 
 /**
  * The shortest watchdog timeout, rounded up to whole seconds, in which a node that has lost its peer can form a ring, wait for
- * its turn and hear from the witness. Detecting the loss adds nothing, because the ring feeds the watchdog meanwhile.
+ * its turn, hear from the witness, and then spend `stopMs` on stopping its resources. Detecting the loss adds nothing, because
+ * the ring feeds the watchdog meanwhile.
  */
-export function shortestWatchdogMs(requestTimeoutMs: number, timing: TimingConfiguration): number {
+export function shortestWatchdogMs(requestTimeoutMs: number, timing: TimingConfiguration, stopMs = 0): number {
   const turnMs = CONTEST_DELAY_MS.networkFailure + detectionExcessMs(timing);
-  const neededMs = ringFormationExcessMs(timing) + turnMs + requestTimeoutMs;
+  const neededMs = ringFormationExcessMs(timing) + turnMs + requestTimeoutMs + stopMs;
   return Math.max(WATCHDOG_TIMEOUT_MS, Math.ceil(neededMs / 1000) * 1000);
 }
 

@@ -1,21 +1,10 @@
 /** Determines which resources a node must stop, or be reset for, before its peer may take over. */
-import { type ClusterConfiguration, placesOf, primitiveOf, weakRequirementOf } from '@nyx/config';
+import { exclusiveRole, weakRequirementOf } from '@nyx/config';
 import { isDiscoveryDisabled } from '../replicated/rules/discovery.ts';
 import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { findInstance } from '../replicated/state/instance.ts';
 import { instanceNames, mayRunOn, operationsInFlight } from '../replicated/state/instance-queries.ts';
 import { promiseOf } from '../replicated/state/witness-terms.ts';
-
-/** Clones of these agents share storage through locks, which are released when their node counts as fenced. */
-const LOCKING_AGENTS = /:(controld|lvmlockd|LVM-activate|Filesystem)$/;
-
-/** The role of the resource that must not stay active on a node that counts as fenced, or `null` if there is none. */
-function exclusiveRole(configuration: ClusterConfiguration, resource: string): 'started' | 'promoted' | null {
-  if (weakRequirementOf(configuration, resource) !== null) return null;
-  const { running, promoted } = placesOf(configuration, resource);
-  if (running < 2 || LOCKING_AGENTS.test(primitiveOf(configuration, resource)?.primitive.agent ?? '')) return 'started';
-  return promoted > 0 ? 'promoted' : null;
-}
 
 /** False only if results prove that the node runs no exclusive resource, and no pending operation could start one. */
 export function mayRunExclusive({ state, configuration }: ConfiguredState, node: string): boolean {

@@ -3,6 +3,7 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import type { FailoverTestResult, HostFinding, WitnessStatus } from '@nyx/contract';
 import type { HostFacts } from './facts.ts';
+import type { OperationEvent } from './stop-time.ts';
 
 /** A host that has reported its facts. */
 export interface ExaminedHost {
@@ -35,6 +36,8 @@ export interface Examined {
   readonly unmeasuredDevices: readonly string[];
   /** Undefined if the cluster has no witness or is not running. */
   readonly witnessNodes?: WitnessStatus['nodes'] | undefined;
+  /** The event log. Undefined if the cluster is not running. */
+  readonly events?: readonly OperationEvent[] | undefined;
 }
 
 export type Occurrence = Pick<HostFinding, 'nodes' | 'message' | 'remedy' | 'commands'>;

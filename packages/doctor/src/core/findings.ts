@@ -12,7 +12,7 @@ import { type Examined, type FindingKind, pairs } from './finding-kind.ts';
 import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
 import { NETWORKS } from './networks.ts';
 import { configurationFindings, SERVICES } from './services.ts';
-import { WITNESS_FINDINGS } from './witness.ts';
+import { outageCosts, WITNESS_FINDINGS } from './witness.ts';
 
 /**
  * All kinds of findings, by name. Scripts rely on these names. Configuration problems are reported in addition, under
@@ -72,6 +72,7 @@ function passedChecks(examined: Examined): readonly string[] {
     ...hosts.flatMap(({ node, facts }) =>
       facts.witness?.error === null ? [t`${node} verified that the witness does compare-and-swap`] : [],
     ),
+    ...outageCosts(examined, 'stop').map(({ message }) => message),
     ...(lastFailoverTest && !lastFailoverTest.failure
       ? [describeFailoverTest(lastFailoverTest, examined.configuration?.witness !== undefined)]
       : []),

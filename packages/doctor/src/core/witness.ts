@@ -5,6 +5,7 @@ import { isSoftdog } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 import type { Examined, FindingKind } from './finding-kind.ts';
+import { type OutageCost, outageCost } from './outage-cost.ts';
 
 const moveWitness = (): string =>
   t`Run the witness on a third machine that shares no hardware, hypervisor or power supply with a node.`;
@@ -85,11 +86,29 @@ const weakWatchdog = (
   },
 });
 
+/** Returns the cost of a network outage if it has this outcome, and otherwise nothing. */
+export function outageCosts(
+  { configuration, events }: Examined,
+  outcome: OutageCost['outcome'],
+): readonly OutageCost[] {
+  const cost = configuration && events && outageCost(configuration, events);
+  return cost?.outcome === outcome ? [cost] : [];
+}
+
+const costlyOutage = (outcome: OutageCost['outcome'], severity: FindingKind['severity']): FindingKind => ({
+  severity,
+  commands: 'none',
+  look: (examined) =>
+    outageCosts(examined, outcome).map(({ message, remedy }) => ({ nodes: [], message, remedy, commands: [] })),
+});
+
 export const WITNESS_FINDINGS = {
   'witness-fails': witnessFails,
   'witness-disarmed': witnessDisarmed,
   'witness-on-node': witnessOnNode,
   'witness-on-floating-address': witnessOnFloatingAddress,
+  'watchdog-too-short': costlyOutage('reset', 'warning'),
+  'stop-time-unmeasured': costlyOutage('unknown', 'hint'),
   'watchdog-is-softdog': weakWatchdog(
     ({ watchdog }) => isSoftdog(watchdog?.driver ?? null),
     (nodes) =>

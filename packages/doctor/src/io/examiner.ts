@@ -17,6 +17,7 @@ import { deviceReport, deviceTest } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
 import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
+import type { OperationEvent } from '../core/stop-time.ts';
 import { collectHostFacts, type HostCheckContext, type Intent } from './collect-host-facts.ts';
 import { GroupSurvey } from './group-survey.ts';
 
@@ -42,6 +43,7 @@ export interface ExaminerOptions {
   readonly lastFailoverTest: () => FailoverTestResult | null;
   readonly unmeasuredDevices: () => readonly string[];
   readonly witnessNodes?: () => WitnessStatus['nodes'] | undefined;
+  readonly events?: () => readonly OperationEvent[];
   readonly wallClock: WallClock;
   readonly log: Log;
 }
@@ -126,7 +128,7 @@ export class Examiner implements Doctor {
   }
 
   async #examine(): Promise<Examination> {
-    const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, wallClock, look } = this.#options;
+    const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, events, wallClock, look } = this.#options;
     const hosts = await this.#hosts();
     const configuration = this.configuration();
     const status = await within(ring.status(), RING_LIMIT_MS);
@@ -145,6 +147,7 @@ export class Examiner implements Doctor {
         lastFailoverTest: lastFailoverTest(),
         unmeasuredDevices: unmeasuredDevices(),
         witnessNodes: witnessNodes?.(),
+        events: configuration?.witness && events?.(),
       }),
     };
   }
