@@ -114,6 +114,15 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
     await first.until('nyxctl witness status');
   });
 
+  it('replaces a revoked token, and says what a network outage costs', async () => {
+    await third().must('nyxd witness revoke web');
+    const { token, fingerprint } = JSON.parse(await third().must('nyxd witness token web --json'));
+    const add = `nyxctl witness add https://192.168.2.123:2225 --store-fingerprint ${fingerprint}`;
+    const output = (await site().first.must(adding(add, token))).replaceAll(/\s+/g, ' ');
+    expect(output).toMatch(/a network outage of more than 8 s can .* State ready/);
+    expect(await site().second.must(`cat ${SECRET}-2`)).toBe(token);
+  });
+
   it.for([
     ['etcd', 2379, 'https://192.168.2.10:2379', '--backend etcd', '--ca-file /etc/nyx/etcd-ca.pem'],
     [

@@ -1,6 +1,9 @@
 /** Tests what the `witness` commands refuse and report. `witness-guide.test.ts` runs them on real nodes. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { EXIT } from '../src/exit-code.ts';
+import { readCredentials } from '../src/witness-credentials.ts';
 import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
 
 const DOCUMENT = `cluster: nyx
@@ -46,7 +49,7 @@ it.each([
 it.each([
   ['disarmed', '1min', EXIT.done],
   ['changing', '500ms', EXIT.timedOut],
-  ['won', '1min', EXIT.failed],
+  ['alone', '1min', EXIT.failed],
 ] as const)('disarm succeeds only once it is in effect: %s', async (state, timeout, code) => {
   bed.service.show({ witness: { ...WITNESS, state } });
   expect(await bed.ask('witness', 'disarm', '--timeout', timeout)).toMatchObject({ code });
@@ -72,4 +75,18 @@ it.each([
   const { code, stdout } = await bed.ask('witness', 'status');
   expect(/Warning +The watchdog of beta is softdog/.test(stdout)).toBe(isWarned);
   expect(code).toBe(EXIT.done);
+});
+
+it.each([
+  ['a new token gets a new secret', 'nyx', 'new\n', { secret: 'witness-3', credentials: 'new' }],
+  ['an empty answer keeps the token in use', 'nyx', '', { secret: 'witness-2', credentials: 'second' }],
+  ['a saved token is not saved again', 'nyx', 'first', { secret: 'witness', credentials: 'first' }],
+  ['another kind of store does not get the token', 'etcd', '', { secret: null, credentials: null }],
+] as const)('witness add: %s', async (_name, backend, answer, expected) => {
+  const { directory } = bed;
+  writeFileSync(join(directory, 'witness'), 'first\n', { mode: 0o600 });
+  writeFileSync(join(directory, 'witness-2'), 'second', { mode: 0o600 });
+  const terminal = { askSecret: async () => answer, note: () => {} };
+  const current = { backend: 'nyx', secret: 'witness-2' } as const;
+  expect(await readCredentials(terminal, { backend, current, secret: null, file: null, directory })).toEqual(expected);
 });

@@ -1,6 +1,5 @@
 /** `witness add`: tests a store, keeps its credentials as a secret on both nodes, and makes it the cluster's witness. */
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import {
   type ClusterConfiguration,
   type DocumentEdit,
@@ -10,27 +9,17 @@ import {
   toWitness,
   WITNESS_BACKENDS,
   type WitnessConfiguration,
-  type WitnessLocation,
   witnessEntry,
 } from '@nyx/config';
-import { prepareWitness } from '@nyx/doctor';
+import { outageCost, prepareWitness } from '@nyx/doctor';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
-import { readInputFile } from '../input-file.ts';
 import { audited } from '../local-audit.ts';
-import { readOwn } from '../node-files.ts';
 import { WATCHDOG_LIMITS, WITNESS_PRICE } from '../protection.ts';
 import { hangingText } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
 import { changeWitness, parsedConfiguration, WITNESS_OPTIONS } from '../witness-change.ts';
-
-const PROMPTS = {
-  nyx: 'Token (from nyxd witness token): ',
-  etcd: 'USER:PASSWORD for etcd (empty if it needs none): ',
-  s3: 'ACCESS_KEY:SECRET_KEY for the bucket: ',
-} as const;
-
-const secretName = (options: GivenOptions): string => options.value('secret') ?? 'witness';
+import { readCredentials } from '../witness-credentials.ts';
 
 function requestedWitness(url: string, options: GivenOptions, { timing }: ClusterConfiguration): WitnessConfiguration {
   const backend = WITNESS_BACKENDS.find((name) => name === (options.value('backend') ?? 'nyx'));
@@ -43,7 +32,7 @@ function requestedWitness(url: string, options: GivenOptions, { timing }: Cluste
   return {
     location: {
       ...defaults.location,
-      secret: secretName(options),
+      secret: options.value('secret') ?? 'witness',
       fingerprint: options.value('store-fingerprint'),
       caFile: caFile && resolve(caFile),
       region: options.value('region'),
@@ -72,20 +61,17 @@ function editsFor(witness: WitnessConfiguration, current: ClusterConfiguration):
   ];
 }
 
-/** Returns `null` for an etcd without authentication. */
-async function readCredentials(
-  { terminal }: CommandContext,
-  options: GivenOptions,
-  { backend }: WitnessLocation,
-): Promise<string | null> {
-  const [file, stored] = [options.value('credentials-file'), join(SECRETS_DIRECTORY, secretName(options))];
-  if (file === null && existsSync(stored)) {
-    terminal.note(`Using the credentials in ${stored}. For other credentials, pass --secret with a new name.`);
-    return readOwn(stored).trim();
-  }
-  const text = (file === null ? await terminal.askSecret(PROMPTS[backend]) : readInputFile(file)).trim();
-  if (text !== '' || backend === 'etcd') return text || null;
-  throw new UsageError('The witness needs credentials.', 'Type them when asked, or pass them on standard input.');
+/** Prints the ways in which the configured witness can itself cause an outage. */
+async function printCosts(context: CommandContext, configuration: ClusterConfiguration): Promise<void> {
+  const { terminal } = context;
+  const print = (label: string, text: string): void => {
+    for (const line of hangingText(label, text, terminal.columns)) terminal.print(line);
+  };
+  print('Note: ', WITNESS_PRICE);
+  const cost = outageCost(configuration, (await context.api().events(0)).events);
+  if (!cost) return;
+  print('Note: ', WATCHDOG_LIMITS);
+  print(cost.outcome === 'reset' ? 'Warning: ' : 'Note: ', `With this witness, ${cost.message}. ${cost.remedy}`.trim());
 }
 
 export const witnessAdd: Command = {
@@ -97,7 +83,7 @@ export const witnessAdd: Command = {
     'ca-file': { value: 'FILE', help: 'CA certificate of the store, at this path on both nodes' },
     region: { value: 'REGION', help: 'S3 region (default: us-east-1)' },
     'credentials-file': { value: 'FILE', help: 'Read the credentials from this file' },
-    secret: { value: 'NAME', help: 'Secret that holds the credentials (default: witness)' },
+    secret: { value: 'NAME', help: 'Secret that holds the credentials (default: witness, witness-2, ...)' },
     'request-timeout': { value: 'DURATION', help: 'Time limit of a request to the store (default: 1500ms)' },
     'watchdog-device': { value: 'FILE', help: 'Watchdog device (default: /dev/watchdog)' },
     'watchdog-timeout': { value: 'DURATION', help: 'Watchdog timeout (default: the shortest allowed, usually 3s)' },
@@ -107,7 +93,8 @@ export const witnessAdd: Command = {
   details: [
     'Asks for the credentials, or reads them from standard input, and tests that the store does compare-and-swap. Then ' +
       'replaces any earlier witness and fencing: unfenced, and waits until the witness is in effect. No service is interrupted.',
-    'Run it as root on either node, while both are online. Both nodes test the store and then save the credentials.',
+    'Run it as root on either node, while both are online. Both nodes test the store and then save the credentials. ' +
+      'Enter nothing to keep the saved ones.',
     WITNESS_PRICE,
     WATCHDOG_LIMITS,
   ],
@@ -120,16 +107,22 @@ export const witnessAdd: Command = {
     const requested = requestedWitness(url, options, configuration);
     // Reject invalid options before the operator types the credentials.
     parsedConfiguration(editDocument(current.document, editsFor(requested, configuration)));
-    const credentials = await readCredentials(context, options, requested.location);
-    const location = { ...requested.location, ...(credentials === null && { secret: null }) };
+    const { secret, credentials } = await readCredentials(terminal, {
+      backend: requested.location.backend,
+      current: configuration.witness?.location,
+      secret: options.value('secret'),
+      file: options.value('credentials-file'),
+      directory: SECRETS_DIRECTORY,
+    });
+    const location = { ...requested.location, secret };
     const { cluster, nodes } = configuration;
     await audited(context, 'prepareWitness', () =>
       context.withRing((ring) => prepareWitness(ring, { cluster, nodes, location, credentials })),
     );
     terminal.print('The witness passed the compare-and-swap test on both nodes.');
-    for (const text of [WITNESS_PRICE, ...(requested.watchdog ? [WATCHDOG_LIMITS] : [])])
-      for (const line of hangingText('Note: ', text, terminal.columns)) terminal.print(line);
+    if (secret !== null) terminal.print(`Its credentials are in ${SECRETS_DIRECTORY}/${secret}.`);
     const edits = editsFor({ ...requested, location }, configuration);
+    await printCosts(context, parsedConfiguration(editDocument(current.document, edits)));
     return changeWitness(context, options, { verb: 'add', current, edits });
   },
 };
