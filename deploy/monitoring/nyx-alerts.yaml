@@ -68,7 +68,7 @@ groups:
           description: "Failover may be blocked. For the reason and the consequence, run: nyxctl status"
 
       - alert: NyxWitnessNotReady
-        expr: max by (job, state) (nyx_witness_state{state=~"changing|degraded|disarmed"}) == 1 unless on (job) nyx_problems_acknowledged{kind="witness"} == 1
+        expr: max by (job, state) (nyx_witness_state{state=~"changing|degraded|disarmed"}) == 1 unless on (job) nyx_witness_up == 0 unless on (job) nyx_problems_acknowledged{kind="witness"} == 1
         for: 1h
         labels: { severity: warning }
         annotations:

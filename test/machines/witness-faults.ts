@@ -55,7 +55,7 @@ async function daemonRestarts(active: Guest, standby: Guest, command: string): P
 async function linksFail(active: Guest, standby: Guest): Promise<void> {
   await checkUndisturbed(active, async () => {
     standby.disconnect('link0', 'link1');
-    await eventually('the standby loses at the witness', async () => (await witnessState(standby)) === 'lost');
+    await eventually('the standby loses at the witness', async () => (await witnessState(standby)) === 'blocked');
   });
   report('the standby is not powered off', standby.isRunning);
   await standby.plugIn();
@@ -82,15 +82,15 @@ async function bothLosePower(active: Guest, standby: Guest): Promise<void> {
 }
 
 /** Writes to `active` alone, cuts all power, and boots the outdated `standby` first. */
-async function outdatedHostReturns(active: Guest, standby: Guest, decision: 'won' | 'lost'): Promise<void> {
+async function outdatedHostReturns(active: Guest, standby: Guest, decision: 'alone' | 'blocked'): Promise<void> {
   await write(active, 'not replicated');
   await Promise.all([active.unplug(), standby.unplug()]);
   await standby.plugIn();
   await eventually(
-    `the outdated host has ${decision} at the witness`,
+    `the outdated host is ${decision} at the witness`,
     async () => (await witnessState(standby)) === decision,
   );
-  if (decision === 'won') {
+  if (decision === 'alone') {
     await eventually('it starts DRBD, counts its peer as fenced and settles', async () => {
       if (!(await hasDrbdState(standby, 'cs:WFConnection'))) return false;
       const status = await statusOf(standby);
@@ -105,13 +105,13 @@ async function outdatedHostReturns(active: Guest, standby: Guest, decision: 'won
 /** The witness's record names only the active host. */
 async function outdatedNodeWaits(active: Guest, standby: Guest): Promise<void> {
   await standby.unplug();
-  await outdatedHostReturns(active, standby, 'lost');
+  await outdatedHostReturns(active, standby, 'blocked');
 }
 
 /** The witness's record names both hosts, so only the promotion claim protects the data. */
 async function outdatedReplicaWaits(active: Guest, standby: Guest): Promise<void> {
   standby.disconnect('link0');
-  await outdatedHostReturns(active, standby, 'won');
+  await outdatedHostReturns(active, standby, 'alone');
 }
 
 export const WITNESS_FAULTS: Readonly<Record<string, WitnessFault>> = {

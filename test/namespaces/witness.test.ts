@@ -15,13 +15,13 @@ type Rows = Readonly<Record<string, (bed: WitnessBed, active: string, standby: s
 const takeOver: Rows[string] = async (bed, active, standby) => {
   await bed.session.lab.kill(active);
   await bed.untilServedBy(standby);
-  await bed.untilWitness(standby, 'won');
+  await bed.untilWitness(standby, 'alone', 'has recorded');
 };
 
 const outliveStandby: Rows[string] = (bed, active, standby) =>
   bed.withoutOutage([active], async () => {
     await bed.session.lab.kill(standby);
-    await bed.untilWitness(active, 'won');
+    await bed.untilWitness(active, 'alone', 'has recorded');
   });
 
 const takeOverFromHung: Rows[string] = async (bed, active, standby) => {
@@ -33,8 +33,8 @@ const takeOverFromHung: Rows[string] = async (bed, active, standby) => {
 const outlastPartition: Rows[string] = (bed, active, standby) =>
   bed.withoutOutage([active, standby], async () => {
     await bed.cutLinks(active);
-    await bed.untilWitness(active, 'won');
-    await bed.untilWitness(standby, 'lost', 'has continued alone');
+    await bed.untilWitness(active, 'alone', 'has recorded');
+    await bed.untilWitness(standby, 'blocked', 'has continued alone');
     // By then, a watchdog that was still armed would have fired.
     await bed.until(active, 'the end of the wait', ({ nodes }) => nodes.every(({ state }) => state !== 'lost'));
     await bed.repair();
@@ -70,13 +70,13 @@ const MAIN: Rows = {
     await bed.witness.partitionFrom([active]);
     await bed.cutLinks(active);
     await bed.untilServedBy(standby);
-    await bed.untilWitness(active, 'lost');
+    await bed.untilWitness(active, 'blocked');
     expect(await bed.hasAddress(active)).toBe(false);
   },
   'wrong credentials are reported, and corrected ones need no restart': (bed, active, standby) =>
     bed.withoutOutage([active, standby], async () => {
       bed.witness.writeSecret(standby, `${bed.witness.server.credentials}0`);
-      await bed.untilWitness(active, 'unusable', 'rejected the credentials');
+      await bed.untilWitness(active, 'degraded', 'rejected the credentials');
       await bed.repair();
     }),
 };
@@ -87,14 +87,14 @@ const DOUBLE_FAILURES: Rows = {
       await bed.witness.server.kill();
       await bed.untilArbiter('casting-vote');
       await bed.session.lab.kill(standby);
-      await bed.untilWitness(active, 'alone');
+      await bed.untilWitness(active, 'alone', 'has not recorded');
     }),
   'the standby waits after losing the witness and then the active node': async (bed, active, standby) => {
     await bed.witness.server.kill();
     await bed.untilArbiter('casting-vote');
     await bed.session.lab.kill(active);
     await bed.witness.server.start();
-    await bed.untilWitness(standby, 'lost', 'casting vote');
+    await bed.untilWitness(standby, 'blocked', 'casting vote');
     expect(await bed.hasAddress(standby)).toBe(false);
   },
   'losing the witness and the standby at once stops the service until the witness returns': async (
@@ -104,7 +104,7 @@ const DOUBLE_FAILURES: Rows = {
   ) => {
     await bed.witness.partitionFrom([active, standby]);
     await bed.session.lab.kill(standby);
-    await bed.untilWitness(active, 'lost');
+    await bed.untilWitness(active, 'blocked');
     await expect.poll(() => bed.hasAddress(active), { interval: 500 }).toBe(false);
     await bed.witness.partitionFrom([]);
     await bed.untilServedBy(active);
@@ -124,10 +124,10 @@ const DOUBLE_FAILURES: Rows = {
     await bootOutdatedStandby(bed, active, standby);
     await outputOf(bed.session, standby, 'nyxctl', 'recover', `--confirm=${active}`);
     await bed.untilServedBy(standby);
-    await bed.untilWitness(standby, 'won');
+    await bed.untilWitness(standby, 'alone', 'has recorded');
     await bed.cutLinks(active);
     await bed.session.lab.start(active);
-    await bed.untilWitness(active, 'lost', 'has continued alone');
+    await bed.untilWitness(active, 'blocked', 'has continued alone');
     expect(await bed.hasAddress(active)).toBe(false);
   },
 };
@@ -143,7 +143,7 @@ async function bootOutdatedStandby(bed: WitnessBed, active: string, standby: str
   await outliveStandby(bed, active, standby);
   await bed.session.lab.kill(active);
   await bed.session.lab.start(standby);
-  await bed.untilWitness(standby, 'lost', 'has continued alone');
+  await bed.untilWitness(standby, 'blocked', 'has continued alone');
   expect(await bed.hasAddress(standby)).toBe(false);
 }
 
@@ -154,7 +154,7 @@ const grantsNothing =
     await bed.session.lab.kill(active);
     await bed.editRecord(damage);
     await bed.witness.partitionFrom([]);
-    await bed.untilWitness(standby, 'lost', reason);
+    await bed.untilWitness(standby, 'blocked', reason);
     expect(await bed.hasAddress(standby)).toBe(false);
     if (remedy) await bed.editRecord(remedy);
   };
@@ -188,7 +188,7 @@ const OPERATIONS: Rows = {
   'a graceful shutdown moves the service': async (bed, active, standby) => {
     await bed.session.lab.stop(active);
     await bed.untilServedBy(standby);
-    await bed.untilWitness(standby, 'won');
+    await bed.untilWitness(standby, 'alone', 'has recorded');
   },
   'the watchdog resets a hung active node': async (bed, active) => {
     const { lab } = bed.session;
@@ -215,7 +215,7 @@ const PARTIAL_FAILURES: Rows = {
     const program = await shell("ps -eo args | grep -om1 '/[^ ]*nyx-manage[r].js'");
     await bed.session.lab.kill(active);
     await bed.cutLinks(active);
-    await bed.untilWitness(standby, 'won');
+    await bed.untilWitness(standby, 'alone', 'has recorded');
     await bed.session.lab.start(active);
     await shell(`mount --bind /dev/null ${program}`);
     await shell("pkill -9 -f 'nyx-manage[r].js' || true");

@@ -108,6 +108,7 @@ function assessed(
     acknowledgments: [],
     servicesWith: () => [id],
     withoutManager: [],
+    hasPeerWon: false,
     absenceOf: () => null,
     standbyEndOf: () => 0,
     ...known,
@@ -415,7 +416,7 @@ export const witnessStatus = (state: 'ready' | 'unusable' | 'disarmed' = 'ready'
     witness: {
       backend: 'nyx',
       url: 'https://witness:2225',
-      state,
+      state: state === 'unusable' ? 'degraded' : state,
       reason:
         state === 'ready' ? 'either node can take over if the other fails' : 'only nyx-primary can continue alone',
       arbiter: state === 'ready' ? 'witness' : 'casting-vote',

@@ -1,4 +1,4 @@
-/** Changes the `witness` section, and waits for the nodes to agree on new terms, which happens after the commit. */
+/** Changes the `witness` section, and waits for the nodes to put it into effect, which happens after the commit. */
 import { type DocumentEdit, editDocument, readConfiguration } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { NyxError, printable } from '@nyx/foundation';

@@ -12,17 +12,12 @@ import type { ClusterVerdict, ServiceStatus } from './verdict.ts';
 const WitnessState = Type.Union([
   Type.Literal('ready', { description: 'Either node would take over without an operator if its peer failed now.' }),
   Type.Literal('changing', {
-    description: 'The nodes are checking the witness, arming watchdogs or storing new terms.',
+    description: 'The nodes are checking the witness, arming their watchdogs, or deciding which of them continues.',
   }),
-  Type.Literal('degraded', {
-    description: 'The witness works, but a watchdog is not armed or a node cannot be fenced.',
-  }),
-  Type.Literal('unusable', { description: 'A node cannot use the witness. `arbiter` says what decides instead.' }),
+  Type.Literal('degraded', { description: 'A node cannot use the witness, or could not be fenced.' }),
   Type.Literal('disarmed', { description: 'An operator has suspended the witness and the watchdogs.' }),
-  Type.Literal('contending', { description: 'The peer is absent, and this node is asking the witness.' }),
-  Type.Literal('won', { description: 'The witness has recorded that this node continues alone.' }),
-  Type.Literal('alone', { description: 'This node continues alone, but the witness has not recorded that.' }),
-  Type.Literal('lost', { description: 'The peer is absent, and this node is not allowed to continue alone.' }),
+  Type.Literal('alone', { description: 'The peer is absent, and this node continues.' }),
+  Type.Literal('blocked', { description: 'The peer is absent, and this node may not continue.' }),
 ]);
 
 const WitnessNode = Type.Object({

@@ -3,11 +3,12 @@
  * fencing.
  */
 
-import type { StatusView, WitnessStatus } from '@nyx/contract';
+import type { StatusView } from '@nyx/contract';
 import { describeDuration, listed, printable } from '@nyx/foundation';
 import type { Style, Styles } from '../terminal.ts';
 import { hangingText } from './text.ts';
 import { isInProblems } from './verdict-lines.ts';
+import { watchdogText } from './witness-screen.ts';
 
 const LABEL_WIDTH = 11;
 
@@ -64,24 +65,16 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   return lines;
 }
 
-function watchdogText({ watchdog, takeoverMs }: WitnessStatus['nodes'][number]): string {
-  if (!watchdog?.armed) return 'not armed';
-  const takeover = takeoverMs === null ? '' : `, takeover after ${describeDuration(takeoverMs)}`;
-  return `armed (${printable(watchdog.driver ?? '')}${takeover})`;
-}
-
 function witnessFacts({ witness, quorum, warnings }: StatusView, columns: number, styles: Styles): string[] {
   if (!witness) return [];
   const { state, reason, url, nodes } = witness;
   const isExplained = quorum.reason === reason || warnings.some(({ message }) => message.includes(reason));
-  const text = `${state === 'lost' ? 'not won' : state} (${printable(url)})${isExplained ? '' : `: ${printable(reason)}`}`;
-  const style = state === 'ready' || state === 'won' ? undefined : state === 'lost' ? styles.bad : styles.warn;
-  const watchdogs = [
-    ...Map.groupBy(
-      nodes.filter(({ watchdog }) => watchdog),
-      watchdogText,
-    ),
-  ].map(([words, having]) => `${words} on ${listed(having.map(({ name }) => name))}`);
+  const text = `${state} (${printable(url)})${isExplained ? '' : `: ${printable(reason)}`}`;
+  const style = state === 'ready' ? undefined : state === 'blocked' ? styles.bad : styles.warn;
+  const watched = nodes.filter(({ watchdog }) => watchdog);
+  const watchdogs = [...Map.groupBy(watched, watchdogText)].map(
+    ([words, having]) => `${words} on ${listed(having.map(({ name }) => name))}`,
+  );
   return [
     ...fact('Witness', text, columns, styles, style),
     ...(watchdogs.length === 0 ? [] : fact('Watchdog', watchdogs.join('; '), columns, styles)),

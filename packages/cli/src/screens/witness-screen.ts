@@ -6,12 +6,19 @@ import { labeledLines } from './table.ts';
 
 type Witness = NonNullable<StatusView['witness']>;
 
-function watchdogWords({ watchdog, takeoverMs }: Witness['nodes'][number]): string {
+/** The state of a node's watchdog, in the same words for `status` and `witness status`. */
+export function watchdogText({ watchdog, takeoverMs }: Witness['nodes'][number]): string {
+  if (!watchdog?.armed) return 'not armed';
+  const takeover = takeoverMs === null ? '' : `, takeover after ${describeDuration(takeoverMs)}`;
+  return `armed (${printable(watchdog.driver ?? '')}${takeover})`;
+}
+
+function watchdogDetails(node: Witness['nodes'][number]): string {
+  const { watchdog } = node;
   if (watchdog === null) return 'no watchdog';
   if (watchdog.error !== null) return `watchdog cannot be armed: ${watchdog.error}`;
-  if (!watchdog.armed) return 'watchdog not armed';
-  const armed = `watchdog armed (${watchdog.driver}, ${describeDuration(watchdog.timeoutMs ?? 0)}, ${watchdog.tested ? 'tested' : 'never tested'})`;
-  return takeoverMs === null ? armed : `${armed}; counts as fenced after ${describeDuration(takeoverMs)}`;
+  const details = `, timeout ${describeDuration(watchdog.timeoutMs ?? 0)}, ${watchdog.tested ? 'tested' : 'never tested'}`;
+  return `watchdog ${watchdogText(node)}${watchdog.armed ? details : ''}`;
 }
 
 /** This is not a warning of the cluster status: many hosts have no other watchdog, and a permanent warning would hide new ones. */
@@ -22,19 +29,13 @@ function softdogRows(nodes: Witness['nodes']): string[][] {
 }
 
 export function witnessScreen(witness: Witness, { columns }: Terminal): readonly string[] {
-  const { url, backend, state, reason, recorded, generation, castingVote, nodes } = witness;
+  const { url, backend, state, reason, castingVote, nodes } = witness;
   const rows = [
     ['Witness', `${url} (${backend})`],
     ['State', `${state}: ${reason}`],
-    [
-      'Record',
-      recorded.length === 0
-        ? 'will be written when the witness is next used'
-        : `${listed(recorded)}, generation ${generation}`,
-    ],
-    ...(castingVote === null ? [] : [['Casting vote', castingVote]]),
+    ...(castingVote === null || state === 'alone' ? [] : [['Casting vote', castingVote]]),
     ...nodes.flatMap((node) => [
-      [node.name, watchdogWords(node)],
+      [node.name, watchdogDetails(node)],
       ...(node.problem && !reason.includes(node.problem) ? [['', node.problem]] : []),
     ]),
     ...softdogRows(nodes),

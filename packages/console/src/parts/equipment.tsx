@@ -1,6 +1,7 @@
 /** The Health screen's cards for fence devices, the witness, alert recipients and host checks. */
 import type { AlertRecipientSummary, Examination, StatusView, TestReport, WitnessStatus } from '@nyx/contract';
 import { useState } from 'preact/hooks';
+import { witnessTone } from '../model/witness.ts';
 import { post, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { duration } from '../texts/times.ts';
@@ -79,14 +80,12 @@ export function DeviceCard({ status }: { readonly status: StatusView }) {
   );
 }
 
-const TONE_OF_WITNESS: Readonly<Record<string, string>> = { ready: 'good', won: 'good', unusable: 'bad', lost: 'bad' };
-
 export function WitnessCard({ witness }: { readonly witness: WitnessStatus }) {
   const { health: t, node: nodeTexts } = texts();
   const { url, state, reason, castingVote, nodes } = witness;
   const store = (
     <CardRow key={url} name={url} detail={reason}>
-      <span data-tone={TONE_OF_WITNESS[state] ?? 'warn'}>{t.witnessStates[state]}</span>
+      <span data-tone={witnessTone(witness)}>{t.witnessStates[state]}</span>
     </CardRow>
   );
   const rows = nodes.map(({ name, problem, watchdog, takeoverMs }) => (

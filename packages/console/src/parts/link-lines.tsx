@@ -1,5 +1,6 @@
 /** Draws what connects the nodes: the links from the responding node to a peer, and the witness. */
-import type { NodeStatus, StatusView, WitnessStatus } from '@nyx/contract';
+import type { NodeStatus, StatusView } from '@nyx/contract';
+import { witnessTone } from '../model/witness.ts';
 import { linkTo } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { roundTripWords } from '../texts/times.ts';
@@ -30,21 +31,10 @@ export const DownLinks = ({ node: { downLinks = [] } }: { readonly node: NodeSta
     </p>
   ));
 
-const TONE_OF_WITNESS: Partial<Record<WitnessStatus['state'], string>> = {
-  ready: 'good',
-  unusable: 'bad',
-  lost: 'bad',
-};
-
 export function WitnessMark({ status: { witness } }: { readonly status: StatusView }) {
   const t = texts().health;
   return witness ? (
-    <a
-      class="witness"
-      href={linkTo('health')}
-      title={witness.reason}
-      data-tone={TONE_OF_WITNESS[witness.state] ?? 'warn'}
-    >
+    <a class="witness" href={linkTo('health')} title={witness.reason} data-tone={witnessTone(witness)}>
       {t.witness} <b>{t.witnessStates[witness.state]}</b>
     </a>
   ) : null;

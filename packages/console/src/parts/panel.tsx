@@ -6,6 +6,7 @@ import type { StatusView } from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { ACTS } from '../model/acts.ts';
 import { hasMaintenance } from '../model/placement.ts';
+import { mayNeedConfirmation } from '../model/witness.ts';
 import { closePanel, place } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { ActButtons, StepButton } from './act-buttons.tsx';
@@ -17,7 +18,6 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
   const t = texts();
   const node = status.nodes.find((each) => each.name === name);
   if (!node) return null;
-  const isUnfenced = node.state === 'lost' || node.state === 'fencing';
   return (
     <>
       <p class="muted">{t.nodeStates[node.state]}</p>
@@ -29,7 +29,7 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
           </li>
         ))}
       </ul>
-      {isUnfenced ? <StepButton action={{ type: 'recover', node: name }} isMain /> : null}
+      {mayNeedConfirmation(status, name) ? <StepButton action={{ type: 'recover', node: name }} isMain /> : null}
       <ActButtons
         acts={[
           node.standby ? ACTS.unstandby(name) : ACTS.standby(name),

@@ -2,6 +2,7 @@
 import type { StatusView } from '@nyx/contract';
 import { ACTS } from '../model/acts.ts';
 import { hasMaintenance } from '../model/placement.ts';
+import { mayNeedConfirmation } from '../model/witness.ts';
 import { ActButton, StepButton } from '../parts/act-buttons.tsx';
 import { ClusterDiagram } from '../parts/cluster-diagram.tsx';
 import { AddButton } from '../parts/edit-buttons.tsx';
@@ -11,16 +12,6 @@ import { RecentEvents } from '../parts/recent-events.tsx';
 import { VerdictBanner } from '../parts/verdict-banner.tsx';
 import { linkTo } from '../place.ts';
 import { texts } from '../texts/index.ts';
-
-/** A node that has not won needs the confirmation even for a peer that has left. A winner needs it only to take over. */
-function mayNeedConfirmation({ witness, fencing, nodes, seenBy }: StatusView, node: string): boolean {
-  if (witness?.state === 'lost') return node !== seenBy;
-  if (witness?.state === 'won' || witness?.state === 'alone')
-    return fencing.pending.some(
-      ({ target, state }) => target === node && target !== seenBy && state !== 'self-fencing',
-    );
-  return nodes.some(({ name, state }) => name === node && (state === 'lost' || state === 'fencing'));
-}
 
 /** The one action on a node's card. The others are in its panel. */
 function NodeAction({ status, name }: { readonly status: StatusView; readonly name: string }) {

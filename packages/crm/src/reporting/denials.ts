@@ -35,7 +35,9 @@ export const denialReason = (denial: Denial, lost: Names): string => REASONS[den
 export function denialRefusal(denial: Denial, lost: Names, isFencingSuspended: boolean): Refusal {
   const message = denialReason(denial, lost);
   if (denial !== 'peer-not-fenced') {
-    return { code: 'NYX_CLUSTER_NOT_QUORATE', message: t`${message}, so it cannot change the cluster` };
+    // The usual remedy suggests `recover`, but the peer may have won. Only the status knows.
+    const remedy = denial === 'witness-not-won' && { remedy: t`To see how to proceed, run: nyxctl status` };
+    return { code: 'NYX_CLUSTER_NOT_QUORATE', message: t`${message}, so it cannot change the cluster`, ...remedy };
   }
   const code = 'NYX_CLUSTER_PEER_LOST';
   if (!isFencingSuspended) return { code, message };

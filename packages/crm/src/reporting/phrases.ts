@@ -52,6 +52,9 @@ export const phrase = <Name extends Code>(code: Name, ...[parameters]: Arguments
 export const isPhrase = (value: unknown): value is Phrase =>
   typeof value === 'string' || (typeof value === 'object' && value !== null && 'code' in value);
 
+export const hasCode = (value: Phrase | null | undefined, codes: readonly string[]): boolean =>
+  typeof value === 'object' && value !== null && codes.includes((value as unknown as StoredPhrase).code);
+
 const renderParameter = (value: unknown): unknown =>
   Array.isArray(value) ? value.map(renderParameter) : isPhrase(value) ? renderPhrase(value) : value;
 

@@ -7,8 +7,8 @@ export const WITNESS_PHRASES = {
   'record-missing': () => t`the cluster's record is missing; Nyx writes it again when both nodes are online`,
   'record-corrupt': () => t`the cluster's record is corrupt; Nyx writes it again when both nodes are online`,
   'record-foreign': ({ key }: With<'key'>) => t`the record ${key} belongs to another cluster; delete it from the store`,
-  'record-outdated': ({ found, known }: { found: number; known: number }) =>
-    t`the cluster's record has generation ${found}, but this node has seen ${known}; Nyx writes it again when both nodes are online`,
+  'record-outdated': (_: { found: number; known: number }) =>
+    t`the cluster's record is outdated; Nyx writes it again when both nodes are online`,
   'record-names-peer': ({ peer }: With<'peer'>) => t`${peer} has continued alone and may have newer data`,
   'witness-late': () => t`the witness has not answered in time`,
   'peer-has-casting-vote': ({ peer }: With<'peer'>) => t`${peer} has the casting vote and may have newer data`,
@@ -27,7 +27,7 @@ export const WITNESS_PHRASES = {
   'witness-decides': () => t`either node can take over if the other fails`,
   'fencing-decides': () => t`a node continues without its peer only after it has fenced the peer`,
   'only-casting-vote': ({ node }: With<'node'>) =>
-    t`only ${node} can continue alone, because it has the casting vote while the witness is not in use`,
+    t`only ${node} can continue alone, because it has the casting vote. If ${node} fails, its peer needs an operator to take over`,
   'witness-still-needed': () => t`a node that cannot use the witness cannot continue without its peer`,
   'witness-problem': ({ nodes, problem }: With<'problem'> & { nodes: Names }) =>
     t`${listed(nodes)} cannot use the witness: ${problem}`,
@@ -35,8 +35,7 @@ export const WITNESS_PHRASES = {
   'witness-not-recorded': () => t`the witness has not recorded both nodes yet`,
   'witness-being-removed': () => t`the witness stays in use until both nodes have stored its removal`,
   'witness-being-disarmed': () => t`the witness and the watchdogs are being disarmed`,
-  'terms-not-stored': ({ nodes }: { nodes: Names }) =>
-    t`waiting for ${listed(nodes)} to store the new arbitration terms`,
+  'terms-not-stored': ({ nodes }: { nodes: Names }) => t`waiting for ${listed(nodes)} to save a change of the witness`,
   'watchdog-pending': ({ node }: With<'node'>) => t`waiting for ${node} to arm its watchdog`,
   'watchdog-failed': ({ node, error }: With<'node' | 'error'>) => t`${node} cannot arm its watchdog: ${error}`,
   'watchdogs-suspended': () => t`no watchdog is armed while all resources are unmanaged or in maintenance mode`,

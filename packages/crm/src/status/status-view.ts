@@ -24,7 +24,7 @@ import { withVerdict } from './verdict/verdict.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeNodeWaitWithRemedy } from './waits.ts';
 import { warningsOf } from './warnings.ts';
-import { describeSelfFenced, witnessStatus } from './witness-status.ts';
+import { describeSelfFenced, isUnusable, witnessStatus } from './witness-status.ts';
 
 const MANAGER_STATES = {
   joining: 'joining',
@@ -55,7 +55,7 @@ export function statusView(input: StatusInput): StatusView {
       twoNode: membership?.quorum.twoNode ?? false,
       waitingFor: [...(membership?.quorum.waitingFor ?? [])],
       reason: quorumReason(input),
-      ...quorumWithWitness(witness),
+      ...quorumWithWitness(input, witness),
     },
     dc: input.isCurrent ? state.dc : null,
     settled: input.isCurrent && state.settled,
@@ -93,7 +93,7 @@ function takeoverGaps(
   const isOutdated =
     witness?.state === 'ready'
       ? gaps?.some(isRuledOutWhenReady)
-      : gaps?.length === 0 && usesWitness(state) && witness?.state !== 'degraded';
+      : gaps?.length === 0 && usesWitness(state) && (witness?.state !== 'degraded' || isUnusable(witness));
   return gaps === null || isOutdated
     ? null
     : gaps.map(({ node, resources, why }) => ({ node, resources, why: renderPhrase(why) }));
@@ -124,10 +124,11 @@ function quorumReason({ membership, isRecovered }: StatusInput): string {
 }
 
 /** The ring gives quorum to either of two nodes. With a witness, a lone node has it only if it may continue. */
-function quorumWithWitness(witness: WitnessStatus | null): Partial<StatusView['quorum']> {
-  if (!witness || !['contending', 'lost', 'won', 'alone'].includes(witness.state)) return {};
+function quorumWithWitness(input: StatusInput, witness: WitnessStatus | null): Partial<StatusView['quorum']> {
+  if (!witness) return {};
   const { state, reason } = witness;
-  return state === 'contending' ? { reason } : { quorate: state !== 'lost', reason, waitingFor: [] };
+  if (state === 'alone' || state === 'blocked') return { quorate: state === 'alone', reason, waitingFor: [] };
+  return state === 'changing' && input.witness?.situation === 'contending' ? { reason } : {};
 }
 
 function nodeStatuses(input: StatusInput): NodeStatus[] {

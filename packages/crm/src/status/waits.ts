@@ -29,7 +29,7 @@ import { renderPhrase } from '../reporting/phrases.ts';
 import { isOrAre } from '../reporting/template.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
-import { awaitsWatchdogOf, describeWitnessWait, lacksWin, witnessStatus } from './witness-status.ts';
+import { awaitsWatchdogOf, describeWitnessWait, hasPeerWon, lacksWin, witnessStatus } from './witness-status.ts';
 
 /**
  * Describes the progress of fencing that has not failed. The reason for a delay would obscure that, so only the fencing
@@ -117,7 +117,7 @@ export function describeNodeWaitWithRemedy(
   record: NodeRecord | undefined,
 ): string | null {
   const awaited = describeNodeWait(input, name, record);
-  if (awaitsWatchdogOf(input, name) || lacksWin(input)) return awaited;
+  if (awaitsWatchdogOf(input, name) || lacksWin(input) || hasPeerWon(input)) return awaited;
   const isStuck =
     record?.condition === 'left' ||
     pendingFencing(input.state).some(
@@ -158,6 +158,7 @@ export function describeRecoveryRisk(input: StatusInput, absent: readonly NodeRe
     : t`If one of ${names} is still running, ${twice}.`;
   if (input.partitionRole !== 'non-primary' && !lacksWin(input)) return risk;
   return [
+    ...(hasPeerWon(input) ? [t`${names} has continued alone and is probably running the services.`] : []),
     t`${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden.`,
     isSingle ? risk : t`If one of them is still running, ${twice}.`,
     ...(lacksWin(input) ? [t`Afterwards, keep ${names} off until the witness has recorded the recovery.`] : []),
@@ -218,6 +219,12 @@ export function waitWarnings(input: StatusInput): Warning[] {
   }
   const absent = pendingAbsentNodes(input);
   if (lacksWin(input) && input.witness?.situation === 'contending') {
+    if (hasPeerWon(input)) {
+      const peer = namesOf(absent);
+      return awaited(
+        t`Check the services on ${peer}, and repair the links to it. If ${peer} is off, start it. If it is destroyed, see "Recover a node that cannot win" in the witness guide.`,
+      );
+    }
     const { defeat, health } = input.witness;
     const first =
       health?.problem && witnessFor(state, self.name)

@@ -8,7 +8,7 @@ import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { findNode, isNodeOnline, type NodeRecord } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { type Arbitration, isSame, promiseOf, selfFencingMs, usesWitness } from '../replicated/state/witness-terms.ts';
-import { phraseText, renderPhrase } from '../reporting/phrases.ts';
+import { hasCode, phraseText, renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
 
 /** Returns `null` unless a witness is configured, or is still in the terms. */
@@ -36,22 +36,31 @@ function conditionOf(input: StatusInput, arbitration: Arbitration): Pick<Witness
     return { state: 'changing', reason: t`${self.name} does not have the current cluster state yet` };
   if (witness.situation === 'together') {
     const readiness = witnessReadiness({ state, configuration }, arbitration);
-    return { state: readiness.state, reason: renderPhrase(readiness.reason) };
+    return {
+      state: readiness.state === 'unusable' ? 'degraded' : readiness.state,
+      reason: renderPhrase(readiness.reason),
+    };
   }
-  if (!usesWitness(state)) return { state: 'unusable', reason: t`the witness is not used until both nodes are online` };
+  if (!usesWitness(state)) return { state: 'degraded', reason: t`the witness is not used until both nodes are online` };
+  if (witness.defeat)
+    return { state: 'blocked', reason: t`${self.name} cannot continue alone: ${renderPhrase(witness.defeat)}` };
   if (witness.situation === 'contending') {
-    if (witness.defeat)
-      return { state: 'lost', reason: t`${self.name} cannot continue alone: ${renderPhrase(witness.defeat)}` };
     const peer = configuration.nodes.find(({ name }) => name !== self.name)?.name ?? '';
-    return { state: 'contending', reason: phraseText('awaits-witness', { node: self.name, peer }) };
+    return { state: 'changing', reason: phraseText('awaits-witness', { node: self.name, peer }) };
   }
-  if (isSame(arbitration.recorded, [self.name]))
-    return { state: 'won', reason: t`the witness has recorded that ${self.name} continues alone` };
-  const reason = input.isRecovered
-    ? t`${self.name} continues alone on an operator's confirmation, but the witness has not recorded that yet`
-    : t`${self.name} continues alone with its casting vote, but the witness has not recorded that yet`;
+  const reason = isSame(arbitration.recorded, [self.name])
+    ? t`the witness has recorded that ${self.name} continues alone`
+    : t`${self.name} continues alone, but the witness has not recorded that yet`;
   return { state: 'alone', reason };
 }
+
+/** Whether the witness is out of use or a node cannot use it. A degraded witness otherwise lacks a watchdog. */
+export const isUnusable = ({ state, arbiter, nodes }: WitnessStatus): boolean =>
+  state === 'degraded' && (arbiter !== 'witness' || nodes.some(({ problem }) => problem !== null));
+
+/** Whether the record shows that the peer has continued alone. It probably runs the services, so nothing suggests `recover`. */
+export const hasPeerWon = ({ witness }: StatusInput): boolean =>
+  hasCode(witness?.defeat, ['record-names-peer', 'record-overruled', 'installation-replaced']);
 
 function nodeOf(input: StatusInput, name: string): WitnessStatus['nodes'][number] {
   const { state, configuration, witness, self, isCurrent } = input;
@@ -109,10 +118,15 @@ export function describeWitnessWait(input: StatusInput, { name }: NodeRecord): s
 }
 
 /** Qualifies the state `fenced` of a node that no device or operator is known to have confirmed. Otherwise returns `null`. */
-export function describeSelfFenced({ state, isCurrent }: StatusInput, node: NodeRecord | undefined): string | null {
+export function describeSelfFenced(
+  { state, configuration, isCurrent }: StatusInput,
+  node: NodeRecord | undefined,
+): string | null {
   if (!isCurrent || !usesWitness(state) || node?.condition !== 'fenced') return null;
   const entry = state.journal.findLast(({ seq }) => seq === node.conditionSeq);
   // The event may have left the journal. The text is true of any fenced node that has not rejoined.
   if (entry && entry.code !== 'self-fenced') return null;
-  return t`${node.name} has not rejoined. It has stopped its exclusive resources, but may still be up and running unpromoted clone instances`;
+  return configuration?.resources.some(({ kind }) => kind === 'clone')
+    ? t`${node.name} is off or has stopped its services, except perhaps for clones that may run on both nodes`
+    : t`${node.name} is off or has stopped its services`;
 }

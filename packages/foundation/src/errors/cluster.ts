@@ -8,7 +8,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_NOT_READY: {
     meaning: 'This node has not received the cluster state yet, or the cluster has not been created yet.',
-    remedy: 'See what the node is waiting for, and how to proceed, with: nyxctl recover',
+    remedy: 'See what the node is waiting for, and how to proceed, with: nyxctl status',
   },
   NYX_CLUSTER_WAITING_FOR_PEERS: {
     meaning: 'The nodes in this partition are waiting for other nodes before they manage resources.',
@@ -200,7 +200,7 @@ export const CLUSTER_ERRORS = {
     remedy: 'Repair the witness. After nyxctl recover, keep the other node off until the record is written.',
   },
   NYX_CLUSTER_WITNESS_STUCK: {
-    meaning: 'The arbitration terms must change, but a node cannot write them to its disk.',
+    meaning: 'The nodes must change how they use the witness, but one of them cannot save that to its disk.',
     remedy: 'Free space on the state disk of that node, or repair it. Nyx retries automatically.',
   },
   NYX_CLUSTER_WATCHDOG_NOT_ARMED: {

@@ -1,6 +1,6 @@
 /** Tests that the status, the alerts and `what-if` tell the truth about a cluster with a witness. */
 import { whatIfQuestion } from '@nyx/crm/core';
-import { assert } from '@nyx/foundation';
+import { assert, ERROR_CATALOGUE } from '@nyx/foundation';
 import { whatIf } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
@@ -39,17 +39,17 @@ describe('the status with a witness', () => {
       warnings: [],
     });
     scene.kill('node-1');
-    const contending = reach(scene, 'node-2', 'contending');
+    const contending = reach(scene, 'node-2', 'changing');
     expect(contending.takeoverGaps).toBeNull();
-    const won = reach(scene, 'node-2', 'won', 500);
+    const won = reach(scene, 'node-2', 'alone', 500);
     expect(won.nodes[0]?.pending).toContain('no action is needed');
     expect(won).toMatchObject({ warnings: [], fencing: { pending: [{ state: 'self-fencing' }] } });
     expect(JSON.stringify([contending, won])).not.toMatch(/nyxctl recover|is blocked|powered off/);
-    expect(reach(scene, 'node-2', 'won', 15_000).witness?.nodes).toMatchObject(
+    expect(reach(scene, 'node-2', 'alone', 15_000).witness?.nodes).toMatchObject(
       Array(2).fill({ watchdog: { armed: false }, takeoverMs: null }),
     );
     scene.expectService('node-2');
-    expect(reach(scene, 'node-2', 'won').nodes[0]?.pending).toContain('may still be up');
+    expect(reach(scene, 'node-2', 'alone').nodes[0]?.pending).toContain('is off or has stopped its services');
     const { journal } = scene.core('node-2').state;
     const idle = journal
       .slice(journal.findLastIndex(({ kind }) => kind === 'node-lost'))
@@ -70,7 +70,7 @@ describe('the status with a witness', () => {
   it('shows the watchdog of a peer as armed while its manager restarts', () => {
     const scene = started();
     scene.restartManager('node-1', 10_000);
-    expect(reach(scene, 'node-2', 'won').witness?.nodes[0]?.watchdog?.armed).toBe(true);
+    expect(reach(scene, 'node-2', 'alone').witness?.nodes[0]?.watchdog?.armed).toBe(true);
   });
 
   it('does not show the watchdog of a lost peer as armed if its promise was ending', () => {
@@ -79,7 +79,7 @@ describe('the status with a witness', () => {
     scene.ask('node-1', { type: 'configure', document: changed, origin: 'test' });
     scene.runUntil(() => scene.core('node-2').status().witness?.nodes[0]?.takeoverMs === null);
     scene.kill('node-1');
-    expect(reach(scene, 'node-2', 'won').witness?.nodes[0]?.watchdog?.armed).toBe(false);
+    expect(reach(scene, 'node-2', 'alone').witness?.nodes[0]?.watchdog?.armed).toBe(false);
   });
 
   it('survives a power cut as soon as it reports ready after a join', () => {
@@ -101,31 +101,53 @@ describe('the status with a witness', () => {
       takeoverGaps: [{ node: 'node-1' }],
     });
     scene.kill('node-1');
-    expect(reach(scene, 'node-2', 'won', 15_000).nodes[0]?.pending).toMatch(/^failover is blocked.*nyxctl recover$/);
+    expect(reach(scene, 'node-2', 'alone', 15_000).nodes[0]?.pending).toMatch(/^failover is blocked.*nyxctl recover$/);
   });
 
   it('says that an idle peer is spared, and warns the loser that its peer has continued', () => {
     const scene = started({ fencing: 'devices', witness: { ...WITNESS, watchdogMs: null } });
     expect(reach(scene, 'node-2', 'ready').fencing.delay.origin).not.toContain('first');
     scene.cut('node-1');
-    expect(reach(scene, 'node-1', 'won', 5000).nodes[1]?.pending).toContain('node-2 is not fenced');
-    expect(reach(scene, 'node-2', 'lost').quorum.quorate).toBe(false);
+    expect(reach(scene, 'node-1', 'alone', 5000).nodes[1]?.pending).toContain('node-2 is not fenced');
+    expect(reach(scene, 'node-2', 'blocked').quorum.quorate).toBe(false);
     expect(scene.core('node-2').recovery().blockedBy).toContain('node-1 has continued alone and may have newer data');
     expect(scene.fenced).toEqual([]);
+  });
+
+  it.each([
+    ['is cut off', (scene: Scene) => scene.cut('node-2')],
+    [
+      'boots alone',
+      (scene: Scene) => {
+        scene.lose('node-2');
+        scene.kill('node-1');
+        scene.boot('node-2');
+      },
+    ],
+  ])('does not offer recover to a node that %s after its peer has won', (_name, separate) => {
+    const scene = started();
+    separate(scene);
+    const status = reach(scene, 'node-2', 'blocked', 5000);
+    expect(status.verdict.problems[0]?.nextStep?.text).toContain('Check the services on node-1');
+    const { refusal } = scene.ask('node-2', { type: 'configure', document: documentWith({}), origin: 'test' });
+    const remedy = refusal && (refusal.remedy ?? ERROR_CATALOGUE[refusal.code].remedy);
+    expect(remedy).toContain('nyxctl status');
+    expect(JSON.stringify(status)).not.toMatch(/nyxctl recover|"recover"/);
+    expect(scene.core('node-2').recovery().risk).toContain('node-1 has continued alone and is probably running');
   });
 
   it('offers recover to a node without a win whose peer is off, and then says to keep the peer off', () => {
     const scene = started({ fencing: 'devices' });
     scene.cluster.witness.fail('down');
     scene.submit('node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });
-    expect(reach(scene, 'node-2', 'lost').nodes[0]?.state).toBe('fenced');
-    expect(reach(scene, 'node-2', 'lost', 2000).warnings[0]?.remedy).toMatch(/repair the witness.*nyxctl recover/);
+    expect(reach(scene, 'node-2', 'blocked').nodes[0]?.state).toBe('fenced');
+    expect(reach(scene, 'node-2', 'blocked', 2000).warnings[0]?.remedy).toMatch(/repair the witness.*nyxctl recover/);
     expect(scene.ask('node-2', { type: 'recover', confirm: ['node-1'] }).refusal).toBeUndefined();
     expect(reach(scene, 'node-2', 'alone', 5000).warnings[0]?.remedy).toContain('Keep node-1 off');
     scene.expectService('node-2');
     scene.cluster.witness.repair();
-    expect(reach(scene, 'node-2', 'won').warnings).toEqual([]);
-    expect(JSON.stringify(reach(scene, 'node-2', 'won'))).not.toContain('may still be up');
+    expect(reach(scene, 'node-2', 'alone', 5000).warnings).toEqual([]);
+    expect(JSON.stringify(reach(scene, 'node-2', 'alone'))).not.toContain('is off or has stopped its services');
   });
 
   it('tells a node that boots alone that its disk is outdated', () => {
@@ -133,7 +155,7 @@ describe('the status with a witness', () => {
     scene.lose('node-1');
     scene.kill('node-2');
     scene.boot('node-1');
-    expect(reach(scene, 'node-1', 'lost').warnings).toMatchObject([
+    expect(reach(scene, 'node-1', 'blocked').warnings).toMatchObject([
       { message: expect.stringContaining('node-2 has continued alone') },
     ]);
   });
@@ -149,6 +171,14 @@ describe('the status with a witness', () => {
     });
     configure(document());
     expect(reach(scene, 'node-1', undefined, 3000).takeoverGaps).toEqual([]);
+  });
+
+  it('says that the death of the active node needs an operator if only that node has lost the witness', () => {
+    const scene = started();
+    scene.cluster.witness.fail('cut', 'node-1');
+    expect(reach(scene, 'node-2', 'degraded', 5000).warnings[0]?.message).toMatch(
+      /^node-1 cannot use the witness.* If node-1 fails, its peer needs an operator/,
+    );
   });
 
   it('warns if a full disk keeps the terms from changing', () => {
@@ -167,7 +197,7 @@ describe('alerts with a witness', () => {
   ] as const)('report its loss and return once, with fencing: %s', (fencing, arbiter, count) => {
     const scene = started({ fencing });
     scene.cluster.witness.fail('down');
-    expect(reach(scene, 'node-1', 'unusable', ALERT_MS)).toMatchObject({
+    expect(reach(scene, 'node-1', 'degraded', ALERT_MS)).toMatchObject({
       witness: { arbiter },
       warnings: [{ code: 'NYX_CLUSTER_WITNESS_UNUSABLE' }],
     });
@@ -194,7 +224,7 @@ describe('alerts with a witness', () => {
     const scene = started();
     scene.cluster.witness.fail('cut', 'node-1');
     scene.cut('node-1');
-    reach(scene, 'node-1', 'lost', ALERT_MS);
+    reach(scene, 'node-1', 'blocked', ALERT_MS);
     scene.expectService('node-2');
     expect(scene.alerts.join()).not.toMatch(/service is down|nyxctl recover/);
   });
@@ -240,7 +270,7 @@ describe('what-if with a witness', () => {
     });
     expect(ask(scene, 'node node-2 lost').changes).toEqual([]);
     scene.kill('node-2');
-    scene.runUntil(() => scene.core('node-1').status().witness?.state === 'won');
+    scene.runUntil(() => scene.core('node-1').status().witness?.state === 'alone');
     expect(ask(scene, 'node node-2 lost').changes).toEqual([]);
     expect(() => ask(Scene.started(), 'witness down')).toThrow('the cluster has no witness');
   });

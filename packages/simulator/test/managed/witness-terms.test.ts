@@ -55,7 +55,7 @@ describe('a recovery', () => {
     scene.cut(STANDBY);
     scene.boot(STANDBY);
     scene.runFor(AFTERMATH_MS);
-    expect(scene.core(STANDBY).status().witness?.state).toBe('lost');
+    expect(scene.core(STANDBY).status().witness?.state).toBe('blocked');
     scene.expectService(HOLDER);
   });
 

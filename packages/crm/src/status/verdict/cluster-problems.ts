@@ -84,7 +84,10 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
           ? t`This partition is waiting for other nodes and starts no resources.`
           : t`This partition has no quorum and starts no resources.`,
         causes: [wait?.summary ?? quorum.reason],
-        nextStep: nextStepOf(remedy, wait && configuration.version > 0 ? { type: 'recover' } : null),
+        nextStep: nextStepOf(
+          remedy,
+          wait && configuration.version > 0 && !facts.hasPeerWon ? { type: 'recover' } : null,
+        ),
         nodes: nodes.filter(({ state }) => !['online', 'standby', 'joining'].includes(state)).map(({ name }) => name),
         services,
       },

@@ -14,6 +14,7 @@ import { type LinkOutage, linkOutages } from '../../replicated/state/link-outage
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
+import { hasPeerWon } from '../witness-status.ts';
 
 export interface HealthFacts {
   readonly status: Omit<StatusView, 'verdict' | 'services'>;
@@ -34,6 +35,7 @@ export interface HealthFacts {
   readonly absenceOf: (node: string) => number | null;
   /** The nodes that are in the ring but have lost their manager. The status lists them as joining. */
   readonly withoutManager: readonly string[];
+  readonly hasPeerWon: boolean;
   /** Returns the event that last ended a standby of the node, or 0 if the event log has none. */
   readonly standbyEndOf: (node: string) => number;
 }
@@ -76,6 +78,7 @@ export function collectHealthFacts(
       ...new Set(resources.flatMap((each) => users.get(tops.get(each) ?? each)?.map(({ id }) => id) ?? [])),
     ],
     withoutManager: state.nodes.filter(({ condition }) => condition === 'manager-gone').map(({ name }) => name),
+    hasPeerWon: hasPeerWon(input),
     absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
     standbyEndOf: (node) =>
       state.journal.findLast((entry) => entry.code === 'standby-ended' && namedIn(entry, 'node').includes(node))?.seq ??

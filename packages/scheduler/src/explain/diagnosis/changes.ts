@@ -271,7 +271,8 @@ function withoutQuorum(lookup: PlanIndex): Cause {
             : away.length === 1
               ? t`bring ${listed(away)} back online`
               : t`bring enough nodes back online`,
-        command: 'recover',
+        // Only the status knows whether `recover` is advisable: the peer may have won at the witness.
+        command: 'status',
         assumption: 'quorum gained',
       }),
     },

@@ -22,7 +22,7 @@ function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, na
   const node = model.nodes.find((each) => each.name === name);
   if (verdict?.unclean) {
     const reason = reasonWords(verdict.reason ?? 'node is unclean');
-    const lost = (each: string): Remedy => remedy({ command: 'recover', assumption: `node ${each} up` });
+    const lost = (each: string): Remedy => remedy({ command: 'status', assumption: `node ${each} up` });
     return { say: (nodes) => t`${listed(nodes)} must be fenced first (${reason})`, remedy: lost };
   }
   if (node?.presence === 'joining') {
