@@ -26,6 +26,8 @@ typedef Replica {
   bit isChanging;
   bit isReportedArmed; /* B has reported its watchdog armed since the nodes last met. Kept only on A. */
   bit isCurrent = 1; /* The replica has every acknowledged change. */
+  bit knowsNewHost; /* The replica records the installation that has replaced B's first one. */
+  unsigned generation : 3;
   unsigned peerFenced : 2;
   unsigned claim : 2 /* The only node that may be promoted, or NONE. */
 };
@@ -51,6 +53,21 @@ byte lateSwap[3]; /* The members that a swap in the network would write. */
 byte hasRead; /* The witness whose current version the DC read before its proposal. */
 bit hasSwapped[2]; /* Only for BREAK_WIN_OUTLIVES_EPOCH: the answer to a successful swap is on the way. */
 byte mustOverwrite[2]; /* The witnesses that a recovered node has not overwritten yet. */
+
+/* The record names installations. B's second one has a bit of its own. */
+#define NEW_HOST 4
+#define installationOf(n) (n == B && mine.knowsNewHost && !BREAK_RECORD_NAMES_NODES -> NEW_HOST : only(n))
+#define me installationOf(self)
+#define bothOfUs (only(A) | installationOf(B))
+bit isReplaced;
+bit mayOldHostContend; /* The terms on the old host's disk let it use the witness. */
+
+/* The generation of the record at witness 1, and its floor: a generation that every named disk has stored. */
+#define LAST_GENERATION 5
+#define NO_IMAGE 7
+byte recordGeneration, recordFloor;
+byte image = NO_IMAGE; /* The generation in the image of B's disk. */
+bit isImageOld; /* Since the image was taken, a node has continued alone and has renewed the record. */
 
 /* The one exclusive resource. After RELEASED, the node still owns it and may restart it in place. */
 mtype = { STOPPED, RUNNING, RELEASED };
@@ -80,7 +97,7 @@ hidden byte i, store, receivers;
 #define needsWin (is(WAITING) || is(CONTENDING))
 
 /* Spin prints the expression of a failed assertion, so each property has a variable with its name. */
-hidden byte oneSurvivor, noLostChange, runsOnce, noStaleData, unreached;
+hidden byte oneSurvivor, noLostChange, runsOnce, noStaleData, oldDiskLoses, currentDiskCounts, unreached;
 #define check(property, holds) property = (holds); assert(property)
 #define reach(condition) check(unreached, !(condition))
 
@@ -90,6 +107,8 @@ inline copy(to, from) {
   to.isChanging = from.isChanging;
   to.isReportedArmed = from.isReportedArmed;
   to.isCurrent = from.isCurrent;
+  to.knowsNewHost = from.knowsNewHost;
+  to.generation = from.generation;
   to.peerFenced = from.peerFenced;
   to.claim = from.claim
 }
@@ -111,6 +130,11 @@ inline writeRecord(w, members) {
   record[w] = members;
   lateSwap[w] = NONE;
   when(hasRead == w && !BREAK_READ_AFTER_CHANGE, hasRead = NONE)
+}
+
+#define hasNextGeneration (recordGeneration < LAST_GENERATION)
+inline count(stored) {
+  when(GENERATIONS, recordGeneration++; recordFloor = (BREAK_FLOOR_UNSTORED -> recordGeneration : stored))
 }
 
 /*

@@ -10,6 +10,8 @@ hidden byte SECOND_WITNESS; /* The DC may replace the witness. */
 hidden byte RECOVER; /* An operator may power off a node and recover its peer. */
 hidden byte WATCHDOG; /* B may promise a watchdog and run the service. */
 hidden byte TAKEOVER; /* With WATCHDOG: both nodes may run the service and use a fence device. */
+hidden byte REPLACEMENT; /* B's host may be replaced once. The old host keeps its disk and may boot at any time. */
+hidden byte GENERATIONS; /* Generations are counted up to a bound, and an image of B's disk may boot at any time. */
 hidden byte DRBD; /* Instead of WATCHDOG: the service is a promoted DRBD replica. */
 
 /* Each of these breaks one rule, which must violate a property. */
@@ -17,6 +19,11 @@ hidden byte BREAK_READ_GRANTS; /* Rule 1 */
 hidden byte BREAK_IGNORE_MEMBERS;
 hidden byte BREAK_WIN_OUTLIVES_EPOCH;
 hidden byte BREAK_TRUST_UNUSABLE; /* Rule 2 */
+hidden byte BREAK_RECORD_NAMES_NODES;
+hidden byte BREAK_REPLACE_UNRECORDED;
+hidden byte BREAK_IGNORE_FLOOR;
+hidden byte BREAK_FLOOR_UNSTORED;
+hidden byte BREAK_MERGE_FORGETS_GENERATION;
 hidden byte BREAK_COMMIT_WITHOUT_WIN; /* Rule 3 */
 hidden byte BREAK_OFF_GRANTS;
 hidden byte BREAK_IGNORE_VOTE;
@@ -29,6 +36,7 @@ hidden byte BREAK_RESTART_WITHOUT_WIN;
 hidden byte BREAK_SHORT_WAIT; /* Rule 5 */
 hidden byte BREAK_KEEP_REPORTS;
 hidden byte BREAK_TRUST_OLD_FENCING;
+hidden byte BREAK_VOTE_TAKES_OVER;
 hidden byte BREAK_NEW_TERMS_AT_ONCE; /* Rule 6 */
 hidden byte BREAK_OLD_TERMS_UNTIL_DONE;
 hidden byte BREAK_ONE_CONFIRMATION;
@@ -55,3 +63,5 @@ hidden byte REACH_LOSER_NOT_RESET;
 hidden byte REACH_TAKEOVER_WITHOUT_DEVICE;
 hidden byte REACH_WINNER_WRITES;
 hidden byte REACH_LATE_SWAP;
+hidden byte REACH_NEW_HOST_WINS;
+hidden byte REACH_HANDOVER;

@@ -26,18 +26,21 @@ inline meet(isSnapshotDelivered) {
   situation[self] = CONTENDING;
   when(situation[peer] == ALONE, situation[peer] = CONTENDING);
   mine.peerFenced = NONE;
+  mine.knowsNewHost = isReplaced;
+  when(memory[peer].generation > mine.generation && !BREAK_MERGE_FORGETS_GENERATION, mine.generation = memory[peer].generation);
   mine.isReportedArmed = mine.isReportedArmed && BREAK_KEEP_REPORTS;
   when(isSnapshotDelivered, copy(memory[peer], mine); situation[A] = TOGETHER; situation[B] = TOGETHER)
 }
 
 /* ---- Rules 1 to 3: contending (alone.ts) ---- */
 
-#define isNamed (record[myWitness] & only(self) || BREAK_IGNORE_MEMBERS || (BREAK_TRUST_UNUSABLE && !record[myWitness]))
-#define mayContend (needsWin && mayUseWitness && isNamed)
+#define isNamed (record[myWitness] & me || BREAK_IGNORE_MEMBERS || (BREAK_TRUST_UNUSABLE && !record[myWitness]))
+#define mayContend (needsWin && mayUseWitness && isNamed && hasNextGeneration)
 #define mayUseVote (needsWin && hasCastingVote && (is(CONTENDING) || !hasRebooted[self] || BREAK_VOTE_SURVIVES_BOOT))
 
 inline useVote() {
   reach(REACH_VOTE_WITHOUT_RECORD && record[1] == NONE);
+  reach(REACH_HANDOVER && self == B && service[B] == RUNNING && !isArmed && !hasPromised);
   continueAlone()
 }
 
@@ -46,7 +49,11 @@ inline win() {
   store = myWitness;
   reach(REACH_WIN_FROM_DISK && is(WAITING) && situation[peer] == WAITING);
   reach(REACH_WIN_AT_SECOND_WITNESS && store == 2);
-  when(!BREAK_READ_GRANTS, writeRecord(store, only(self)));
+  reach(REACH_NEW_HOST_WINS && me == NEW_HOST);
+  check(currentDiskCounts, mine.generation >= recordFloor);
+  when(!BREAK_READ_GRANTS, writeRecord(store, me));
+  count(disk[self].generation);
+  mine.generation = recordGeneration;
   if
   :: BREAK_WIN_OUTLIVES_EPOCH -> hasSwapped[self] = true
   :: else -> continueAlone()
@@ -64,12 +71,16 @@ inline fenceAndContinue() {
 
 /* ---- Rules 6 and 7: changing the terms (together.ts, arbitration.ts) ---- */
 
-/* The DC may propose any terms, whatever the reports say. It makes no difference which node is the DC. */
+/*
+ * The DC may propose any terms, whatever the reports say. That includes the handover before a shutdown or restart: a casting
+ * vote without any promise. It makes no difference which node is the DC. A proposal carries the generation that was read.
+ */
+#define learn(n) when(hasRead, memory[n].generation = recordGeneration)
 #define mayPropose (self == A && !mine.isChanging)
 inline propose(w, vote, promise) {
   hasRead = (vote == NONE && lateSwap[w] == NONE -> w : NONE);
   if
-  :: TWO_STEPS -> multicast(memory[i].proposed = TERMS(w, vote, promise); memory[i].isChanging = true)
+  :: TWO_STEPS -> multicast(memory[i].proposed = TERMS(w, vote, promise); memory[i].isChanging = true; learn(i))
   :: else ->
     receivers = BOTH;
     multicast(memory[i].terms = TERMS(w, vote, promise); memory[i].proposed = memory[i].terms; writeDisk(i))
@@ -87,15 +98,15 @@ inline storeTerms() {
   fi
 }
 
-#define mayNameBoth (self == A && (is(TOGETHER) || is(CONTENDING)) && hasRead && \
+#define mayNameBoth (self == A && (is(TOGETHER) || is(CONTENDING)) && hasRead && hasNextGeneration && \
   (!mine.isChanging || BREAK_SWAP_BEFORE_CHANGE))
 inline nameBoth() {
   store = hasRead;
   hasRead = NONE;
   reach(REACH_LOSER_NAMED_AGAIN && record[store] == only(self));
   if
-  :: LATE_SWAPS -> abandonSwap(store, BOTH) /* The answer grants nothing, so this covers a timely swap too. */
-  :: else -> writeRecord(store, BOTH)
+  :: LATE_SWAPS -> abandonSwap(store, bothOfUs) /* The answer grants nothing, so this covers a timely swap too. */
+  :: else -> writeRecord(store, bothOfUs); count(mine.generation)
   fi
 }
 
@@ -120,11 +131,34 @@ inline recover() {
   mustOverwrite[self] = termsWitnesses
 }
 
-#define mayOverwrite(w) (is(ALONE) && termsWitnesses & w)
+/* A lone node may write at any time, which covers its first write, its renewal and its repairs. */
+#define mayOverwrite(w) (is(ALONE) && termsWitnesses & w && hasNextGeneration)
 inline recordSurvivor(w) {
-  writeRecord(w, only(self));
+  when(image != NO_IMAGE && disk[self].generation > image && disk[self].generation == recordGeneration, isImageOld = true);
+  writeRecord(w, me);
+  count(disk[self].generation);
+  mine.generation = recordGeneration;
   mustOverwrite[self] = mustOverwrite[self] & ~w
 }
+
+/* ---- Rule 2: replaced hosts and old disks (record.ts) ---- */
+
+#define mayReplace (REPLACEMENT && self == A && is(ALONE) && !isReplaced && (!mustOverwrite[A] || BREAK_REPLACE_UNRECORDED))
+inline replace() {
+  powerOff(B);
+  isReplaced = true;
+  mayOldHostContend = !((voteOf(disk[B].terms) | voteOf(disk[B].proposed)) & only(A));
+  /* The empty disk has no terms, and cannot be recovered. */
+  outdate(disk[B]);
+  disk[B].terms = NONE;
+  disk[B].proposed = NONE;
+  disk[B].isChanging = false;
+  hasRebooted[B] = true;
+  copy(memory[B], disk[B])
+}
+
+#define oldHostWins (mayOldHostContend && record[1] & only(B))
+#define oldImageWins (isImageOld && record[1] & only(B) && (image >= recordFloor || BREAK_IGNORE_FLOOR))
 
 /* ---- Rules 4 and 5: the watchdog and the takeover (watchdog.ts, authority.ts) ---- */
 
@@ -142,7 +176,7 @@ inline disarm() {
 /* The probes have found the service stopped, and the peer's disk no longer calls it the last survivor (durability.ts). */
 #define mayStartTogether (is(TOGETHER) && service[peer] == STOPPED && disk[peer].peerFenced != BY_SURVIVOR)
 #define mayRestart (service[self] == RELEASED && (!hasPromised || BREAK_RESTART_WITHOUT_WIN))
-#define mayStart ((mayStartTogether && !awaitsWatchdog) || (is(ALONE) && mine.peerFenced) || mayRestart)
+#define mayStart ((mayStartTogether && !awaitsWatchdog) || (is(ALONE) && (mine.peerFenced || BREAK_VOTE_TAKES_OVER)) || mayRestart)
 inline start() {
   check(runsOnce, service[peer] != RUNNING);
   service[self] = RUNNING
@@ -200,12 +234,14 @@ active [2] proctype node() {
   :: action((mayCommit && !isLastRound) || (BREAK_COMMIT_WITHOUT_WIN && is(CONTENDING)), commit())
 
   :: action(mayContend, win())
-  :: action(LATE_SWAPS && mayContend, abandonSwap(myWitness, only(self)))
+  :: action(LATE_SWAPS && mayContend, abandonSwap(myWitness, me))
   :: action(needsWin && hasSwapped[self], continueAlone())
   :: action(mayUseVote, useVote())
   :: action(mayRecover, recover())
   :: action(mayOverwrite(1), recordSurvivor(1))
-  :: action(LATE_SWAPS && mayOverwrite(1), abandonSwap(1, only(self)))
+  :: action(LATE_SWAPS && mayOverwrite(1), abandonSwap(1, me))
+  :: action(mayReplace, replace())
+  :: action(GENERATIONS && is(ALONE), writeDisk(self))
   :: action(BREAK_OFF_GRANTS && is(CONTENDING) && peerMayHaveVote, powerOff(peer); continueAlone())
 
   :: message(mayPropose, propose(1, NONE, false))
@@ -213,6 +249,8 @@ active [2] proctype node() {
   :: action(mayNameBoth, nameBoth())
   :: message(CASTING_VOTE && mayPropose, propose(1, only(A), WATCHDOG))
   :: message(CASTING_VOTE && mayPropose, propose(1, only(B), WATCHDOG))
+  :: message(CASTING_VOTE && WATCHDOG && mayPropose, propose(1, only(A), false))
+  :: message(CASTING_VOTE && WATCHDOG && mayPropose, propose(1, only(B), false))
   :: message(FENCING && mayPropose, propose(NONE, NONE, false))
   :: action(FENCING && is(CONTENDING) && !usesWitness, fenceAndContinue())
   :: message(SECOND_WITNESS && mayPropose, propose(2, NONE, false))
@@ -250,5 +288,7 @@ active proctype environment() {
   :: action(lateSwap[1] != NONE, executeLateSwap(1))
   :: action(lateSwap[2] != NONE, executeLateSwap(2))
   :: action(RECORD_LOSS, writeRecord(1, NONE))
+  :: action(GENERATIONS && image == NO_IMAGE, image = disk[B].generation)
+  :: action(oldHostWins || oldImageWins, check(oldDiskLoses, false))
   od
 }

@@ -44,7 +44,18 @@ const CONFIGURATIONS: Readonly<Record<string, readonly string[]>> = {
     'REACH_LOSER_NOT_RESET',
     'REACH_TAKEOVER_WITHOUT_DEVICE',
   ],
-  'WATCHDOG TAKEOVER CASTING_VOTE RECOVER': ['BREAK_TRUST_OLD_FENCING', 'BREAK_RECOVER_KEEPS_PROMISE'],
+  'WATCHDOG TAKEOVER CASTING_VOTE RECOVER': [
+    'BREAK_TRUST_OLD_FENCING',
+    'BREAK_RECOVER_KEEPS_PROMISE',
+    'BREAK_VOTE_TAKES_OVER',
+    'REACH_HANDOVER',
+  ],
+  'TWO_STEPS LATE_SWAPS CASTING_VOTE RECOVER REPLACEMENT': [
+    'BREAK_RECORD_NAMES_NODES',
+    'BREAK_REPLACE_UNRECORDED',
+    'REACH_NEW_HOST_WINS',
+  ],
+  'TWO_STEPS GENERATIONS': ['BREAK_IGNORE_FLOOR', 'BREAK_FLOOR_UNSTORED', 'BREAK_MERGE_FORGETS_GENERATION'],
   'DRBD LATE_SWAPS CASTING_VOTE FENCING RECOVER': [
     'BREAK_IGNORE_CLAIM',
     'BREAK_CLAIM_UNWRITTEN',
@@ -96,7 +107,9 @@ describe.skipIf(missing.length > 0)('the witness model', () => {
     });
 
     it.each(failing)('has a counterexample for %s', async (name) => {
-      const property = name.startsWith('REACH') ? 'unreached' : 'oneSurvivor|noLostChange|runsOnce|noStaleData';
+      const property = name.startsWith('REACH')
+        ? 'unreached'
+        : 'oneSurvivor|noLostChange|runsOnce|noStaleData|oldDiskLoses|currentDiskCounts';
       expect(await search(`${parts} ${name}`)).toMatch(new RegExp(`assertion violated (${property}) `));
     });
   });
