@@ -101,7 +101,10 @@ function safeContract(fixture: Fixture): void {
 
   it("passes the doctor's test only with the right secret", async () => {
     const location = { ...fixture.server(), secret: 'witness', caFile: null, region: null, timeoutMs: DEADLINE_MS };
-    const configuration = { cluster: 'web', witness: { location, watchdog: null, isDisarmed: false } };
+    const configuration = {
+      cluster: 'web',
+      witness: { location, watchdog: null, checkIntervalMs: 2000, isDisarmed: false },
+    };
     const examine = (secret: string) =>
       witnessFacts({ node: 'alpha', resolveSecret: async () => secret }, configuration);
     expect(await examine(fixture.server().credentials)).toMatchObject({

@@ -128,7 +128,7 @@ export type { ServiceDefinition } from './model/service-layout.ts';
 export { serviceLayout, topLevelOf } from './model/service-layout.ts';
 export { stoppingBefore } from './model/stop-order.ts';
 export type { WitnessConfiguration, WitnessLocation } from './model/witness-settings.ts';
-export { CONTEST_DELAY_MS, WITNESS_BACKENDS } from './model/witness-settings.ts';
+export { CONTEST_DELAY_MS, WITNESS_BACKENDS, WITNESS_CHECK_INTERVAL_MS } from './model/witness-settings.ts';
 export {
   agentsNamed,
   type ReadConfigurationResult,

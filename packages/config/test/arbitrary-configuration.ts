@@ -464,6 +464,7 @@ const witness = fc.record({
   watchdog: fc.option(
     fc.record({ device: fc.constantFrom('/dev/watchdog', '/dev/watchdog1'), timeoutMs: fc.constantFrom(3000, 9000) }),
   ),
+  checkIntervalMs: fc.constantFrom(2000, 60_000),
   isDisarmed: fc.boolean(),
 });
 

@@ -68,6 +68,12 @@ export const EVENT_KINDS = {
   'redundancy-back': kind('info', 'good', [], 'Failover is possible again.'),
   'witness-lost': kind('warning', 'warn', [], 'A node has been unable to use the witness for a minute.'),
   'witness-back': kind('info', 'good', [], 'Both nodes can use the witness again.'),
+  'witness-record': kind(
+    'warning',
+    'warn',
+    [],
+    "Another host or program has changed the cluster's record at the witness.",
+  ),
   settled: kind(
     'info',
     'good',

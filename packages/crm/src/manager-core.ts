@@ -70,6 +70,7 @@ export class ManagerCore {
       ...options,
       replica: this.#replica,
       power: this.#controller.power,
+      disk: this.#disk,
       hasNetworkFailure: () => this.#reports.conditions.networkFailure !== null,
       step: () => ({ nowMs: this.#nowMs, epochMs: this.#epochMs, effects: this.#effects }),
     });
@@ -319,7 +320,7 @@ export class ManagerCore {
 
   /** Whether the members have quorum, or an operator has forced them to continue without it. */
   get quorate(): boolean {
-    return (this.#ring.quorate && !this.#witness.hasLostQuorum) || this.#isRecovered;
+    return (this.#ring.quorate || this.#isRecovered) && !this.#witness.hasLostQuorum;
   }
 
   get #isRecovered(): boolean {

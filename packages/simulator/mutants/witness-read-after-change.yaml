@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/witness-win-during-change.t
 edits:
   - file: packages/crm/src/member/witness/together.ts
     find: |
-      reading, replica.memberNames
+      swap(member, location, reading,
     replace: |
-      (yield* read(member, location)) ?? reading, replica.memberNames
+      swap(member, location, (yield* read(member, location)) ?? reading,

@@ -3,5 +3,5 @@ caught-by: --script packages/simulator/test/clusters/witness-recovered-peer.txt
 edits:
   - file: packages/crm/src/member/witness/witness-handler.ts
     find: |
-      recordSurvivor(member),
+      keepRecord(member),
     replace: ''

@@ -8,6 +8,7 @@ import {
   shortestWatchdogMs,
   toWitness,
   WITNESS_BACKENDS,
+  WITNESS_CHECK_INTERVAL_MS,
   type WitnessConfiguration,
   witnessEntry,
 } from '@nyx/config';
@@ -42,6 +43,7 @@ function requestedWitness(url: string, options: GivenOptions, { timing }: Cluste
       device: options.value('watchdog-device') ?? defaults.watchdog.device,
       timeoutMs: durationOption(options, 'watchdog-timeout', shortestWatchdogMs(timeoutMs, timing)),
     },
+    checkIntervalMs: WITNESS_CHECK_INTERVAL_MS,
     isDisarmed: false,
   };
 }

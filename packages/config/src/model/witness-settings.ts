@@ -22,9 +22,13 @@ export interface WitnessConfiguration {
   readonly location: WitnessLocation;
   /** The watchdog with which each node fences itself, or `null` if the nodes have none. */
   readonly watchdog: { readonly device: string; readonly timeoutMs: number } | null;
+  /** The time between two checks of the witness by one node. */
+  readonly checkIntervalMs: number;
   /** True during planned network work: no watchdog is armed, and the witness decides nothing. */
   readonly isDisarmed: boolean;
 }
+
+export const WITNESS_CHECK_INTERVAL_MS = 2000;
 
 /**
  * How long a node lets its peer try first. Safety does not depend on these delays. After a restart or a boot, the peer is

@@ -8,6 +8,7 @@ import { detectionExcessMs, ringFormationExcessMs } from '../model/ring-timing.t
 import {
   CONTEST_DELAY_MS,
   WITNESS_BACKENDS,
+  WITNESS_CHECK_INTERVAL_MS,
   type WitnessConfiguration,
   type WitnessLocation,
 } from '../model/witness-settings.ts';
@@ -31,6 +32,7 @@ export const WitnessSchema = Mapping(
     'ca-file': Type.Optional(Text('path', "The CA certificate that verifies the server. Default: the system's CAs.")),
     region: Type.Optional(Text('verbatim', 'The S3 region. Default: us-east-1.')),
     timeout: Type.Optional(Duration('How long a node waits for the witness. Default: 1500ms.', 200, 60_000)),
+    'check-interval': Type.Optional(Duration('How often each node checks the witness. Default: 2s.', 1000, 3_600_000)),
     watchdog: Type.Optional(
       Mapping(
         {
@@ -66,11 +68,17 @@ export const toWitness = (value: WitnessValue): WitnessConfiguration => ({
         timeoutMs: parseDurationMs(value.watchdog.timeout ?? '') ?? WATCHDOG_TIMEOUT_MS,
       }
     : null,
+  checkIntervalMs: parseDurationMs(value['check-interval'] ?? '') ?? WITNESS_CHECK_INTERVAL_MS,
   isDisarmed: value.disarmed ?? false,
 });
 
 /** The file form, without default values. */
-export const witnessEntry = ({ location, watchdog, isDisarmed }: WitnessConfiguration): WitnessValue => ({
+export const witnessEntry = ({
+  location,
+  watchdog,
+  checkIntervalMs,
+  isDisarmed,
+}: WitnessConfiguration): WitnessValue => ({
   backend: location.backend,
   url: location.url,
   ...(location.secret !== null && { credentials: { secret: location.secret } }),
@@ -78,6 +86,7 @@ export const witnessEntry = ({ location, watchdog, isDisarmed }: WitnessConfigur
   ...(location.caFile !== null && { 'ca-file': location.caFile }),
   ...(location.region !== null && { region: location.region }),
   ...(location.timeoutMs !== REQUEST_TIMEOUT_MS && { timeout: formatDuration(location.timeoutMs) }),
+  ...(checkIntervalMs !== WITNESS_CHECK_INTERVAL_MS && { 'check-interval': formatDuration(checkIntervalMs) }),
   ...(watchdog && {
     watchdog: {
       ...(watchdog.device !== WATCHDOG_DEVICE && { device: watchdog.device }),

@@ -67,6 +67,7 @@ export function witnessReadiness(view: ConfiguredState, arbitration: Arbitration
   const names = nodes.map(({ name }) => name as string);
   if (change)
     return changing(phrase('terms-not-stored', { nodes: names.filter((name) => !change.storedOn.includes(name)) }));
+  if (terms.departing !== null) return changing(phrase('handing-over', { node: terms.departing }));
   if (witness.isDisarmed) {
     if (terms.castingVote === null || Object.keys(terms.watchdogs).length > 0)
       return changing(phrase('witness-being-disarmed'));

@@ -83,6 +83,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
     case 'witness-lost':
     case 'witness-back':
       return [flapping('witness', kind === 'witness-back')];
+    case 'witness-record':
     case 'quorum':
     case 'dc':
     case 'transition-started':

@@ -36,6 +36,7 @@ type DiskConsequence = ConsequenceOf<
 type Purpose =
   | { readonly type: 'command'; readonly commandId: string }
   | { readonly type: 'terms'; readonly epoch: string; readonly id: string }
+  | { readonly type: 'generation' }
   | { readonly type: 'catch-up'; readonly epoch: string; readonly revision: number }
   | { readonly type: 'component'; readonly epoch: string; readonly revision: number; readonly isRetry: boolean }
   | { readonly type: 'snapshot'; readonly epoch: string; readonly parts: readonly Snapshot[] };
@@ -47,8 +48,10 @@ export class DiskHandler {
   savedDivergence: { readonly versions: Phrase; readonly file: string } | null = null;
   /** The tokens of writes that were not made because the replica has a fault. The disk keeps the last good state. */
   readonly withheld: string[] = [];
+  /** The generation of the witness's record that the state on disk knows. */
+  storedGeneration: number;
   readonly #divergedDirectory: string;
-  readonly #purposes = new Map<string, Purpose>();
+  readonly #purposes = new Map<string, Purpose & { readonly generation: number }>();
   #tokens = 0;
   /** When the pending write is due, or `null` if there is none. */
   #pending: 'soon' | 'later' | null = null;
@@ -63,6 +66,7 @@ export class DiskHandler {
     this.#divergedDirectory = divergedDirectory;
     this.#state = recovered;
     this.#writtenSeq = recovered.lastSeq;
+    this.storedGeneration = recovered.arbitration?.generation ?? 0;
   }
 
   take(consequence: DiskConsequence, replica: Replica, effects: Effects): void {
@@ -123,11 +127,12 @@ export class DiskHandler {
 
   #write(replica: Replica, effects: Effects, purpose: Purpose | null): void {
     if (!replica.isPrimary) return;
+    const generation = replica.state.arbitration?.generation ?? 0;
     let token: string | null = null;
-    if (purpose) {
+    if (purpose || generation !== this.storedGeneration) {
       this.#tokens += 1;
       token = String(this.#tokens);
-      this.#purposes.set(token, purpose);
+      this.#purposes.set(token, { ...(purpose ?? { type: 'generation' }), generation });
     }
     if (replica.integrity.fault !== null) {
       if (token !== null) this.withheld.push(token);
@@ -176,7 +181,10 @@ export class DiskHandler {
     const purpose = token === null ? undefined : this.#purposes.get(token);
     if (!purpose || token === null) return null;
     this.#purposes.delete(token);
+    if (diskError === null) this.storedGeneration = purpose.generation;
     switch (purpose.type) {
+      case 'generation':
+        return null;
       case 'command': {
         const { commandId } = purpose;
         const failed = { type: 'not-durable', commandId, reason: diskError ?? '' } as const;

@@ -54,6 +54,8 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   if (sole) state.primary.survivorOnDisk = sole.name;
   // Never reuse an event number that a member has seen, on either side of a partition.
   state.lastSeq = Math.max(...summaries.map((summary) => summary.lastSeq));
+  // The witness's record may rely on a member having stored a generation that the source has not seen.
+  if (state.arbitration) state.arbitration.generation = Math.max(...summaries.map(({ generation }) => generation));
   markDivergedUncertain(context, agreement);
   for (const summary of summaries) if (agreement.behind.includes(summary.name)) mergeNotifications(state, summary);
   for (const member of present) {
@@ -63,7 +65,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   }
   const names = present.map((member) => member.name);
   if (!agreement.live) logClusterRestart(context, entry);
-  noteHosts(state, entry);
+  noteHosts(context, entry);
   // This peer may have run the cluster while the source's host was down. Although it is a member now, treat its
   // resources as unknown until it has caught up and been probed.
   for (const node of state.nodes)
@@ -121,15 +123,23 @@ function logClusterRestart(
   for (const member of members) member.conditionSeq = seq;
 }
 
-function noteHosts(state: ClusterState, { present, summaries }: PartitionEntry): void {
+function noteHosts({ state, environment, ring }: ApplyContext, { present, summaries }: PartitionEntry): void {
   for (const { name, id, incarnation } of present) {
     const node = nodeRecord(state, name, id);
-    const { boot = null, featureLevel = null, file } = summaries.find((summary) => summary.name === name) ?? {};
+    const {
+      boot = null,
+      featureLevel = null,
+      file,
+      installation,
+    } = summaries.find((summary) => summary.name === name) ?? {};
     node.featureLevel = featureLevel;
     node.file = file?.digest ? { path: file.path, digest: file.digest } : null;
     carryOverUnknownAccess(node, incarnation, node.boot !== boot);
     if (node.boot !== boot) noteReboot(state, name);
     node.boot = boot;
+    // Any disk but the known one gets a new identity, so that no two disks ever share one.
+    if (!installation || installation !== node.installation)
+      node.installation = environment.digest(`${ring} ${name} ${boot}`).slice(0, 16);
   }
 }
 

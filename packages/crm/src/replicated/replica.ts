@@ -271,15 +271,15 @@ export class Replica {
       waitForAll: this.#self.waitForAll,
       fencing,
       boot,
+      installation: findNode(state, name)?.installation ?? null,
       unobservedPeers: fencing && this.#historyId === null ? unobservedPeersOf(state, this.#self) : [],
       mayBeFabricFenced: this.#mayBeFabricFenced,
       ...this.#startupBlockers,
       nyxVersion: this.#environment.nyxVersion,
       featureLevel: this.#environment.featureLevel,
       hasFault: this.integrity.fault !== null,
-      ...(usesWitness(state) && {
-        witness: { hasCastingVote: hasCastingVote(state, name), generation: state.arbitration?.generation ?? 0 },
-      }),
+      ...(usesWitness(state) && { witness: { hasCastingVote: hasCastingVote(state, name) } }),
+      generation: state.arbitration?.generation ?? 0,
       requiredLevel: requiredFeatureLevel(state, this.#environment),
       alertedOutsidePrimary: state.alerting.incidents
         .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))

@@ -10,6 +10,20 @@ export const WITNESS_EVENTS = {
     'quorum',
     ({ node, problem }) => t`${node} cannot use the witness: ${renderPhrase(problem)}`,
   ),
+  'record-deleted': event<With<'node'>>(
+    'witness-record',
+    ({ node }) => t`The cluster's record at the witness was deleted, and ${node} has written it again.`,
+  ),
+  'record-overwritten': event<With<'node'>>(
+    'witness-record',
+    ({ node }) =>
+      t`The cluster's record at the witness was overwritten, and ${node} has repaired it. Check whether the witness was restored from a backup, or a former host of this cluster is running.`,
+  ),
+  'record-overruled': event<With<'node'>>(
+    'witness-record',
+    ({ node }) =>
+      t`${node} stops its resources, because the witness now allows another host to continue. Reconnect the nodes.`,
+  ),
   'casting-vote-given': event<With<'node'>>(
     'quorum',
     ({ node }) => t`${node} has the casting vote: if the nodes lose contact, only ${node} continues`,

@@ -1,5 +1,5 @@
 /** The phrases about the witness. */
-import { listed, t } from '@nyx/foundation';
+import { formatDuration, listed, t } from '@nyx/foundation';
 import { mayBeOn, mayStillBeOn } from './resource-phrases.ts';
 import type { Names, With } from './template.ts';
 
@@ -10,6 +10,14 @@ export const WITNESS_PHRASES = {
   'record-outdated': (_: { found: number; known: number }) =>
     t`the cluster's record is outdated; Nyx writes it again when both nodes are online`,
   'record-names-peer': ({ peer }: With<'peer'>) => t`${peer} has continued alone and may have newer data`,
+  'record-overruled': () =>
+    t`another host has overwritten this node's record at the witness and may run the services; reconnect the nodes, or power that host off and reboot this node`,
+  'installation-replaced': () =>
+    t`this host has been replaced by another installation; erase it before you use it again`,
+  'disk-outdated': () =>
+    t`the witness shows that the state on this node's disk is outdated, for example because the disk was restored from a backup`,
+  'witness-slow': ({ timeoutMs }: { timeoutMs: number }) =>
+    t`a read and a write did not succeed within ${formatDuration(timeoutMs)}, the time that a node has for a win`,
   'witness-late': () => t`the witness has not answered in time`,
   'peer-has-casting-vote': ({ peer }: With<'peer'>) => t`${peer} has the casting vote and may have newer data`,
   'terms-changing': () => t`the nodes lost contact while they were changing how a partition is decided`,
@@ -32,6 +40,8 @@ export const WITNESS_PHRASES = {
   'witness-problem': ({ nodes, problem }: With<'problem'> & { nodes: Names }) =>
     t`${listed(nodes)} cannot use the witness: ${problem}`,
   'witness-unchecked': ({ nodes }: { nodes: Names }) => t`waiting for ${listed(nodes)} to check the witness`,
+  'handing-over': ({ node }: With<'node'>) =>
+    t`${node} is shutting down or restarting, and its peer continues without the witness`,
   'witness-not-recorded': () => t`the witness has not recorded both nodes yet`,
   'witness-being-removed': () => t`the witness stays in use until both nodes have stored its removal`,
   'witness-being-disarmed': () => t`the witness and the watchdogs are being disarmed`,

@@ -42,7 +42,15 @@ export function salvageState(stored: Partial<ClusterState>): ClusterState {
   return state;
 }
 
-const KEPT_NODE_FIELDS = ['condition', 'conditionSeq', 'incarnation', 'boot', 'isOnRecord', 'lastFenced'] as const;
+const KEPT_NODE_FIELDS = [
+  'condition',
+  'conditionSeq',
+  'incarnation',
+  'boot',
+  'installation',
+  'isOnRecord',
+  'lastFenced',
+] as const;
 
 /** Adds the stored nodes to `state`. A fabric-fenced node stays so, because it must stop its resources before it is unfenced. */
 function salvageNodes(state: ClusterState, nodes: readonly NodeRecord[]): void {

@@ -47,7 +47,7 @@ describe('the message codec', () => {
     const reporting = (watchdog: typeof armed): MessageBody => ({
       type: 'witness',
       epoch: '1',
-      step: { kind: 'report', report: { witness: null, watchdog, watchdogError: null } },
+      step: { kind: 'report', report: { witness: null, watchdog, watchdogError: null, isDeparting: false } },
     });
     const putting = (each: typeof user): MessageBody => ({
       type: 'command',

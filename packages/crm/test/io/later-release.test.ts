@@ -170,8 +170,8 @@ describe('data that safety depends on', () => {
 
   it('lets no node win with a witness record that has an unknown field', () => {
     const state = filledState();
-    const text = recordText(state, { generation: 1, members: ['alpha', 'beta'], nonce: '' });
-    const membersIn = (each: string) => readRecord(state, { text: each, version: '1' }).members;
+    const text = recordText(state, { generation: 1, floor: 0, members: ['alpha', 'beta'], nonce: '' });
+    const membersIn = (each: string) => readRecord(state, 'alpha', { text: each, version: '1' }).members;
     expect([membersIn(text), membersIn(text.replace('{', '{"later":1,'))]).toEqual([['alpha', 'beta'], []]);
   });
 });

@@ -1,7 +1,7 @@
 /** Two nodes with a witness: shutdowns, recoveries and failed writes that coincide with a change of the terms. */
 import { describe, expect, it } from 'vitest';
-import { type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
-import { document } from './documents.ts';
+import { DATA, type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
+import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
 const [HOLDER, STANDBY] = ['node-1', 'node-2'];
@@ -97,15 +97,67 @@ describe('a recovery', () => {
   });
 });
 
-it('a node that shuts down hands over the casting vote', () => {
-  const scene = started();
-  scene.cluster.witness.fail('down');
-  scene.runUntil(() => arbitrationOn(scene, HOLDER)?.terms.castingVote === HOLDER);
-  scene.host(STANDBY).disk.flushMs = [500, 500];
-  scene.submit(HOLDER, { type: 'leave', stopServices: false });
-  scene.runFor(AFTERMATH_MS);
-  expect(scene.host(HOLDER).manager).toBeNull();
-  scene.expectService(STANDBY);
+describe.each(['none', 'devices'] as const)('with fencing: %s', (fencing) => {
+  const WITNESS_STATES = ['works', 'has just failed', 'has long been down'];
+  const outages = ({ log }: Scene) => log.filter((line) => /^(stop|demote|reset|fenced) /.test(line));
+
+  function withWitnessThat(condition: string, terms: Partial<DocumentTerms> = {}): Scene {
+    const scene = started({ fencing, resources: [...GROUP, DATA], ...terms });
+    if (condition !== 'works') scene.cluster.witness.fail('cut');
+    if (condition === 'has long been down') scene.runFor(AFTERMATH_MS);
+    return scene;
+  }
+
+  /** Does what `deploy/nyxd-stop` does, and returns as soon as `nyxd` is killed. */
+  function restart(scene: Scene, node: string, restMs: number): void {
+    const announce = () => scene.ask(node, { type: 'announce-restart', withinMs: 15_000 }).refusal;
+    scene.runUntil(() => announce() === undefined);
+    scene.restartRing(node, restMs);
+  }
+
+  describe.each(WITNESS_STATES)('and a witness that %s', (condition) => {
+    it.each([HOLDER, STANDBY])('the peer of %s keeps the service after a shutdown, despite a stall', (node) => {
+      const scene = withWitnessThat(condition);
+      const peer = node === HOLDER ? STANDBY : HOLDER;
+      scene.ask(node, { type: 'leave', stopServices: true });
+      scene.host(peer).manager?.stall(8000);
+      scene.runUntil(() => scene.host(node).hasLeft);
+      scene.host(peer).manager?.stall(8000);
+      scene.runFor(AFTERMATH_MS);
+      scene.expectService(peer);
+      expect(outages(scene).filter((line) => !line.endsWith(node) || line.startsWith('reset'))).toEqual([]);
+      scene.cluster.witness.repair();
+      if (arbitrationOn(scene, peer)?.terms.witness)
+        scene.runUntil(() => scene.cluster.witness.members.join() === peer);
+    });
+
+    it.each([
+      [HOLDER, STANDBY],
+      [STANDBY, HOLDER],
+    ])('a restart of %s and at once of %s stops nothing', (first, second) => {
+      const scene = withWitnessThat(condition);
+      restart(scene, first, 1000);
+      restart(scene, second, 8000);
+      scene.runFor(AFTERMATH_MS);
+      expect(outages(scene), scene.trace()).toEqual([]);
+    });
+  });
+
+  it('the casting vote takes nothing over from a restarting node, not even a resource that needs no fencing', () => {
+    const scene = withWitnessThat('works', { requires: { address: 'quorum' }, stickiness: 100 });
+    const from = scene.log.length;
+    restart(scene, HOLDER, 12_000);
+    scene.runFor(AFTERMATH_MS);
+    expect(scene.log.slice(from).filter((line) => !line.startsWith('notify'))).toEqual([]);
+  });
+
+  it('a restart that is announced and never happens arms the watchdogs again', () => {
+    const scene = withWitnessThat('works');
+    scene.ask(HOLDER, { type: 'announce-restart', withinMs: 15_000 });
+    scene.awaitWitness();
+    scene.kill(HOLDER);
+    scene.runUntil(() => scene.placeOf('web') === STANDBY, AFTERMATH_MS);
+  });
 });
 
 it.each([HOLDER, STANDBY])('a shutdown is refused if %s cannot store the handover of the casting vote', (node) => {
@@ -131,8 +183,10 @@ it('a node withdraws its reported watchdog before it arms another one', () => {
       origin: 'nyx.yaml',
     });
   // The DC cannot propose the reported watchdog while it waits for the record.
-  scene.cluster.witness.fail('late-replies');
   scene.cluster.witness.damage('deleted');
+  scene.host(STANDBY).disk.flushMs = [20, 20];
+  scene.runUntil(() => Boolean(arbitrationOn(scene, HOLDER)?.change));
+  scene.cluster.witness.fail('late-replies');
   scene.runUntil(() => scene.cluster.witness.members.length === 2);
   configure(3000);
   scene.runUntil(() => Boolean(arbitrationOn(scene, HOLDER)?.reports[STANDBY]?.watchdog));
@@ -147,6 +201,7 @@ it('a node withdraws its reported watchdog before it arms another one', () => {
 
 it('a winner does not trust a stored fencing result that may predate the return of its peer', () => {
   const scene = started({ fencing: 'devices' });
+  scene.runFor(1000);
   scene.kill(HOLDER, STANDBY);
   const state = scene.onDisk(STANDBY);
   const nodes = state?.nodes.map((node) => (node.name === HOLDER ? { ...node, condition: 'fenced' } : node));

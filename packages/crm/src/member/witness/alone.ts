@@ -1,5 +1,5 @@
-/** The procedures of a node whose peer is absent: it contends for the witness, and then waits out the peer's watchdog. */
-import { CONTEST_DELAY_MS, detectionExcessMs } from '@nyx/config';
+/** The procedures of a node whose peer is absent: it contends for the witness, keeps the record, and waits out the peer's watchdog. */
+import { CONTEST_DELAY_MS, detectionExcessMs, type WitnessLocation } from '@nyx/config';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
 import {
@@ -10,8 +10,19 @@ import {
   witnessFor,
 } from '../../replicated/state/witness-terms.ts';
 import { phrase } from '../../reporting/phrases.ts';
-import { busiestNode, type Member, peerOf, read, sendStep, swap } from './member.ts';
+import {
+  busiestNode,
+  couldWin,
+  type Member,
+  peerOf,
+  read,
+  reportRepair,
+  sendStep,
+  swap,
+  untilNextCheckMs,
+} from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
+import type { Reading } from './record.ts';
 
 const RETRY_MS = { beforeDefeat: 100, afterDefeat: 1000 } as const;
 
@@ -51,6 +62,21 @@ function endWait({ replica, step }: Member): void {
   if (!replica.inSync) step().effects.send.push({ type: 'continue', epoch: replica.epoch, recovery: null });
 }
 
+const writeAlone = (member: Member, location: WitnessLocation, reading: Reading): Steps<number | null> =>
+  swap(member, location, reading, { members: [member.self.name], floor: member.disk.storedGeneration });
+
+/** Tells the operator of a node that may not use the witness whether its peer has continued alone. */
+function* watchPeer(member: Member, peer: string): Steps {
+  const location = possibleWitnesses(member.replica.state).at(-1);
+  if (!location) return;
+  for (;;) {
+    const reading = yield* read(member, location);
+    if (reading?.isNewer && isSame(reading.members, [peer])) break;
+    yield pause(untilNextCheckMs(member, member.step().nowMs));
+  }
+  member.defeat = phrase('record-names-peer', { peer });
+}
+
 /** Tries to win until it does (rules 1 to 3). */
 export function* contend(member: Member): Steps {
   const { replica, self } = member;
@@ -63,16 +89,16 @@ export function* contend(member: Member): Steps {
   if (location === null) {
     const isPeers = hasCastingVote(replica.state, peer);
     member.defeat = isPeers ? phrase('peer-has-casting-vote', { peer }) : phrase('terms-changing');
-    return;
+    return yield* watchPeer(member, peer);
   }
   yield* awaitTurn(member);
   for (;;) {
     const reading = yield* read(member, location);
     if (reading?.members.includes(self.name)) {
-      const win = yield* swap(member, location, reading, [self.name]);
-      if (win) {
+      const generation = yield* writeAlone(member, location, reading);
+      if (generation !== null) {
         endWait(member);
-        return sendStep(member, win);
+        return sendStep(member, { kind: 'written', generation, members: [self.name] });
       }
     } else if (reading) {
       member.health = { location, problem: reading.problem };
@@ -89,20 +115,54 @@ export function* limitContest(member: Member): Steps {
   member.defeat ??= member.health?.problem ?? phrase('witness-late');
 }
 
-/** Makes the record name only this node, which continues by its casting vote or an operator's confirmation (rule 8). */
-export function* recordSurvivor(member: Member): Steps {
+/** Makes the record name only this node, if it continues by its casting vote or an operator's confirmation (rule 8). */
+function* recordSurvivor(member: Member): Steps {
   const { replica, self } = member;
   const isRecorded = (): boolean => isSame(replica.state.arbitration?.recorded, [self.name]);
   const remaining = new Set(possibleWitnesses(replica.state));
   while (!isRecorded()) {
     for (const location of remaining) {
       const reading = yield* read(member, location);
-      const written = reading && !isRecorded() && (yield* swap(member, location, reading, [self.name]));
-      if (!written) continue;
+      const generation = reading && !isRecorded() && (yield* writeAlone(member, location, reading));
+      if (!generation) continue;
       remaining.delete(location);
-      if (remaining.size === 0) return sendStep(member, written);
+      if (remaining.size === 0) sendStep(member, { kind: 'written', generation, members: [self.name] });
     }
-    yield pause(RETRY_MS.afterDefeat);
+    yield pause(RETRY_MS.afterDefeat, isRecorded);
+  }
+}
+
+/**
+ * Keeps the record usable for this node's next boot (rule 9). It is renewed once, as soon as the disk has stored the win,
+ * so that its floor excludes every earlier copy of the disk.
+ */
+export function* keepRecord(member: Member): Steps {
+  const { replica, self, disk } = member;
+  yield* recordSurvivor(member);
+  const location = witnessFor(replica.state, self.name);
+  if (location === null) return;
+  const known = (): number => replica.state.arbitration?.generation ?? 0;
+  let unrenewed = known();
+  for (;;) {
+    const beganMs = member.step().nowMs;
+    const reading = yield* read(member, location);
+    const isIntact = isSame(reading?.members, [self.name]);
+    if (reading?.isNewer && !isIntact) {
+      member.defeat = phrase('record-overruled');
+      return sendStep(member, { kind: 'foreign-write', how: 'overruled' });
+    }
+    if (reading && (!isIntact || disk.storedGeneration >= unrenewed)) {
+      const isRenewal = disk.storedGeneration >= unrenewed;
+      const generation = yield* writeAlone(member, location, reading);
+      if (generation !== null) {
+        if (isRenewal) unrenewed = Number.POSITIVE_INFINITY;
+        if (!isIntact) reportRepair(member, reading);
+        sendStep(member, { kind: 'renewed', generation });
+        yield until(() => known() >= generation);
+      }
+    } else if (reading && (yield* couldWin(member, location))) member.health = { location, problem: null };
+    const isWaitingForDisk = disk.storedGeneration < unrenewed;
+    yield pause(untilNextCheckMs(member, beganMs), () => isWaitingForDisk && disk.storedGeneration >= unrenewed);
   }
 }
 

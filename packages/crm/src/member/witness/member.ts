@@ -1,12 +1,13 @@
 /** This node, as the witness procedures see it, and the steps that they share. */
-import type { WitnessLocation } from '@nyx/config';
+import { WITNESS_CHECK_INTERVAL_MS, type WitnessLocation } from '@nyx/config';
 import type { PowerStatusHandler } from '../../dc/fencing/power-status-handler.ts';
 import type { Effects, WitnessAnswer } from '../../effects.ts';
 import type { WitnessHealth, WitnessMessage } from '../../replicated/messages/witness-messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import type { ClusterState, NodeRecord } from '../../replicated/state/cluster-state.ts';
 import { fenceRaceWeights } from '../../replicated/state/instance-queries.ts';
-import type { Phrase } from '../../reporting/phrases.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import type { DiskHandler } from '../disk-handler.ts';
 import type { Steps } from './procedure.ts';
 import { type Reading, readRecord, recordKey, recordText } from './record.ts';
 
@@ -16,6 +17,7 @@ export interface MemberParts {
   readonly startId: string;
   readonly replica: Replica;
   readonly power: PowerStatusHandler;
+  readonly disk: Pick<DiskHandler, 'storedGeneration'>;
   readonly hasNetworkFailure: () => boolean;
   /** The current step of the core. A procedure spans many steps, so it must not keep the result. */
   readonly step: () => { readonly nowMs: number; readonly epochMs: number; readonly effects: Effects };
@@ -60,22 +62,61 @@ export function* read(member: Member, location: WitnessLocation): Steps<Reading 
   let answer = yield request;
   if (answer.kind === 'failed') answer = yield request;
   if (hasFailed(member, location, answer) || answer.kind !== 'record') return null;
-  const reading = readRecord(member.replica.state, answer.stored);
+  const reading = readRecord(member.replica.state, member.self.name, answer.stored);
   if (reading.isForeign) member.health = { location, problem: reading.problem };
   return reading.isForeign ? null : reading;
 }
 
-/** Replaces the record that was read with one that names `members`. Returns the message that announces a success. */
+/**
+ * Replaces the record that was read with one that names `members`, whose disks must have stored the generation `floor`.
+ * Returns the new generation, or `null` unless the swap is known to have succeeded.
+ */
 export function* swap(
   member: Member,
   location: WitnessLocation,
-  { version, nextGeneration: generation }: Reading,
-  members: string[],
-): Steps<WitnessMessage['step'] | null> {
+  reading: Reading,
+  { members, floor }: { readonly members: string[]; readonly floor: number },
+): Steps<number | null> {
   const { state } = member.replica;
-  const text = recordText(state, { generation, members, nonce: uniqueId(member) });
-  const answer = yield { kind: 'swap', location, key: recordKey(state), version, text };
+  const generation = reading.generation + 1;
+  const text = recordText(state, { generation, floor, members, nonce: uniqueId(member) });
+  const answer = yield { kind: 'swap', location, key: recordKey(state), version: reading.version, text };
   if (hasFailed(member, location, answer) || answer.kind !== 'done') return null;
   member.health = { location, problem: null };
-  return { kind: 'written', generation, members };
+  return generation;
 }
+
+/** Tells the cluster that a record which was not as it had written it has been repaired. */
+export const reportRepair = (member: Member, { version }: Reading): void =>
+  sendStep(member, { kind: 'foreign-write', how: version === null ? 'deleted' : 'overwritten' });
+
+/** The key of this node's test record. */
+export const testKey = ({ replica, self }: Member): string => `${recordKey(replica.state)}-test-${self.name}`;
+
+/** Reads and swaps the test record in the time that a win has for both. Returns the problem, or `null`. */
+function* testWin(member: Member, location: WitnessLocation): Steps<Phrase | null> {
+  const { timeoutMs } = location;
+  const deadlineMs = member.step().nowMs + timeoutMs;
+  const key = testKey(member);
+  let answer = yield { kind: 'read', location, key };
+  if (answer.kind === 'record') {
+    const write = { version: answer.stored?.version ?? null, text: JSON.stringify({ test: uniqueId(member) }) };
+    answer = yield { kind: 'swap', location, key, ...write, ms: deadlineMs - member.step().nowMs };
+  }
+  if (answer.kind === 'done') return null;
+  return answer.kind === 'failed' ? answer.reason : phrase('witness-slow', { timeoutMs });
+}
+
+/**
+ * Returns whether this node could win now, and records the reason if not. It tries twice, because a stall of this
+ * process also misses the deadline, and a false alarm would end the protection of the witness for a while.
+ */
+export function* couldWin(member: Member, location: WitnessLocation): Steps<boolean> {
+  const problem = (yield* testWin(member, location)) && (yield* testWin(member, location));
+  if (problem) member.health = { location, problem };
+  return !problem;
+}
+
+/** The time that is left until the next check, after one that began at `beganMs`. */
+export const untilNextCheckMs = ({ replica, step }: Member, beganMs: number): number =>
+  beganMs + (replica.configuration?.witness?.checkIntervalMs ?? WITNESS_CHECK_INTERVAL_MS) - step().nowMs;

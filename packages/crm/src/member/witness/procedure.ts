@@ -11,7 +11,10 @@ interface Pause {
   readonly until?: () => boolean;
 }
 
-export type Steps<Result = void> = Generator<WitnessRequest | Pause, Result, WitnessAnswer>;
+/** If no answer has arrived after `ms`, the procedure continues with the answer `conflict`: nothing is known to be written. */
+type LimitedRequest = WitnessRequest & { readonly ms?: number };
+
+export type Steps<Result = void> = Generator<LimitedRequest | Pause, Result, WitnessAnswer>;
 
 export const pause = (ms: number, until: () => boolean = () => false): Pause => ({ kind: 'pause', ms, until });
 export const until = (condition: () => boolean): Pause => ({ kind: 'pause', until: condition });
@@ -22,6 +25,7 @@ export class Procedure {
   #steps: Steps | null = null;
   /** The ID of the pending request, or the current pause. */
   #pending: number | Pause | null = null;
+  #hasTimer = false;
 
   constructor(name: string, nextId: () => number) {
     this.#timer = `witness/${name}`;
@@ -39,7 +43,7 @@ export class Procedure {
   }
 
   takeTimer(id: string, effects: Effects): void {
-    if (id === this.#timer && this.#pause?.ms !== undefined) this.#resume({ kind: 'done' }, effects);
+    if (id === this.#timer && this.#hasTimer) this.#resume({ kind: 'conflict' }, effects);
   }
 
   /** Ends the current pause if its condition holds. */
@@ -52,17 +56,18 @@ export class Procedure {
   }
 
   #resume(answer: WitnessAnswer, effects: Effects): void {
-    if (this.#pause?.ms !== undefined) effects.timers.push({ type: 'cancel', id: this.#timer });
+    if (this.#hasTimer) effects.timers.push({ type: 'cancel', id: this.#timer });
+    this.#hasTimer = false;
     this.#pending = null;
-    const step = this.#steps?.next(answer).value;
-    if (!step) return;
+    const next = this.#steps?.next(answer).value;
+    if (!next) return;
+    const { ms, ...step } = next;
     if (step.kind !== 'pause') {
       this.#pending = this.#nextId();
       effects.witness.push({ ...step, id: this.#pending });
-    } else if (step.until?.()) this.#resume({ kind: 'done' }, effects);
-    else {
-      this.#pending = step;
-      if (step.ms !== undefined) effects.timers.push({ type: 'arm', id: this.#timer, delayMs: step.ms });
-    }
+    } else if (step.until?.()) return this.#resume({ kind: 'done' }, effects);
+    else this.#pending = step;
+    this.#hasTimer = ms !== undefined;
+    if (ms !== undefined) effects.timers.push({ type: 'arm', id: this.#timer, delayMs: Math.max(0, ms) });
   }
 }

@@ -42,7 +42,12 @@ export class WatchdogControl {
     // A later report must not wait, because the peer may still rely on the watchdog in the previous one.
     if (isFirst && offered && !armed && this.#error === null) return null;
     const isWithdrawn = armed !== null && !isSame(armed.settings, offered);
-    return { watchdog: armed, ...(isWithdrawn && { isWithdrawn }), watchdogError: offered && this.#error };
+    return {
+      watchdog: armed,
+      ...(isWithdrawn && { isWithdrawn }),
+      watchdogError: offered && this.#error,
+      isDeparting: this.#isDeparting,
+    };
   }
 
   /** Makes the device follow the terms, for as long as the manager runs. */
@@ -88,13 +93,17 @@ export class WatchdogControl {
     return promiseOf(this.#member.replica.state, this.#member.self.name);
   }
 
+  get #isDeparting(): boolean {
+    const { replica, self, step } = this.#member;
+    return this.isLeaving || (findNode(replica.state, self.name)?.backByMs ?? 0) > step().epochMs;
+  }
+
   /** The watchdog that this node is willing to promise. */
   #offered(): Settings | null {
-    const { replica, self, step } = this.#member;
-    const { state, configuration } = replica;
+    const { state, configuration } = this.#member.replica;
     if (!configuration?.witness || configuration.witness.isDisarmed || !usesWitness(state)) return null;
-    const isRestarting = (findNode(state, self.name)?.backByMs ?? 0) > step().epochMs;
-    return isRestarting || this.isLeaving || !mayTakeOver(state, configuration) ? null : configuration.witness.watchdog;
+    const isHandingOver = this.#isDeparting || state.arbitration?.terms.departing;
+    return isHandingOver || !mayTakeOver(state, configuration) ? null : configuration.witness.watchdog;
   }
 
   #wanted(): Settings | 'disarmed' | 'reset' | 'unchanged' {

@@ -2,22 +2,23 @@
 
 import type { Effects, Input, Reply } from '../../effects.ts';
 import { stopsWithoutWin } from '../../health/exclusive.ts';
-import { isLeaving } from '../../replicated/machines/node-machine.ts';
+import { isLeaving, isMember } from '../../replicated/machines/node-machine.ts';
 import type { WitnessHealth } from '../../replicated/messages/witness-messages.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { couldContinue, usesWitness } from '../../replicated/state/witness-terms.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
-import { awaitSelfFencing, contend, limitContest, recordSurvivor } from './alone.ts';
+import { awaitSelfFencing, contend, keepRecord, limitContest } from './alone.ts';
 import { type Member, type MemberParts, peerOf, sendStep } from './member.ts';
 import { Procedure, pause, type Steps, until } from './procedure.ts';
-import { checkWitness, maintainTerms, remainingNode } from './together.ts';
+import { checkWitness, maintainTerms } from './together.ts';
 import { type Situation, WatchdogControl } from './watchdog.ts';
 
-/** How long the announcement of a restart waits for the peer to store that this node's watchdog is disarmed. */
-const DISARM_TIMEOUT_MS = 5000;
-/** How long a shutdown waits for terms under which the peer can continue, for example with the casting vote. */
-const HAND_OVER_TIMEOUT_MS = 5000;
+/**
+ * How long a node waits for the handover. A shutdown outlasts a stall of the peer's manager. The wait of a restart is part
+ * of the time that was announced.
+ */
+const HAND_OVER_TIMEOUT_MS = { shutdown: 35_000, restart: 5000 } as const;
 
 /** What only this node knows about the witness. */
 export interface LocalWitnessView {
@@ -65,7 +66,8 @@ export class WitnessHandler {
   get hasLostQuorum(): boolean {
     const { replica, self, defeat } = this.#member;
     const { state, configuration } = replica;
-    if (defeat === null || !configuration || this.#situation !== 'contending') return false;
+    if (defeat === null || !configuration) return false;
+    if (this.#situation !== 'contending') return this.#situation === 'alone';
     // The peer's ring still answers, so the watchdog is fed and the peer takes nothing over.
     if (peerOf(this.#member)?.condition === 'manager-gone') return false;
     // With quorum, the stops of its clones would wait for a fencing that this node may not do.
@@ -120,11 +122,11 @@ export class WitnessHandler {
       return [checkWitness(member, repair), maintainTerms(member, repair)];
     }
     if (situation === 'unagreed' || !usesWitness(state)) return [];
-    if (situation === 'alone') return [recordSurvivor(member), awaitSelfFencing(member)];
+    if (situation === 'alone') return [keepRecord(member), awaitSelfFencing(member)];
     return inSync && partitionRole === 'non-primary' ? [limitContest(member)] : [contend(member), limitContest(member)];
   }
 
-  /** An armed watchdog would reset the host when `nyxd` exits, so a shutdown or restart waits until it is disarmed. */
+  /** Delays a shutdown, and the reply that lets a restart begin, until the handover is complete. */
   #holdExit(input: Input, effects: Effects): void {
     const beginsToLeave = effects.leave && !this.#watchdog.isLeaving;
     effects.leave = false;
@@ -138,20 +140,30 @@ export class WitnessHandler {
     this.#procedures.restart.run(this.#answerRestart(), effects);
   }
 
+  /** Whether this node can exit without a reset of either host, and without its peer needing the witness (rule 10). */
+  #isHandedOver(): boolean {
+    const { replica, self } = this.#member;
+    const { state, configuration } = replica;
+    const peer = peerOf(this.#member);
+    if (!this.#watchdog.isDisarmed) return false;
+    if (!peer || !(isMember(peer) || peer.condition === 'manager-gone')) return true;
+    if (!state.arbitration || !configuration?.witness) return !usesWitness(state);
+    // The terms cannot change without both disks.
+    if (state.nodes.some(({ diskError }) => diskError !== null)) return couldContinue(state, peer.name);
+    const { terms, change, reports } = state.arbitration;
+    return terms.departing === self.name && change === null && !(terms.witness && reports[peer.name]?.watchdog);
+  }
+
   *#leave(): Steps {
-    const { replica, step } = this.#member;
     this.#watchdog.isLeaving = true;
-    yield pause(HAND_OVER_TIMEOUT_MS, () => {
-      const peer = remainingNode(replica.state, step().epochMs);
-      return peer === undefined || couldContinue(replica.state, peer);
-    });
+    yield pause(HAND_OVER_TIMEOUT_MS.shutdown, () => this.#isHandedOver());
     yield until(() => this.#watchdog.isDisarmed);
-    step().effects.leave = true;
+    this.#member.step().effects.leave = true;
   }
 
   *#answerRestart(): Steps {
     const { self, step } = this.#member;
-    yield pause(DISARM_TIMEOUT_MS, () => this.#watchdog.isDisarmed);
+    yield pause(HAND_OVER_TIMEOUT_MS.restart, () => this.#isHandedOver());
     const refusal = refusalFor('watchdog-still-armed', { node: self.name });
     for (const reply of this.#heldReplies.splice(0))
       step().effects.replies.push(this.#watchdog.isDisarmed ? reply : { commandId: reply.commandId, refusal });

@@ -38,6 +38,8 @@ const summary = (name: string, changes: Partial<Summary> = {}): Summary => ({
   absent: [],
   alertedOutsidePrimary: [],
   notifications: [],
+  installation: null,
+  generation: 0,
   boot: 'first',
   unobservedPeers: [],
   mayBeFabricFenced: false,

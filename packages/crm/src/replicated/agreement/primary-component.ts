@@ -181,7 +181,7 @@ function compareSurvivors(left: Summary, right: Summary): number {
   return (
     Number(left.cameFrom !== null) - Number(right.cameFrom !== null) ||
     left.component.recoveries - right.component.recoveries ||
-    left.witness.generation - right.witness.generation
+    left.generation - right.generation
   );
 }
 

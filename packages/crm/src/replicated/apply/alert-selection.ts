@@ -58,6 +58,7 @@ const ALERT_EVENTS: Readonly<Record<JournalKind, AlertEvent | null>> = {
   'redundancy-back': 'redundancy',
   'witness-lost': 'redundancy',
   'witness-back': 'redundancy',
+  'witness-record': 'redundancy',
   settled: null,
   configuration: null,
   command: null,

@@ -150,6 +150,8 @@ export const Summary = Type.Object({
   notifications: Type.Array(OpenNotifications),
   /** Identifies the current boot of its host. */
   boot: Type.String(),
+  /** The installation that its replica records for it, or null if its disk is empty. */
+  installation: Nullable(Type.String()),
   /** Nodes that may have run the cluster while its host was off, regardless of what its disk records. */
   unobservedPeers: Type.Array(Name),
   /** A peer that it lost may have fabric-fenced it and continued alone. */
@@ -167,7 +169,9 @@ export const Summary = Type.Object({
   /** The member cannot trust its replica: see `replicated/integrity.ts`. */
   hasFault: Type.Boolean(),
   /** Present if the arbitration terms name a witness; see `state/witness-terms.ts`. */
-  witness: Type.Optional(Type.Object({ hasCastingVote: Type.Boolean(), generation: Count })),
+  witness: Type.Optional(Type.Object({ hasCastingVote: Type.Boolean() })),
+  /** The highest generation of the witness's record that its replica knows. */
+  generation: Count,
 });
 export type Summary = Static<typeof Summary>;
 

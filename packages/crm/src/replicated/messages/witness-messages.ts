@@ -47,6 +47,8 @@ export const Terms = ReadonlyFields({
   castingVote: TextOrNull,
   /** The watchdog promise of each node that has made one. */
   watchdogs: Table(ArmedWatchdog),
+  /** The node whose shutdown or restart these terms prepare. It exits only once they have taken effect. */
+  departing: TextOrNull,
 });
 export type Terms = Static<typeof Terms>;
 
@@ -62,6 +64,8 @@ export const NodeReport = ReadonlyFields({
   /** Present if the watchdog is armed only because of a promise, from which the node asks to be released. */
   isWithdrawn: Type.Optional(Type.Literal(true)),
   watchdogError: TextOrNull,
+  /** Whether the node's `nyxd` is about to exit, for a shutdown or a restart. */
+  isDeparting: Type.Boolean(),
 });
 export type NodeReport = Static<typeof NodeReport>;
 
@@ -70,10 +74,15 @@ export const WitnessMessage = Type.Object({
   epoch: Epoch,
   step: Type.Union([
     Type.Object({ kind: Type.Literal('report'), report: NodeReport }),
-    Type.Object({ kind: Type.Literal('propose'), terms: Terms }),
+    /** Both nodes store the terms together with `generation`, which the DC has read at the witness. */
+    Type.Object({ kind: Type.Literal('propose'), terms: Terms, generation: Count }),
     Type.Object({ kind: Type.Literal('stored'), id: Text }),
     /** The sender has written the record. If it names only the sender, the sender has won. */
     Type.Object({ kind: Type.Literal('written'), generation: Count, members: Type.Array(Name) }),
+    /** The sender continues alone, and has written the record once more. */
+    Type.Object({ kind: Type.Literal('renewed'), generation: Count }),
+    /** The record was not as this cluster had written it. It is repaired, unless it has `overruled` the sender. */
+    Type.Object({ kind: Type.Literal('foreign-write'), how: OneOf('deleted', 'overwritten', 'overruled') }),
     /** The sender has not heard `target` for the time that `target` promised. */
     Type.Object({ kind: Type.Literal('self-fenced'), target: Name, silentMs: Count }),
   ]),

@@ -134,6 +134,8 @@ export const NodeRecord = Type.Object({
   file: Nullable(ReadonlyFields({ path: Text, digest: Text })),
   /** The boot of its host during which it was last a member, or null if it never was. */
   boot: TextOrNull,
+  /** Identifies its state disk, which a replacement of the host does not inherit. Null if it was never a member. */
+  installation: TextOrNull,
   /** The highest feature level that it supported when it last took part; null if that is unknown. */
   featureLevel: NumOrNull,
   /** The last configuration version that it is known to have on disk. Absent until that is first recorded. */

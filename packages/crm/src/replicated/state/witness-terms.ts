@@ -24,7 +24,7 @@ export const Arbitration = Type.Object({
 export type Arbitration = Static<typeof Arbitration>;
 
 /** The terms of a cluster without a witness. */
-export const FENCING_TERMS: Terms = { id: '', witness: null, castingVote: null, watchdogs: {} };
+export const FENCING_TERMS: Terms = { id: '', witness: null, castingVote: null, watchdogs: {}, departing: null };
 
 /** `arbitration` is absent until a witness is first configured. */
 interface WithArbitration {

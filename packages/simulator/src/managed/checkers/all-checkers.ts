@@ -19,7 +19,7 @@ import { ResourcesStopBeforeShutdown } from './stopped-before-shutdown.ts';
 import { AlertsAreTrue } from './true-alerts.ts';
 import { ReportedStatusIsTrue } from './true-status.ts';
 import { verdictCheckers } from './true-verdict.ts';
-import { NoNeedlessReset, OneNodeContinues, PromisesAreKept } from './witness.ts';
+import { NoNeedlessReset, OneNodeContinues, PromisesAreKept, ReadyMeansWinnable } from './witness.ts';
 
 export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
   new AcknowledgedChangesStay(cluster),
@@ -47,4 +47,5 @@ export const witnessCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new OneNodeContinues(cluster),
   new NoNeedlessReset(cluster),
   new PromisesAreKept(cluster),
+  new ReadyMeansWinnable(cluster),
 ];

@@ -118,3 +118,35 @@ export class NoNeedlessReset implements ManagedChecker {
       );
   }
 }
+
+/** The default check interval, and a margin for the delivery of the report. */
+const NOTICE_MS = 2000 + 1000;
+/** A check makes two attempts, and the check before it may end with a slow read. */
+const NOTICE_TIMEOUTS = 2.6;
+
+export class ReadyMeansWinnable implements ManagedChecker {
+  readonly property = 'the witness is not shown as ready while a node could not win there';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  /** When a host was last unable to check the witness or to report. */
+  #disturbedMs = 0;
+
+  constructor(cluster: ManagedCluster) {
+    this.#cluster = cluster;
+  }
+
+  onLook(): void {
+    const { hosts, queue, witness } = this.#cluster;
+    const isInContact = ({ answers, manager }: ManagedHost): boolean =>
+      answers && hosts.every(({ id }) => manager?.sees(id)) && manager?.core.state.arbitration?.recorded.length === 2;
+    if (!hosts.every(isInContact)) this.#disturbedMs = queue.nowMs;
+    for (const { name, manager } of hosts) {
+      const timeoutMs = manager?.core.configuration?.witness?.location.timeoutMs;
+      const forMs = Math.min(witness.unusableForMs(name), queue.nowMs - this.#disturbedMs);
+      if (timeoutMs === undefined || forMs === 0) continue;
+      this.evaluations++;
+      if (forMs > NOTICE_MS + NOTICE_TIMEOUTS * timeoutMs && manager?.core.status().witness?.state === 'ready')
+        throw new Violation(this.property, `${name} has been unable to win for ${forMs.toFixed(0)} ms`);
+    }
+  }
+}

@@ -250,7 +250,8 @@ const withWitness: Narrowed = (drawn, random) => {
   const pair = { ...drawn, nodeCount: 2, terms, faultPhaseMs: random.pick([12_000, 24_000]) };
   const healthy = { ...withFaults('move', 'cleanup', 'restart')(pair), failProbability: 0, hangProbability: 0 };
   switch (random.below(10)) {
-    case 0: {
+    case 0:
+    case 3: {
       const service = resources.filter((each) => !SINGLE_RESOURCES.includes(each));
       const sticky = { ...terms, resources: service, stickiness: 1000, witness: WITNESS };
       return {

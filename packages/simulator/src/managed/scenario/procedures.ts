@@ -79,15 +79,14 @@ export class Procedures {
     this.#await('the witness is ready', () => describeUnreadyWitness(this.#cluster) === null);
   }
 
-  /** Waits for the fallback first, because losing the witness and the peer at the same moment stops the resources. */
+  /** A planned departure needs no witness, even if the nodes have not noticed its failure yet. */
   #workWithoutWitness(host: ManagedHost): void {
     const { witness, hosts } = this.#cluster;
     this.#awaitWitness();
-    witness.fail(this.#random.pick(['down', 'cut'] as const), this.#random.pick([null, ...hosts])?.name ?? null);
-    this.#await('the witness no longer decides', () => {
-      const terms = host.manager?.core.state.arbitration?.terms;
-      return !terms?.witness || terms.castingVote !== null;
-    });
+    witness.fail(
+      this.#random.pick(['down', 'cut', 'full', 'sluggish'] as const),
+      this.#random.pick([null, ...hosts])?.name ?? null,
+    );
     this.#random.pick([this.#restart, this.#reboot, this.#patch, this.#upgrade]).call(this, host);
     witness.repair();
   }

@@ -4,7 +4,7 @@
  */
 import { Violation } from '../../checkers/checker.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import type { ManagedChecker } from '../checkers/checker.ts';
+import { type ManagedChecker, refusalOf } from '../checkers/checker.ts';
 import { SERVICE_MEMBERS } from '../world/documents.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -19,8 +19,29 @@ const LOOK_MS = 100;
 
 interface Failure {
   readonly strike: (cluster: ManagedCluster, host: ManagedHost, random: SeededRandom) => unknown;
-  /** `dead` means that the host's manager can do nothing, so even a standby is reset. */
-  readonly host: 'unharmed' | 'disconnected' | 'dead';
+  /** `leaving` means that the host hands its service over. `dead` means that the host's manager can do nothing, so even a standby is reset. */
+  readonly host: 'unharmed' | 'leaving' | 'disconnected' | 'dead';
+}
+
+/** `systemctl restart nyxd`, as `deploy/nyxd-stop` performs it: a node waits for its turn. */
+function restart(cluster: ManagedCluster, host: ManagedHost, random: SeededRandom): void {
+  const { queue } = cluster;
+  const request = cluster.ask(host, { type: 'announce-restart', withinMs: 15_000 });
+  const look = (): void => {
+    if (request && request.answer === null) return void queue.after(random.unit() * 50, look);
+    if (!request || refusalOf(request) !== null) return void queue.after(200, () => restart(cluster, host, random));
+    cluster.crashRing(host);
+    queue.after(random.unit() * 1500, () => cluster.startRing(host));
+  };
+  look();
+}
+
+/** A planned departure needs no witness, so the witness may fail at the same moment. */
+function withoutWitness(strike: Failure['strike']): Failure['strike'] {
+  return (cluster, host, random) => {
+    if (random.chance(0.6)) cluster.say(disturbStore(cluster, random));
+    return strike(cluster, host, random);
+  };
 }
 
 const FAILURES: Readonly<Record<string, Failure>> = {
@@ -36,6 +57,16 @@ const FAILURES: Readonly<Record<string, Failure>> = {
   'ring crash': { host: 'dead', strike: (cluster, host) => cluster.crashRing(host) },
   disconnection: { host: 'disconnected', strike: disconnect },
   'manager crash': { host: 'unharmed', strike: (cluster, host) => cluster.crashManager(host) },
+  shutdown: {
+    host: 'leaving',
+    strike: withoutWitness((cluster, host) => cluster.ask(host, { type: 'leave', stopServices: true })),
+  },
+  'restart of both nodes': {
+    host: 'unharmed',
+    strike: withoutWitness((cluster, _host, random) => {
+      for (const host of random.shuffled(cluster.hosts)) restart(cluster, host, random);
+    }),
+  },
   'cut links': { host: 'unharmed', strike: cutLinks },
   'witness fault': { host: 'unharmed', strike: (cluster, _host, random) => cluster.say(disturbStore(cluster, random)) },
 };
@@ -66,7 +97,7 @@ export class SingleFailures implements ManagedChecker {
       const host = this.#random.pick(cluster.hosts);
       const moves = serves(host) && failure.host !== 'unharmed';
       const expected = cluster.hosts.find((each) => serves(each) !== moves) ?? host;
-      this.#expendable = moves || failure.host === 'dead' ? host : null;
+      this.#expendable = (moves && failure.host !== 'leaving') || failure.host === 'dead' ? host : null;
       this.#undisturbed = moves ? null : expected;
       cluster.say(`FAULT: ${name} (${host.name})`);
       failure.strike(cluster, host, this.#random);
@@ -103,7 +134,10 @@ export class SingleFailures implements ManagedChecker {
     // Requests that were lost before the repair have yet to time out.
     const restMs = 4000 + 2000 * this.#random.unit();
     for (let healthyMs = 0; healthyMs < restMs; ) {
-      for (const host of hosts) cluster.boot(host);
+      for (const host of hosts) {
+        cluster.boot(host);
+        if (host.hasLeft) cluster.startRing(host);
+      }
       this.#run(LOOK_MS);
       const wrong =
         describeUnsettled(cluster) ??

@@ -3,6 +3,7 @@ import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { DocumentTerms, WitnessTerms } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { StateDisk } from '../world/state-disk.ts';
 import { WITNESS_FAULTS } from '../world/witness-stores.ts';
 
 export const drawWitness = (random: SeededRandom): WitnessTerms => ({
@@ -59,6 +60,28 @@ export function disturbStore({ witness, queue, hosts }: ManagedCluster, random: 
   return `the witness has the fault "${fault}" for ${node ?? 'both nodes'}, for ${durationMs.toFixed(0)} ms`;
 }
 
+/**
+ * Takes an image of the host's disk and cuts its power. Once the peer has recorded that it continues without that state, the
+ * host boots from the image with its links cut. A more recent image cannot be detected, so it is never used.
+ */
+function restoreLater(cluster: ManagedCluster, host: ManagedHost, random: SeededRandom): void {
+  const { queue, hosts, witness } = cluster;
+  const image = new StateDisk(queue, random);
+  image.replaceBy(host.disk);
+  cluster.cutPower(host, 'injected fault');
+  const { terms, change, generation = 0 } = image.read()?.arbitration ?? {};
+  queue.after(random.pick([4000, 9000]), () => {
+    const peer = hosts.find((other) => other !== host)?.manager?.core;
+    const url = peer?.state.arbitration?.terms.witness?.url;
+    if (change || !url || url !== terms?.witness?.url || !peer?.mayStartNewResources) return;
+    if (!(Number(witness.textAt(url)?.match(/"floor":(\d+)/)?.[1]) > generation)) return;
+    cluster.cutPower(host, 'its disk is restored from an image');
+    host.disk.replaceBy(image);
+    queue.after(9000, cutLinks(cluster));
+    cluster.boot(host);
+  });
+}
+
 /** Injects one fault and returns its description. */
 export function strikeWithWitness(cluster: ManagedCluster, random: SeededRandom): string {
   const { queue, hosts, devices } = cluster;
@@ -68,7 +91,7 @@ export function strikeWithWitness(cluster: ManagedCluster, random: SeededRandom)
     for (const end of ends) queue.after(durationMs, end);
     return `${words} for ${durationMs.toFixed(0)} ms`;
   };
-  switch (random.below(9)) {
+  switch (random.below(10)) {
     case 0:
     case 1:
       return lasting(`${host.name} is disconnected from everything`, ...disconnect(cluster, host));
@@ -83,6 +106,9 @@ export function strikeWithWitness(cluster: ManagedCluster, random: SeededRandom)
       return lasting(`${host.name} loses power, and has no watchdog device`, () => {
         host.watchdog.isMissing = false;
       });
+    case 5:
+      restoreLater(cluster, host, random);
+      return `${host.name} loses power, and may return with an old disk`;
     default:
       return disturbStore(cluster, random);
   }

@@ -22,6 +22,7 @@ export function applyWitness(context: ApplyContext, { step }: WitnessMessage): v
       return;
     }
     case 'propose':
+      arbitration.generation = Math.max(arbitration.generation, step.generation);
       return arbitration.change ? undefined : beginChange(context, arbitration, step.terms);
     case 'stored':
       return applyStored(context, arbitration, step.id);
@@ -33,6 +34,12 @@ export function applyWitness(context: ApplyContext, { step }: WitnessMessage): v
       else writeTrigger(state, writer, { code: 'witness-won', parameters: { node: sender }, node: sender, cause });
       return;
     }
+    case 'renewed':
+      arbitration.generation = Math.max(arbitration.generation, step.generation);
+      return;
+    case 'foreign-write':
+      writeEntry(state, writer, { code: `record-${step.how}`, parameters: { node: sender }, node: sender });
+      return;
     case 'self-fenced':
       return applySelfFenced(context, step.target, step.silentMs);
     default:
@@ -59,7 +66,7 @@ function applyStored(
   consequences.push({ type: 'terms-changed' });
   const { witness, castingVote: node } = change.terms;
   if (node !== null || witness?.url !== before.witness?.url) arbitration.recorded = [];
-  if (node !== null && node !== before.castingVote)
+  if (node !== null && node !== before.castingVote && change.terms.departing === null)
     writeEntry(state, writer, { code: 'casting-vote-given', parameters: { node }, node });
   if (!witness && before.witness) writeEntry(state, writer, { code: 'arbitration-by-fencing', parameters: {} });
 }
@@ -89,7 +96,8 @@ export function enterArbitration(
   const [survivor, other] = members;
   // A casting vote in terms without a witness would let the survivor continue, and also let its peer fence it.
   const [witness] = possibleWitnesses(state);
-  const adapted = (terms: Terms): Terms => {
+  const adapted = (agreed: Terms): Terms => {
+    const terms = { ...agreed, departing: null };
     if (survivor === undefined || other !== undefined || !witness) return terms;
     // Before a recovery the peer may have won, and stored terms without its own promise.
     const { [survivor]: _own, ...watchdogs } = isRecovery ? FENCING_TERMS.watchdogs : terms.watchdogs;

@@ -45,6 +45,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     replicas: [],
     file: null,
     boot: null,
+    installation: null,
     featureLevel: null,
     isOnRecord: false,
     hasMissedDeadline: false,
