@@ -8,7 +8,6 @@ import {
   shortestWatchdogMs,
   toWitness,
   WITNESS_BACKENDS,
-  WITNESS_CHECK_INTERVAL_MS,
   type WitnessConfiguration,
   witnessEntry,
 } from '@nyx/config';
@@ -43,7 +42,7 @@ function requestedWitness(url: string, options: GivenOptions, { timing }: Cluste
       device: options.value('watchdog-device') ?? defaults.watchdog.device,
       timeoutMs: durationOption(options, 'watchdog-timeout', shortestWatchdogMs(timeoutMs, timing)),
     },
-    checkIntervalMs: WITNESS_CHECK_INTERVAL_MS,
+    checkIntervalMs: durationOption(options, 'check-interval', defaults.checkIntervalMs),
     isDisarmed: false,
   };
 }
@@ -87,6 +86,7 @@ export const witnessAdd: Command = {
     'credentials-file': { value: 'FILE', help: 'Read the credentials from this file' },
     secret: { value: 'NAME', help: 'Secret that holds the credentials (default: witness, witness-2, ...)' },
     'request-timeout': { value: 'DURATION', help: 'Time limit of a request to the store (default: 1500ms)' },
+    'check-interval': { value: 'DURATION', help: 'Time between two checks of the store (default: 2s)' },
     'watchdog-device': { value: 'FILE', help: 'Watchdog device (default: /dev/watchdog)' },
     'watchdog-timeout': { value: 'DURATION', help: 'Watchdog timeout (default: the shortest allowed, usually 3s)' },
     'no-watchdog': { help: 'Rely on fence devices, or on requires: quorum' },

@@ -81,8 +81,7 @@ export function readRecord(
   if (!record) return { ...unusable, problem: phrase(stored ? 'record-corrupt' : 'record-missing') };
   if (record.cluster !== clusterOf(state))
     return { ...unusable, isForeign: true, problem: phrase('record-foreign', { key: recordKey(state) }) };
-  if (record.generation < known)
-    return { ...unusable, problem: phrase('record-outdated', { found: record.generation, known }) };
+  if (record.generation < known) return { ...unusable, problem: phrase('record-outdated') };
   const found = { ...unusable, generation: record.generation, isNewer: record.generation > known };
   const members = record.members.filter((name) => record.installations[name] === installationOf(state, name));
   if (!record.members.includes(self)) return { ...found, members, problem: null };
