@@ -250,6 +250,8 @@ export class NodeCore {
     for (const each of effects.deliver) if (each.type === 'membership') this.links.noteQuorum(each.view.quorum.quorate);
     if (this.#selfFencing && effects.deliver.some(({ type }) => type === 'membership')) this.#isMembershipNew = true;
     this.#effects.trace.push(...effects.trace);
+    if (effects.failedToReceive !== null)
+      this.#take(this.links.noteFailedToReceive(effects.failedToReceive, nowMs), nowMs);
   }
 
   #checkForResets(nowMs: number): void {

@@ -9,6 +9,7 @@ const SENTENCES: Readonly<Partial<Record<(LinksTrace | RingTrace)['type'], reado
   'link-down': ['warn', 'link is down'],
   'multicast-active': ['info', 'multicast reaches the peer'],
   'multicast-failed': ['warn', 'multicast does not reach the peer, so this node sends it unicast'],
+  'failed-to-receive': ['warn', 'the peer receives heartbeats but no messages; check the MTU with nyxctl doctor'],
   'session-accepted': ['info', 'authenticated a new peer session'],
   stalled: ['warn', 'the ring process stalled'],
   installed: ['info', 'a new ring has formed'],

@@ -23,7 +23,7 @@ const FOLLOWING_MESSAGES = 4;
 const DEAF_LOSS = 0.6;
 const TOKEN_BYTES = 300;
 /** Datagrams larger than this carry fragments of long frames. */
-const PART_BYTES = 900;
+const PART_BYTES = 400;
 const PART_LOSS = 0.1;
 /** The time for the link layer to stop using a datagram size that no longer arrives. */
 const LENGTH_GIVEN_UP_MS = 2000;

@@ -55,6 +55,8 @@ export interface SceneOptions {
   readonly deviceSays?: (target: string) => 'on' | 'off' | null;
   /** The timeout of each node's watchdog. Without it, the nodes have no watchdog. */
   readonly watchdogTimeoutMs?: number;
+  /** Whether the ring runs on the link layer, with heartbeats and datagrams. A watchdog implies that. */
+  readonly hasLinks?: boolean;
   /** Disables the checkers, for tests in which an operator or a device breaks the assumptions behind the guarantees. */
   readonly isUnjudged?: boolean;
 }
@@ -121,10 +123,11 @@ export class Scene {
 
   constructor(options: SceneOptions = {}) {
     const { nodeCount = 2, documents = {}, isUnjudged = false, watchdogTimeoutMs = null } = options;
+    const { hasLinks = watchdogTimeoutMs !== null } = options;
     const text = options.document ?? document('', nodeCount);
     const cluster: ManagedCluster = new ManagedCluster(
       {
-        ring: { ...ringScenario(nodeCount), watchdogTimeoutMs, linkCount: watchdogTimeoutMs === null ? 0 : 1 },
+        ring: { ...ringScenario(nodeCount), watchdogTimeoutMs, linkCount: hasLinks ? 1 : 0 },
         document: text,
         noticesDeaths: false,
         clockSkewMaxMs: 0,
@@ -168,6 +171,13 @@ export class Scene {
       if (this.nowMs >= endMs) throw new Error(`${what} was not reached in ${limitMs} ms\n${this.trace()}`);
       this.runFor(STEP_MS);
     }
+  }
+
+  /** Runs event by event until the manager of `peer` has joined the group, and `name` waits for its summary. */
+  awaitRound(name: string, peer: string): void {
+    const endMs = this.nowMs + 15_000;
+    while (this.host(peer).manager === null || this.core(name).schedulerModel() !== null)
+      assert(this.cluster.queue.runNext(endMs), `${peer} did not join`);
   }
 
   /** Runs until every manager is a member and no work is pending. */

@@ -12,6 +12,7 @@ import type { DropLedger } from './drop-ledger.ts';
 import { encodeLinkMessage, type Hello, type LinkMessage, lengthOf, sessionMark } from './link-codec.ts';
 import type { LinksConfiguration, OutgoingDatagram } from './links-io.ts';
 import { MulticastSender } from './multicast-sender.ts';
+import { SAFE_PADDING_BYTES } from './path-probe.ts';
 import type { PeerLinks } from './peer-links.ts';
 import { fragmentsOf } from './reassembler.ts';
 
@@ -190,11 +191,12 @@ export class LinkSender {
     const probe = peer.probes[link];
     const session = peer.handshake.accepted;
     if (!detector || !probe || !session) return;
+    const probeBytes = detector.state === 'up' ? probe.padding(nowMs) : 0;
     this.#sendMessage(peer, link, {
       type: 'heartbeat',
       ...detector.nextHeartbeat(nowMs),
       echoSession: sessionMark(session.session),
-      paddingBytes: detector.state === 'up' ? probe.padding(nowMs) : 0,
+      paddingBytes: Math.max(probeBytes, peer.padsHeartbeats(link, nowMs) ? SAFE_PADDING_BYTES : 0),
       longestArrived: probe.longestArrived(nowMs),
       flooded: peer.floods.isLocal(link, nowMs),
       asks: peer.isInDoubt(link, nowMs),

@@ -334,7 +334,7 @@ describe('long frames', () => {
   const long = (length: number): Uint8Array => Uint8Array.from({ length }, (_, index) => (index * 31) & 255);
 
   it('arrive intact over paths with a small or a large MTU', () => {
-    for (const longest of [1280, 65_535]) {
+    for (const longest of [548, 1280, 1440, 65_535]) {
       const world = established();
       world.passes = ({ bytes }) => bytes.length <= longest;
       const lengths = [1, 1100, 5000, 60_000, 1_000_000];
@@ -353,7 +353,7 @@ describe('long frames', () => {
     const count = (): number => {
       let datagrams = 0;
       world.onSent = ({ from, bytes }) => {
-        if (from === 1 && bytes.length > 500) datagrams += 1;
+        if (from === 1 && bytes.length > 400) datagrams += 1;
       };
       world.send(0, [{ to: 'all', frame: long(50_000) }]);
       world.onSent = () => {};

@@ -25,6 +25,7 @@ import {
   nothingGathered,
   selfAmong,
 } from './links-io.ts';
+import { SAFE_PADDING_BYTES } from './path-probe.ts';
 import type { PeerLinks } from './peer-links.ts';
 import { PeerTable } from './peer-table.ts';
 import { StallMeter } from './stall-meter.ts';
@@ -166,6 +167,16 @@ export class LinksCore {
       });
       this.#suspect(peer);
     }
+    return this.#takeEffects();
+  }
+
+  /**
+   * Tests whether the links to `node` carry more than heartbeats; see {@link PeerLinks.padsHeartbeats}. Otherwise the ring
+   * would evict a peer behind a broken path and merge with it again forever, and no ring would last long enough for work.
+   */
+  noteFailedToReceive(node: NodeId, nowMs: number): LinksEffects {
+    const peer = this.#peers.find(({ id }) => id === node);
+    if (peer?.noteFailedToReceive(nowMs)) this.#trace({ type: 'failed-to-receive', peer: peer.node.name });
     return this.#takeEffects();
   }
 
@@ -333,7 +344,8 @@ export class LinksCore {
     // Following the irregular heartbeats of a flooded link would leave gaps between the replies on the other links.
     if (this.#mayFollow(nowMs) && !peer.floods.has(link, nowMs)) this.#follow(nowMs);
     else {
-      if (wantsAnswer || finding === 'rise' || heartbeat.paddingBytes > 0) this.#sender.beatOn(peer, link, nowMs);
+      const isProbe = heartbeat.paddingBytes > SAFE_PADDING_BYTES;
+      if (wantsAnswer || finding === 'rise' || isProbe) this.#sender.beatOn(peer, link, nowMs);
       // The timer may have been set early in order to report this peer as silent. The peer has now replied, so
       // recompute the timer.
       if (finding === 'proof' && this.#timerAtMs < this.#heartbeatDueMs) this.#armNext(nowMs);

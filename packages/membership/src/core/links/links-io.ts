@@ -105,6 +105,7 @@ export type LinksTrace =
   | { readonly type: 'link-up'; readonly peer: NodeName; readonly link: number; readonly roundTripUs: number | null }
   | { readonly type: 'link-down'; readonly peer: NodeName; readonly link: number; readonly silentMs: number }
   | { readonly type: 'multicast-active' | 'multicast-failed'; readonly peer: NodeName; readonly link: number }
+  | { readonly type: 'failed-to-receive'; readonly peer: NodeName }
   | { readonly type: 'session-accepted'; readonly peer: NodeName; readonly incarnation: Incarnation }
   | { readonly type: 'peer-refused'; readonly peer: string; readonly reason: string; readonly count: number }
   | { readonly type: 'duplicate-node'; readonly peer: NodeName; readonly reason: string }

@@ -4,17 +4,25 @@
  * A datagram larger than the path MTU is sent as IP fragments, which most paths carry but some drop. While large frames
  * are being sent, heartbeats are padded to each size in {@link DATAGRAM_LENGTHS}, and the peer's heartbeats report the
  * largest size received recently. Only a reported size is used. The fallback, {@link SAFE_DATAGRAM_BYTES}, fits any
- * path that carries IPv6.
+ * path that carries IP.
  */
 import { ENVELOPE_BYTES } from '../protection/datagram-header.ts';
 
-/** A datagram size that fits the minimum IPv6 MTU, with room for tunnel headers. */
-export const SAFE_DATAGRAM_BYTES = 1200;
+/** A datagram size that fits the 576 bytes that every IPv4 host must accept (RFC 791), with room for headers. */
+export const SAFE_DATAGRAM_BYTES = 512;
+/** A frame of more bytes starts the discovery. A shorter one needs at most three fragments, which cost less than probes. */
+const DEMANDING_FRAME_BYTES = 1100;
 /** Sizes to probe: a standard Ethernet frame, a jumbo frame, and close to the UDP maximum. */
 export const DATAGRAM_LENGTHS: readonly number[] = [1452, 8900, 61_440];
 /** Encoding overhead of a fragment message. */
 const FRAGMENT_OVERHEAD_BYTES = 32;
+/**
+ * The maximum encoding overhead of a heartbeat. Frames leave as much unused, because a probe proves only that its own
+ * size arrives, and most heartbeats have less overhead.
+ */
 const HEARTBEAT_OVERHEAD_BYTES = 48;
+/** The padding that makes a heartbeat as long as the datagrams that are sent without discovery. It is not a probe. */
+export const SAFE_PADDING_BYTES = SAFE_DATAGRAM_BYTES - ENVELOPE_BYTES - HEARTBEAT_OVERHEAD_BYTES;
 export const PROBE_INTERVAL_MS = 500;
 /**
  * How long this node keeps telling a peer that the peer's MTU probe arrived. Long enough to tolerate two consecutive
@@ -46,13 +54,13 @@ export class PathProbe {
 
   /** Returns the maximum plaintext size of one datagram. A large `frameBytes` also starts probing for larger sizes. */
   textBytes(frameBytes: number, nowMs: number): number {
-    if (frameBytes > SAFE_DATAGRAM_BYTES - ENVELOPE_BYTES - FRAGMENT_OVERHEAD_BYTES) this.#demandedAtMs = nowMs;
-    return this.longestDatagram - ENVELOPE_BYTES;
+    if (frameBytes > DEMANDING_FRAME_BYTES) this.#demandedAtMs = nowMs;
+    return this.fragmentBytes + FRAGMENT_OVERHEAD_BYTES;
   }
 
   /** Maximum number of frame bytes per fragment. */
   get fragmentBytes(): number {
-    return this.longestDatagram - ENVELOPE_BYTES - FRAGMENT_OVERHEAD_BYTES;
+    return this.longestDatagram - ENVELOPE_BYTES - HEARTBEAT_OVERHEAD_BYTES - FRAGMENT_OVERHEAD_BYTES;
   }
 
   /** The largest datagram size that is known to get through. */

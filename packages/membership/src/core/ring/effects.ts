@@ -180,4 +180,6 @@ export interface RingEffects {
   readonly timers: readonly TimerChange[];
   readonly deliver: readonly RingDelivery[];
   readonly trace: readonly RingTrace[];
+  /** A member that forwards the token but does not receive messages. The link layer must test its links. */
+  readonly failedToReceive: NodeId | null;
 }

@@ -5,6 +5,8 @@ import type { PersistRequest, RingDelivery, RingEffects, RingTrace, TimerChange 
 import type { RingTimer } from './inputs.ts';
 
 export class Outbox {
+  /** See {@link RingEffects.failedToReceive}. */
+  failedToReceive: NodeId | null = null;
   #persist: PersistRequest[] = [];
   #send: FrameToSend[] = [];
   #timers: TimerChange[] = [];
@@ -61,12 +63,14 @@ export class Outbox {
       timers: this.#timers,
       deliver: this.#deliver,
       trace: this.#trace,
+      failedToReceive: this.failedToReceive,
     };
     this.#persist = [];
     this.#send = [];
     this.#timers = [];
     this.#deliver = [];
     this.#trace = [];
+    this.failedToReceive = null;
     return effects;
   }
 }
