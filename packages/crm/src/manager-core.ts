@@ -103,6 +103,7 @@ export class ManagerCore {
     this.#publishJournal();
     this.#alerting.follow(this.#replica, this.#isDc(), this.#epochMs, this.#effects);
     this.#reports.reportRingVotes(this.#effects);
+    this.#reports.reach.follow(this.#effects);
     this.#reports.failWithheldWrites(this.#effects);
   }
 
@@ -244,7 +245,7 @@ export class ManagerCore {
         return;
       case 'in-sync':
         this.#disk.storeTerms(this.#replica, this.#effects);
-        return this.#reports.catchUp(this.#effects);
+        return this.#reports.noteInSync(this.#effects);
       case 'wait-ended':
         this.#effects.endWaitForAll = true;
         return;
@@ -293,6 +294,7 @@ export class ManagerCore {
     this.#localWork.takeTimer(id, this.#replica, this.#effects);
     this.#submissions.takeTimer(id, this.#effects);
     this.#unsent.takeTimer(id, this.#effects);
+    this.#reports.reach.takeTimer(id);
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
   }

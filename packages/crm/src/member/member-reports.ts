@@ -5,9 +5,9 @@ import type { Effects, InputOf } from '../effects.ts';
 import type { Observed } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { votesOf } from '../replicated/rules/authority.ts';
-import { clientsReach } from '../replicated/state/agent-attributes.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { unrecordedLinks } from '../replicated/state/link-outages.ts';
+import { ClientReach } from './client-reach.ts';
 import type { DiskHandler } from './disk-handler.ts';
 import type { RingWatch } from './ring-watch.ts';
 
@@ -16,8 +16,9 @@ type Conditions = Required<Pick<Observed, 'networkFailure' | 'alertError' | 'cop
 export class MemberReports {
   /** This node's own problems and files. `fileDigest` is present once the file was written since the manager started. */
   readonly conditions: Conditions = { networkFailure: null, alertError: null, copies: [] };
-  /** Whether clients can reach services on this node. */
-  #isReached = true;
+  readonly reach: ClientReach;
+  /** The conditions that have changed while this member was not in sync. */
+  #unreported: Partial<Conditions> = {};
   readonly #self: string;
   readonly #replica: Replica;
   readonly #ring: RingWatch;
@@ -32,6 +33,7 @@ export class MemberReports {
     this.#replica = replica;
     this.#ring = ring;
     this.#disk = disk;
+    this.reach = new ClientReach(self, replica);
   }
 
   observe(changes: Partial<Observed>, effects: Effects): void {
@@ -39,19 +41,26 @@ export class MemberReports {
     effects.send.push({ type: 'observed', quorum: null, links: [], absent: [], silentMs, ...changes });
   }
 
-  /** A member that is not in sync reports its problems later, when it has caught up. */
+  /** A member that is not in sync reports the changes later: see {@link noteInSync}. */
   noteConditions(changes: Partial<Conditions>, effects: Effects): void {
     Object.assign(this.conditions, changes);
     effects.statusChanged = true;
     if (this.#replica.inSync) this.observe(changes, effects);
+    else Object.assign(this.#unreported, changes);
+  }
+
+  /** A member that has stayed online does not catch up, so a problem that ended during the round would stay on record. */
+  noteInSync(effects: Effects): void {
+    const unreported = this.#unreported;
+    this.#unreported = {};
+    if (this.#replica.mustCatchUp) this.catchUp(effects);
+    else if (Object.keys(unreported).length > 0) this.observe(unreported, effects);
   }
 
   noteNetwork({ failure }: InputOf<'network-failure'>, effects: Effects): void {
     const networkFailure = failure?.reason ?? null;
-    const isReached = !failure?.affectsClients;
     if (networkFailure !== this.conditions.networkFailure) this.noteConditions({ networkFailure }, effects);
-    if (isReached !== this.#isReached && this.#replica.inSync) effects.send.push(clientsReach(this.#self, isReached));
-    this.#isReached = isReached;
+    this.reach.isReached = !failure?.affectsClients;
   }
 
   /** Reports the absent nodes about which the ring knows more than the state. Only the DC does this. */
@@ -101,7 +110,6 @@ export class MemberReports {
     const { copies, ...problems } = { disk: this.#disk.diskError, ...this.conditions };
     if (copies.length > 0 || Object.values(problems).some((reason) => reason !== null))
       this.observe({ ...problems, copies }, effects);
-    if (!this.#isReached) effects.send.push(clientsReach(this.#self, false));
     const { savedDivergence } = this.#disk;
     if (savedDivergence) effects.send.push({ type: 'diverged', ...savedDivergence });
     this.#disk.savedDivergence = null;

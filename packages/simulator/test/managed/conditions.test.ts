@@ -6,6 +6,7 @@
 import type { TicketState } from '@nyx/contract';
 import { findInstance } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
+import { WITNESS } from '../../src/managed/world/documents.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
@@ -90,10 +91,10 @@ defaults: { stickiness: 100, when: { from ${later()}: { stickiness: 0 } } }
 });
 
 describe('a service whose clients cannot reach it', () => {
-  const ADDRESS = document().replace(
-    '"ocf:heartbeat:IPaddr2",',
-    '"ocf:heartbeat:IPaddr2", parameters: { ip: 192.0.2.7 },',
-  );
+  const withAddress = (text: string): string =>
+    text.replace('"ocf:heartbeat:IPaddr2",', '"ocf:heartbeat:IPaddr2", parameters: { ip: 192.0.2.7 },');
+  const ADDRESS = withAddress(document());
+  const stops = ({ log }: Scene): readonly string[] => log.filter((line) => line.startsWith('stop'));
   const BROKEN = 'enp2s0, on which clients reach 192.0.2.7, has no carrier';
 
   it('moves to a reachable node, but not during a brief loss of carrier', () => {
@@ -130,7 +131,57 @@ describe('a service whose clients cannot reach it', () => {
     cluster.runFor(30_000);
     cluster.expectService('node-1');
     expect(cluster.alerts).toEqual([`service is down. Clients cannot reach node-1: ${BROKEN}.`]);
-    expect(cluster.log.filter((line) => line.startsWith('stop'))).toEqual([]);
+    expect(stops(cluster)).toEqual([]);
+  });
+
+  it('stays in place if all nodes lose their clients, and its own node is the last to notice the recovery', () => {
+    const cluster = Scene.started({ document: ADDRESS });
+    for (const node of ['node-1', 'node-2']) cluster.impair(node, BROKEN);
+    cluster.runFor(7000);
+    cluster.impair('node-2', null);
+    cluster.runFor(1200);
+    cluster.impair('node-1', null);
+    cluster.runFor(10_000);
+    expect(stops(cluster)).toEqual([]);
+  });
+
+  /** Cuts node-1 off from its peer, its clients and the fence devices for 7 s, and reconnects it to the peer. */
+  function interrupted(hasWitness: boolean): Scene {
+    let isCut = false;
+    const witness = hasWitness ? { ...WITNESS, isDisarmed: true } : null;
+    const cluster = Scene.started({ document: withAddress(document('', 2, { witness })), deviceWorks: () => !isCut });
+    cluster.runFor(5000);
+    isCut = true;
+    cluster.cut('node-1');
+    cluster.impair('node-1', BROKEN);
+    cluster.runFor(7000);
+    cluster.heal();
+    return cluster;
+  }
+
+  it.each([false, true])('stays in place after a total interruption has ended (disarmed witness: %s)', (hasWitness) => {
+    const cluster = interrupted(hasWitness);
+    cluster.runFor(1200);
+    cluster.impair('node-1', null);
+    cluster.runFor(10_000);
+    expect(stops(cluster)).toEqual([]);
+  });
+
+  it('moves if only the heartbeat links return after a total interruption', () => {
+    const cluster = interrupted(false);
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 30_000, 'the service on node-2');
+  });
+
+  it('stays in place if its node recovers while the members compare their states', () => {
+    const cluster = Scene.started({ document: ADDRESS });
+    cluster.impair('node-1', BROKEN);
+    cluster.runFor(100);
+    cluster.restartManager('node-2');
+    cluster.awaitRound('node-1', 'node-2');
+    cluster.impair('node-1', null);
+    cluster.runFor(10_000);
+    expect(stops(cluster)).toEqual([]);
+    expect(cluster.warnings('node-2')).not.toContain('NYX_CLUSTER_NETWORK_BROKEN');
   });
 });
 

@@ -23,7 +23,7 @@ import { phraseText, renderPhrase } from '../../reporting/phrases.ts';
 import { isDiscoveryDisabled } from '../rules/discovery.ts';
 import { isOwner } from '../rules/ownership.ts';
 import { unpromotableVolumes } from '../rules/unpromotable-volumes.ts';
-import { bansIn, isUnreachableForClients } from '../state/agent-attributes.ts';
+import { bansIn, isAvoidedForClients } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { InstanceKey } from '../state/instance.ts';
 import { launchFailures, mayRun, mayRunAt } from '../state/instance-queries.ts';
@@ -140,7 +140,7 @@ const REACH_SCORE = 100_000;
 /** If clients cannot reach some nodes, services with a floating address prefer the other nodes. */
 function reachable(state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] {
   const names = configuration.nodes.map(({ name }) => name as string);
-  const reached = names.filter((name) => !isUnreachableForClients(state.agentAttributes, name));
+  const reached = names.filter((name) => !isAvoidedForClients(state.agentAttributes, name));
   if (reached.length === names.length) return [];
   const addresses = new Set(floatingAddresses(configuration).map(({ resource }) => resource));
   const services = new Set(

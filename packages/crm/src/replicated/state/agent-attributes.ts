@@ -6,7 +6,7 @@
  */
 import type { Static } from 'typebox';
 import { Num, ReadonlyFields, Text, TextOrNull } from '../../schema-parts.ts';
-import { AttributeChange, type MessageOf } from '../messages/messages.ts';
+import { AttributeChange } from '../messages/messages.ts';
 
 /**
  * The owner and lifetime of an attribute.
@@ -103,31 +103,18 @@ export const bansIn = (table: AttributeTable): readonly { readonly node: string;
 export const withoutBan = (table: AttributeTable, resource: string, node: string): AttributeTable =>
   table.filter((entry) => entry.scope !== 'ban' || entry.owner !== node || entry.name !== resource);
 
-const REACH = '#service-network';
-/**
- * Prevents a move when a cable is replugged quickly, or when both nodes lose the same switch: they check every second,
- * but not at the same moment. A node that is reachable again can receive resources immediately.
- */
-const UNREACHED_DELAY_MS = 3000;
+/** The transient attribute that a node has while clients cannot reach it. See `member/client-reach.ts`. */
+export const UNREACHED = '#service-network';
+/** The transient attribute that a node has once clients have reached another node but not this one for some time. */
+export const AVOIDED = '#service-network-avoided';
 
-/** The message by which a node reports whether clients can reach it, like a network monitoring agent would. */
-export const clientsReach = (node: string, isReached: boolean): MessageOf<'attributes'> => ({
-  type: 'attributes',
-  writeId: null,
-  changes: [
-    {
-      scope: 'transient',
-      owner: node,
-      name: REACH,
-      value: isReached ? null : 'broken',
-      delayMs: isReached ? 0 : UNREACHED_DELAY_MS,
-    },
-  ],
-});
-
-/** Whether plans treat the node as unreachable for clients. */
+/** Whether clients have been unable to reach the node for longer than a replugged cable takes. */
 export const isUnreachableForClients = (table: AttributeTable, node: string): boolean =>
-  plannedValues(table, 'transient', node)[REACH] !== undefined;
+  plannedValues(table, 'transient', node)[UNREACHED] !== undefined;
+
+/** Whether services with a floating address must prefer the other nodes. */
+export const isAvoidedForClients = (table: AttributeTable, node: string): boolean =>
+  plannedValues(table, 'transient', node)[AVOIDED] !== undefined;
 
 /** The values that plans use for one owner's attributes in a scope. */
 export const plannedValues = (
