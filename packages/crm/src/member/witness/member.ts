@@ -7,7 +7,6 @@ import type { Replica } from '../../replicated/replica.ts';
 import type { ClusterState, NodeRecord } from '../../replicated/state/cluster-state.ts';
 import { fenceRaceWeights } from '../../replicated/state/instance-queries.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
-import type { DiskHandler } from '../disk-handler.ts';
 import type { Steps } from './procedure.ts';
 import { type Reading, readRecord, recordKey, recordText } from './record.ts';
 
@@ -17,7 +16,8 @@ export interface MemberParts {
   readonly startId: string;
   readonly replica: Replica;
   readonly power: PowerStatusHandler;
-  readonly disk: Pick<DiskHandler, 'storedGeneration'>;
+  /** The generation of the record that the state on this node's disk knows. */
+  readonly disk: { readonly storedGeneration: number };
   readonly hasNetworkFailure: () => boolean;
   /** The current step of the core. A procedure spans many steps, so it must not keep the result. */
   readonly step: () => { readonly nowMs: number; readonly epochMs: number; readonly effects: Effects };
