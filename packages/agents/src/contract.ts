@@ -199,7 +199,7 @@ export interface LeftoverOperation {
   /**
    * - `gone`: the process had exited before the startup sweep.
    * - `finished`: the process exited on its own during the sweep.
-   * - `killed`: the process outlasted its own timeout or the sweep's limit, so its process group was killed.
+   * - `killed`: the process was a fence agent, or outlasted its timeout or the sweep's limit. Its process group was killed.
    * - `stuck`: the process survived SIGKILL (uninterruptible sleep); the state of the resource is unknown.
    */
   readonly outcome: 'gone' | 'finished' | 'killed' | 'stuck';
@@ -252,6 +252,9 @@ export interface AgentExecutor {
    * Waits for agent processes left behind by a previous manager process, then kills them. Each gets until its own
    * timeout, but at most `waitMs`. Must finish before the first probe, because the probe's result is meaningless while
    * an agent is still starting the resource.
+   *
+   * Fence agents are killed at once, because their target may have returned. Only the `on` and `off` actions of a fabric
+   * device may finish, because a node's unfencing must follow them.
    */
   sweepLeftovers(waitMs: number): Promise<readonly LeftoverOperation[]>;
 
@@ -270,6 +273,8 @@ export interface FenceRequest {
   /** The fence agent's program name, such as `fence_ipmilan`. */
   readonly agent: string;
   readonly action: FenceAction;
+  /** The device revokes access instead of switching power. */
+  readonly isFabric?: boolean;
   /** The name of the target node; omitted for `monitor` and `list`. */
   readonly target?: string;
   /**

@@ -1,8 +1,10 @@
-/** Runs one agent until this process is killed, to simulate a manager crash. */
+/** Runs one resource agent or fence agent until this process is killed, to simulate a manager crash. */
 import { silentLog } from '@nyx/foundation';
-import { createAgents, type OperationRequest } from '../src/index.ts';
+import { createAgents, type FenceRequest, type OperationRequest } from '../src/index.ts';
 import { clocks } from './agent-bed.ts';
 
-const [runDirectory = '', ocfRoot = '', controlGroup = '', request = ''] = process.argv.slice(2);
-const { executor } = createAgents({ runDirectory, ocfRoots: [ocfRoot], controlGroup, log: silentLog, ...clocks });
-await executor.execute(JSON.parse(request) as OperationRequest);
+const [runDirectory = '', agentDirectory = '', controlGroup = '', text = ''] = process.argv.slice(2);
+const directories = { runDirectory, ocfRoots: [agentDirectory], fenceDirectories: [agentDirectory] };
+const { executor, fencing } = createAgents({ ...directories, controlGroup, log: silentLog, ...clocks });
+const request = JSON.parse(text) as OperationRequest | FenceRequest;
+await ('device' in request ? fencing.execute(request) : executor.execute(request));

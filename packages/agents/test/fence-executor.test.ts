@@ -1,3 +1,6 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { FenceResult } from '../src/index.ts';
 import { AgentBed, isAlive, until } from './agent-bed.ts';
@@ -177,4 +180,32 @@ test('finds agents in the directories of NYX_FENCE_AGENT_PATH', async () => {
   delete process.env.NYX_FENCE_AGENT_PATH;
   expect(await catalogue.listFenceAgents()).toContain('fence_test');
   expect(await fencing.execute(bed.fenceRequest('fence_test', 'off'))).toMatchObject({ succeeded: true });
+});
+
+test.each([
+  ['kills a power agent', 'off', false, 'killed'],
+  ['kills a status query of a fabric agent', 'status', true, 'killed'],
+  ['lets a fabric agent finish', 'off', true, 'finished'],
+] as const)('a restarted manager %s of its predecessor', async (_, action, isFabric, outcome) => {
+  const waits = `echo $$ > ${bed.path('pid')}; while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done`;
+  bed.fenceAgent('fence_test', script(waits));
+  const request = bed.fenceRequest('fence_test', action, { isFabric, timeoutMs: 600_000 });
+  const program = fileURLToPath(new URL('crashing-manager.ts', import.meta.url));
+  const manager = spawn(process.execPath, [
+    program,
+    bed.runDirectory,
+    bed.fenceDirectory,
+    bed.controlGroup,
+    JSON.stringify(request),
+  ]);
+  await until('the agent runs', () => bed.read('pid').trim() !== '');
+  manager.kill('SIGKILL');
+  await once(manager, 'exit');
+  const { executor } = bed.agents();
+  bed.ocfAgent('Go', `touch ${bed.path('go')}`);
+  const [leftovers] = await Promise.all([
+    executor.sweepLeftovers(60_000),
+    executor.execute(bed.request('Go', 'start')),
+  ]);
+  expect(leftovers).toMatchObject([{ pid: Number(bed.read('pid')), action, outcome }]);
 });

@@ -178,7 +178,14 @@ export class NodeFenceExecutor implements FenceExecutor {
     if ('refused' in input) return ending('error', input.refused, 'NYX_AGENT_PARAMETER_INVALID');
     if (running.isCancelled) return ending('cancelled', t`the fencing action was canceled`);
     const { operationId, device, agent, action } = request;
-    const record = records.begin({ operationId, resource: device, agent, action, timeoutMs });
+    const mayFinish = request.isFabric === true && (action === 'on' || action === 'off');
+    const record = records.begin({
+      operationId,
+      resource: device,
+      agent,
+      action,
+      timeoutMs: mayFinish ? timeoutMs : 0,
+    });
     try {
       const process = await startAgentProcess(
         {

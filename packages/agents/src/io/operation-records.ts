@@ -48,6 +48,7 @@ interface StoredOperation {
   readonly resource: string;
   readonly agent: string;
   readonly action: string;
+  /** How long after its start the process may keep running without its manager. */
   readonly timeoutMs: number;
   readonly pid: number | null;
   readonly startTicks: number | null;

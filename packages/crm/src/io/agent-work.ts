@@ -174,13 +174,14 @@ export class AgentRunner {
   }
 
   async #requestTo(
-    { device, agent, plug, targetId, parameters, secrets, timeoutMs }: DeviceUse,
+    { device, agent, plug, targetId, parameters, secrets, timeoutMs, unfence }: DeviceUse,
     target: string,
   ): Promise<Omit<FenceRequest, 'operationId' | 'action'>> {
     return {
       device,
       agent,
       target,
+      ...(unfence && { isFabric: true }),
       ...(plug === null ? {} : { plug }),
       ...(targetId === null ? {} : { targetId }),
       parameters: { ...parameters, ...(await resolveSecrets(this.#ports, secrets)) },
