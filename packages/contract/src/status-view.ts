@@ -81,6 +81,7 @@ export const LinkStatus = Type.Object(
     roundTripUs: Nullable(Type.Number()),
     flaps: Type.Integer(),
     heardMsAgo: Type.Number(),
+    repliedMsAgo: Type.Optional(Type.Number()),
     multicast: Type.Optional(
       Type.Object(
         {

@@ -145,6 +145,8 @@ export interface LinkView {
    * node.
    */
   readonly heardMsAgo: number;
+  /** Milliseconds since the peer last replied to a heartbeat on this link. Present only while the link is down. */
+  readonly repliedMsAgo?: number;
   /** Present only if this node is configured for multicast. `group` is the IP address of the link's group. */
   readonly multicast?: { readonly group: string; readonly state: MulticastState };
 }
