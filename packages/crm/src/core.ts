@@ -9,11 +9,13 @@ export {
   stoppingBefore,
 } from '@nyx/config';
 export type { ClusterCommand, JournalEntry, StatusView, TicketState } from '@nyx/contract';
+export { fencingGracePeriodOf } from './dc/fencing/delay.ts';
 export type {
   AgentWork,
   AlertEffect,
   Effects,
   Ending,
+  InheritedHandover,
   InputBody,
   Reply,
   ResourceAgentWork,
@@ -30,7 +32,7 @@ export { AlertQueue } from './member/alerts/alert-queue.ts';
 export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
 export type { Environment } from './replicated/apply/context.ts';
 export { isMember, isOnline } from './replicated/machines/node-machine.ts';
-export { type AttributeChange, MESSAGE_SCHEMAS, type MessageBody } from './replicated/messages/messages.ts';
+export { type AttributeChange, deliveryOf, MESSAGE_SCHEMAS, type MessageBody } from './replicated/messages/messages.ts';
 export { Replica } from './replicated/replica.ts';
 export { findAttribute } from './replicated/state/agent-attributes.ts';
 export type { ClusterState } from './replicated/state/cluster-state.ts';

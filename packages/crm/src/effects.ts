@@ -55,6 +55,18 @@ export type WitnessAnswer =
   /** Any request can fail or time out. A failed swap may still take effect, at any later time. */
   | { readonly kind: 'failed'; readonly reason: string };
 
+/** Replaces one of the files that a manager keeps for the next one; see `member/handover/handover.ts`. */
+export interface HandoverWrite {
+  readonly file: 'note' | 'state';
+  readonly text: string;
+}
+
+/** The files that earlier managers have written since the host booted, each `null` if it is missing. */
+export interface InheritedHandover extends Readonly<Record<HandoverWrite['file'], string | null>> {
+  /** Added to a time in the note, it gives that time on this manager's monotonic clock. */
+  readonly clockShiftMs: number;
+}
+
 export interface ManagerCoreOptions {
   readonly self: Membership;
   readonly cluster: string;
@@ -63,6 +75,7 @@ export interface ManagerCoreOptions {
   readonly environment: Environment;
   /** The state that was read from disk, or `null` if there is none. */
   readonly recovered: ClusterState | null;
+  readonly handover: InheritedHandover;
   /** The directory in which diverged configuration histories are saved for the operator. */
   readonly divergedDirectory: string;
 }
@@ -273,6 +286,8 @@ export interface AlertEffect {
  * only then does the core send the confirming message.
  */
 export interface Effects {
+  /** Each must be stored, or its file removed, before any other effect. */
+  readonly handover: HandoverWrite[];
   readonly writes: Write[];
   readonly send: MessageBody[];
   readonly timers: TimerEffect[];
@@ -307,6 +322,7 @@ export interface Effects {
 }
 
 export const noEffects = (): Effects => ({
+  handover: [],
   writes: [],
   send: [],
   timers: [],

@@ -16,6 +16,8 @@ import { Bootstrapper } from './member/bootstrapper.ts';
 import { DiskHandler, requestSecretCheck } from './member/disk-handler.ts';
 import { type DryRunBasis, dryRunBasisOf } from './member/dry-run.ts';
 import { Freeze } from './member/freeze.ts';
+import { Handover } from './member/handover/handover.ts';
+import { WriteHold } from './member/handover/write-hold.ts';
 import { LocalRole } from './member/local-role.ts';
 import { LocalWorkHandler } from './member/local-work-handler.ts';
 import { MemberReports } from './member/member-reports.ts';
@@ -54,6 +56,8 @@ export class ManagerCore {
   readonly #reports: MemberReports;
   readonly #freeze: Freeze;
   readonly #witness: WitnessHandler;
+  readonly #handover: Handover;
+  readonly #writeHold: WriteHold;
   #reportedSeq: number;
   #nowMs = 0;
   #epochMs = 0;
@@ -63,7 +67,9 @@ export class ManagerCore {
     this.#options = options;
     this.#replica = new Replica(options.self, options.environment, options.recovered);
     this.#localWork = new LocalWorkHandler(options.self.name);
-    this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state);
+    this.#handover = new Handover(options, this.#replica, this.#ring, this.#localWork);
+    this.#writeHold = new WriteHold(this.#replica, this.#ring, options.environment);
+    this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state, () => this.#isWriteHeld);
     this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
     this.#freeze = new Freeze(this.#replica);
     this.#witness = new WitnessHandler({
@@ -89,6 +95,10 @@ export class ManagerCore {
         if (this.#witness.take(input, this.#effects)) this.#noteChange();
       });
     });
+    this.#replica.integrity.guard('preparing for a restart', () => {
+      const conditions = { networkFailure: this.#reports.conditions.networkFailure, isWriteHeld: this.#isWriteHeld };
+      this.#handover.finishStep(conditions, this.#nowMs, this.#effects);
+    });
     this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
     return this.#effects;
   }
@@ -97,7 +107,9 @@ export class ManagerCore {
     const { state } = this.#replica;
     const [revision, planned] = [state.revision, plannedRevision(state)];
     this.#take(input);
+    if (this.#handover.resume(this.#nowMs)) this.#noteAnnouncedRestarts();
     this.#followReplica();
+    this.#followWriteHold();
     if (this.#replica.state !== state || plannedRevision(state) !== planned) this.#noteChange();
     else if (state.revision !== revision) this.#disk.noteChange(state, this.#effects);
     this.#publishJournal();
@@ -105,6 +117,25 @@ export class ManagerCore {
     this.#reports.reportRingVotes(this.#effects);
     this.#reports.reach.follow(this.#effects);
     this.#reports.failWithheldWrites(this.#effects);
+  }
+
+  /** A manager that resumes has missed the announcements, so it takes their deadlines from the state. */
+  #noteAnnouncedRestarts(): void {
+    for (const { name: node, incarnation, backByMs } of this.#replica.state.nodes) {
+      const restart = { type: 'restart-announced', node, incarnation, withinMs: backByMs - this.#epochMs } as const;
+      if (restart.withinMs > 0) this.#controller.fencing.noteRestart(restart, this.#nowMs);
+    }
+  }
+
+  #followWriteHold(): void {
+    this.#writeHold.follow(this.#effects);
+    this.#disk.writeHeld(this.#replica, this.#effects);
+    // The hold now lasts until the peer is fenced, which may take any time.
+    if (this.#writeHold.awaitedPeer()?.condition === 'lost') this.#submissions.noteMemberLost(this.#effects);
+  }
+
+  get #isWriteHeld(): boolean {
+    return this.#writeHold.awaitedPeer() !== null;
   }
 
   #take(input: Input): void {
@@ -163,7 +194,7 @@ export class ManagerCore {
   }
 
   #takeMembership(input: InputOf<'membership'>): void {
-    const quorum = this.#ring.takeView(input.view);
+    const quorum = this.#ring.takeView(input.view, this.#nowMs);
     this.#ring.noteSilence(input.silentMs, this.#nowMs);
     this.#localWork.fenceAgents.noteRing(input.view, this.#effects);
     this.#effects.statusChanged = true;
@@ -214,6 +245,7 @@ export class ManagerCore {
   #takeMessage(envelope: Envelope): void {
     const { sender, body } = envelope;
     if (body.type === 'unsent') return this.#unsent.takeReport(this.#replica.nameOf(sender.node), body, this.#effects);
+    if (body.type === 'contact') return this.#writeHold.takeContact(body.contact, this.#effects);
     if (body.type === 'holder-seen') {
       if (sender.node !== this.#options.self.id) this.#localWork.holder.take(body);
       return;
@@ -295,6 +327,8 @@ export class ManagerCore {
     this.#submissions.takeTimer(id, this.#effects);
     this.#unsent.takeTimer(id, this.#effects);
     this.#reports.reach.takeTimer(id);
+    this.#handover.takeTimer(id, this.#nowMs, this.#effects);
+    if (this.#writeHold.takeTimer(id, this.#effects)) this.#noteChange();
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
   }
@@ -339,7 +373,7 @@ export class ManagerCore {
   }
 
   #planningView(): ControllerView | null {
-    const { configuration, epoch, inSync } = this.#replica;
+    const { state, configuration, epoch, inSync } = this.#replica;
     if (!inSync || !configuration) return null;
     return {
       ...this.#memberView(),
@@ -348,9 +382,11 @@ export class ManagerCore {
       configuration,
       nowMs: this.#nowMs,
       detectionSkewMs: this.#ring.detectionSkewMs,
-      agreedHolder: this.#localWork.holder.agreed,
+      agreedHolder: this.#localWork.holder.agreedIn(state),
+      together: this.#localWork.holder.basisIn(state),
+      mayPeerResume: this.#isWriteHeld,
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
-      ownNetworkFailure: this.#reports.conditions.networkFailure,
+      ownNetworkFailure: this.#reports.conditions.networkFailure ?? this.#handover.networkFailure,
       isFrozen: this.#freeze.isFrozen,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
     };

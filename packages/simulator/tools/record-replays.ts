@@ -33,6 +33,10 @@ interface Candidate extends Omit<Recording, 'digests'> {
   lastSeq: number;
 }
 
+/** A manager that resumes replaces its state with a local file, which no delivery contains. */
+const hasResumed = ({ deliveries }: Candidate): boolean =>
+  deliveries.some((each) => each.type === 'message' && each.body.type === 'summary' && each.body.isResumed);
+
 function featuresOf(delivery: Delivery): readonly string[] {
   if (delivery.type === 'group') return [];
   const { body } = delivery;
@@ -96,7 +100,7 @@ const seeded = RUNS.flatMap(([scenario, seeds]) =>
   }).flat(),
 );
 
-const candidates = [...seeded, ...scripted];
+const candidates = [...seeded, ...scripted].filter((each) => !hasResumed(each));
 const uncovered = new Set(candidates.flatMap(({ features }) => [...features]));
 const featureCount = uncovered.size;
 const gainOf = ({ features, deliveries }: Candidate): number =>

@@ -56,6 +56,7 @@ import { compileNextSchema } from './codec.ts';
 import { cachedRedaction, revisionAt } from './configuration-history.ts';
 import { configurationQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
+import { HandoverFiles } from './handover-files.ts';
 import { LocalFile } from './local-file.ts';
 import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
@@ -124,12 +125,13 @@ class Manager implements RunningManager {
   readonly #core: ManagerCore;
   readonly #session: RingSession;
   readonly #disk: DiskWriter;
+  readonly #handover: HandoverFiles;
   readonly #agents: AgentRunner;
   readonly #witness: WitnessRunner;
   readonly #alerts: Alerts;
   readonly #programs: AgentPrograms;
   readonly #promotionClaims: PromotionClaims;
-  readonly #timers: Timers;
+  readonly #timers = new Timers((id) => this.#feed({ type: 'timer', id }));
   readonly #localFile: LocalFile;
   readonly #localSync: LocalSync;
   readonly #queryWorker: QueryWorker;
@@ -159,12 +161,14 @@ class Manager implements RunningManager {
     const identity = { name: settings.self as string, id: (self?.id ?? 0) as number };
     this.#self = { by: identity.name, reason: '' };
     const { twoNode, waitForAll } = settings.quorum;
+    this.#handover = new HandoverFiles(options.runDirectory, options.clock, options.log);
     this.#core = new ManagerCore({
       self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll },
       cluster: settings.cluster,
       startId,
       environment: cachingEnvironment(options.schedule),
       recovered,
+      handover: this.#handover.read(),
       divergedDirectory: join(options.stateDirectory, 'diverged'),
     });
     this.users = new ClusterUsers(this.#core.state.committed);
@@ -212,16 +216,16 @@ class Manager implements RunningManager {
       log: options.log,
     });
     this.#coolDown = keepWarm(() => this.#core.warmUpPlanner());
-    this.#timers = new Timers((id) => this.#feed({ type: 'timer', id }));
     options.network.onImpairment((failure) => feed({ type: 'network-failure', failure }));
     options.replication.onChange((copies) => feed({ type: 'copies', copies }));
     options.clients.onSilence((service, silentMs) => feed({ type: 'clients-answered', service, silentMs }));
   }
 
   async begin(): Promise<void> {
+    // The sweep comes first, because a leftover fence agent can switch a node's power at any moment.
+    void this.#sweep();
     const { ended } = await this.#session.begin();
     void ended.then((error) => this.#finish({ kind: 'ring-lost', reason: error.message }));
-    void this.#sweep();
   }
 
   async #sweep(): Promise<void> {
@@ -241,6 +245,7 @@ class Manager implements RunningManager {
   }
 
   #carryOut(effects: Effects): void {
+    for (const write of effects.handover) this.#handover.write(write);
     for (const write of effects.writes) this.#disk.write(write);
     const unsent = effects.send.flatMap((body) => this.#session.send(body) ?? []);
     for (const timer of effects.timers) {

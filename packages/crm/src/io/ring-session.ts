@@ -9,7 +9,7 @@ import type { Log, NyxErrorCode } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStatus } from '@nyx/membership/client';
 import type { InputBody } from '../effects.ts';
-import type { MessageBody } from '../replicated/messages/messages.ts';
+import { deliveryOf, type MessageBody } from '../replicated/messages/messages.ts';
 import { isRingViewCurrent } from '../status/local-services.ts';
 import { decodeMessage, encodeManagerMessage, sendingError } from './codec.ts';
 
@@ -24,6 +24,8 @@ const LINK_POLL_MS = 400;
  * that answer.
  */
 const SILENCE_QUERY_MS = 100;
+/** The same timeout for nodes that were lost before this manager started. A starting process is slow, and nothing waits. */
+const FIRST_SILENCE_QUERY_MS = 5000;
 /** How long the report of a lost node may wait for the `beforeLoss` callback. */
 const BEFORE_LOSS_MS = 300;
 /**
@@ -81,9 +83,9 @@ export class RingSession {
   async #followMembership(first: () => void): Promise<Error> {
     try {
       for await (const view of this.#ring.membership()) {
-        const lost = view.absent.filter((peer) => peer.state === 'lost' && !this.#lost.has(peer.name));
-        const silentMs = await this.#silence(lost.map((peer) => peer.name));
-        this.#lost = new Set(view.absent.filter((peer) => peer.state === 'lost').map((peer) => peer.name));
+        const lost = view.absent.filter(({ state }) => state === 'lost').map(({ name }) => name);
+        const silentMs = await this.#silence(lost.filter((name) => !this.#lost.has(name)));
+        this.#lost = new Set(lost);
         this.#feed({ type: 'membership', view, silentMs });
         first();
       }
@@ -125,14 +127,16 @@ export class RingSession {
   /** Returns the milliseconds since each lost node was last heard on any link. */
   async #silence(lost: readonly string[]): Promise<Record<string, number>> {
     if (lost.length === 0) return {};
-    const [status] = await Promise.all([
-      within(this.#ring.status(), SILENCE_QUERY_MS),
-      within(this.#beforeLoss(), BEFORE_LOSS_MS),
-    ]);
+    const isStarting = this.#members.length === 0;
+    const timeoutMs = isStarting ? FIRST_SILENCE_QUERY_MS : SILENCE_QUERY_MS;
+    const asked = this.#ring.status().then((status) => ({ status, answeredMs: performance.now() }));
+    const [answer] = await Promise.all([within(asked, timeoutMs), within(this.#beforeLoss(), BEFORE_LOSS_MS)]);
+    if (!answer) return {};
     const silent: Record<string, number> = {};
-    for (const name of status ? lost : []) {
-      const measured = status ? heardMsAgo(status, name) : null;
-      if (measured !== null) silent[name] = measured;
+    for (const name of lost) {
+      const measured = (isStarting ? repliedMsAgo(answer.status, name) : null) ?? heardMsAgo(answer.status, name);
+      // The turns of both nodes count from the last response, so the wait for `beforeLoss` must not shift them.
+      if (measured !== null) silent[name] = measured + Math.round(performance.now() - answer.answeredMs);
     }
     return silent;
   }
@@ -162,7 +166,7 @@ export class RingSession {
     const reason = sendingError(body.type, payload);
     if (reason !== null) return { type: 'unsent', body, reason };
     this.#sending = this.#sending
-      .then(() => group.multicast(payload))
+      .then(() => group.multicast(payload, deliveryOf(body)))
       .catch((error: unknown) => {
         this.#log.log('warn', 'could not pass a multicast message to the local ring process', {
           kind: body.type,
@@ -267,3 +271,12 @@ export class RingSession {
 /** Milliseconds since `peer` was last heard on any link. */
 const heardMsAgo = ({ links }: RingStatus, peer: string): number | null =>
   links.find((link) => link.peer === peer)?.heardMsAgo ?? null;
+
+/**
+ * Milliseconds since `peer` last replied on any link, or `null` if a link is up. In a one-way partition, a lost peer is
+ * still heard, so only this tells a starting manager when the turns began.
+ */
+function repliedMsAgo({ links }: RingStatus, peer: string): number | null {
+  const ages = links.filter((link) => link.peer === peer).map((link) => link.repliedMsAgo);
+  return ages.length > 0 && ages.every((age) => age !== undefined) ? Math.min(...ages) : null;
+}

@@ -52,6 +52,9 @@ export class DiskHandler {
   storedGeneration: number;
   readonly #divergedDirectory: string;
   readonly #purposes = new Map<string, Purpose & { readonly generation: number }>();
+  readonly #isHeld: () => boolean;
+  /** The writes that wait for the end of a hold. */
+  readonly #held: (Purpose | null)[] = [];
   #tokens = 0;
   /** When the pending write is due, or `null` if there is none. */
   #pending: 'soon' | 'later' | null = null;
@@ -61,8 +64,9 @@ export class DiskHandler {
   #state: ClusterState;
   #writtenSeq: number;
 
-  /** `recovered` is the state that was read from disk. */
-  constructor(divergedDirectory: string, recovered: ClusterState) {
+  /** `recovered` is the state that was read from disk. For `isHeld`, see `handover/write-hold.ts`. */
+  constructor(divergedDirectory: string, recovered: ClusterState, isHeld: () => boolean) {
+    this.#isHeld = isHeld;
     this.#divergedDirectory = divergedDirectory;
     this.#state = recovered;
     this.#writtenSeq = recovered.lastSeq;
@@ -125,8 +129,18 @@ export class DiskHandler {
     this.#write(replica, effects, { type: 'catch-up', epoch: replica.epoch, revision: replica.state.revision });
   }
 
+  /** Makes the writes that were held, as soon as this member may write again. */
+  writeHeld(replica: Replica, effects: Effects): void {
+    if (this.#held.length === 0 || !replica.isPrimary || this.#isHeld()) return;
+    for (const purpose of this.#held.splice(0)) this.#write(replica, effects, purpose);
+  }
+
   #write(replica: Replica, effects: Effects, purpose: Purpose | null): void {
     if (!replica.isPrimary) return;
+    if (this.#isHeld()) {
+      if (purpose || this.#held.length === 0) this.#held.push(purpose);
+      return;
+    }
     const generation = replica.state.arbitration?.generation ?? 0;
     let token: string | null = null;
     if (purpose || generation !== this.storedGeneration) {

@@ -42,6 +42,8 @@ export class RingWatch {
   #silentMs: Readonly<Record<string, number>> = {};
   /** When each unreachable node last responded, by name. */
   readonly #heardMs = new Map<string, number>();
+  /** When this member last gained a majority of the votes. One of two nodes is quorate without a majority. */
+  #majoritySinceMs = Number.NEGATIVE_INFINITY;
   #groupRingSeq = 0;
   #reportedAbsent = '';
 
@@ -110,16 +112,25 @@ export class RingWatch {
     this.#heardMs.set(name, nowMs);
   }
 
-  /** How long a lost node has been unreachable, or 0 if that is unknown. */
-  silentForMs(name: string, nowMs: number): number {
+  /** How long ago a lost node last responded, or 0 if that is unknown. */
+  unheardForMs(name: string, nowMs: number): number {
     return Math.max(0, nowMs - (this.#heardMs.get(name) ?? nowMs));
   }
 
+  /**
+   * How much of its grace period a lost node has used. The period starts again when quorum returns, because the ports of
+   * a switch that has rebooted rarely come up together.
+   */
+  silentForMs(name: string, nowMs: number): number {
+    return Math.min(this.unheardForMs(name, nowMs), nowMs - this.#majoritySinceMs);
+  }
+
   /** Stores a ring view. Returns the quorum if it was gained or lost, and otherwise null. */
-  takeView(view: MembershipView): Observed['quorum'] {
+  takeView(view: MembershipView, nowMs: number): Observed['quorum'] {
     const before = this.membership;
     this.membership = view;
-    const { quorate, reason } = view.quorum;
+    const { quorate, reason, twoNode } = view.quorum;
+    if (quorate && !twoNode && !before?.quorum.quorate) this.#majoritySinceMs = nowMs;
     return before !== null && before.quorum.quorate !== quorate ? { quorate, reason } : null;
   }
 

@@ -84,7 +84,8 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   if (agreement.partitionRole === 'primary') becomePrimary(context, names, recoveries);
   // Commit the stored proposals without waiting for disks. They may have been acknowledged, so a member that cannot
   // write must not reject them now. The partition's role was determined above, from the node list before them.
-  if (!agreement.live) commitProposals(context);
+  // A contender keeps them pending, because its peer may still reject them.
+  if (!agreement.live && agreement.partitionRole === 'primary') commitProposals(context);
   state.revision += 1;
   state.settled = false;
   determineDc(state, writer);

@@ -103,6 +103,8 @@ export class Replica {
   #startupBlockers: StartupBlockers = { isListening: false, nodeListConflict: null };
   /** The summary that this member sent in the current epoch. */
   #summary: Summary | null = null;
+  /** The state from the disk, while the previous manager's state replaces it for an agreement that is still pending. */
+  #stored: ClusterState | null = null;
   #ring = '';
   #ringSeq = 0;
   #groupChange = 0;
@@ -117,8 +119,15 @@ export class Replica {
     this.#environment = environment;
     this.integrity = new Integrity(environment.digest);
     this.state = recovered ?? emptyState();
+    this.#load(this.state);
+  }
+
+  /** Takes a state that an earlier manager has stored. Its consequences are in the past. */
+  #load(state: ClusterState): void {
+    const pending = this.consequences.length;
+    this.state = state;
     this.#adoptState('loading the stored state');
-    this.consequences.length = 0;
+    this.consequences.length = pending;
   }
 
   /** Derives the configuration from a state that this member did not build itself. */
@@ -203,6 +212,8 @@ export class Replica {
   /** Begins a new epoch after a membership change, and sends this member's summary. */
   takeMembers(configuration: GroupConfiguration, ringView: LocalRingView): void {
     this.#leaveEpoch();
+    if (this.#stored) this.#load(this.#stored);
+    this.#stored = null;
     this.isRecovered = false;
     this.#continueDecision = null;
     this.members = configuration.members;
@@ -216,6 +227,17 @@ export class Replica {
       this.members.map((member) => member.node),
     );
     this.#summary = this.#summarize(ringView);
+    this.consequences.push({ type: 'send', body: this.#summary });
+  }
+
+  /**
+   * Repeats the agreement of a lone waiting member with the state of its previous manager. The caller has checked that
+   * the peer cannot have continued alone (`member/handover/handover.ts`).
+   */
+  resume(state: ClusterState, ringView: LocalRingView): void {
+    this.#stored = this.state;
+    this.#load(state);
+    this.#summary = { ...this.#summarize(ringView), isResumed: true };
     this.consequences.push({ type: 'send', body: this.#summary });
   }
 
@@ -300,7 +322,7 @@ export class Replica {
   /** Takes the next message of the agreed order. */
   takeMessage(envelope: Envelope): void {
     const { body, sender } = envelope;
-    if (body.type === 'unsent' || body.type === 'holder-seen') return;
+    if (body.type === 'unsent' || body.type === 'holder-seen' || body.type === 'contact') return;
     if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope.epochMs, body);
     else if (body.type === 'snapshot') this.#takeSnapshotPart(body);
     else if (body.type === 'continue') this.#stopWaiting(body, envelope);
@@ -461,6 +483,7 @@ export class Replica {
    */
   #finishSync(round: SyncRound): void {
     this.departures.clear();
+    this.#stored = null;
     this.integrity.noteSyncPoint();
     this.consequences.push({ type: 'in-sync' });
     if (this.#continueDecision !== null && this.isPrimary) this.#endWait(this.#continueDecision);

@@ -27,6 +27,7 @@ it.each([
       detectionSkewMs: 200,
       silentMs: () => silentMs,
       agreedHolder: 'alpha',
+      together: null,
       ownNetworkFailure: null,
     };
     return firstAttempt(view, peer.name, 0).ms;

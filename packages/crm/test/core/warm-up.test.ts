@@ -24,6 +24,8 @@ test('a member that is not the DC warms up by planning for the loss of all other
     silentMs: () => 0,
     ownNetworkFailure: null,
     agreedHolder: null,
+    together: null,
+    mayPeerResume: false,
     problems: () => [],
     isFrozen: false,
     idPrefix: 'beta',

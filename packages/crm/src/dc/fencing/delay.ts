@@ -26,7 +26,12 @@ import {
   suspicionTimeoutOf,
 } from '@nyx/config';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
-import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
+import {
+  type ClusterState,
+  type ConfiguredState,
+  findNode,
+  type NodeRecord,
+} from '../../replicated/state/cluster-state.ts';
 import type { UnsettledOrder } from '../../replicated/state/fencing-operation.ts';
 import { usesWitness } from '../../replicated/state/witness-terms.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
@@ -251,6 +256,8 @@ export interface DelayView extends ConfiguredState {
   /** How long ago a lost node last responded, or 0 if that is unknown. */
   readonly silentMs: (name: string) => number;
   readonly agreedHolder: string | null;
+  /** The records from when both of two nodes were last online, which the peer uses too. `null` if they never were. */
+  readonly together: { readonly held: NodeRecord['heldAtLoss']; readonly devices: ClusterState['devices'] } | null;
   readonly ownNetworkFailure: string | null;
 }
 
@@ -263,7 +270,8 @@ export function firstAttempt(
   target: string,
   restartLeftMs: number,
 ): FencingDelay & { readonly turns: Turns | null } {
-  const { self, state, configuration, nowMs } = view;
+  const { self, configuration, nowMs, together } = view;
+  const state = together ? { ...view.state, devices: together.devices } : view.state;
   const node = findNode(state, target);
   if (!node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)) return { ms: 0, origin: '', turns: null };
   const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
@@ -274,7 +282,7 @@ export function firstAttempt(
     selfId: self.id,
     peerId: node.id,
     ownNetworkFailure: view.ownNetworkFailure,
-    ...node.heldAtLoss,
+    ...(together?.held ?? node.heldAtLoss),
   };
   const isHolderInDoubt = view.agreedHolder !== (holdsMore(tie) ? self.name : target);
   const ofTurn = withDelayOfDevice(fencingDelay({ ...tie, isHolderInDoubt }, times), configuration, target);

@@ -42,6 +42,8 @@ import { nextAttemptMs, windowEndMs } from './turns.ts';
 
 export interface FencingView extends DelayView {
   readonly epoch: string;
+  /** The peer has no manager, and its next one may resume the fence race; see `member/handover/write-hold.ts`. */
+  readonly mayPeerResume: boolean;
 }
 
 type Request = 'attempt' | 'queryPower' | 'powerOn' | 'settle';
@@ -262,7 +264,9 @@ export class FencingReconciler {
     const operation = fencingOf(view.state, target);
     const { timing, awaitsPlan } = this.#context(target);
     if (!operation || !timing || this.#conclude(view, target, effects)) return;
-    if (awaitsPlan) return this.#take(view, target, { type: 'QUEUED' }, effects);
+    // A manager that resumes would not know of an order outside the turns, and could answer it with its own.
+    const mayCross = view.mayPeerResume && findNode(view.state, target)?.condition !== 'lost';
+    if (awaitsPlan || mayCross) return this.#take(view, target, { type: 'QUEUED' }, effects);
     const waitMs = this.#queryWaitMs(view, target);
     if (waitMs > 0) return this.#take(view, target, { type: 'QUERY_PENDING', waitMs }, effects);
     const attempt = operation.attempt + 1;

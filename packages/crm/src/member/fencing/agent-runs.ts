@@ -42,6 +42,30 @@ export class FenceAgentRuns {
     this.#self = self;
   }
 
+  /** The orders to power devices that may still take effect. */
+  get orders(): readonly Fencing[] {
+    return [...this.#runs.values()].flatMap(({ order, switchesPower }) => (switchesPower ? [order] : []));
+  }
+
+  /** Takes over the previous manager's orders. The shell kills their agents at startup, so their outcome is unknown. */
+  inherit(orders: readonly Fencing[], { configuration }: Replica, effects: Effects): void {
+    if (!configuration) return;
+    for (const [index, order] of orders.entries()) {
+      // The runs of this manager have positive numbers.
+      const run = -1 - index;
+      this.#runs.set(run, {
+        order,
+        switchesPower: true,
+        wasMember: false,
+        knownIn: '',
+        isCanceled: true,
+        hasEnded: true,
+      });
+      const delayMs = settlingMs(configuration, { device: order.device, hasAgentEnded: true });
+      effects.timers.push({ type: 'arm', id: `${TIMER_PREFIX}${run}`, delayMs });
+    }
+  }
+
   start(run: number, order: Fencing, replica: Replica, nowMs: number, effects: Effects): void {
     const { configuration, state, epoch } = replica;
     const { target } = order;

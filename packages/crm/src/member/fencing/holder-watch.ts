@@ -5,39 +5,89 @@
  * A partition can hide the last messages from one node. If those messages changed the holder, both nodes would take the
  * first turn. So each node acknowledges every change of the holder. Two nodes that have both seen their latest change
  * acknowledged have the same holder. A node without the acknowledgment takes a later turn (`dc/fencing/delay.ts`).
+ *
+ * The turns also depend on records that keep changing while the nodes are apart. So both use the records from when they
+ * were last online together, and a restarted manager inherits them.
  */
 
+import type { Static } from 'typebox';
 import type { Effects } from '../../effects.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { MessageOf } from '../../replicated/messages/messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
+import { type ClusterState, DeviceRecord } from '../../replicated/state/cluster-state.ts';
 import { fenceRaceWeights } from '../../replicated/state/instance-queries.ts';
+import { Num, ReadonlyFields, Table, Text, TextOrNull } from '../../schema-parts.ts';
+
+/** The inputs of this node's turns, from when both nodes were last online. */
+export const RaceBasis = ReadonlyFields({
+  /** The incarnations of both nodes. */
+  incarnations: Text,
+  agreedHolder: TextOrNull,
+  held: ReadonlyFields({ selfHeld: Num, peerHeld: Num }),
+  devices: Table(DeviceRecord),
+});
+export type RaceBasis = Static<typeof RaceBasis>;
+
+const incarnationsIn = ({ nodes }: ClusterState): string => nodes.map(({ incarnation }) => incarnation).join();
 
 export class HolderWatch {
+  #basis: RaceBasis | null = null;
   /** The holder in this node's state, and the epoch and revision since which it has been. */
   #holder: { readonly name: string; readonly epoch: string; readonly revision: number } | null = null;
   /** The peer's latest acknowledgment. */
   #acknowledged: MessageOf<'holder-seen'> | null = null;
 
   /** The holder, if the peer is known to have seen it become the holder. Otherwise `null`. */
-  get agreed(): string | null {
+  agreedIn(state: ClusterState): string | null {
+    return this.isInherited ? (this.basisIn(state)?.agreedHolder ?? null) : this.#agreed;
+  }
+
+  /** The basis of a race between the incarnations in `state`, or `null` if they were never online together. */
+  basisIn(state: ClusterState): RaceBasis | null {
+    return this.#basis?.incarnations === incarnationsIn(state) ? this.#basis : null;
+  }
+
+  get basis(): RaceBasis | null {
+    return this.#basis;
+  }
+
+  /** Whether this manager has not been online together with its peer, so that any basis is its predecessor's. */
+  get isInherited(): boolean {
+    return this.#holder === null;
+  }
+
+  inherit(basis: RaceBasis | null): void {
+    this.#basis = basis;
+  }
+
+  get #agreed(): string | null {
     const [holder, seen] = [this.#holder, this.#acknowledged];
     return holder && seen?.epoch === holder.epoch && seen.revision >= holder.revision ? holder.name : null;
   }
 
   /** Follows the replicated state while both nodes are online. */
-  follow({ state, configuration, epoch, inSync }: Replica, effects: Effects): void {
+  follow({ state, configuration, epoch, inSync, selfId }: Replica, effects: Effects): void {
     const [lower, higher] = state.nodes.filter(isOnline);
     if (!inSync || !configuration?.quorum.twoNode || !configuration.fencing.enabled || !lower || !higher) return;
     const held = fenceRaceWeights(state);
     const { name } = (held.get(higher.name) ?? 0) > (held.get(lower.name) ?? 0) ? higher : lower;
-    if (this.#holder?.name === name && this.#holder.epoch === epoch) return;
-    this.#holder = { name, epoch, revision: state.revision };
-    effects.send.push({ type: 'holder-seen', epoch, revision: state.revision });
+    if (this.#holder?.name !== name || this.#holder.epoch !== epoch) {
+      this.#holder = { name, epoch, revision: state.revision };
+      effects.send.push({ type: 'holder-seen', epoch, revision: state.revision });
+    }
+    const [self, peer] = lower.id === selfId ? [lower, higher] : [higher, lower];
+    this.#basis = {
+      incarnations: incarnationsIn(state),
+      agreedHolder: this.#agreed,
+      held: { selfHeld: held.get(self.name) ?? 0, peerHeld: held.get(peer.name) ?? 0 },
+      devices: structuredClone(state.devices),
+    };
   }
 
   /** Takes an acknowledgment from the peer. */
   take(seen: MessageOf<'holder-seen'>): void {
     this.#acknowledged = seen;
+    if (this.#basis && !this.isInherited) this.#basis = { ...this.#basis, agreedHolder: this.#agreed };
   }
 }

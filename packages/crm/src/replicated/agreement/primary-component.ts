@@ -5,8 +5,8 @@
  * The scheme is from Amir and Tutu, "From Total Order to Database Replication" (2002), and relies on the ring's
  * extended virtual synchrony. Each replica records the last primary partition that it belonged to, and the latest
  * record wins. A primary partition has a majority of the configured votes, so any two share a member that knows what
- * was acknowledged. One of two nodes has no majority. It continues alone if it has run without interruption since both
- * last agreed and its peer is known to be stopped, or if its disk records it as the last survivor.
+ * was acknowledged. One of two nodes has no majority. It continues alone if its peer is known to be stopped and cannot have
+ * continued alone since both last agreed, or if its disk records it as the last survivor.
  *
  * The agreement is a pure function of the summaries, so all members reach the same result without further messages.
  */
@@ -247,7 +247,9 @@ function partitionRoleOf(
     if (source.witness) return roleWithWitness(source, peer);
     // A rejected peer is present, and makes no decisions.
     if (live && refused.length > 0) return 'primary';
-    return live ? loneNodeRole(source, peer) : waitAlone(source, peer);
+    if (live) return loneNodeRole(source, peer);
+    const mayResume = source.isResumed && source.survivorOnDisk !== peer?.name;
+    return mayResume ? loneNodeRole(source, peer) : waitAlone(source, peer);
   }
   return 'non-primary';
 }
@@ -259,7 +261,7 @@ function roleWithWitness(source: Summary, peer: AbsentNode | undefined): Partiti
   return { ...waiting(reason), needsWin: source.name };
 }
 
-/** The role of a lone node in a two-node cluster that has run without interruption since both nodes last agreed. */
+/** The role of a lone node in a two-node cluster whose manager has run since both nodes last agreed, or has resumed. */
 function loneNodeRole(source: Summary, peer: AbsentNode | undefined): PartitionRole {
   // The peer's disk still records it as the last survivor, so it may continue alone as soon as it returns.
   if (peer !== undefined && source.survivorOnDisk === peer.name) return 'non-primary';
@@ -270,7 +272,7 @@ function loneNodeRole(source: Summary, peer: AbsentNode | undefined): PartitionR
   return isStopped || !source.fencing ? 'primary' : 'contender';
 }
 
-/** The role of a lone node in a two-node cluster whose manager or host has restarted. */
+/** The role of a lone node in a two-node cluster whose manager has restarted and cannot resume. */
 function waitAlone(source: Summary, peer: AbsentNode | undefined): PartitionRole | Waiting {
   const name = peer?.name ?? phraseText('unnamed-peer');
   const isLastSurvivor = source.component.members.length === 1 && source.component.members[0] === source.name;

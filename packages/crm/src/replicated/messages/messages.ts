@@ -26,7 +26,7 @@ import {
 } from '../../schema-parts.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate } from './alert-messages.ts';
-import { DeviceChecked, DeviceTested, Fencing, HolderSeen, PowerChecked } from './fencing-messages.ts';
+import { Contact, DeviceChecked, DeviceTested, Fencing, HolderSeen, PowerChecked } from './fencing-messages.ts';
 import { WitnessMessage } from './witness-messages.ts';
 
 /**
@@ -110,6 +110,8 @@ export const Summary = Type.Object({
   incarnation: Count,
   /** The epoch from which this member has live state, or null if it has only the state on its disk. */
   cameFrom: Nullable(Type.String()),
+  /** Present if it has the previous manager's state, and its peer cannot have continued alone since (`member/handover`). */
+  isResumed: Type.Optional(Type.Literal(true)),
   /** The last primary partition that its replica belonged to. */
   component: ComponentRecord,
   /** The node whose disk records it as the last survivor. It may continue alone when it returns. */
@@ -501,6 +503,7 @@ export const MESSAGE_SCHEMAS = {
   launchable: Launchable,
   fencing: Fencing,
   'holder-seen': HolderSeen,
+  contact: Contact,
   witness: WitnessMessage,
   unfencing: Unfencing,
   'device-checked': DeviceChecked,
@@ -526,8 +529,11 @@ export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonl
  */
 export type OrderedBody = Exclude<
   MessageBody,
-  MessageOf<'summary' | 'snapshot' | 'continue' | 'unsent' | 'holder-seen'>
+  MessageOf<'summary' | 'snapshot' | 'continue' | 'unsent' | 'holder-seen' | 'contact'>
 >;
+
+/** How the ring delivers a message. It delivers a `safe` one only after every node of the ring has received it. */
+export const deliveryOf = ({ type }: MessageBody): 'agreed' | 'safe' => (type === 'contact' ? 'safe' : 'agreed');
 
 /** A delivered message with its sender, and the sender's wall-clock time when it was sent. */
 export interface Envelope<Body = MessageBody> {

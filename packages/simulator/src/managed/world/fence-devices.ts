@@ -48,7 +48,7 @@ interface Surroundings {
   boot(host: ManagedHost): void;
 }
 
-/** One run of a fence agent. It outlives the manager that started it, but not its host. */
+/** One run of a fence agent. It outlives the manager that started it, until the next one starts or its host is off. */
 interface Agent {
   readonly host: ManagedHost;
   readonly manager: ManagerProcess;
@@ -142,6 +142,11 @@ export class FenceDevices {
       if (agent.stage === 'querying') agent.end({ succeeded: false, query: 'failed' });
       else if (agent.stage === 'ordering') agent.end({ succeeded: false });
     });
+  }
+
+  /** Kills the agents of the host's previous manager, as a starting manager does. */
+  killLeftovers(host: ManagedHost): void {
+    for (const agent of this.#agents) if (agent.host === host) agent.end({ succeeded: false });
   }
 
   #query(agent: Agent, deadlineMs: number): void {

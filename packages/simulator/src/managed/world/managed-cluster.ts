@@ -24,7 +24,7 @@ import { type ManagedChecker, type OperatorRequest, showStatuses } from '../chec
 import { nameOfNode, SHARED_DISK } from './documents.ts';
 import { FenceDevices, type FenceOrder, type FenceRun, type PowerQueryRun } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
-import { ManagedHost } from './managed-host.ts';
+import { ManagedHost, NO_HANDOVER } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
 import { buildManager } from './production-manager.ts';
 import { runResourceAgent } from './resource-agent-work.ts';
@@ -153,6 +153,7 @@ export class ManagedCluster implements Checker {
     host.hasStartedRing = false;
     host.poweredSinceMs = this.queue.nowMs;
     host.frozenUntilMs = 0;
+    host.handover = NO_HANDOVER;
     this.registered.delete(host.name);
     this.#say(`${host.name} boots`);
     for (const checker of this.#checkers) checker.onBoot?.(host);
@@ -296,6 +297,7 @@ export class ManagedCluster implements Checker {
     host.connection = connection;
     host.manager = manager;
     this.#say(`the manager of ${host.name} starts`);
+    this.devices.killLeftovers(host);
     agents.serve((report) => manager.take(report));
     manager.join(view, this.terms.detectionSkewMs);
     this.#sweep(agents, manager);
@@ -323,6 +325,9 @@ export class ManagedCluster implements Checker {
       queue: this.queue,
       ring,
       disk,
+      handOver: ({ file, text }) => {
+        host.handover = { ...host.handover, [file]: host.unlaunchable.has('all') ? null : text };
+      },
       now: () => ({ nowMs: host.ring.clockMs, epochMs: EPOCH_START_MS + this.queue.nowMs + host.clockSkewMs }),
       witnessClockRate: () => host.watchdog.clockRate,
       silence: (names) => this.#silence(host, names),

@@ -1,5 +1,5 @@
 /** One host of a simulated cluster: its power state, ring daemon, manager, disk and resources. */
-import type { Environment, OperationInFlight } from '@nyx/crm/core';
+import type { Environment, InheritedHandover, OperationInFlight } from '@nyx/crm/core';
 import type { NodeId } from '@nyx/foundation';
 import type { SimulatedNode } from '../../world/simulated-node.ts';
 import { nameOfNode } from './documents.ts';
@@ -7,6 +7,8 @@ import type { HostAgents, LaunchError } from './host-agents.ts';
 import type { ManagerProcess } from './manager-process.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateDisk } from './state-disk.ts';
+
+export const NO_HANDOVER: InheritedHandover = { note: null, state: null, clockShiftMs: 0 };
 
 export class ManagedHost {
   readonly name: string;
@@ -18,6 +20,8 @@ export class ManagedHost {
   release = (environment: Environment): Environment => environment;
   /** The host's resources and agents since its last boot, or `null` while it is powered off. */
   agents: HostAgents | null = null;
+  /** The files that its managers have left in the run directory since the last boot. */
+  handover = NO_HANDOVER;
   /** When the host was last powered on. */
   poweredSinceMs = 0;
   /** The whole host, including its kernel, is frozen until this time. */

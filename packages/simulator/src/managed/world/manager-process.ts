@@ -5,6 +5,7 @@
 import {
   type AlertEffect,
   decodeMessage,
+  deliveryOf,
   type Effects,
   encodeManagerMessage,
   type InputBody,
@@ -28,6 +29,7 @@ export interface ManagerPorts {
   readonly queue: EventQueue;
   readonly ring: RingConnection;
   readonly disk: StateWriter;
+  readonly handOver: (write: Effects['handover'][number]) => void;
   /** Reads the host's monotonic clock and wall clock. */
   readonly now: () => { readonly nowMs: number; readonly epochMs: number };
   /** The rate of the timers of the witness procedures, which race against the watchdogs. */
@@ -211,6 +213,7 @@ export class ManagerProcess {
   /** Executes the effects in the order that the state machine's contract requires. */
   #carryOut(effects: Effects): void {
     const { disk, ring, runAgent, onReplies } = this.#ports;
+    for (const write of effects.handover) this.#ports.handOver(write);
     for (const write of effects.writes) disk.write(write);
     const unsent = effects.send.flatMap((body) => this.#send(body));
     for (const timer of effects.timers) {
@@ -241,7 +244,7 @@ export class ManagerProcess {
     // Without `damage`, the receivers check the message, which fails the run.
     const reason = this.damage && sendingError(body.type, payload);
     if (reason !== null) return [{ type: 'unsent', body, reason }];
-    const message = { group: MANAGER_GROUP, payload, guarantee: 'agreed' } as const;
+    const message = { group: MANAGER_GROUP, payload, guarantee: deliveryOf(body) };
     ring.send({ type: 'client-multicast', client: this.client, messages: [message] });
     return [];
   }

@@ -4,7 +4,7 @@ import { type ClusterState, type Effects, type Environment, ManagerCore, setting
 import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
-  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release'>;
+  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release' | 'handover'>;
   /** An ID that is unique to this manager process. */
   readonly startId: string;
   /** The state recovered from disk, or `null`. */
@@ -34,7 +34,7 @@ class StatusCachingCore extends ManagerCore {
 
 /** Returns the member's identity and the cluster's name, from the host's own configuration file. */
 export function membershipOf(
-  { name: hostName, document, poweredSinceMs }: Omit<ManagerStart['host'], 'release'>,
+  { name: hostName, document, poweredSinceMs }: Omit<ManagerStart['host'], 'release' | 'handover'>,
   environment: Environment,
 ): Pick<ConstructorParameters<typeof ManagerCore>[0], 'self' | 'cluster'> {
   const reading = environment.readDocument(document, CONFIGURATION_FILE);
@@ -65,6 +65,7 @@ export function buildManager(start: ManagerStart): ManagerCore {
     startId,
     environment,
     recovered,
+    handover: host.handover,
     divergedDirectory: '/var/lib/nyx/manager/diverged',
   });
 }

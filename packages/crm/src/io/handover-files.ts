@@ -1,0 +1,71 @@
+/**
+ * Stores what a manager leaves for the next one (`member/handover/handover.ts`) in the run directory. Writes are
+ * synchronous, because the directory is in memory and the manager must not act before they are complete.
+ */
+
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { errorMessage, type Log, type MonotonicClock } from '@nyx/foundation';
+import { replaceFileSync } from '@nyx/foundation/files';
+import type { HandoverWrite, InheritedHandover } from '../effects.ts';
+
+const FORMAT = '1';
+/** The format, the origin of the writer's monotonic clock on the host's monotonic clock, and the text. */
+const CONTENT = /^(\S+) (\S+)\n(.*)$/s;
+
+export class HandoverFiles {
+  readonly #directory: string;
+  readonly #log: Log;
+  /** The monotonic clock of each process has its own origin. */
+  readonly #originMs: number;
+  #isFailing = false;
+
+  constructor(runDirectory: string, clock: MonotonicClock, log: Log) {
+    this.#directory = runDirectory;
+    this.#log = log;
+    this.#originMs = Number(process.hrtime.bigint()) / 1e6 - clock.nowMs();
+  }
+
+  /** Reads the previous manager's files. One that is missing or has another format is `null`. */
+  read(): InheritedHandover {
+    const note = this.#read('note');
+    const clockShiftMs = note ? note.originMs - this.#originMs : 0;
+    return { note: note?.text ?? null, state: this.#read('state')?.text ?? null, clockShiftMs };
+  }
+
+  #read(file: HandoverWrite['file']): { readonly originMs: number; readonly text: string } | null {
+    try {
+      const [, format, origin, text = ''] = CONTENT.exec(readFileSync(this.#path(file), 'utf8')) ?? [];
+      return format === FORMAT && Number.isFinite(Number(origin)) ? { originMs: Number(origin), text } : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /** Replaces a file. If that fails, it removes the file, so that the next manager never resumes from an outdated one. */
+  write({ file, text }: HandoverWrite): void {
+    try {
+      replaceFileSync(this.#path(file), `${FORMAT} ${this.#originMs}\n${text}`);
+      if (file === 'state') this.#isFailing = false;
+    } catch (error) {
+      if (!this.#isFailing) {
+        const details = { path: this.#path(file), reason: errorMessage(error) };
+        this.#log.log('warn', 'could not write to the run directory; a manager restart would end a failover', details);
+      }
+      this.#isFailing = true;
+      this.#remove(file);
+    }
+  }
+
+  #remove(file: HandoverWrite['file']): void {
+    try {
+      rmSync(this.#path(file), { force: true });
+    } catch {
+      // The directory is read-only. The next manager cannot record a fence agent there either, so it starts none.
+    }
+  }
+
+  #path(file: HandoverWrite['file']): string {
+    return join(this.#directory, `handover-${file}`);
+  }
+}

@@ -1,0 +1,40 @@
+/** The files that a manager leaves for the next one. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { silentLog } from '@nyx/foundation';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { HandoverFiles } from '../../src/io/handover-files.ts';
+
+let directory: string;
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'nyx-handover-'));
+});
+afterEach(() => rmSync(directory, { recursive: true }));
+
+const HOUR_MS = 3_600_000;
+
+const manager = (clockAheadMs = 0): HandoverFiles =>
+  new HandoverFiles(directory, { nowMs: () => performance.now() + clockAheadMs }, silentLog);
+
+test('the next manager reads both files, and can convert times to its own clock', () => {
+  const first = manager(HOUR_MS);
+  first.write({ file: 'note', text: 'a note' });
+  first.write({ file: 'state', text: 'two\nlines' });
+  const { clockShiftMs, ...files } = manager().read();
+  expect(files).toEqual({ note: 'a note', state: 'two\nlines' });
+  expect(Math.round(clockShiftMs / HOUR_MS)).toBe(-1);
+});
+
+test('a file that cannot be replaced is removed', () => {
+  const first = manager();
+  first.write({ file: 'state', text: 'outdated' });
+  mkdirSync(join(directory, 'handover-state.new'));
+  first.write({ file: 'state', text: 'current' });
+  expect(manager().read().state).toBeNull();
+});
+
+test('a file in another format counts as missing', () => {
+  writeFileSync(join(directory, 'handover-note'), '2 0\n{}');
+  expect(manager().read().note).toBeNull();
+});
