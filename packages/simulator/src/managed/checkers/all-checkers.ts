@@ -5,6 +5,7 @@ import { AcknowledgedChangesStay } from './acknowledged.ts';
 import type { ManagedChecker } from './checker.ts';
 import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
+import { GracePeriodFollowsQuorum } from './grace-period.ts';
 import { HistoryFollowsConstraints } from './history.ts';
 import { LaunchFailuresNeverFence } from './launch-failures.ts';
 import { NoNeedlessFencing } from './needless-fencing.ts';
@@ -34,6 +35,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new OperationsDoNotLoop(cluster),
   new ResourcesStopBeforeShutdown(),
   new NoNeedlessFencing(cluster),
+  new GracePeriodFollowsQuorum(),
   new AlertsAreTrue(cluster),
   new ResourcesArePromotedOnce(cluster),
   new TheJournalOnlyGrows(cluster),

@@ -98,6 +98,8 @@ export interface ManagedScenario {
   readonly hasProcedures?: boolean;
   /** True if one failure at a time strikes the healthy cluster, instead of `faults`. */
   readonly hasSingleFailures?: boolean;
+  /** True if managers restart during one failover after another. `faults` then holds only commands. */
+  readonly interruptsFailovers?: boolean;
   /** True if operators watch the status closely and acknowledge its problems. */
   readonly hasAcknowledgments?: boolean;
   /** True if `faults` only prepare the cluster for tests of the takeovers that its status promises. */
@@ -280,6 +282,19 @@ const withWitness: Narrowed = (drawn, random) => {
   }
 };
 
+/** Two nodes whose managers restart during failovers. */
+const withRestarts: Narrowed = (drawn) => ({
+  ...withFaults('move', 'cleanup', 'restart')(drawn),
+  nodeCount: 2,
+  terms: { ...drawn.terms, nodes: [1, 2], fenceAction: 'off' },
+  agentMs: [20, 400],
+  failProbability: 0,
+  hangProbability: 0,
+  firstBootsMs: 10,
+  faultPhaseMs: 40_000,
+  interruptsFailovers: true,
+});
+
 const withSettings: Narrowed = (drawn, random) => ({
   ...drawn,
   terms: { ...drawn.terms, settings: RARE_SETTINGS.flatMap((choices) => drawSetting(choices, random)) },
@@ -425,6 +440,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     faultPhaseMs: 150_000,
     hasRecoveries: true,
   }),
+  restarts: withRestarts,
   settings: withSettings,
   shapes: withShape,
   verdicts: withVerdicts,

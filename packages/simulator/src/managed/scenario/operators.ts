@@ -83,6 +83,11 @@ export class Operators {
     return this.#configure({ ...terms, witness: { ...witness, watchdogMs: WIDE_AREA_WATCHDOG_MS } });
   }
 
+  /** Returns a change of the configuration that moves and stops nothing. */
+  withHigherStickiness(): ClusterCommand {
+    return this.#configure({ ...this.#latest, stickiness: this.#latest.stickiness + 1 });
+  }
+
   /** True if the cluster has a witness, or may get one. */
   get knowsWitness(): boolean {
     return this.#first.witness !== undefined;

@@ -18,6 +18,7 @@ import { fencesOnFailure } from '../world/rare-settings.ts';
 import { acknowledgingOperators } from './acknowledging-operators.ts';
 import { RingReloads } from './changing-votes.ts';
 import { describeIncompleteRecovery } from './full-recovery.ts';
+import { InterruptedFailovers } from './interrupted-failovers.ts';
 import { injectLaunchFaults } from './launch-faults.ts';
 import { ManagedCoverage } from './managed-coverage.ts';
 import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
@@ -119,8 +120,9 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     random.stream('world'),
     say,
   );
+  const isScripted = scenario.hasProcedures || scenario.hasSingleFailures || scenario.interruptsFailovers;
   if (scenario.hasProcedures) shareStateDisks(cluster);
-  else if (!scenario.hasSingleFailures) drawDifferingSettings(cluster, random.stream('differing settings'));
+  else if (!isScripted) drawDifferingSettings(cluster, random.stream('differing settings'));
   const isWanted = ({ property, needsOneHistory, needsNoFencingOnFailure }: ManagedChecker): boolean =>
     !(needsOneHistory && scenario.hasRecoveries) &&
     !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
@@ -137,7 +139,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   if (scenario.terms.votes) cluster.addChecker(new RingReloads(cluster));
   const releases = random.stream('releases');
   if (options.observer) cluster.addChecker(options.observer);
-  else if (!scenario.hasProcedures && !scenario.hasSingleFailures && !scenario.terms.shape && releases.chance(0.25))
+  else if (!isScripted && !scenario.terms.shape && releases.chance(0.25))
     cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
   if (scenario.terms.shape) cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));
@@ -195,7 +197,12 @@ function runPhases(
   if (scenario.hasProcedures)
     new Procedures(cluster, operators, random.stream('procedures'), () => nemesis.strikeNow()).perform(faultsEndMs);
   else if (scenario.hasSingleFailures) new SingleFailures(cluster, random.stream('failures')).perform(faultsEndMs);
-  else nemesis.begin();
+  else if (scenario.interruptsFailovers) {
+    const failovers = new InterruptedFailovers(cluster, operators, random.stream('restarts'), () =>
+      nemesis.strikeNow(),
+    );
+    failovers.perform(faultsEndMs);
+  } else nemesis.begin();
   if (scenario.hasLaunchFaults) injectLaunchFaults(cluster, random.stream('launch faults'), faultsEndMs);
   const { tickets } = scenario.terms;
   const keepers = tickets && new TicketOperators(cluster, tickets, random.stream('tickets'));
