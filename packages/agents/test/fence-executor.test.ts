@@ -50,6 +50,19 @@ test('passes all parameters on stdin, and no secrets in arguments or the environ
   expect(bed.read('environment')).not.toContain('opensesame');
 });
 
+test.each([
+  ['raises both to fit the timeout', 60_000, {}, ['login_timeout=54', 'shell_timeout=54']],
+  ['keeps a value that the device sets', 60_000, { 'login-timeout': '2' }, ['login-timeout=2', 'shell_timeout=54']],
+  ['lowers neither', 5000, {}, ['shell_timeout=4']],
+])('for the login and shell timeouts of an agent, %s', async (_, timeoutMs, parameters, expected) => {
+  const timeouts = Object.entries({ login_timeout: 5, shell_timeout: 3, power_timeout: 20 })
+    .map(([name, seconds]) => `<parameter name="${name}"><content type="second" default="${seconds}"/></parameter>`)
+    .join('');
+  bed.fenceAgent('fence_test', script('exit 0', METADATA.replace('</parameters>', `${timeouts}</parameters>`)));
+  await bed.agents().fencing.execute(bed.fenceRequest('fence_test', 'off', { parameters, timeoutMs }));
+  expect(bed.read('input').match(/.*timeout=.*/g)).toEqual(expected);
+});
+
 test('passes the target as port if the agent has no plug parameter, unless the device has a fixed port', async () => {
   const oldMetadata = METADATA.replace('<parameter name="plug" required="1" obsoletes="port"/>', '');
   bed.fenceAgent('fence_test', script('exit 0', oldMetadata));

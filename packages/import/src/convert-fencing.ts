@@ -127,6 +127,12 @@ function checkLevels(
   decisions.set('fencing-topology', blocking(reason));
 }
 
+const POWER_TIMEOUT_NOTE =
+  "Pacemaker 2 turns off the agent's power_timeout, but in Nyx it applies (20 s by default). Set it if the device takes longer to switch the power";
+
+const keepsPowerTimeout = ({ parameters, unfence }: FenceDevice): boolean =>
+  !unfence && !('power_timeout' in parameters || 'disable_timeout' in parameters);
+
 function importDevice(conversion: FencingConversion, original: PrimitiveModel): FenceDevice | null {
   const { id, agent, meta, conditionalParameters = [] } = original;
   const leaveOut = (judgement: Judgement): null => {
@@ -147,7 +153,7 @@ function importDevice(conversion: FencingConversion, original: PrimitiveModel): 
     device === original
       ? 'the device is moved to `fencing`. In Nyx a fence device is not a resource: it is not placed on a node, and Nyx monitors it automatically'
       : `${converted.agent} replaces ${agent.type} under \`fencing\`, with the same address and login. Other parameters are left out. Install the agent, and check the device with nyxctl doctor before you rely on it`;
-  conversion.decisions.set(id, changed(reason));
+  conversion.decisions.set(id, changed(keepsPowerTimeout(converted) ? `${reason}. ${POWER_TIMEOUT_NOTE}` : reason));
   const argument = device.parameters.pcmk_host_argument ?? 'plug';
   if (HOST_ARGUMENTS.includes(argument)) return converted;
   const [target = '', ...others] = converted.targets;

@@ -40,6 +40,24 @@ function effectiveAction(action: FenceAction, metadata: AgentMetadata | null): s
   return action === 'off' && names.includes('reboot') && !names.includes('off') ? 'reboot' : action;
 }
 
+/** The agents' own limits for a login and for each reply. Pacemaker turns them off, so that only its timeout counts. */
+const CONNECTION_TIMEOUTS: readonly string[] = ['login_timeout', 'shell_timeout'];
+/** The agent gives up a little before it is killed, so that it can still say what failed. */
+const CONNECTION_TIMEOUT_SHARE = 0.9;
+
+/**
+ * Returns the connection timeouts that the agent has and the device does not set, raised to fit the request's timeout.
+ * `power_timeout` keeps its default, because the turns of a fence race rest on it.
+ */
+function raisedTimeouts({ parameters, timeoutMs }: FenceRequest, metadata: AgentMetadata | null): [string, string][] {
+  const seconds = Math.floor((CONNECTION_TIMEOUT_SHARE * timeoutMs) / 1000);
+  return (metadata?.parameters ?? [])
+    .filter(({ name }) => CONNECTION_TIMEOUTS.includes(name))
+    .filter(({ name }) => !(name in parameters || name.replace('_', '-') in parameters))
+    .filter((parameter) => seconds > Number(parameter.defaultValue ?? 0))
+    .map(({ name }) => [name, String(seconds)]);
+}
+
 /**
  * Returns the text for the agent's stdin, or the reason why the request cannot be encoded. The target's name is always
  * sent as `nodename`; `plug` (or `port`) is sent unless the device has a fixed value for it.
@@ -62,6 +80,7 @@ export function fenceInput(
   for (const [name, value] of Object.entries(request.parameters)) {
     if (name !== 'action' && !isOwn(name)) lines.push([name, value]);
   }
+  lines.push(...raisedTimeouts(request, metadata));
   const bad = lines.find(([name, value]) => UNPRINTABLE_IN_PROTOCOL.test(name + value));
   if (bad)
     return { refused: t`the parameter ${bad[0]} contains a line break, which cannot be passed to a fence agent` };
