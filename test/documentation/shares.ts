@@ -43,6 +43,7 @@ export const NAMES: readonly string[] = [
   'nyxctl config apply',
   'nyxctl fence',
   'nyxctl fence add',
+  'nyxctl fence measure',
   'nyxctl fence test',
   'nyxctl join',
   'nyxctl logs',

@@ -350,6 +350,13 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     for (const node of cluster().nodes) await expect.poll(() => shell('nyxctl quorum', node)).toContain('two-node');
   });
 
+  it('measure the fence devices of a node in standby', async () => {
+    await type('nyxctl standby nyx-secondary');
+    await says('nyxctl fence measure nyx-secondary', 'nyx-secondary has rejoined', { measure: 'measure --yes' });
+    await says('nyxctl fence measure NODE', 'has been measured', { NODE: SECONDARY });
+    await type('nyxctl unstandby nyx-secondary');
+  });
+
   it('fence a node', async () => {
     await type('nyxctl fence NODE --confirm=NODE', { NODE: SECONDARY });
     expect(await cluster().lab.machine(SECONDARY)).toMatchObject({ power: 'off' });

@@ -242,6 +242,12 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/fence.ts')).fence,
       },
       {
+        words: 'fence measure',
+        kind: 'action',
+        summary: 'Measure fence devices by power-cycling a node in standby',
+        load: async () => (await import('./commands/fence-measure.ts')).fenceMeasure,
+      },
+      {
         words: 'failover test',
         kind: 'action',
         summary: 'Power off a node to test failover and measure downtime',

@@ -93,6 +93,7 @@ export {
   levelDefect,
   powerLevels,
   splitSecrets,
+  stagesOf,
   unfencingDevices,
   useOf,
 } from './model/fence-devices.ts';

@@ -136,6 +136,10 @@ export const ClusterCommand = Type.Union(
       },
     ),
     Type.Object(
+      { type: Type.Literal('measure-fencing'), node: Type.String(), device: Type.String() },
+      { description: 'Measure a fence device by powering a node in standby off and on through it.' },
+    ),
+    Type.Object(
       {
         type: Type.Literal('report-failover-test'),
         node: Type.String(),

@@ -5,6 +5,7 @@ export {
   detectionSkewMs,
   type PlacedPrimitive,
   placedPrimitives,
+  powerLevels,
   settingsOfNode,
   stoppingBefore,
 } from '@nyx/config';

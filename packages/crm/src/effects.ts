@@ -135,14 +135,14 @@ export type InputBody =
   /** Whether an unreachable member's kernel responds. It is `unknown` if a missing reply would prove nothing. */
   | { readonly type: 'kernel-known'; readonly target: string; readonly kernel: KernelAnswer }
   /**
-   * `offBy` is the first device of a fencing level whose devices all report the target as off, or `null`. `aliveMsAgo`
-   * is the time since the target's last sign of life, checked after the devices replied, or `null` if unknown.
+   * `powerStatus` is as in `power-checked`. `aliveMsAgo` is the time since the target's last sign of life, checked after
+   * the devices replied, or `null` if unknown.
    */
   | {
       readonly type: 'power-known';
       readonly question: number;
       readonly target: string;
-      readonly offBy: string | null;
+      readonly powerStatus: 'on' | 'off' | null;
       readonly aliveMsAgo: number | null;
     }
   | { readonly type: 'witness-answer'; readonly id: number; readonly answer: WitnessAnswer }
@@ -245,17 +245,14 @@ export type AgentWork =
   /** Cancels the run if it is still in progress. It is then reported as failed. */
   | { readonly type: 'cancel-fence'; readonly run: number }
   | ({ readonly type: 'check-device' } & Pick<DeviceUse, 'device' | 'agent' | 'parameters' | 'secrets' | 'timeoutMs'>)
-  /**
-   * Queries the target's power status. Answered by `power-known` as soon as all devices of one level report *off*, or
-   * when all queries have ended.
-   */
+  /** Queries one fencing level for the power status of an unreachable node. Answered by `power-known`. */
   | {
       readonly type: 'ask-power';
       readonly question: number;
       readonly target: string;
       /** The addresses at which the target's kernel would respond if it were running. */
       readonly addresses: readonly string[];
-      readonly levels: readonly { readonly device: string; readonly uses: readonly DeviceUse[] }[];
+      readonly uses: readonly DeviceUse[];
     }
   /**
    * Queries one fencing level for the power status of a running member. Only one check runs at a time, and `ask-power`

@@ -385,6 +385,7 @@ export class ManagerCore {
       agreedHolder: this.#localWork.holder.agreedIn(state),
       together: this.#localWork.holder.basisIn(state),
       mayPeerResume: this.#isWriteHeld,
+      lacksStatus: (device, target) => this.#localWork.powerChecks.lacksStatus(device, target),
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
       ownNetworkFailure: this.#reports.conditions.networkFailure ?? this.#handover.networkFailure,
       isFrozen: this.#freeze.isFrozen,

@@ -84,6 +84,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'GET /api/v1/agents/:id': 'administrator',
   'POST /api/v1/nodes/:name/fence': 'administrator',
   'POST /api/v1/recovery': 'administrator',
+  'POST /api/v1/nodes/:name/fence-measurement': 'administrator',
   'POST /api/v1/nodes/:name/failover-test': 'administrator',
   'PUT /api/v1/nodes/:name/failover-test/result': 'administrator',
   'GET /api/v1/audit': 'administrator',

@@ -116,6 +116,8 @@ export interface ApiClient {
   unstandby(nodes: readonly string[] | 'all', wait: Wait | null): Promise<CommandAnswer>;
   fence(node: string, confirm: string, wait: Wait | null): Promise<CommandAnswer>;
   /** Powers the node off and on again to verify that the other nodes take over. */
+  /** Power-cycles a node in standby through the fencing level that begins with `device`. */
+  measureFencing(node: string, device: string, wait: Wait | null): Promise<CommandAnswer>;
   startFailoverTest(node: string, wait: Wait | null): Promise<CommandAnswer>;
   reportFailoverTest(node: string, report: FailoverTestReport): Promise<CommandAnswer>;
   /** Returns the facts to review before {@link recover}, including whether absent nodes respond on the network. */
@@ -329,7 +331,10 @@ function userCalls(transport: Transport, change: Change): UserCalls {
 
 type Change = (path: string, body: unknown, wait: Wait | null, method?: string) => Promise<CommandAnswer>;
 
-const failoverTestCalls = (change: Change): Pick<ApiClient, 'startFailoverTest' | 'reportFailoverTest'> => ({
+const failoverTestCalls = (
+  change: Change,
+): Pick<ApiClient, 'measureFencing' | 'startFailoverTest' | 'reportFailoverTest'> => ({
+  measureFencing: (node, device, wait) => change(`/api/v1/nodes/${segment(node)}/fence-measurement`, { device }, wait),
   startFailoverTest: (node, wait) => change(`/api/v1/nodes/${segment(node)}/failover-test`, undefined, wait),
   reportFailoverTest: (node, report) =>
     change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),

@@ -18,6 +18,7 @@ import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { showProgress } from '../progress.ts';
 import { UsageError } from '../usage-error.ts';
+import { powerLevelsOf } from './fence-measure.ts';
 
 /** The default timeout of a failover test. The failover takes seconds, but the fenced host can take minutes to boot. */
 const TIMEOUT_MS = 600_000;
@@ -325,6 +326,16 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   );
 }
 
+/** The test has used only one of the node's devices. */
+async function printUnmeasured({ api, terminal, program }: CommandContext, node: string): Promise<void> {
+  const [, ...others] = await powerLevelsOf(api(), node);
+  const devices = others.flatMap(({ device, isMeasured }) => (isMeasured ? [] : device));
+  if (devices.length === 0) return;
+  terminal.print(
+    `The test did not use ${listed(devices)}. Put ${node} in standby, then run: ${program} fence measure ${node}`,
+  );
+}
+
 export const failoverTest: Command = {
   argumentsUsage: '[NODE]',
   argumentCount: [0, 1],
@@ -365,6 +376,7 @@ export const failoverTest: Command = {
     context.result(findings);
     printResult(context, findings);
     if (!findings.rejoined) return EXIT.timedOut;
+    await printUnmeasured(context, node);
     return options.has('both') ? serveAgain(context, plan, options) : EXIT.done;
   },
 };

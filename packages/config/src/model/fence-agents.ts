@@ -88,6 +88,9 @@ const useRealDevice = () =>
 /** Whether the agent blocks access to storage or a network and leaves the target running. */
 export const isFabricAgent = (agent: string): boolean => AGENTS.get(agent)?.kind === 'fabric';
 
+/** Whether the agent fences nothing itself, and only accompanies a real fence device in a fencing level. */
+export const isAuxiliaryAgent = (agent: string): boolean => AGENTS.get(agent)?.kind === 'auxiliary';
+
 /** Whether nodes must be unfenced through the agent, even where Pacemaker's configuration does not say so. */
 export function needsUnfencing(agent: string): boolean {
   const behavior = AGENTS.get(agent);

@@ -1,6 +1,6 @@
 /** Selects the fence devices for a node and groups them into fencing levels. */
 import type { ClusterConfiguration, ConfiguredParameters, FenceDevice } from './cluster-configuration.ts';
-import { type DeviceDefect, deviceDefects, isFabricAgent } from './fence-agents.ts';
+import { type DeviceDefect, deviceDefects, isAuxiliaryAgent, isFabricAgent } from './fence-agents.ts';
 
 /** A fence device with what its agent needs to act on one node. */
 export interface DeviceUse {
@@ -31,6 +31,25 @@ export const fencingLevelOf = ({ fencing }: ClusterConfiguration, device: FenceD
   device,
   ...device.with.flatMap((id) => fencing.devices.find((each) => each.id === id) ?? []),
 ];
+
+/**
+ * Divides a fencing level into stages, which run one after the other. Adjacent power devices share a stage and are
+ * switched in parallel. Any other device has its own: `fence_heuristics_ping` must succeed before the power is cut, and
+ * `fence_evacuate` must run afterward.
+ */
+export function stagesOf<Device extends Pick<FenceDevice, 'agent' | 'unfence'>>(
+  level: readonly Device[],
+): readonly (readonly Device[])[] {
+  const switchesPower = ({ agent, unfence }: Device): boolean =>
+    !unfence && !isFabricAgent(agent) && !isAuxiliaryAgent(agent);
+  const stages: Device[][] = [];
+  for (const device of level) {
+    const stage = stages.at(-1);
+    if (stage?.every(switchesPower) && switchesPower(device)) stage.push(device);
+    else stages.push([device]);
+  }
+  return stages;
+}
 
 /**
  * Returns why the fencing level that begins with `device` is unsafe, or `null` if it is safe. A new configuration with

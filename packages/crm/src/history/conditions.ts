@@ -113,6 +113,7 @@ function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
     case 'change-awaits-fencing':
       return nodes().map((node) => tie('follows', `node ${node}`));
     case 'fencing-requested':
+    case 'measurement-started':
     case 'node-leaving':
     case 'node-restarting':
       return nodes().flatMap((node) => [tie('follows', `node ${node}`), tie('mentions', `removal ${node}`)]);

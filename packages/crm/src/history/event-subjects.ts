@@ -81,6 +81,7 @@ const WARNINGS: ReadonlySet<string> = new Set<ClusterEvent['code']>([
   'replica-diskless',
   'failover-test-failed',
   'failover-test-aborted',
+  'measurement-aborted',
 ]);
 
 export function eventLevel(entry: StoredEntry): EventLevel {

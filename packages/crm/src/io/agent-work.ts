@@ -2,7 +2,7 @@
  * Runs the resource and fence agent actions that the manager core requests on this node, and reports the results back.
  * Secrets are resolved just before use. The core gets a result for each request, even if an executor throws.
  */
-import type { FenceRequest } from '@nyx/agents/contract';
+import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
 import type { DeviceUse } from '@nyx/config';
 import { errorMessage, type Log } from '@nyx/foundation';
 import type { AgentWork, InputBody } from '../effects.ts';
@@ -25,6 +25,18 @@ export interface AgentRunnerPorts extends ResourceAgentPorts {
 export interface RingLiveness {
   /** Milliseconds since the ring last heard from the node, or `null` if the ring does not answer in time. */
   readonly heardMsAgo: (name: string) => Promise<number | null>;
+}
+
+/**
+ * Combines the replies of a fencing level to `status`. Returns `null` unless every device has answered. If a fence agent
+ * reports something other than power, such as the state of a switch port, the target is never taken to be off.
+ */
+async function levelStatusOf(queries: readonly Promise<FenceResult | null>[]): Promise<'on' | 'off' | null> {
+  const results = await Promise.all(queries.map((query) => query.catch(() => null)));
+  const hasAnswered = (result: FenceResult | null) =>
+    result?.succeeded && (result.power === 'off' || result.exitCode === 0);
+  if (results.length === 0 || !results.every(hasAnswered)) return null;
+  return results.every((result) => result?.power === 'off') ? 'off' : 'on';
 }
 
 export class AgentRunner {
@@ -94,32 +106,20 @@ export class AgentRunner {
     this.#feed({ type: 'fence-ended', run: work.run, target: work.target, ...(await this.#fenceRuns.run(work)) });
   }
 
-  /**
-   * Queries the target's power state. Reports the first fencing level whose devices all say "off". A missing or failed
-   * reply never counts as "off".
-   */
-  async #askPower({ question, target, addresses, levels }: Extract<AgentWork, { type: 'ask-power' }>): Promise<void> {
-    const isOff = async (use: DeviceUse): Promise<boolean> => {
+  /** Queries one fencing level about an unreachable node. A missing or failed reply never counts as "off". */
+  async #askPower({ question, target, addresses, uses }: Extract<AgentWork, { type: 'ask-power' }>): Promise<void> {
+    const query = async (use: DeviceUse): Promise<FenceResult> => {
       this.#checkCount += 1;
-      const result = await this.#ports.fencing.execute({
-        ...(await this.#requestTo(use, target)),
-        operationId: `power-${target}-${use.device}-${this.#checkCount}`,
-        action: 'status',
-      });
-      return result.succeeded && result.power === 'off';
+      const operationId = `power-${target}-${use.device}-${this.#checkCount}`;
+      return this.#ports.fencing.execute({ ...(await this.#requestTo(use, target)), operationId, action: 'status' });
     };
     // Probe the target's kernel over the network in parallel. If it answers, the target is running, so an "off" reply
     // from the fence device is stale or refers to a different host.
     const kernel = this.#ports.network.kernelAnswer(addresses);
-    const answers = levels.map(async ({ device, uses }) => {
-      const areOff = await Promise.all(uses.map(isOff));
-      return areOff.length > 0 && areOff.every((each) => each)
-        ? device
-        : Promise.reject(new Error('the fence device does not report the node as powered off'));
-    });
-    const offBy = await Promise.any(answers).catch(() => null);
-    const aliveMsAgo = offBy !== null && (await kernel) === 'answers' ? 0 : await this.#ports.heardMsAgo(target);
-    this.#feed({ type: 'power-known', question, target, offBy, aliveMsAgo });
+    const powerStatus = await levelStatusOf(uses.map(query));
+    const isAlive = powerStatus === 'off' && (await kernel) === 'answers';
+    const aliveMsAgo = isAlive ? 0 : await this.#ports.heardMsAgo(target);
+    this.#feed({ type: 'power-known', question, target, powerStatus, aliveMsAgo });
   }
 
   /**
@@ -140,31 +140,19 @@ export class AgentRunner {
     this.#powerCheck.clear();
   }
 
-  /**
-   * Runs a routine check of the target's power state. If a fence agent reports something other than power, such as the
-   * state of a switch port, the target is never taken to be off.
-   */
+  /** Runs a routine check of the target's power state. */
   async #checkPower({ target, uses }: Extract<AgentWork, { type: 'check-power' }>): Promise<void> {
-    const wordOf = async (use: DeviceUse): Promise<'on' | 'off' | null> => {
+    const query = async (use: DeviceUse): Promise<FenceResult | null> => {
       this.#checkCount += 1;
       const operationId = `check-${use.device}-${target}-${this.#checkCount}`;
       if (this.#urgentCount === 0) this.#powerCheck.add(operationId);
       const request = await this.#requestTo(use, target);
       if (!this.#powerCheck.has(operationId)) return null;
-      const { succeeded, power, exitCode } = await this.#ports.fencing.execute({
-        ...request,
-        operationId,
-        action: 'status',
-      });
-      if (!succeeded) return null;
-      return power === 'off' ? 'off' : exitCode === 0 ? 'on' : null;
+      return this.#ports.fencing.execute({ ...request, operationId, action: 'status' });
     };
-    const words = await Promise.all(uses.map((use) => wordOf(use).catch(() => null)));
+    const powerStatus = await levelStatusOf(uses.map(query));
     this.#powerCheck.clear();
-    this.#feed({
-      type: 'power-checked',
-      powerStatus: words.includes(null) ? null : words.includes('on') ? 'on' : 'off',
-    });
+    this.#feed({ type: 'power-checked', powerStatus });
   }
 
   async #askKernel({ target, addresses }: Extract<AgentWork, { type: 'ask-kernel' }>): Promise<void> {

@@ -1,6 +1,6 @@
 /** Carries out the fencing runs that the manager core requests on this node. Each run is answered by `fence-ended`. */
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
-import type { DeviceUse } from '@nyx/config';
+import { type DeviceUse, stagesOf } from '@nyx/config';
 import { errorMessage, t } from '@nyx/foundation';
 import type { AgentWork, InputBody } from '../effects.ts';
 import type { FenceExecutorPort } from '../ports.ts';
@@ -82,10 +82,11 @@ export class FenceRuns {
       );
     }
     const queried = query ? { queryMs: durationMs } : {};
-    for (const use of devices) {
-      const answer = await this.#execute(run, use, target, action);
-      durationMs += answer.durationMs;
-      if (answer.reason !== '') return { succeeded: false, reason: answer.reason, durationMs };
+    for (const stage of stagesOf(devices)) {
+      const answers = await Promise.all(stage.map((use) => this.#execute(run, use, target, action)));
+      durationMs += Math.max(...answers.map((answer) => answer.durationMs));
+      const failure = answers.find(({ reason }) => reason !== '');
+      if (failure) return { succeeded: false, reason: failure.reason, durationMs };
     }
     return { succeeded: true, reason: '', durationMs, ...queried, ...(power ? { query: power } : {}) };
   }

@@ -73,15 +73,15 @@ export class LocalWorkHandler {
   #nextUnfencing: UnfencingOrder | null = null;
 
   readonly #attributes: AttributeHandler;
-  readonly #powerChecks: PowerCheckHandler;
+  readonly powerChecks: PowerCheckHandler;
   readonly #launchRetries: LaunchRetries;
 
   constructor(self: string) {
     this.#self = self;
     this.#attributes = new AttributeHandler(self);
     this.#launchRetries = new LaunchRetries(self);
-    this.#powerChecks = new PowerCheckHandler(self);
-    this.fenceAgents = new FenceAgentRuns(self, this.#powerChecks);
+    this.powerChecks = new PowerCheckHandler(self);
+    this.fenceAgents = new FenceAgentRuns(self, this.powerChecks);
   }
 
   /** Carries out this node's part of a consequence of an applied message. */
@@ -175,7 +175,7 @@ export class LocalWorkHandler {
       case 'device-checked': {
         const { device, working, reason, durationMs } = input;
         effects.send.push({ type: 'device-checked', device, working, reason, durationMs });
-        return this.#powerChecks.noteChecked(device, working, replica, effects);
+        return this.powerChecks.noteChecked(device, working, replica, effects);
       }
       case 'device-tested': {
         const { device, failedFor, onFor, reason } = input;
@@ -183,7 +183,7 @@ export class LocalWorkHandler {
         return;
       }
       case 'power-checked':
-        return this.#powerChecks.take(input, replica, effects);
+        return this.powerChecks.take(input, replica, effects);
       case 'launch-checked':
         return this.#launchRetries.takeCheck(input, replica, effects);
       case 'described': {
@@ -233,7 +233,7 @@ export class LocalWorkHandler {
     this.fenceAgents.follow(replica, effects);
     this.holder.follow(replica, effects);
     this.#cancelMigrationsToFenced(state, effects);
-    this.#powerChecks.follow(replica, effects);
+    this.powerChecks.follow(replica, effects);
     const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
     const missing = [...agents].filter((agent) => !state.agents[agent] && !this.#described.has(agent));
     for (const agent of missing) this.#described.add(agent);
@@ -265,7 +265,7 @@ export class LocalWorkHandler {
   }
 
   takeTimer(id: string, replica: Replica, effects: Effects): void {
-    for (const part of [this.#launchRetries, this.fenceAgents, this.#powerChecks, this.#attributes])
+    for (const part of [this.#launchRetries, this.fenceAgents, this.powerChecks, this.#attributes])
       part.takeTimer(id, replica, effects);
     if (id === LEAVE_TIMER) this.#cancelStarts(replica, effects);
     if (id !== CHECK_TIMER) return;

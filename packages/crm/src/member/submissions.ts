@@ -8,6 +8,7 @@ import type { ClusterCommand, CommandAcceptance, CommandOutcome, HealthProblem }
 import { listed, t } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
+import { arbitrationObstacle } from '../health/readiness.ts';
 import { takeoverGap } from '../health/takeover.ts';
 import { acknowledgmentRefusal } from '../replicated/apply/commands/acknowledgments.ts';
 import { namedNodes } from '../replicated/apply/commands/changes.ts';
@@ -85,6 +86,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   if (command.type === 'acknowledge') return acknowledgmentRefusal(view.problems(), command.id);
   if (command.type === 'move') return moveRefusal(configured, command.resource, command.node);
   if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
+  if (command.type === 'measure-fencing') return measurementRefusal(configured, self, command.node);
   return null;
 }
 
@@ -174,6 +176,15 @@ function failoverTestRefusal(view: ConfiguredView, node: string): Refusal | null
       message: t`the services would not be able to fail over from ${node}: ${renderPhrase(gap.why)}`,
     }
   );
+}
+
+/** Refuses to power-cycle a node unless the other nodes can continue without it. */
+function measurementRefusal({ state, configuration }: ConfiguredView, self: string, node: string): Refusal | null {
+  const code = 'NYX_CLUSTER_MEASUREMENT_REFUSED';
+  if (!wouldHaveQuorum(configuration, { voters: onlineNames(state).filter((name) => name !== node) }))
+    return { code, message: t`the cluster would lose quorum without ${node}` };
+  const obstacle = arbitrationObstacle(state, self);
+  return obstacle && { code, message: t`${self} could not continue without ${node}: ${renderPhrase(obstacle.why)}` };
 }
 
 /** Refuses to evacuate the nodes if a service would have no node left. `how` names the cause in the message. */

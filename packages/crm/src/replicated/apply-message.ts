@@ -33,7 +33,12 @@ import {
   draftStandby,
   noteStateWritten,
 } from './apply/commands/changes.ts';
-import { decideFailoverTest, decideFence, recordFailoverTest } from './apply/commands/fence-requests.ts';
+import {
+  decideFailoverTest,
+  decideFence,
+  decideMeasurement,
+  recordFailoverTest,
+} from './apply/commands/fence-requests.ts';
 import {
   applyRequest,
   decideAnnouncement,
@@ -254,6 +259,7 @@ const COMMANDS: { readonly [Type in ClusterCommand['type']]: Handler<CommandMess
   unacknowledge: request(decideAcknowledgment),
   fence: request(decideFence),
   'test-failover': request(decideFailoverTest),
+  'measure-fencing': request(decideMeasurement),
   'report-failover-test': request(recordFailoverTest),
   recover: request(decideRecover),
   leave: request(decideLeave),

@@ -147,6 +147,9 @@ export const COMMAND_EVENTS = {
   'failover-test-started': command<{ node: string }>(
     ({ node }) => t`failover test started: ${node} will be power-cycled`,
   ),
+  'measurement-started': command<{ node: string; device: string }>(
+    ({ node, device }) => t`${node} will be power-cycled to measure ${device}`,
+  ),
   'failover-test-failed': command<{ node: string; reason: string }>(
     ({ node, reason }) => t`the failover test of ${node} failed: ${reason}`,
   ),

@@ -66,6 +66,11 @@ export const FENCING_EVENTS = {
     ({ target, reason }) =>
       t`the failover test was aborted because ${target} could not be powered off: ${renderPhrase(reason)}`,
   ),
+  'measurement-aborted': event<{ target: string; device: string; reason: Phrase }>(
+    'command',
+    ({ target, device, reason }) =>
+      t`${device} was not measured because it could not power off ${target}: ${renderPhrase(reason)}`,
+  ),
   'unfencing-succeeded': event<{ node: string }>('unfencing-succeeded', ({ node }) => t`${node} was unfenced`),
   'unfencing-failed': event<{ node: string; reason: Phrase }>(
     'unfencing-failed',

@@ -13,6 +13,7 @@ export const FENCING_PHRASES = {
   'target-requested': () => t`requested by an operator`,
   'target-requested-before-power-on': () => t`requested while the host was waiting to be powered on again`,
   'failover-test': () => t`failover test`,
+  'device-measurement': ({ device }: With<'device'>) => t`measurement of ${device}`,
 
   // Why fencing is impossible or has failed
   'device-untrusted': ({ distrustReason, needsCleanup }: With<'distrustReason'> & { needsCleanup: boolean }) =>
@@ -37,7 +38,7 @@ export const FENCING_PHRASES = {
 
   // Why fencing is delayed
   'time-unmeasured': ({ device }: With<'device'>) =>
-    t`fencing time not yet measured for ${device}; test failover in both directions or set its power_timeout`,
+    t`fencing time not yet measured for ${device}; see nyxctl fence measure --help`,
   'time-measured': ({ device }: With<'device'>) => t`fencing time measured with ${device}`,
   'time-estimated': ({ device }: With<'device'>) => t`fencing time estimated for ${device}`,
   'time-without-device': ({ target }: With<'target'>) => t`no device can fence ${target}`,

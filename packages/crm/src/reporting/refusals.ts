@@ -351,6 +351,21 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
     message: t`Nyx has not determined yet whether another node could take over`,
   }),
+  'measurement-of-other-device': ({ name, device, devices }: With<'name' | 'device'> & { devices: Names }) => ({
+    code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',
+    message: t`${device} is not the first device of a fencing level that powers off ${name}`,
+    ...(devices.length > 0 && { remedy: t`Name one of these devices: ${listed(devices)}` }),
+  }),
+  'measurement-from-target': ({ name }: With<'name'>) => ({
+    code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',
+    message: t`the measurement would power off ${name}, which runs the command`,
+    remedy: t`On another node, run: nyxctl fence measure ${name}`,
+  }),
+  'measurement-needs-standby': ({ name }: With<'name'>) => ({
+    code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',
+    message: t`${name} must be online and in standby, with all its resources stopped`,
+    remedy: t`Put it in standby first: nyxctl standby ${name}`,
+  }),
 } satisfies Record<string, (parameters: never) => Refusal>;
 
 type RefusalName = keyof typeof REFUSALS;

@@ -101,58 +101,52 @@ const use = (device: string) => ({
   timeoutMs: 1000,
 });
 
-const level = (...devices: readonly string[]) => ({ device: devices[0] ?? '', uses: devices.map(use) });
-const askPower = (...levels: readonly ReturnType<typeof level>[]): AgentWork => ({
+const askPower = (...devices: readonly string[]): AgentWork => ({
   type: 'ask-power',
   question: 7,
   target: 'beta',
   addresses: ['10.0.0.2'],
-  levels,
+  uses: devices.map(use),
 });
 const known = { type: 'power-known', question: 7, target: 'beta' } as const;
 
 test.each([
-  ['off', 'off', 'left'],
-  ['off', 'on', null],
+  ['off', 'off', 'off'],
+  ['off', 'on', 'on'],
   ['off', 'unknown', null],
-] as const)(
-  'with two power supplies that are %s and %s, the level that reports the node as off is %s',
-  async (left, right, offBy) => {
-    const { runner, asked, fed } = slowDevices();
-    runner.carryOut(askPower(level('left', 'right')));
-    await expect.poll(() => asked.map(({ request }) => request.action)).toEqual(['status', 'status']);
-    asked[0]?.end('', left);
-    asked[1]?.end(right === 'unknown' ? 'no answer' : '', right);
-    await expect.poll(() => fed).toEqual([{ ...known, offBy, aliveMsAgo: 1000 }]);
-  },
-);
-
-test('does not wait for a dead BMC if the PDU reports the node as off', async () => {
+] as const)('with two power supplies that are %s and %s, the level reports %s', async (left, right, powerStatus) => {
   const { runner, asked, fed } = slowDevices();
-  runner.carryOut(askPower(level('bmc'), level('outlet')));
-  await expect.poll(() => asked).toHaveLength(2);
-  asked[1]?.end('', 'off');
-  await expect.poll(() => fed).toEqual([{ ...known, offBy: 'outlet', aliveMsAgo: 1000 }]);
+  runner.carryOut(askPower('left', 'right'));
+  await expect.poll(() => asked.map(({ request }) => request.action)).toEqual(['status', 'status']);
+  asked[0]?.end('', left);
+  asked[1]?.end(right === 'unknown' ? 'no answer' : '', right);
+  await expect.poll(() => fed).toEqual([{ ...known, powerStatus, aliveMsAgo: 1000 }]);
 });
 
 test('treats a node whose kernel answers as alive, whatever its fence device reports', async () => {
   const { runner, asked, fed } = slowDevices('answers');
-  runner.carryOut(askPower(level('bmc')));
+  runner.carryOut(askPower('bmc'));
   await expect.poll(() => asked).toHaveLength(1);
   asked[0]?.end('', 'off');
-  await expect.poll(() => fed).toEqual([{ ...known, offBy: 'bmc', aliveMsAgo: 0 }]);
+  await expect.poll(() => fed).toEqual([{ ...known, powerStatus: 'off', aliveMsAgo: 0 }]);
 });
 
-test('fences a node with two power supplies once both are off', async () => {
+test('switches two power supplies in parallel, and reports the time of the slower one', async () => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices: [use('left'), use('right')] });
-  const reached = (): readonly string[] => asked.map(({ request }) => `${request.device} ${request.action}`);
-  for (const step of ['left off', 'right off']) {
-    await expect.poll(() => reached().at(-1)).toBe(step);
-    expect(fed.some(({ type }) => type === 'fence-ended')).toBe(false);
-    asked.at(-1)?.end('');
-  }
-  await expect.poll(() => fed[0]).toMatchObject({ succeeded: true, durationMs: 14_000 });
+  await expect.poll(() => asked.map(({ request }) => request.device)).toEqual(['left', 'right']);
+  for (const { end } of asked) end('');
+  await expect.poll(() => fed[0]).toMatchObject({ succeeded: true, durationMs: 7000 });
+});
+
+test('cuts no power if a heuristic before the power devices fails', async () => {
+  const { runner, asked, fed } = slowDevices();
+  const devices = [{ ...use('ping'), agent: 'fence_heuristics_ping' }, use('left'), use('right')];
+  runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices });
+  await expect.poll(() => asked).toHaveLength(1);
+  asked[0]?.end('the gateway does not respond');
+  await expect.poll(() => fed).toMatchObject([{ succeeded: false }]);
+  expect(asked).toHaveLength(1);
 });
 
 test.each([
@@ -202,9 +196,8 @@ test('does not treat a node as fenced if only one of two power supplies is off',
   const { runner, asked, fed } = slowDevices();
   const devices = ['left', 'right'].map(use);
   runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices });
-  await expect.poll(() => asked).toHaveLength(1);
-  asked[0]?.end('');
   await expect.poll(() => asked).toHaveLength(2);
+  asked[0]?.end('');
   asked[1]?.end('no such outlet');
   await expect
     .poll(() => fed[0])
@@ -266,7 +259,7 @@ test.each([
 });
 
 const URGENT: readonly AgentWork[] = [
-  askPower(level('bmc')),
+  askPower('bmc'),
   { type: 'fence', run: 1, target: 'beta', action: 'off', devices: [use('bmc')] },
 ];
 

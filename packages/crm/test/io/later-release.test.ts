@@ -64,7 +64,8 @@ function filledState(): ClusterState {
     delayMs: 0,
     lastError: null,
     startedSeq: null,
-    lateResponseMs: 0,
+    triedDevices: [],
+    lateResponsesMs: {},
     unsettled: null,
   };
   applyRuns(state, { resource: 'disk', node: 'alpha' }, [['start', 0, 0]]);

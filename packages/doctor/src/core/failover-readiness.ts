@@ -250,19 +250,18 @@ const fencingUnmeasured: FindingKind = {
   look: ({ configuration, unmeasuredDevices }) => {
     // A witness replaces the fence race, whose turns depend on the measured time.
     if (!configuration?.quorum.twoNode || configuration.witness) return [];
-    const levels = configuration.nodes.flatMap(({ name }) => powerLevels(configuration, name));
-    const devices = unmeasuredDevices.filter((id) =>
-      levels.some(({ device, level }) => device === id && level.some(({ parameters }) => !parameters.power_timeout)),
-    );
-    if (devices.length === 0) return [];
-    return [
-      {
+    return configuration.nodes.flatMap(({ name }) => {
+      const devices = powerLevels(configuration, name)
+        .filter(({ level }) => level.some(({ parameters }) => !parameters.power_timeout))
+        .flatMap(({ device }) => (unmeasuredDevices.includes(device) ? device : []));
+      if (devices.length === 0) return [];
+      return {
         nodes: [],
-        message: t`failover from a hung host can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
-        remedy: t`Run nyxctl failover test in both directions. For a device that the test does not use, set the agent's parameter power_timeout to a number of seconds that the device never exceeds.`,
+        message: t`failover to ${name} can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
+        remedy: t`Put ${name} in standby, then power-cycle it from the other node: nyxctl fence measure ${name}`,
         commands: [],
-      },
-    ];
+      };
+    });
   },
 };
 

@@ -185,6 +185,10 @@ export const API_ERRORS = {
     meaning: 'The failover test failed: the node could not be powered off, or clients still cannot reach its services.',
     remedy: 'The failed test may have left services down. Check the cluster with: nyxctl status',
   },
+  NYX_CLI_MEASUREMENT_FAILED: {
+    meaning: 'The fence device did not power the node off, or the node did not rejoin the cluster afterward.',
+    remedy: 'Check the device and the power of the node, then run: nyxctl status',
+  },
   NYX_CLI_NO_BACKUP: {
     meaning: 'The file is not a cluster backup, or its format version is not supported.',
     remedy: 'Use a file written by nyxctl backup.',

@@ -170,6 +170,10 @@ export const CLUSTER_ERRORS = {
       "A failover test cannot run now: a service would have no node to fail over to, or the test's result could not be observed.",
     remedy: 'Check the cluster with: nyxctl status',
   },
+  NYX_CLUSTER_MEASUREMENT_REFUSED: {
+    meaning: 'A fence device cannot be measured now, because powering off the node could interrupt a service.',
+    remedy: 'Check the cluster with: nyxctl status',
+  },
   NYX_CLUSTER_RESTART_REFUSED: {
     meaning:
       'The request to restart nyxd while its resources keep running was refused, because the other nodes would not wait for this node to return.',

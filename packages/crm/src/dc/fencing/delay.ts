@@ -7,6 +7,9 @@
  * holder with a network failure, and 3 for the other node with a network failure. Each turn begins when the previous
  * one would have fenced this node. The turns then repeat: see `turns.ts`.
  *
+ * The length of a turn depends only on replicated data, and covers the slowest of the target's fencing levels. A node
+ * can therefore use any level in its turn, and its peer need not know which devices it can reach.
+ *
  * No turn begins before the grace period has passed, so that a brief outage causes no fencing. Both nodes count from
  * the last response that they received from each other, so the grace period shifts their turns equally.
  *
@@ -23,6 +26,7 @@ import {
   type FenceDevice,
   fencingLevelOf,
   levelDefect,
+  stagesOf,
   suspicionTimeoutOf,
 } from '@nyx/config';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
@@ -118,8 +122,13 @@ function medianOf(durationsMs: readonly number[]): number | null {
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? null;
 }
 
-const checkMsOf = (state: ClusterState, { id }: FenceDevice): number =>
-  medianOf(state.devices[id]?.checkDurationsMs ?? []) ?? UNMEASURED_CHECK_MS;
+/** How long the fencing level that begins with `device` usually takes to answer a query, in milliseconds. */
+export const checkMsOf = ({ state, configuration }: ConfiguredState, device: FenceDevice): number =>
+  Math.max(
+    ...fencingLevelOf(configuration, device).map(
+      ({ id }) => medianOf(state.devices[id]?.checkDurationsMs ?? []) ?? UNMEASURED_CHECK_MS,
+    ),
+  );
 
 /** The longest time from an order to its effect that the agent accepts. A slower device counts as broken. */
 function powerTimeoutMs({ parameters, timeoutMs }: FenceDevice): number {
@@ -127,8 +136,9 @@ function powerTimeoutMs({ parameters, timeoutMs }: FenceDevice): number {
   return limitMs > 0 ? Math.min(timeoutMs, limitMs) : timeoutMs;
 }
 
+/** The time that a fencing level takes if each of its devices takes `msOf`. */
 const levelTotal = (configuration: ClusterConfiguration, device: FenceDevice, msOf: (each: FenceDevice) => number) =>
-  fencingLevelOf(configuration, device).reduce((sum, each) => sum + msOf(each), 0);
+  stagesOf(fencingLevelOf(configuration, device)).reduce((sum, stage) => sum + Math.max(...stage.map(msOf)), 0);
 
 /** For how long an order with an unknown outcome can still take effect, in milliseconds. */
 export function settlingMs(
@@ -148,14 +158,14 @@ function orderWindow(
 ): Pick<Turns, 'windowMs' | 'responseMs'> | null {
   const devices = devicesFor(configuration, target).filter(({ id }) => !isFabricDevice(configuration, id));
   if (devices.length === 0) return null;
-  const checkMs = Math.round(Math.max(...devices.map((device) => checkMsOf(state, device))));
+  const checkMs = Math.round(Math.max(...devices.map((device) => checkMsOf({ state, configuration }, device))));
   return { windowMs: WINDOW_MS + Math.min(checkMs, QUERY_WAIT_MAX_MS) + checkMs, responseMs: RESPONSE_MS + checkMs };
 }
 
 /** How long the level that begins with `device` may take from the start of its `off` until the target is fenced. */
 function offTime(state: ClusterState, configuration: ClusterConfiguration, device: FenceDevice): FencingDelay {
   const { offDurationsMs = [] } = state.devices[device.id] ?? {};
-  const checkMs = checkMsOf(state, device);
+  const checkMs = checkMsOf({ state, configuration }, device);
   // A status check does not show how long the power stays on after an order. A guess that is too short costs both nodes.
   if (offDurationsMs.length === 0 && !isFabricDevice(configuration, device.id)) {
     const ms = checkMs + levelTotal(configuration, device, powerTimeoutMs);
@@ -168,7 +178,7 @@ function offTime(state: ClusterState, configuration: ClusterConfiguration, devic
     : { ms: estimate, origin: phrase('time-estimated', { device: device.id }) };
 }
 
-/** The length of a turn against `target`: the window for orders, the slowest device's `off`, and the skew. */
+/** The length of a turn against `target`: the device delay, the window for orders, the slowest `off`, and the skew. */
 function fencingTimeOf(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -177,14 +187,12 @@ function fencingTimeOf(
 ): FencingDelay {
   const [slowest] = devicesFor(configuration, target)
     .filter((device) => !levelDefect(configuration, device))
-    .map((device) => {
-      const { ms, origin } = offTime(state, configuration, device);
-      return { ms: ms + device.delayMs, origin };
-    })
+    .map((device) => offTime(state, configuration, device))
     .sort((left, right) => right.ms - left.ms);
   if (!slowest) return { ms: 0, origin: phrase('time-without-device', { target }) };
   const windowMs = orderWindow(state, configuration, target)?.windowMs ?? 0;
-  return { ms: windowMs + Math.round(slowest.ms) + detectionSkewMs, origin: slowest.origin };
+  const delayMs = devicesFor(configuration, target)[0]?.delayMs ?? 0;
+  return { ms: delayMs + windowMs + Math.round(slowest.ms) + detectionSkewMs, origin: slowest.origin };
 }
 
 /** Adds the configured delay of the first device that can fence `target`. */

@@ -3,6 +3,7 @@
  * (`fencing-machine.ts`), and turns the machines' requests into messages. It keeps no state of its own.
  */
 
+import type { FenceDevice } from '@nyx/config';
 import { assertNever } from '@nyx/foundation';
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../../effects.ts';
@@ -11,13 +12,7 @@ import { advance, begin } from '../../replicated/machines/machine.ts';
 import { type Fencing, fencingStep } from '../../replicated/messages/fencing-messages.ts';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
-import {
-  type FencingOperation,
-  fencingOf,
-  fencingOperations,
-  isPending,
-  pendingFencing,
-} from '../../replicated/state/fencing-operation.ts';
+import { fencingOf, fencingOperations, isPending, pendingFencing } from '../../replicated/state/fencing-operation.ts';
 import { isPhrase } from '../../reporting/phrases.ts';
 import { type DelayView, firstAttempt, QUERY_WAIT_MAX_MS, settlingMs } from './delay.ts';
 import {
@@ -28,13 +23,15 @@ import {
   fencingMachine,
   QUERY_PAUSE_MS,
 } from './fencing-machine.ts';
+import { chooseLevel } from './level-choice.ts';
 import type { PowerStatusHandler } from './power-status-handler.ts';
 import {
   actionFor,
-  chooseDevice,
   chooseRunner,
   type FencingNeed,
   isFencedOnlyForLoss,
+  type Levels,
+  levelsToTry,
   lostTargets,
   urgentTargets,
 } from './targets.ts';
@@ -44,6 +41,8 @@ export interface FencingView extends DelayView {
   readonly epoch: string;
   /** The peer has no manager, and its next one may resume the fence race; see `member/handover/write-hold.ts`. */
   readonly mayPeerResume: boolean;
+  /** Whether the level that begins with `device` is known not to report the target's power status. */
+  readonly lacksStatus: (device: string, target: string) => boolean;
 }
 
 type Request = 'attempt' | 'queryPower' | 'powerOn' | 'settle';
@@ -250,13 +249,30 @@ export class FencingReconciler {
       this.#power.ask(view, target, effects);
   }
 
-  /** How much longer the first attempt waits for a pending status query. It never gives up its turn for that. */
-  #queryWaitMs({ nowMs }: FencingView, target: string): number {
+  /** The level for the attempt that is due, and how much longer it waits for a pending query. It never gives up its turn for that. */
+  #chooseLevel(
+    view: FencingView,
+    target: string,
+    levels: Levels,
+    effects: Effects,
+  ): { readonly device: FenceDevice; readonly waitMs: number } {
     const { timing, hasFailed, dueMs } = this.#context(target);
-    const askedMs = this.#power.askedMs(target);
-    if (askedMs === null || hasFailed || !timing || timing.notBeforeMs <= timing.sinceMs) return 0;
-    const turnMs = timing.turns ? dueMs + timing.turns.windowMs / 2 : Number.POSITIVE_INFINITY;
-    return Math.floor(Math.min(askedMs + QUERY_WAIT_MAX_MS, turnMs) - nowMs);
+    const contactOf = ({ id }: FenceDevice) => ({
+      ...this.#power.contactOf(view.state, target, id),
+      lacksStatus: view.lacksStatus(id, target),
+    });
+    const turnMs = timing?.turns ? dueMs + timing.turns.windowMs / 2 : Number.POSITIVE_INFINITY;
+    const waitUntil = (endMs: number | null) => (endMs === null ? 0 : Math.floor(Math.min(endMs, turnMs) - view.nowMs));
+    if (levels.length === 1) {
+      const { askedMs } = contactOf(levels[0]);
+      const awaitsQuery = askedMs !== null && !hasFailed && timing && timing.notBeforeMs > timing.sinceMs;
+      return { device: levels[0], waitMs: waitUntil(awaitsQuery ? askedMs + QUERY_WAIT_MAX_MS : null) };
+    }
+    // An attempt without a delay has had no time for queries.
+    const isUnasked = levels.map(contactOf).every(({ askedMs, latest }) => askedMs === null && latest === null);
+    if (isUnasked && findNode(view.state, target)?.condition === 'lost') this.#power.ask(view, target, effects);
+    const { device, overdueMs } = chooseLevel(view, levels, contactOf);
+    return { device, waitMs: waitUntil(overdueMs) };
   }
 
   /** Starts the attempt that is due, or sends the machine the reason why it must wait. */
@@ -267,11 +283,11 @@ export class FencingReconciler {
     // A manager that resumes would not know of an order outside the turns, and could answer it with its own.
     const mayCross = view.mayPeerResume && findNode(view.state, target)?.condition !== 'lost';
     if (awaitsPlan || mayCross) return this.#take(view, target, { type: 'QUEUED' }, effects);
-    const waitMs = this.#queryWaitMs(view, target);
-    if (waitMs > 0) return this.#take(view, target, { type: 'QUERY_PENDING', waitMs }, effects);
     const attempt = operation.attempt + 1;
-    const device = chooseDevice(view, target, attempt);
-    if (isPhrase(device)) return this.#send(view, target, { step: 'no-device', attempt, reason: device }, effects);
+    const levels = levelsToTry(view, target);
+    if (isPhrase(levels)) return this.#send(view, target, { step: 'no-device', attempt, reason: levels }, effects);
+    const { device, waitMs } = this.#chooseLevel(view, target, levels, effects);
+    if (waitMs > 0) return this.#take(view, target, { type: 'QUERY_PENDING', waitMs }, effects);
     const by = chooseRunner(view, device, target, attempt);
     if (by === null) return this.#take(view, target, { type: 'QUEUED' }, effects);
     const wait = waitFor(view, timing, 0);
@@ -285,7 +301,7 @@ export class FencingReconciler {
       agent: device.agent,
       delayMs: operation.delayMs,
       action: actionFor(view, device, target),
-      orderByMs: switchesPower ? orderDeadlineMs(view, timing, operation) : null,
+      orderByMs: switchesPower ? orderDeadlineMs(view, timing, operation.lateResponsesMs[device.id]) : null,
       isRevocable: mayRejoin && timing.delayRestarts < DELAY_RESTARTS_MAX,
     };
     this.#send(view, target, { step: 'started', ...step }, effects);
@@ -310,8 +326,8 @@ function waitFor(
   return { dueMs, waitMs: Math.round(dueMs - nowMs) };
 }
 
-const orderDeadlineMs = ({ nowMs }: FencingView, { turns }: FencingTiming, operation: FencingOperation) =>
-  turns && Math.max(windowEndMs(turns, nowMs + 1), nowMs + LATE_RESPONSE_FACTOR * operation.lateResponseMs);
+const orderDeadlineMs = ({ nowMs }: FencingView, { turns }: FencingTiming, lateResponseMs = 0) =>
+  turns && Math.max(windowEndMs(turns, nowMs + 1), nowMs + LATE_RESPONSE_FACTOR * lateResponseMs);
 
 function stepOf(
   { state, epoch }: FencingView,

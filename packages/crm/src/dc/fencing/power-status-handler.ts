@@ -9,7 +9,8 @@
  * - the node's incarnation is still the one that was queried;
  * - no order to power the host on can still take effect.
  *
- * A status of `on`, a missing reply and a late reply prove nothing.
+ * A status of `on`, a missing reply and a late reply prove nothing about the host. They show which fencing levels this
+ * node can reach, so each level is queried on its own: a dead BMC must not hold up the queries to a PDU.
  */
 
 import { levelDefect, powerLevels, useOf } from '@nyx/config';
@@ -28,6 +29,14 @@ export interface PowerView extends ConfiguredState {
 
 export type PowerStatusReply = InputOf<'power-known'>;
 
+/** What this node knows about one fencing level of an unreachable node. Times are on its monotonic clock. */
+export interface LevelContact {
+  /** When the pending query began, or `null` if there is none. */
+  readonly askedMs: number | null;
+  /** The outcome of the latest query that has ended, or `null` if none has. */
+  readonly latest: { readonly hasAnswered: boolean; readonly tookMs: number } | null;
+}
+
 /** The incarnation that was found powered off, and the first device of the level that reported it. */
 export interface PowerProof {
   readonly incarnation: number;
@@ -36,36 +45,39 @@ export interface PowerProof {
   readonly tookMs: number;
 }
 
-interface PendingQuery {
+interface LevelQueries extends LevelContact {
+  /** Identifies the pending or latest query. */
   readonly number: number;
   readonly incarnation: number;
-  readonly askedMs: number;
 }
 
 export class PowerStatusHandler {
-  /** The pending query for each target. */
-  readonly #queries = new Map<string, PendingQuery>();
+  /** The queries about each target, by the first device of the level. */
+  readonly #queries = new Map<string, Map<string, LevelQueries>>();
   readonly #proofs = new Map<string, PowerProof>();
   /** When this node first saw the unsettled power-on of each target. */
   readonly #poweringOnSinceMs = new Map<string, number>();
   #count = 0;
 
-  /** Queries the power status of the target's current incarnation, unless such a query is pending. */
+  /** Queries the power status of the target's current incarnation, on each level that has no such query pending. */
   ask({ state, configuration, nowMs }: PowerView, target: string, effects: Effects): void {
     const incarnation = findNode(state, target)?.incarnation ?? null;
-    if (incarnation === null || this.#queries.get(target)?.incarnation === incarnation) return;
-    if (this.#mayPowerOn({ state, configuration, nowMs }, target)) return;
-    const levels = powerLevels(configuration, target).flatMap(({ device, level }) => {
-      if ((state.devices[device]?.distrustReason ?? null) !== null) return [];
-      if (level[0] && levelDefect(configuration, level[0])) return [];
-      const uses = level.map((each) => useOf(configuration, each, target));
-      return [{ device, uses: uses.map((use) => ({ ...use, timeoutMs: Math.min(use.timeoutMs, QUERY_TIMEOUT_MS) })) }];
-    });
-    if (levels.length === 0) return;
-    this.#count += 1;
-    this.#queries.set(target, { number: this.#count, incarnation, askedMs: nowMs });
+    if (incarnation === null || this.#mayPowerOn({ state, configuration, nowMs }, target)) return;
     const addresses = configuration.nodes.find(({ name }) => name === target)?.links ?? [];
-    effects.agents.push({ type: 'ask-power', question: this.#count, target, addresses, levels });
+    const queries = this.#queries.get(target) ?? new Map<string, LevelQueries>();
+    this.#queries.set(target, queries);
+    for (const { device, level } of powerLevels(configuration, target)) {
+      const { askedMs, latest } = this.contactOf(state, target, device);
+      if (askedMs !== null || (state.devices[device]?.distrustReason ?? null) !== null) continue;
+      if (level[0] && levelDefect(configuration, level[0])) continue;
+      const uses = level.map((each) => ({
+        ...useOf(configuration, each, target),
+        timeoutMs: Math.min(each.timeoutMs, QUERY_TIMEOUT_MS),
+      }));
+      this.#count += 1;
+      queries.set(device, { number: this.#count, incarnation, askedMs: nowMs, latest });
+      effects.agents.push({ type: 'ask-power', question: this.#count, target, addresses, uses });
+    }
   }
 
   /**
@@ -83,20 +95,24 @@ export class PowerStatusHandler {
     return nowMs - sinceMs < settlingMs(configuration, operation.unsettled ?? { ...operation, hasAgentEnded: false });
   }
 
-  /** Handles a reply. Returns false if it does not belong to the pending query. */
-  take({ question, target, offBy, aliveMsAgo }: PowerStatusReply, nowMs: number): boolean {
-    const asked = this.#queries.get(target);
-    if (asked?.number !== question) return false;
-    this.#queries.delete(target);
+  /** Handles a reply. Returns false if it does not belong to a pending query. */
+  take({ question, target, powerStatus, aliveMsAgo }: PowerStatusReply, nowMs: number): boolean {
+    const queries = this.#queries.get(target);
+    const [device, asked] = [...(queries ?? [])].find(([, { number }]) => number === question) ?? [];
+    if (!device || !asked || asked.askedMs === null) return false;
+    const tookMs = nowMs - asked.askedMs;
+    queries?.set(device, { ...asked, askedMs: null, latest: { hasAnswered: powerStatus !== null, tookMs } });
     const wasSilent = aliveMsAgo !== null && nowMs - aliveMsAgo < asked.askedMs;
-    if (offBy === null || !wasSilent) return true;
-    this.#proofs.set(target, { incarnation: asked.incarnation, device: offBy, tookMs: nowMs - asked.askedMs });
+    if (powerStatus === 'off' && wasSilent)
+      this.#proofs.set(target, { incarnation: asked.incarnation, device, tookMs });
     return true;
   }
 
-  /** When the pending query began, or `null` if there is none. */
-  askedMs(target: string): number | null {
-    return this.#queries.get(target)?.askedMs ?? null;
+  /** The queries about the target's current incarnation to the level that begins with `device`. */
+  contactOf(state: ClusterState, target: string, device: string): LevelContact {
+    const queries = this.#queries.get(target)?.get(device);
+    const isCurrent = queries && queries.incarnation === findNode(state, target)?.incarnation;
+    return isCurrent ? queries : { askedMs: null, latest: null };
   }
 
   /** The proof that the target's current incarnation is powered off, or `null`. */
@@ -105,7 +121,7 @@ export class PowerStatusHandler {
     return proof && proof.incarnation === findNode(state, target)?.incarnation ? proof : null;
   }
 
-  /** Discards the target's proof and pending query, for example because it has responded again. */
+  /** Discards the target's proof and queries, for example because it has responded again. */
   forget(target: string): void {
     this.#proofs.delete(target);
     this.#queries.delete(target);

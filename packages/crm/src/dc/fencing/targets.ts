@@ -8,7 +8,12 @@ import { hasDeadline, isOnline } from '../../replicated/machines/node-machine.ts
 import { hasAccess, isFabricDevice, mayUnfenceItself } from '../../replicated/rules/access.ts';
 import { restartsInPlace } from '../../replicated/rules/safety.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
-import { failoverTestOf, isFencingRequested, mayFenceNow } from '../../replicated/state/fencing-operation.ts';
+import {
+  failoverTestOf,
+  fencingOf,
+  isFencingRequested,
+  mayFenceNow,
+} from '../../replicated/state/fencing-operation.ts';
 import { fenceRaceWeights, knownNodes, makesRun, mayRunAt } from '../../replicated/state/instance-queries.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
 import { selfFencingMs, usesWitness } from '../../replicated/state/witness-terms.ts';
@@ -103,9 +108,16 @@ export function neededTargets(view: TargetView, plan: Schedule): readonly Fencin
 export const isFencedOnlyForLoss = (state: ClusterState, target: string): boolean =>
   findNode(state, target)?.condition === 'lost' && !isFencingRequested(state, target);
 
-/** The device for an attempt, each in turn, or the reason why there is none. */
-export function chooseDevice(view: TargetView, target: string, attempt: number): FenceDevice | Phrase {
-  const candidates = devicesFor(view.configuration, target);
+/** The first devices of one or more fencing levels, in the order of the configuration. */
+export type Levels = readonly [FenceDevice, ...FenceDevice[]];
+
+/**
+ * The levels that the next attempt may use, or the reason why there is none. No level is used again until all have been
+ * tried, because a device can answer every query and still be unable to switch the power.
+ */
+export function levelsToTry(view: TargetView, target: string): Levels | Phrase {
+  const measured = failoverTestOf(view.state, target)?.device;
+  const candidates = devicesFor(view.configuration, target).filter(({ id }) => id === (measured ?? id));
   const problemOf = (device: FenceDevice): Phrase | null => {
     const defect = levelDefect(view.configuration, device);
     if (defect) return defect.problem;
@@ -116,8 +128,9 @@ export function chooseDevice(view: TargetView, target: string, attempt: number):
       ? phrase('lost-while-unfencing', { device: device.id, target })
       : null;
   };
-  const devices = candidates.filter((device) => problemOf(device) === null);
-  const device = devices[(attempt - 1) % Math.max(1, devices.length)];
+  const usable = candidates.filter((device) => problemOf(device) === null);
+  const untried = usable.filter(({ id }) => !fencingOf(view.state, target)?.triedDevices.includes(id));
+  const [device, ...others] = untried.length > 0 ? untried : usable;
   if (!device && candidates[0]) return problemOf(candidates[0]) ?? '';
   if (!device) {
     const error = view.state.arbitration?.reports[target]?.watchdogError;
@@ -128,7 +141,7 @@ export function chooseDevice(view: TargetView, target: string, attempt: number):
       (view.configuration.watchdog?.selfFencing === true && !findNode(view.state, target)?.hasMissedDeadline);
     return phrase('no-device', { target, awaitsWatchdog });
   }
-  return otherMembers(view, target).length === 0 ? phrase('no-runner', { target }) : device;
+  return otherMembers(view, target).length === 0 ? phrase('no-runner', { target }) : [device, ...others];
 }
 
 const otherMembers = ({ self, state }: TargetView, target: string): readonly string[] =>

@@ -2,7 +2,18 @@
 
 import Type, { type Static } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
-import { Flag, Nullable, Num, NumOrNull, OneOf, ReadonlyFields, Text, TextOrNull } from '../../schema-parts.ts';
+import {
+  Flag,
+  Nullable,
+  Num,
+  NumOrNull,
+  OneOf,
+  ReadonlyFields,
+  ReadonlyList,
+  Table,
+  Text,
+  TextOrNull,
+} from '../../schema-parts.ts';
 import {
   FENCING_PHASES,
   type FencingPhase,
@@ -50,8 +61,10 @@ export const FencingOperation = Type.Object({
   delayMs: Num,
   lastError: Nullable(Phrase),
   startedSeq: NumOrNull,
-  /** How long the device took to respond when it last responded too late for this node's turn. Otherwise 0. */
-  lateResponseMs: Num,
+  /** The first devices of the levels that the current round of attempts has used. */
+  triedDevices: ReadonlyList(Text),
+  /** For each device that has responded too late for this node's turn, how long it took. */
+  lateResponsesMs: Table(Num),
   unsettled: Nullable(UnsettledOrder),
 });
 export type FencingOperation = Static<typeof FencingOperation>;
@@ -61,6 +74,8 @@ export const RequestedFencing = ReadonlyFields({
   reason: Phrase,
   /** This is a failover test: the node is powered on again once other nodes may take over. */
   isFailoverTest: Flag,
+  /** The test only measures this device, and uses no other. */
+  device: Type.Optional(Text),
 });
 export type RequestedFencing = Static<typeof RequestedFencing>;
 

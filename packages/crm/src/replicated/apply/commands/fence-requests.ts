@@ -1,13 +1,16 @@
 /**
  * Validates requests to fence a node: from `nyxctl fence`, and as a failover test, in which a node is powered off and on
- * again to verify that the other nodes take over. The result of a test is recorded in the replicated state.
+ * again to verify that the other nodes take over. The result of a test is recorded in the replicated state. A
+ * measurement is such a test of one device, on a node that runs nothing.
  */
 
+import { devicesFor, isFabricLevel } from '@nyx/config';
 import { phrase } from '../../../reporting/phrases.ts';
 import { refusalFor } from '../../../reporting/refusals.ts';
 import { isMember, isOnline } from '../../machines/node-machine.ts';
 import { canResetItself } from '../../rules/self-reset.ts';
 import { findNode } from '../../state/cluster-state.ts';
+import { mayRunSomething } from '../../state/instance-queries.ts';
 import { isoTime } from '../../state/journal.ts';
 import type { CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 import { unknownNode } from '../names.ts';
@@ -57,6 +60,33 @@ export function decideFailoverTest(
     summary: { code: 'failover-test-started', parameters: { node: name } },
     then(seq) {
       findNode(state, name)?.fenceRequests.push({ seq, reason: phrase('failover-test'), isFailoverTest: true });
+    },
+  };
+}
+
+/** Validates a measurement of a fence device. It must interrupt no resource, and the submitting node must survive it. */
+export function decideMeasurement(
+  context: CommandContext,
+  { node: name, device }: CommandOf<'measure-fencing'>,
+): RequestOutcome {
+  const { state, configuration, sender } = context;
+  const fencing = decideFence(context, { node: name, confirm: name });
+  if ('code' in fencing) return fencing;
+  const devices = devicesFor(configuration, name).flatMap((each) =>
+    isFabricLevel(configuration, each) ? [] : each.id,
+  );
+  if (!devices.includes(device)) return refusalFor('measurement-of-other-device', { name, device, devices });
+  if (sender === name) return refusalFor('measurement-from-target', { name });
+  const node = findNode(state, name);
+  const isStandby = isOnline(node) && state.committed.attributes[name]?.standby === true;
+  if (!isStandby || mayRunSomething(state, configuration, name))
+    return refusalFor('measurement-needs-standby', { name });
+  if (state.nodes.some(({ fenceRequests }) => fenceRequests.length > 0)) return refusalFor('test-unsettled', {});
+  return {
+    ...fencing,
+    summary: { code: 'measurement-started', parameters: { node: name, device } },
+    then(seq) {
+      node?.fenceRequests.push({ seq, reason: phrase('device-measurement', { device }), isFailoverTest: true, device });
     },
   };
 }

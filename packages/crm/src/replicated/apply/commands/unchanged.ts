@@ -101,6 +101,7 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
     case 'end-sessions':
     case 'fence':
     case 'leave':
+    case 'measure-fencing':
     case 'recover':
     case 'release-promotion':
     case 'report-failover-test':

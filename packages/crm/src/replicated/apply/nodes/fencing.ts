@@ -113,7 +113,8 @@ function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step
     sinceMs: writer.epochMs,
     lastError: null,
     startedSeq: null,
-    lateResponseMs: 0,
+    triedDevices: [],
+    lateResponsesMs: {},
     unsettled: node.fencing?.unsettled ?? null,
   };
   return node.fencing;
@@ -174,6 +175,7 @@ function applyStarted(context: ApplyContext, step: Fencing, operation: FencingOp
   operation.switchesPower = !isFabricDevice(context.configuration, step.device);
   const { by, target, device, agent, action, attempt } = step;
   Object.assign(operation, { attempt, device, agent, action, by });
+  operation.triedDevices = operation.triedDevices.includes(device) ? [device] : [...operation.triedDevices, device];
   operation.incarnation = findNode(state, step.target)?.incarnation ?? null;
   operation.startedSeq = writeEntry(state, writer, {
     code: 'fencing-started',
@@ -330,10 +332,12 @@ function applyUnsuccessful(context: ApplyContext, step: Fencing, operation: Fenc
   sendFencingEvent(operation, 'ATTEMPT_FAILED');
   operation.by = null;
   operation.startedSeq = seq;
-  if (step.step === 'late') operation.lateResponseMs = step.agentMs;
+  if (step.step === 'late' && step.device !== null)
+    operation.lateResponsesMs = { ...operation.lateResponsesMs, [step.device]: step.agentMs };
   if (!hasFailed) return;
   operation.lastError = step.reason;
-  if (configuration && step.attempt >= devicesFor(configuration, step.target).length) abortFailoverTest(context, step);
+  const isLastLevel = configuration && step.attempt >= devicesFor(configuration, step.target).length;
+  if (isLastLevel || failoverTestOf(state, step.target)?.device === step.device) abortFailoverTest(context, step);
 }
 
 function failureEvent({ step, target, device, reason, mayTakeEffect }: Fencing): ClusterEvent {
@@ -354,8 +358,13 @@ function abortFailoverTest({ state, writer }: ApplyContext, { target, reason }: 
   // If there is another reason to fence the member, the next plan requests fencing again.
   if (isOnline(node)) endFencing(state, target);
   const failure = phrase('not-powered-off', { target, reason });
-  state.lastFailoverTest = { node: target, at: isoTime(writer.epochMs), downtimeMs: null, rejoined: false, failure };
-  const event = { code: 'failover-test-aborted', parameters: { target, reason } } as const;
+  const { device } = request;
+  if (device === undefined)
+    state.lastFailoverTest = { node: target, at: isoTime(writer.epochMs), downtimeMs: null, rejoined: false, failure };
+  const event: ClusterEvent =
+    device === undefined
+      ? { code: 'failover-test-aborted', parameters: { target, reason } }
+      : { code: 'measurement-aborted', parameters: { target, device, reason } };
   const data = { endsFailoverTest: true };
   writeTrigger(state, writer, { ...event, node: target, cause: request.seq, data });
 }

@@ -29,7 +29,7 @@ export function schedulePowerOn(
     writeEntry(state, writer, { code: 'power-on-withheld', parameters, node: node.name, cause: node.conditionSeq });
     return;
   }
-  const reason = isTest ? phrase('failover-test') : operation.reason;
+  const reason = isTest && !operation.isFailoverTest ? phrase('failover-test') : operation.reason;
   const isFailoverTest = isTest || operation.isFailoverTest;
   node.fencing = { ...operation, reason, isFailoverTest, steps: operation.steps + 1 };
   sendFencingEvent(node.fencing, 'POWER_ON_SCHEDULED');
