@@ -61,6 +61,15 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
       accept(scene, 'node-1', { type: 'release-promotion', resource: DATA });
     },
   },
+  'measured fence device': {
+    options: {},
+    play(scene) {
+      accept(scene, 'node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
+      scene.settle();
+      accept(scene, 'node-1', { type: 'measure-fencing', node: 'node-2', device: 'power-2' });
+      scene.runFor(10_000);
+    },
+  },
   'requested fencing': {
     options: {},
     play(scene) {

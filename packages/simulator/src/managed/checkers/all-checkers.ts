@@ -2,6 +2,7 @@
 
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { AcknowledgedChangesStay } from './acknowledged.ts';
+import { AnnouncedWaitsAreTrue } from './announced-wait.ts';
 import type { ManagedChecker } from './checker.ts';
 import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
@@ -24,6 +25,7 @@ import { NoNeedlessReset, OneNodeContinues, PromisesAreKept, ReadyMeansWinnable 
 
 export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
   new AcknowledgedChangesStay(cluster),
+  new AnnouncedWaitsAreTrue(cluster),
   new ARingHasOneState(cluster),
   new ExclusiveResourcesRunOnce(cluster),
   new LaunchFailuresNeverFence(),

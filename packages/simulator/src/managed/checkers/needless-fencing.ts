@@ -22,8 +22,8 @@ const CARRIED_OUT = ['NYX_CLUSTER_OUTCOME_UNKNOWN', 'NYX_CLUSTER_NOT_DURABLE'];
 /** True if the operator's command explicitly fences a node. */
 const requestsFencing = (
   command: ClusterCommand,
-): command is Extract<ClusterCommand, { type: 'fence' | 'test-failover' }> =>
-  command.type === 'fence' || command.type === 'test-failover';
+): command is Extract<ClusterCommand, { type: 'fence' | 'test-failover' | 'measure-fencing' }> =>
+  command.type === 'fence' || command.type === 'test-failover' || command.type === 'measure-fencing';
 
 export class NoNeedlessFencing implements ManagedChecker {
   readonly property = 'a reachable node without a failed stop is never fenced';

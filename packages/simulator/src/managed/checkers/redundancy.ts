@@ -31,7 +31,10 @@ export class RedundancyComesBack implements ManagedChecker {
   }
 
   #isTested(target: string): boolean {
-    return this.#cluster.requests.some(({ command }) => command.type === 'test-failover' && command.node === target);
+    return this.#cluster.requests.some(
+      ({ command }) =>
+        (command.type === 'test-failover' || command.type === 'measure-fencing') && command.node === target,
+    );
   }
 
   #reboots({ manager }: ManagedHost, target: string): boolean {

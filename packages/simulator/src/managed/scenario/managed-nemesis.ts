@@ -1,5 +1,6 @@
 /** Injects the scenario's faults into a simulated cluster, and repairs everything at the end. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
+import { DEVICE_KINDS } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { MANAGED_FAULTS, type ManagedFaultWeights, type ManagedScenario } from './managed-scenario.ts';
@@ -261,8 +262,9 @@ export class ManagedNemesis {
   #breakDevice(host: ManagedHost, random: SeededRandom): string {
     const durationMs = random.pick([2000, 20_000]) * (0.5 + random.unit());
     if (random.stream('device network').chance(0.3)) {
-      this.#cluster.queue.after(durationMs, this.#cluster.devices.disconnect(null, host.name));
-      return `the fence device of ${host.name} is unreachable for ${durationMs.toFixed(0)} ms`;
+      const kind = this.#scenario.terms.levels ? random.stream('device kind').pick(DEVICE_KINDS) : '';
+      this.#cluster.queue.after(durationMs, this.#cluster.devices.disconnect(null, host.name, kind));
+      return `the ${kind || 'fence'} device of ${host.name} is unreachable for ${durationMs.toFixed(0)} ms`;
     }
     this.#behavior.brokenDevices.add(host.name);
     this.#cluster.queue.after(durationMs, () => this.#behavior.brokenDevices.delete(host.name));

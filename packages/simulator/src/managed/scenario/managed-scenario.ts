@@ -3,6 +3,7 @@ import type { SeededRandom } from '../../world/seeded-random.ts';
 import { ALERT_EVENTS } from '../checkers/selected-alerts.ts';
 import {
   DATA,
+  DEVICE_KINDS,
   type DocumentTerms,
   MIGRATING,
   nameOfNode,
@@ -74,6 +75,11 @@ export interface ManagedScenario {
   readonly hangProbability: number;
   /** The response time of each node's fence device, in order of node ID. */
   readonly deviceMs: readonly number[];
+  /** The same for the PDUs, if there is a second fencing level. */
+  readonly pduMs?: readonly number[];
+  readonly bmcsDieWithHosts?: boolean;
+  /** The kinds of fence devices that a node cannot reach throughout the fault phase, although its peers can. */
+  readonly unreachableDevices?: readonly { readonly requester: string; readonly kind: string }[];
   /** When a simulated fence device cuts the power, as a fraction of its total response time. */
   readonly cutShare: number;
   /** The typical duration of a `blackout`, if it is a switch that reboots and not a brief disturbance. */
@@ -474,6 +480,15 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     faultIntervalMs: [3000, 20_000],
     faultPhaseMs: 60_000,
   }),
+  // A scenario in which partitions and dead hosts last long enough for several turns of a fence race.
+  levels: (drawn) => ({
+    ...withFaults('blackout', 'cutOff', 'losePower', 'freezeHost', 'breakDevice', 'move')(drawn),
+    nodeCount: 2,
+    terms: { ...drawn.terms, nodes: [1, 2], fencing: 'devices' },
+    switchOutageMs: 30_000,
+    faultIntervalMs: [3000, 20_000],
+    faultPhaseMs: 60_000,
+  }),
   operators: withFaults(
     'standby',
     'unstandby',
@@ -491,12 +506,41 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   ),
 };
 
+/** Adds PDUs to a cluster with power fencing. Their speed differs from the BMCs', and nodes may not reach all devices. */
+const withSecondLevel: Narrowed = (drawn, random) => {
+  if (drawn.terms.fencing !== 'devices') return drawn;
+  const pduMs = drawn.deviceMs.map(() => random.pick([60, 300, 1000, 4000]));
+  // A true `power_timeout` makes the turns as short as after a measurement, so that a wrong length has consequences.
+  const limitS = (usualMs: readonly number[]): number => Math.ceil((1.25 * Math.max(...usualMs)) / 1000);
+  const limits = random.chance(0.7) && { powerTimeoutS: { bmc: limitS(drawn.deviceMs), pdu: limitS(pduMs) } };
+  return {
+    ...drawn,
+    terms: { ...drawn.terms, levels: { pdus: random.pick([1, 2] as const), ...limits } },
+    pduMs,
+    bmcsDieWithHosts: random.chance(0.7),
+    unreachableDevices: drawn.terms.nodes
+      .filter(() => random.chance(0.4))
+      .map((id) => ({ requester: nameOfNode(id), kind: random.pick(DEVICE_KINDS) })),
+  };
+};
+
+/** The share of each scenario's clusters that have a second fencing level. `''` is the scenario without a name. */
+const SECOND_LEVEL_SHARES: Readonly<Record<string, number>> = {
+  '': 0.35,
+  power: 0.35,
+  silence: 0.35,
+  switch: 0.35,
+  levels: 1,
+};
+
 /** The names of the predefined scenarios. Without a name, the whole scenario is random. */
 export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 
 /** Generates a random scenario, restricted to the named scenario unless `name` is `null`. */
 export function makeManagedScenario(random: SeededRandom, name: string | null): ManagedScenario {
   const drawn = drawManagedScenario(random);
-  if (name !== null) return NAMED[name]?.(drawn, random.stream('named')) ?? drawn;
-  return random.stream('launch').chance(0.15) ? { ...drawn, hasLaunchFaults: true } : drawn;
+  const hasLaunchFaults = name === null && random.stream('launch').chance(0.15);
+  const scenario = NAMED[name ?? '']?.(drawn, random.stream('named')) ?? { ...drawn, hasLaunchFaults };
+  const levels = random.stream('fencing levels');
+  return levels.chance(SECOND_LEVEL_SHARES[name ?? ''] ?? 0) ? withSecondLevel(scenario, levels) : scenario;
 }

@@ -1,6 +1,7 @@
 /** Random behavior of the simulated agents, fence devices and hosts, during and after the fault phase. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
+import { isPdu } from '../world/documents.ts';
 import type { FenceRun, PowerQueryRun } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import type { ClusterBehavior } from '../world/managed-cluster.ts';
@@ -42,8 +43,9 @@ export class RandomBehavior implements ClusterBehavior {
     return works;
   }
 
-  device(target: string, random = this.#random): FenceRun {
-    const { deviceMs, cutShare } = this.#scenario;
+  device(target: string, device = '', random = this.#random): FenceRun {
+    const { pduMs = [], cutShare } = this.#scenario;
+    const deviceMs = isPdu(device) ? pduMs : this.#scenario.deviceMs;
     const usualMs = deviceMs[Number(target.slice(target.lastIndexOf('-') + 1)) - 1] ?? 100;
     const answerMs = usualMs * (0.8 + 0.4 * random.unit());
     if (!this.isCalm && this.brokenDevices.has(target)) return this.#broken(answerMs, random);
@@ -54,9 +56,9 @@ export class RandomBehavior implements ClusterBehavior {
    * Draws the result of a power status query. Some devices are slow to notice that a host is off, and a broken one may
    * report "on" forever. No device reports "off" for a powered host.
    */
-  power(target: string, isCheck: boolean): PowerQueryRun {
+  power(target: string, isCheck: boolean, device = ''): PowerQueryRun {
     const random = isCheck ? this.#ofPowerChecks : this.#random;
-    const { answerMs, succeeds } = this.device(target, random);
+    const { answerMs, succeeds } = this.device(target, device, random);
     const isBroken = !this.isCalm && this.brokenDevices.has(target);
     const says = random.chance(isBroken ? 0.5 : 0.2) ? 'on' : null;
     return { answerMs, looksAt: random.unit(), says, succeeds: succeeds || says !== null };

@@ -114,6 +114,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
       noticesDeaths: scenario.noticesDeaths,
       clockSkewMaxMs: scenario.clockSkewMaxMs,
       hasOtherNetwork: scenario.hasOtherNetwork,
+      bmcsDieWithHosts: scenario.bmcsDieWithHosts ?? false,
       detectionSkewMs: DETECTION_SKEW_MS,
     },
     behavior,
@@ -121,6 +122,8 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     say,
   );
   const isScripted = scenario.hasProcedures || scenario.hasSingleFailures || scenario.interruptsFailovers;
+  for (const { requester, kind } of scenario.unreachableDevices ?? [])
+    cluster.devices.disconnect(requester, null, kind);
   if (scenario.hasProcedures) shareStateDisks(cluster);
   else if (!isScripted) drawDifferingSettings(cluster, random.stream('differing settings'));
   const isWanted = ({ property, needsOneHistory, needsNoFencingOnFailure }: ManagedChecker): boolean =>

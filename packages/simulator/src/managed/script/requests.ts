@@ -29,6 +29,8 @@ function plainCommand(verb: string, [first = '', ...others]: readonly string[]):
       return { type: 'cleanup', resource: null, node: null };
     case 'fence':
       return { type: 'fence', node, confirm: node };
+    case 'measure':
+      return { type: 'measure-fencing', node, device: `${others[0]}-${first}` };
     case 'leave':
       return { type: 'leave', stopServices: true };
     case 'announce-restart':

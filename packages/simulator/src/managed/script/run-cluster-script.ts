@@ -11,6 +11,7 @@
  *     nodes 3 one-disk                keeps the ring daemon's files on the state disk too, so that `disk` affects both
  *     nodes 2 vm                      uses the timing profile `vm` from the first boot
  *     nodes 2 rebooting               gives the fence devices `action: reboot`
+ *     nodes 2 pdu|two-pdus            adds a second fencing level; a BMC then stops responding when its host loses power
  *     nodes 2 witness [no-devices]    adds a witness and watchdogs; with `no-watchdog`, only a witness
  *     witness cut|down|full [1]       begins one of `WITNESS_FAULTS`, for one host or both; `witness works` ends them all
  *     record deleted|corrupt          damages the witness's record; also `foreign` and `outdated`
@@ -35,6 +36,8 @@
  *     device 1 says on|off|nothing    forces the reply to power status queries; `says so` restores true replies
  *     device 1 says never             makes power status queries time out
  *     device 1|all unreachable        makes agents retry for 20 s; `device all reachable` ends all such outages
+ *     device 1 unreachable pdu-b 2    the same for one kind of device (`power` is the BMC), optionally only from one host
+ *     device 1 pdu cuts 8s            applies a result or duration to the PDUs only, which otherwise take 300 ms
  *     device 1 cuts 8s                makes the fence device answer queries promptly but cut the power after the delay
  *     freeze 1 5s | hang 1 5s         stalls the whole host | stalls its processes while its kernel still answers
  *     scheduler hurries starts        removes the ordering dependencies of starts (or `promotions`) from all plans
@@ -42,7 +45,7 @@
  *     corrupt 1 counter|lineage       makes a replica differ from the others | makes it break an invariant
  *     kill web                        crashes a resource wherever it runs
  *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE [NODE], cleanup,
- *                                     fence, leave, announce-restart 60s, recover NODE...
+ *                                     fence, measure 2 pdu-a, leave, announce-restart 60s, recover NODE...
  *     ask 1 acknowledge               tries to acknowledge every problem that the manager reports
  *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
  *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`,
@@ -183,6 +186,8 @@ class ClusterScript {
       ...(options.includes('witness') && {
         witness: options.includes('no-watchdog') ? { ...WITNESS, watchdogMs: null } : witness,
       }),
+      ...(options.includes('pdu') && { levels: { pdus: 1 } }),
+      ...(options.includes('two-pdus') && { levels: { pdus: 2 } }),
       fenceAction: options.includes('rebooting') ? 'reboot' : 'off',
     };
     const cluster: ManagedCluster = new ManagedCluster(
@@ -198,6 +203,7 @@ class ClusterScript {
         noticesDeaths: true,
         clockSkewMaxMs: 0,
         hasOtherNetwork: false,
+        bmcsDieWithHosts: terms.levels !== undefined,
         detectionSkewMs: DETECTION_SKEW_MS,
       },
       this.#behavior,
@@ -307,10 +313,12 @@ class ClusterScript {
   }
 
   #setDevice({ devices }: ManagedCluster, [node = '', ...words]: readonly string[]): void {
-    const [first, second = ''] = words;
+    const [first, second = '', from] = words;
     const name = nameOfNode(Number(node));
     if (first === 'says') this.#teach(node, second);
-    else if (first === 'unreachable') devices.disconnect(null, node === 'all' ? null : name);
+    else if (first === 'unreachable')
+      devices.disconnect(from ? nameOfNode(Number(from)) : null, node === 'all' ? null : name, second);
+    else if (first === 'pdu') this.#behavior.pdus.set(name, parseFenceRun(words.slice(1)));
     else if (first === 'reachable') devices.reconnectAll();
     else if (first === 'works') this.#behavior.devices.delete(name);
     else this.#behavior.devices.set(name, parseFenceRun(words));

@@ -1,5 +1,6 @@
 /** Agents and fence devices that succeed in a fixed time unless a script says otherwise. */
 import type { OperationInFlight } from '@nyx/crm/core';
+import { isPdu } from '../world/documents.ts';
 import type { FenceRun, PowerQueryRun } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import type { ClusterBehavior } from '../world/managed-cluster.ts';
@@ -29,6 +30,8 @@ export class ScriptedBehavior implements ClusterBehavior {
   readonly agents = new Map<string, number | 'fails' | 'hangs'>();
   /** The scripted timing and outcome of fencing each node. */
   readonly devices = new Map<string, FenceRun>();
+  /** The same for the second fencing level. */
+  readonly pdus = new Map<string, FenceRun>();
   /**
    * The power state that the script makes each node's fence device report, regardless of the real state. `nothing`
    * means that the device cannot report a state.
@@ -47,13 +50,13 @@ export class ScriptedBehavior implements ClusterBehavior {
     return { durationMs, effectAt: 0.5, takesEffect: false, exitCode: 1 };
   }
 
-  device(target: string): FenceRun {
-    return this.devices.get(target) ?? fenceRunWithin(DEVICE_MS);
+  device(target: string, device = ''): FenceRun {
+    return (isPdu(device) ? this.pdus : this.devices).get(target) ?? fenceRunWithin(DEVICE_MS);
   }
 
-  power(target: string): PowerQueryRun {
-    const { answerMs: offMs, statusMs: answerMs = offMs, succeeds } = this.device(target);
-    const says = this.words.get(target) ?? null;
+  power(target: string, _isCheck: boolean, device = ''): PowerQueryRun {
+    const { answerMs: offMs, statusMs: answerMs = offMs, succeeds } = this.device(target, device);
+    const says = isPdu(device) ? null : (this.words.get(target) ?? null);
     if (says === 'never') return { answerMs: 3_600_000, looksAt: 0, says: null, succeeds: false };
     if (says === 'nothing') return { answerMs: REFUSAL_MS, looksAt: 0.5, says: null, succeeds: false };
     return { answerMs, looksAt: 0.5, says, succeeds };

@@ -23,6 +23,14 @@ export function witnessSection({ store, watchdogMs, timeoutMs, isDisarmed }: Wit
   return `witness: { backend: etcd, url: "https://10.2.0.${store}:2379", timeout: ${timeoutMs}ms, disarmed: ${isDisarmed}${watchdog} }`;
 }
 
+/** A second fencing level for each node. Its first device is then a BMC. */
+export interface LevelTerms {
+  /** With 2, the host has two power supplies, and the second PDU is listed under `with`. */
+  readonly pdus: 1 | 2;
+  /** The `power_timeout` of each level, if it is configured. */
+  readonly powerTimeoutS?: { readonly bmc: number; readonly pdu: number };
+}
+
 /** The configuration settings that simulated operators can change. */
 export interface DocumentTerms {
   /** The node IDs. */
@@ -51,6 +59,7 @@ export interface DocumentTerms {
   readonly witness?: WitnessTerms | null;
   /** The action that a fence device performs. */
   readonly fenceAction: 'off' | 'reboot';
+  readonly levels?: LevelTerms;
   readonly settings?: readonly RareSetting[];
   /** The `requires` value of each resource that does not use the default. */
   readonly requires?: Readonly<Record<string, string>>;
@@ -93,6 +102,9 @@ export const SINGLE_RESOURCES: readonly string[] = ['mail', 'backup', 'queue'];
 
 export const nameOfNode = (id: number): string => `node-${id}`;
 export const deviceOf = (id: number): string => `power-${id}`;
+/** The names of simulated fence devices start with one of these, and end with the ID of their target. */
+export const DEVICE_KINDS = ['power', 'pdu-a', 'pdu-b'] as const;
+export const isPdu = (device: string): boolean => device.startsWith('pdu-');
 
 const AGENTS: Readonly<Record<string, string>> = {
   disk: 'ocf:heartbeat:Filesystem',
@@ -211,15 +223,27 @@ const secondRecipient = ({ alertEvents }: DocumentTerms): string =>
     ? `, ${PAGER}: { to: webhook, webhook: "http://10.1.0.100/pager", events: [${alertEvents.join(', ')}] }`
     : '';
 
+/** The power devices of a node, in the order of their levels. */
+function switchLines(terms: DocumentTerms, id: number): readonly string[] {
+  const { levels, fenceAction } = terms;
+  const line = (device: string, rest: string): string => {
+    const seconds = levels?.powerTimeoutS?.[isPdu(device) ? 'pdu' : 'bmc'];
+    const parameters = seconds ? `parameters: { power_timeout: ${seconds} }, ` : '';
+    return `  ${device}: { agent: fence_lab, targets: [${nameOfNode(id)}], ${parameters}action: ${fenceAction}${rest} }`;
+  };
+  return [
+    line(deviceOf(id), forNode(id, more(terms, 'devices'))),
+    ...(levels?.pdus === 1 ? [line(`pdu-a-${id}`, '')] : []),
+    ...(levels?.pdus === 2 ? [line(`pdu-a-${id}`, `, with: [pdu-b-${id}]`), line(`pdu-b-${id}`, '')] : []),
+  ];
+}
+
 /** Returns the YAML configuration for the given settings. */
 export function documentOf(terms: DocumentTerms): string {
-  const { nodes, resources, fencing, fenceAction } = terms;
+  const { nodes, resources, fencing } = terms;
   const members = SERVICE_MEMBERS.filter((resource) => resources.includes(resource));
   const singles = resources.filter((resource) => !SERVICE_MEMBERS.includes(resource));
-  const switches = nodes.map(
-    (id) =>
-      `  ${deviceOf(id)}: { agent: fence_lab, targets: [${nameOfNode(id)}], action: ${fenceAction}${forNode(id, more(terms, 'devices'))} }`,
-  );
+  const switches = nodes.flatMap((id) => switchLines(terms, id));
   const reservation = `  reservation: { agent: ${SHARED_DISK}, targets: [${nodes.map(nameOfNode).join(', ')}], unfence: true }`;
   const devices = [
     ...(fencing === 'disk' ? [reservation] : switches),

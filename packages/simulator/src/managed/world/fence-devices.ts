@@ -1,9 +1,11 @@
 /**
  * Simulated power fence devices and their agents. Each device has its own speed, cuts the power and replies at different
- * moments, can be temporarily broken, and is reached over a network that can fail.
+ * moments, can be temporarily broken, and is reached over a network that can fail. The devices
+ * of one level are switched in parallel, so a level acts like its slowest device.
  */
 import type { AgentWork, InputBody } from '@nyx/crm/core';
 import type { EventQueue } from '../../world/event-queue.ts';
+import { isPdu } from './documents.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 
@@ -33,17 +35,31 @@ export interface FenceOrder {
   readonly action: 'off' | 'on';
 }
 
+/** The devices of a fencing level. */
+export type Level = readonly { readonly device: string }[];
+
+/** How the first device of a level behaves. `device` is its name. */
+export interface DeviceBehavior {
+  device(target: string, device?: string): FenceRun;
+  /** Decides the result of a power status query. `isCheck` is true for a routine check, when no node is unreachable. */
+  power(target: string, isCheck: boolean, device?: string): PowerQueryRun;
+}
+
+/** `null` stands for every host or every target. `kind` is the beginning of the devices' names. */
+interface Outage {
+  readonly requester: string | null;
+  readonly target: string | null;
+  readonly kind: string;
+}
+
 type Work = Extract<AgentWork, { type: 'fence' }>;
 type Ending = Pick<Extract<InputBody, { type: 'fence-ended' }>, 'succeeded' | 'query' | 'queryMs'>;
 
 /** The parts of the simulated cluster that the devices use. */
 interface Surroundings {
   readonly queue: EventQueue;
-  readonly behavior: {
-    device(target: string): FenceRun;
-    power(target: string, isCheck: boolean): PowerQueryRun;
-    bootMs(): number;
-  };
+  readonly terms: { readonly bmcsDieWithHosts?: boolean };
+  readonly behavior: DeviceBehavior & { bootMs(): number };
   host(name: string): ManagedHost;
   boot(host: ManagedHost): void;
 }
@@ -79,16 +95,18 @@ const asCheck = ({ answerMs, statusMs = answerMs, succeeds }: FenceRun) => ({
 export class FenceDevices {
   readonly #cluster: Surroundings;
   readonly #agents = new Set<Agent>();
-  /** The current outages of the network between hosts and devices. `null` stands for every host or every device. */
-  readonly #outages = new Set<{ readonly requester: string | null; readonly target: string | null }>();
+  /** The current outages of the network between hosts and devices. */
+  readonly #outages = new Set<Outage>();
+  /** For each target and level, the `poweredSinceMs` of the boot that the level has ended. */
+  readonly #switchedOff = new Map<string, number>();
 
   constructor(cluster: Surroundings) {
     this.#cluster = cluster;
   }
 
-  /** Makes the device of `target` unreachable from `requester`. Returns the function that ends the outage. */
-  disconnect(requester: string | null, target: string | null): () => void {
-    const outage = { requester, target };
+  /** Makes the devices of `target` unreachable from `requester`. Returns the function that ends the outage. */
+  disconnect(requester: string | null, target: string | null, kind = ''): () => void {
+    const outage = { requester, target, kind };
     this.#outages.add(outage);
     return () => this.#outages.delete(outage);
   }
@@ -97,14 +115,40 @@ export class FenceDevices {
     this.#outages.clear();
   }
 
-  /** Calls `then` once the device of `target` is reachable, which may be at once, or when the agent gives up. */
-  reach(from: ManagedHost, target: string, limitMs: number, then: (isReached: boolean) => void): void {
-    const isCut = [...this.#outages].some(
-      (outage) => (outage.requester ?? from.name) === from.name && (outage.target ?? target) === target,
-    );
+  #hasSwitchedOff(target: string, level: Level): boolean {
+    const { isPowered, poweredSinceMs } = this.#cluster.host(target);
+    return !isPowered && this.#switchedOff.get(`${target} ${level[0]?.device}`) === poweredSinceMs;
+  }
+
+  /** The true power status. A PDU knows only its outlet, which stays on when the host behind it dies. */
+  isOff(target: string, level: Level): boolean {
+    const isOutlet = level.some(({ device }) => isPdu(device));
+    return isOutlet ? this.#hasSwitchedOff(target, level) : !this.#cluster.host(target).isPowered;
+  }
+
+  /** Whether `from` can reach every device of the level now. */
+  isReachable(from: ManagedHost, target: string, level: Level): boolean {
+    const isDead = (device: string): boolean =>
+      !isPdu(device) &&
+      this.#cluster.terms.bmcsDieWithHosts === true &&
+      !this.#cluster.host(target).isPowered &&
+      !this.#hasSwitchedOff(target, level);
+    const isCut = (device: string): boolean =>
+      [...this.#outages].some(
+        (outage) =>
+          (outage.requester ?? from.name) === from.name &&
+          (outage.target ?? target) === target &&
+          device.startsWith(outage.kind),
+      );
+    return !level.some(({ device }) => isCut(device) || isDead(device));
+  }
+
+  /** Calls `then` once the level is reachable, which may be at once, or when the agent gives up. */
+  reach(from: ManagedHost, target: string, level: Level, limitMs: number, then: (isReached: boolean) => void): void {
+    const isReached = this.isReachable(from, target, level);
     const leftMs = Math.min(limitMs, RETRIES * RETRY_PAUSE_MS) - RETRY_PAUSE_MS;
-    if (!isCut || leftMs < 0) then(!isCut);
-    else this.#cluster.queue.after(RETRY_PAUSE_MS, () => this.reach(from, target, leftMs, then));
+    if (isReached || leftMs < 0) then(isReached);
+    else this.#cluster.queue.after(RETRY_PAUSE_MS, () => this.reach(from, target, level, leftMs, then));
   }
 
   /** Runs the agent on `host`. `cut` is called when the device cuts the power, even if `host` is dead by then. */
@@ -151,7 +195,8 @@ export class FenceDevices {
 
   #query(agent: Agent, deadlineMs: number): void {
     const { queue, behavior } = this.#cluster;
-    const { target } = agent.work;
+    const { target, devices } = agent.work;
+    const device = devices[0]?.device;
     const startedMs = queue.nowMs;
     const answer = (hasAnswered: boolean, isOff: boolean): void => {
       const hasStatus = hasAnswered && agent.work.query?.action === 'status';
@@ -161,11 +206,13 @@ export class FenceDevices {
       else if (agent.manager.isOver) agent.end({ succeeded: false });
       else if (agent.isAlive()) this.#order(agent, hasStatus ? power : null, queue.nowMs - startedMs);
     };
-    this.reach(agent.host, target, agent.timeoutMs, (isReached) => {
+    this.reach(agent.host, target, devices, agent.timeoutMs, (isReached) => {
       if (!isReached) return answer(false, false);
       const { answerMs, succeeds, says } =
-        agent.work.query?.action === 'monitor' ? asCheck(behavior.device(target)) : behavior.power(target, true);
-      const isOff = says === null ? !this.#cluster.host(target).isPowered : says === 'off';
+        agent.work.query?.action === 'monitor'
+          ? asCheck(behavior.device(target, device))
+          : behavior.power(target, true, device);
+      const isOff = says === null ? this.isOff(target, devices) : says === 'off';
       queue.after(Math.min(answerMs, agent.timeoutMs), () => answer(succeeds && answerMs <= agent.timeoutMs, isOff));
     });
   }
@@ -174,10 +221,10 @@ export class FenceDevices {
     const { queue, behavior } = this.#cluster;
     const { work, timeoutMs } = agent;
     agent.stage = 'ordering';
-    this.reach(agent.host, work.target, timeoutMs, (isReached) => {
+    this.reach(agent.host, work.target, work.devices, timeoutMs, (isReached) => {
       if (!agent.isAlive()) return;
       if (!isReached) return agent.end({ succeeded: false });
-      const { cutMs, answerMs, succeeds } = behavior.device(work.target);
+      const { cutMs, answerMs, succeeds } = behavior.device(work.target, work.devices[0]?.device);
       queue.after(Math.min(HEARD_MS, cutMs ?? HEARD_MS), () => {
         if (!agent.isAlive()) return;
         if (work.action === 'on') return this.#powerOn(agent, succeeds);
@@ -192,6 +239,8 @@ export class FenceDevices {
 
   #switchOff(agent: Agent, succeeds: boolean): void {
     if (succeeds && agent.stage === 'ordering') agent.stage = 'switched';
+    const { target, devices } = agent.work;
+    this.#switchedOff.set(`${target} ${devices[0]?.device}`, this.#cluster.host(target).poweredSinceMs);
     agent.cut();
   }
 

@@ -22,7 +22,7 @@ import type { EventQueue } from '../../world/event-queue.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { type ManagedChecker, type OperatorRequest, showStatuses } from '../checkers/checker.ts';
 import { nameOfNode, SHARED_DISK } from './documents.ts';
-import { FenceDevices, type FenceOrder, type FenceRun, type PowerQueryRun } from './fence-devices.ts';
+import { type DeviceBehavior, FenceDevices, type FenceOrder } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
 import { ManagedHost, NO_HANDOVER } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
@@ -36,11 +36,10 @@ import { WitnessStores } from './witness-stores.ts';
 import { WitnessWatchdogs } from './witness-watchdogs.ts';
 
 /** Decides how the modeled agents, devices and hosts behave. */
-export interface ClusterBehavior {
+export interface ClusterBehavior extends DeviceBehavior {
   agent(host: ManagedHost, operation: OperationInFlight): AgentRun;
-  device(target: string): FenceRun;
-  /** Decides the result of a power status query. `isCheck` is true for a routine check, when no node is unreachable. */
-  power(target: string, isCheck: boolean): PowerQueryRun;
+  /** The nodes whose fence devices are broken now. */
+  readonly brokenDevices?: ReadonlySet<string>;
   /** The nodes whose fence device was made to report "off" regardless of the real state. */
   readonly calledOff?: ReadonlySet<string>;
   /** Returns the delay before an exited manager is restarted. */
@@ -60,6 +59,8 @@ export interface ClusterTerms {
   readonly clockSkewMaxMs: number;
   /** True if the hosts can also reach each other over the service network, even while the cluster links are down. */
   readonly hasOtherNetwork: boolean;
+  /** True if a BMC stops responding when its host loses power, unless the BMC itself has switched the host off. */
+  readonly bmcsDieWithHosts?: boolean;
   readonly environment?: Environment;
 }
 
@@ -446,7 +447,7 @@ export class ManagedCluster implements Checker {
     if (work.ownAccess?.length && !this.canWrite(host)) return this.#register(host, manager, work);
     if (devices.every(({ unfence }) => unfence)) return this.#register(host, manager, work);
     const order: FenceOrder = { target, action };
-    this.#say(`${host.name} runs the fence agent to power ${action} ${target}`);
+    this.#say(`${host.name} runs the fence agent to power ${action} ${target} with ${devices[0]?.device}`);
     for (const checker of this.#checkers)
       (action === 'on' ? checker.onPowerOn : checker.onFencing)?.call(checker, host, order);
     this.devices.run(host, manager, work, () => {

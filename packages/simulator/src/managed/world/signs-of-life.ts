@@ -6,7 +6,7 @@ import type { Effects } from '@nyx/crm/core';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { RingBody } from '../../world/ring-body.ts';
-import type { FenceDevices, FenceRun, PowerQueryRun } from './fence-devices.ts';
+import type { DeviceBehavior, FenceDevices, Level, PowerQueryRun } from './fence-devices.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 
@@ -18,7 +18,7 @@ interface Surroundings {
   readonly ring: ClusterWorld;
   readonly queue: EventQueue;
   readonly terms: { readonly hasOtherNetwork: boolean };
-  readonly behavior: { device(target: string): FenceRun; power(target: string, isCheck: boolean): PowerQueryRun };
+  readonly behavior: DeviceBehavior;
   readonly hosts: readonly ManagedHost[];
   readonly devices: FenceDevices;
   host(name: string): ManagedHost;
@@ -40,14 +40,14 @@ export class SignsOfLife {
   askPower(
     requester: ManagedHost,
     manager: ManagerProcess,
-    { question, target, levels }: Extract<Effects['agents'][number], { type: 'ask-power' }>,
+    { question, target, uses }: Extract<Effects['agents'][number], { type: 'ask-power' }>,
   ): void {
     const host = this.#cluster.host(target);
-    const timeoutMs = Math.min(...levels.flatMap(({ uses }) => uses.map((use) => use.timeoutMs)));
-    this.#look(requester, host, false, timeoutMs, (word) => {
-      const offBy = word === 'off' ? (levels[0]?.device ?? null) : null;
-      const aliveMsAgo = offBy !== null && this.#kernelAnswers(requester, host) ? 0 : this.silentMs(requester, host);
-      manager.take({ type: 'power-known', question, target, offBy, aliveMsAgo });
+    const timeoutMs = Math.min(...uses.map((use) => use.timeoutMs));
+    this.#look(requester, host, uses, false, timeoutMs, (powerStatus) => {
+      const aliveMsAgo =
+        powerStatus === 'off' && this.#kernelAnswers(requester, host) ? 0 : this.silentMs(requester, host);
+      manager.take({ type: 'power-known', question, target, powerStatus, aliveMsAgo });
     });
   }
 
@@ -60,7 +60,7 @@ export class SignsOfLife {
     { target, uses }: Extract<Effects['agents'][number], { type: 'check-power' }>,
   ): void {
     const timeoutMs = Math.min(...uses.map((use) => use.timeoutMs));
-    this.#look(requester, this.#cluster.host(target), true, timeoutMs, (powerStatus) =>
+    this.#look(requester, this.#cluster.host(target), uses, true, timeoutMs, (powerStatus) =>
       manager.take({ type: 'power-checked', powerStatus }),
     );
   }
@@ -72,17 +72,18 @@ export class SignsOfLife {
   #look(
     requester: ManagedHost,
     host: ManagedHost,
+    level: Level,
     isCheck: boolean,
     timeoutMs: number,
     answer: (word: PowerQueryRun['says']) => void,
   ): void {
     const { queue, devices, behavior } = this.#cluster;
-    const { answerMs, succeeds, looksAt, says } = behavior.power(host.name, isCheck);
-    devices.reach(requester, host.name, timeoutMs, (isReached) => {
+    const { answerMs, succeeds, looksAt, says } = behavior.power(host.name, isCheck, level[0]?.device);
+    devices.reach(requester, host.name, level, timeoutMs, (isReached) => {
       if (!isReached) return answer(null);
       let word = says;
       queue.after(answerMs * looksAt, () => {
-        word ??= host.isPowered ? 'on' : 'off';
+        word ??= devices.isOff(host.name, level) ? 'off' : 'on';
       });
       queue.after(Math.min(answerMs, timeoutMs), () => answer(succeeds && answerMs <= timeoutMs ? word : null));
     });
@@ -95,9 +96,9 @@ export class SignsOfLife {
   ): void {
     const { hosts, behavior, queue, devices } = this.#cluster;
     const target = hosts.find((host) => work.device.endsWith(`-${host.id}`))?.name ?? '';
-    const { answerMs: offMs, statusMs: answerMs = offMs, succeeds } = behavior.device(target);
+    const { answerMs: offMs, statusMs: answerMs = offMs, succeeds } = behavior.device(target, work.device);
     const startedMs = queue.nowMs;
-    devices.reach(requester, target, work.timeoutMs, (isReached) => {
+    devices.reach(requester, target, [work], work.timeoutMs, (isReached) => {
       const working = isReached && succeeds && answerMs <= work.timeoutMs;
       const reason = working ? '' : 'the device does not answer';
       const durationMs = queue.nowMs - startedMs + Math.min(answerMs, work.timeoutMs);
