@@ -52,6 +52,27 @@ const FAULTS: Readonly<Record<string, Strike>> = {
   },
 };
 
+/** The active host dies together with its BMC. Each row gets a new lab with this number of PDUs. */
+const PDU_FAULTS = { 'dead-with-pdu': 1, 'dead-with-two-pdus': 2 } as const;
+
+async function killWithBmc(lab: Lab, node: string): Promise<void> {
+  await lab.request({ command: 'kill-bmc', node });
+  await lab.kill(node);
+}
+
+/** Measures every fence device, as the fencing guide describes. */
+async function measureDevices(session: ClusterSession): Promise<ClusterSession> {
+  const { lab, nodes } = session;
+  await lab.request({ command: 'power-answers', afterMs: DEVICE_MS });
+  for (const node of nodes) {
+    await session.untilServing();
+    const script = `nyxctl standby ${node} && nyxctl fence measure ${node} --yes && nyxctl unstandby ${node}`;
+    const { status, stderr } = await lab.exec(nodes.find((each) => each !== node) ?? '', ['sh', '-c', script]);
+    if (status !== 0) throw new Error(`the fence devices of ${node} could not be measured: ${stderr}`);
+  }
+  return session;
+}
+
 /**
  * Injects the fault, waits until the surviving node serves, and prints the result. Returns true if the failover was
  * safe.
@@ -94,7 +115,7 @@ async function measure(session: ClusterSession, name: string, strike: Strike): P
 }
 
 const named = process.argv.slice(2).flatMap((name) => (name === 'witness' ? Object.keys(WITNESS_FAULTS) : name));
-const known = Object.keys({ ...FAULTS, ...WITNESS_FAULTS });
+const known = Object.keys({ ...FAULTS, ...PDU_FAULTS, ...WITNESS_FAULTS });
 const isChosen = ([name]: readonly [string, unknown]): boolean => named.length === 0 || named.includes(name);
 if (!named.every((name) => known.includes(name))) {
   process.stderr.write(`Usage: pnpm bench:faults [witness] [NAME...]\nFaults: ${known.join(', ')}\n`);
@@ -103,12 +124,18 @@ if (!named.every((name) => known.includes(name))) {
 await requirePackages({ ask: false });
 const verdicts = await withOwnLab('faults', async (directory) => {
   const installed = await layOutInstalled();
-  const begin = () => ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true, installed });
+  const begin = (pdus: 0 | 1 | 2 = 0) =>
+    ClusterSession.begin(directory, { nodes: 2, pdus, fencingTakesSeconds: 0, owned: true, installed });
   const found: boolean[] = [];
   let session: ClusterSession | undefined;
   for (const [name, strike] of Object.entries(FAULTS).filter(isChosen)) {
-    session ??= await begin();
+    session ??= await measureDevices(await begin());
     found.push(await measure(session, name, strike));
+  }
+  for (const [name, pdus] of Object.entries(PDU_FAULTS).filter(isChosen)) {
+    await session?.end();
+    session = await measureDevices(await begin(pdus));
+    found.push(await measure(session, name, killWithBmc));
   }
   for (const [name, fault] of Object.entries(WITNESS_FAULTS).filter(isChosen)) {
     await session?.end();

@@ -13,14 +13,23 @@ export interface ClusterOptions {
   readonly timing?: TimingProfile;
   /** If true, the resources use the OCF scripts even where Nyx has a built-in agent. */
   readonly scripts?: boolean;
+  /** The number of PDUs that form a second fencing level. */
+  readonly pdus?: 0 | 1 | 2;
 }
 
 /** Returns a configuration with the lab's nodes and a fence device for each, but no resources. */
-export function nodesConfiguration({ nodes, fencingTakesSeconds, timing = 'default' }: ClusterOptions): string {
+export function nodesConfiguration({
+  nodes,
+  fencingTakesSeconds,
+  timing = 'default',
+  pdus = 0,
+}: ClusterOptions): string {
   const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
   const linksOf = (member: (typeof members)[number]) =>
     member.interfaces.filter(({ network }) => network !== 'service').map(({ address }) => address);
   const wait = fencingTakesSeconds > 0 ? `, power_wait: ${fencingTakesSeconds}` : '';
+  const pdu = (id: string, more = ''): string =>
+    `  pdu-${id}: { agent: fence_nyx_lab, targets: [${members.map(({ name }) => name).join(', ')}], parameters: { pdu: ${id} }${more} }`;
   return [
     'cluster: nyx-lab',
     'nodes:',
@@ -33,6 +42,8 @@ export function nodesConfiguration({ nodes, fencingTakesSeconds, timing = 'defau
       ({ name }) =>
         `  power-${name}: { agent: fence_nyx_lab, targets: [${name}], parameters: { ip: /run/nyx-lab/power/socket${wait} } }`,
     ),
+    ...(pdus === 1 ? [pdu('a')] : []),
+    ...(pdus === 2 ? [pdu('a', ', with: [pdu-b]'), pdu('b')] : []),
     '',
   ].join('\n');
 }

@@ -80,6 +80,8 @@ export type LabRequest =
       readonly durationMs: number;
     }
   | { readonly command: 'heal' | 'boot' | 'status' }
+  /** The node's BMC stops responding, until `heal`. PDUs are not affected. */
+  | { readonly command: 'kill-bmc'; readonly node: string }
   | { readonly command: 'fencing'; readonly works: boolean }
   /**
    * Sets the power controller's minimum response time for all requests. With `saysOn`, it reports every node as on,

@@ -23,6 +23,9 @@ class Controller {
   readonly #specification: LabSpecification;
   readonly #machines: readonly RunningMachine[];
   #faults: readonly Fault[] = [];
+  readonly #deadBmcs = new Set<string>();
+  /** The PDU outlets that are switched off, each as `PDU/NODE`. */
+  readonly #outletsOff = new Set<string>();
   #fencingWorks = true;
   #powerAnswersAfterMs = 0;
   #powerSaysOn = false;
@@ -133,7 +136,11 @@ class Controller {
         return outcome(`cut ${request.node} for ${request.durationMs} ms`);
       case 'heal':
         await this.#changeFaults([]);
+        this.#deadBmcs.clear();
         return outcome('removed all network faults');
+      case 'kill-bmc':
+        this.#deadBmcs.add(request.node);
+        return outcome(`the BMC of ${request.node} no longer responds`);
       case 'fencing':
         this.#fencingWorks = request.works;
         return outcome(request.works ? 'fencing works again' : 'fencing will fail from now on');
@@ -146,7 +153,9 @@ class Controller {
 
   /** Handles a request from the fence agent. Responses are plain text, so that a shell script can use them. */
   async #answerPower(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const [, , name, action] = (request.url ?? '').split('/');
+    const [, device = '', name, action] = (request.url ?? '').split('/');
+    const outlet = device.startsWith('pdu-') ? `${device}/${name}` : null;
+    if (outlet === null && this.#deadBmcs.has(name ?? '')) return;
     const earliest = pause(this.#powerAnswersAfterMs);
     const say = async (status: number, text: string): Promise<void> => {
       await earliest;
@@ -162,8 +171,11 @@ class Controller {
     if (!machine) return say(404, `unknown plug ${name}`);
     if (request.method === 'GET') {
       const isOff = (await machine.isCut()) || machine.isSeenOff(await portsUp());
-      return say(200, isOff && !this.#powerSaysOn ? 'OFF' : 'ON');
+      // An outlet stays on when the host behind it dies.
+      const saysOn = this.#powerSaysOn || (outlet !== null && !this.#outletsOff.has(outlet));
+      return say(200, isOff && !saysOn ? 'OFF' : 'ON');
     }
+    if (outlet !== null) this.#outletsOff[action === 'off' ? 'add' : 'delete'](outlet);
     if (action === 'on') {
       if (machine.power === 'off') await machine.switchOn();
       return say(200, `${name} is on`);
