@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/devices-return-before-links
 edits:
   - file: packages/crm/src/dc/fencing/fencing-reconciler.ts
     find: |
-      switchesPower ? orderDeadlineMs(view, timing, operation) : null
+      switchesPower ? orderDeadlineMs(view, timing, operation.lateResponsesMs[device.id]) : null
     replace: |
       null

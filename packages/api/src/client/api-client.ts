@@ -115,9 +115,9 @@ export interface ApiClient {
   standby(nodes: readonly string[] | 'all', stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   unstandby(nodes: readonly string[] | 'all', wait: Wait | null): Promise<CommandAnswer>;
   fence(node: string, confirm: string, wait: Wait | null): Promise<CommandAnswer>;
-  /** Powers the node off and on again to verify that the other nodes take over. */
   /** Power-cycles a node in standby through the fencing level that begins with `device`. */
   measureFencing(node: string, device: string, wait: Wait | null): Promise<CommandAnswer>;
+  /** Powers the node off and on again to verify that the other nodes take over. */
   startFailoverTest(node: string, wait: Wait | null): Promise<CommandAnswer>;
   reportFailoverTest(node: string, report: FailoverTestReport): Promise<CommandAnswer>;
   /** Returns the facts to review before {@link recover}, including whether absent nodes respond on the network. */
