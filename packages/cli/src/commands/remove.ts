@@ -1,8 +1,8 @@
 /** `remove`: permanently removes a node that has left the cluster or is powered off. */
 
 import type { CommandAnswer } from '@nyx/api/client';
-import { editDocument } from '@nyx/config';
-import { entriesIn, removal, unknownEntry } from '@nyx/config/editing';
+import { editDocument, readValue } from '@nyx/config';
+import { constraintsAbout, constraintWords, entriesIn, entryNames, removal, unknownEntry } from '@nyx/config/editing';
 import type { NodeStatus } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { waitOf } from '../change.ts';
@@ -55,6 +55,16 @@ async function markAsFenced(
   return answer;
 }
 
+/** Lists the constraints and fence devices that were deleted with the node. */
+function printDeleted({ terminal }: CommandContext, name: string, before: string, after: string): void {
+  const deleted = constraintsAbout(readValue(before), [name]);
+  for (const words of constraintWords(before).filter((_, index) => deleted.includes(index)))
+    terminal.print(`Deleted the constraint: ${words}`);
+  const kept = entryNames(after, 'fence');
+  for (const device of entryNames(before, 'fence').filter((each) => !kept.includes(each)))
+    terminal.print(`Deleted the fence device ${device}.`);
+}
+
 export const remove: Command = {
   argumentsUsage: 'NODE',
   argumentCount: [1, 1],
@@ -62,7 +72,7 @@ export const remove: Command = {
   details: [
     'The node must have left the cluster (run systemctl disable --now nyxd on it) or be powered off. Constraints that refer to it, ' +
       'and fence devices with no other target, are removed too.',
-    'To replace a host, remove the old node and then join the new one. The new node may have the same name.',
+    'To replace a host and keep those settings, use nyxctl invite --replace instead.',
   ],
   examples: ['nyxctl remove beta', 'nyxctl remove beta --confirm=beta'],
   async run(context, [name = ''], options) {
@@ -83,6 +93,7 @@ export const remove: Command = {
     const change = { document: editDocument(document, edits), origin, base: version };
     const code = await submitDraft(context, options, change, undefined, failover?.outcome);
     if (code === EXIT.refused) return code;
+    printDeleted(context, name, document, change.document);
     const { terminal } = context;
     terminal.print('All sessions and invitations have ended.');
     terminal.print(
