@@ -19,6 +19,7 @@ const LONGEST = [
   'namespaces/hosts',
   'namespaces/getting-started',
   'namespaces/joining',
+  'namespaces/replacing',
   'namespaces/databases',
   'namespaces/console-reference',
   'namespaces/doctor',

@@ -8,6 +8,7 @@ import { documentedLines } from './command-lines.ts';
 /** The lines that each test must run, by the test's file name in `test/namespaces`. */
 const SHARES = {
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
+  replacing: /^nyxctl (invite --replace |fence set power-beta )/,
   'getting-started':
     /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site)/,
   joining: /^nyxctl (setup|join|remove|backup|restore)\b/,

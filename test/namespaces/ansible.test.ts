@@ -181,13 +181,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     await expectStop(/may already exist on host2/, 'cluster.yml', '--limit', 'host1');
   });
 
-  extended('joins a reinstalled host once a member is reachable and the old node is removed', async () => {
+  extended('accepts a reinstalled host once an operator has replaced the old node', async () => {
     const { first, second } = site();
     const closedPort = `{"ansible_port": "{{ 22 if inventory_hostname == 'host1' else 1 }}"}`;
     await expectStop(/may already exist on host2/, 'cluster.yml', '-e', closedPort);
     await expectStop(/NYX_CLUSTER_NODE_EXISTS/, 'cluster.yml');
     await first.must('test ! -e /etc/nyx/nyx.yaml');
-    await second.must(`nyxctl remove ${first.name}`);
+    const invitation = await second.must(`nyxctl invite --replace ${first.name} 2>/dev/null`);
+    await first.must(`echo ${invitation} | nyxctl join 10.77.1.2`);
     await play('cluster.yml');
     expect((await untilRedundant()).fencing.devices).toHaveLength(2);
   });

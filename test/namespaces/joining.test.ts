@@ -164,8 +164,10 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
       'nyx-3 is still a member',
     );
     await gamma.must('systemctl disable --now nyxd');
+    await alpha.must('nyxctl constraint add locate web avoid nyx-3 score must');
     const earlier = await invite('nyx-primary');
     const removed = await alpha.must(pages.take('nyxctl remove beta', { beta: 'nyx-3' }));
+    expect(removed).toContain('Deleted the constraint: locate web avoid nyx-3');
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
     await on('nyx-secondary').until('! grep -q nyx-3 /etc/nyx/nyx.yaml');
     const forget = /reset it: (.*)$/m.exec(removed)?.[1] ?? 'false';
@@ -178,12 +180,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
 
   it('is restored from a backup after every host has lost its files', async () => {
     const backup = await on('nyx-secondary').must(pages.take('nyxctl backup FILE', { FILE: '-' }));
-    const before = await on('nyx-primary').must(FILES);
+    const [document, key] = ['cat /etc/nyx/nyx.yaml', 'cat /etc/nyx/cluster.key'];
+    const before = await on('nyx-primary').must(document);
     for (const name of NAMES) await on(name).must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
     const restore = pages.take('nyxctl restore FILE', { FILE: '-' });
     for (const name of NAMES) await on(name).must(`${restore} <<'END'\n${backup}\nEND`);
     await untilOnline(3);
-    expect(await on('nyx-primary').must(FILES)).toBe(before);
+    expect(await on('nyx-primary').must(document)).toBe(before);
+    for (const name of NAMES) expect(await on(name).must(key)).not.toContain(JSON.parse(backup).key.split('\n')[1]);
     await on('nyx-primary').until(`nyxctl status --json | grep -q '"state": "started"'`);
   });
 

@@ -419,6 +419,7 @@ export const witnessStatus = (state: 'ready' | 'unusable' | 'disarmed' = 'ready'
       state: state === 'unusable' ? 'degraded' : state,
       reason:
         state === 'ready' ? 'either node can take over if the other fails' : 'only nyx-primary can continue alone',
+      identity: 'c0ffee',
       arbiter: state === 'ready' ? 'witness' : 'casting-vote',
       castingVote: state === 'ready' ? null : 'nyx-primary',
       generation: 3,

@@ -16,6 +16,7 @@ const WITNESS = {
   backend: 'etcd' as const,
   url: 'https://10.0.0.9',
   reason: 'a reason',
+  identity: 'c0ffee',
   arbiter: 'witness' as const,
   castingVote: null,
   generation: 1,

@@ -122,10 +122,13 @@ export interface ClusterMembers {
    * Adds a node: applies a configuration that includes it, and resolves with the files that it needs once the local
    * ring has the new node list. May be repeated until the node has joined. Rejects with `NYX_CLUSTER_NODE_EXISTS`,
    * `NYX_CLUSTER_NO_COMMON_NETWORK`, or any error of a configuration change.
+   *
+   * With `replaces`, the host becomes that node instead, and only the node's link addresses change. That is refused
+   * while the node's old host may run resources or could continue alone.
    */
-  admit(joiningNode: JoiningNode, requester: Requester): Promise<NodeFiles>;
+  admit(joiningNode: JoiningNode, requester: Requester, replaces?: string): Promise<NodeFiles>;
   /** Returns the configuration that {@link admit} would apply, and changes nothing. */
-  previewJoin(joiningNode: JoiningNode, requester: Requester): Promise<JoinPreview>;
+  previewJoin(joiningNode: JoiningNode, requester: Requester, replaces?: string): Promise<JoinPreview>;
 }
 
 export interface ClusterService extends ClusterQueries, ClusterCommands, ClusterMembers {

@@ -29,6 +29,8 @@ const StoredInvitation = Type.Object({
   keyId: Type.String(),
   /** The host that has used the invitation. */
   node: TextOrNull,
+  /** The node whose place the invited host takes. Absent if the host becomes an additional node. */
+  replaces: Type.Optional(Type.String()),
 });
 export type StoredInvitation = Static<typeof StoredInvitation>;
 

@@ -46,6 +46,7 @@ export type NodeFiles = Static<typeof NodeFiles>;
 export const JoinPreview = Type.Object(
   {
     document: Type.String({ description: 'The configuration as it would be with the new node.' }),
+    replaces: Type.Optional(Type.String({ description: 'The node whose name and settings the host would take over.' })),
     paths: Type.Array(Type.String(), {
       description: 'The paths of the key and the secrets that the new node would receive.',
     }),

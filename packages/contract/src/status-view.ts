@@ -53,6 +53,7 @@ export const WitnessStatus = Type.Object(
       description: 'What decides which node continues if the nodes lose contact.',
     }),
     castingVote: Nullable(Type.String({ description: 'The only node that continues without its peer.' })),
+    identity: Type.String({ description: "Identifies the cluster's record in the store. A backup includes it." }),
     generation: Type.Integer({ description: 'The generation of the last record that this node knows of.' }),
     recorded: Type.Array(Type.String(), {
       description: 'The members in that record. Empty while the record has to be written again.',

@@ -347,7 +347,7 @@ export class ManagerCore {
   }
 
   #bootstrap(): void {
-    if (this.#isDc()) this.#bootstrapper.propose(this.#replica, this.#options.self.file, this.#effects);
+    if (this.#isDc()) this.#bootstrapper.propose(this.#replica, this.#options.self, this.#effects);
   }
 
   #isDc(): boolean {

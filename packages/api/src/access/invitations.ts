@@ -6,7 +6,7 @@ import { createHmac } from 'node:crypto';
 import type { ClusterService, JoiningNode, NodeFiles, StoredInvitation } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { INVITATION_SECRET_BYTES } from '../http/invitation.ts';
-import type { InvitationSummary } from '../http/schemas.ts';
+import type { CreatedInvitation, InvitationSummary } from '../http/schemas.ts';
 import { digestOfSecret } from '../storage/list-file.ts';
 import { type Principal, requesterOf } from './principal.ts';
 import { limitedEndMs } from './tokens.ts';
@@ -50,17 +50,28 @@ export class Invitations {
   }
 
   list(): InvitationSummary[] {
-    return this.#valid(() => true).map(({ id, user, expires, node }) => ({ id, user, expires, node }));
+    return this.#valid(() => true).map(({ id, user, expires, node, replaces }) => ({
+      id,
+      user,
+      expires,
+      node,
+      ...(replaces !== undefined && { replaces }),
+    }));
   }
 
-  /** Resolves once the invitation is committed. Rejects with the cluster's refusal. */
+  /**
+   * Resolves once the invitation is committed. `replaces` is the node whose place the host takes. Rejects with the
+   * cluster's refusal.
+   */
   async create(
     creator: Principal,
-  ): Promise<{ readonly id: string; readonly secret: string; readonly expires: string }> {
+    replaces?: string,
+  ): Promise<Omit<CreatedInvitation, 'invitation'> & { readonly secret: string }> {
     const { service, random, wallClock } = this.#options;
     const secret = Buffer.from(random.bytes(INVITATION_SECRET_BYTES)).toString('base64url');
     const owner = service.users.known().find((user) => user.name === creator.user && user.role === 'administrator');
     const nowMs = wallClock.epochMs();
+    const replacement = replaces === undefined ? {} : { replaces };
     const invitation = {
       id: Buffer.from(random.bytes(ID_BYTES)).toString('hex'),
       user: creator.user,
@@ -71,16 +82,18 @@ export class Invitations {
       parent: creator.tokenDigest ?? null,
       keyId: this.#keyId(),
       node: null,
+      ...replacement,
     };
     const sessionSecret = owner?.sessionSecret ?? null;
     await service.submit({ type: 'create-invitation', invitation, sessionSecret }, requesterOf(creator));
-    return { id: invitation.id, secret, expires: invitation.expires };
+    return { id: invitation.id, secret, expires: invitation.expires, ...replacement };
   }
 
-  /** Throws `NYX_API_INVITATION_OVER` if another host has used the invitation. */
-  requireUsableBy({ credential }: Principal, { name }: JoiningNode): void {
-    const [used] = this.#valid(({ id, node }) => id === credential.id && node !== null && node !== name);
-    if (used) throw new NyxError('NYX_API_INVITATION_OVER', t`The invitation was already used by ${used.node}.`);
+  /** Returns the principal's invitation. Throws `NYX_API_INVITATION_OVER` if another host has used it. */
+  usableBy({ credential }: Principal, { name }: JoiningNode): StoredInvitation | undefined {
+    const [invitation] = this.#valid(({ id }) => id === credential.id);
+    if (!invitation || (invitation.node ?? name) === name) return invitation;
+    throw new NyxError('NYX_API_INVITATION_OVER', t`The invitation was already used by ${invitation.node}.`);
   }
 
   /** Adds the invited host. Rejects with `NYX_API_INVITATION_OVER` if the invitation has ended or another host has used it. */
@@ -95,7 +108,7 @@ export class Invitations {
     const requester = { ...requesterOf(invited), reason: `invited ${host.name}` };
     if (requireValid().node !== host.name)
       await service.submit({ type: 'use-invitation', id, node: host.name }, requester);
-    const files = await service.admit(host, requester);
+    const files = await service.admit(host, requester, requireValid().replaces);
     // The admission takes time, and the files may contain a key that was rotated meanwhile.
     requireValid();
     return files;

@@ -6,7 +6,7 @@ import type { FastifyRequest } from 'fastify';
 const REQUEST_FIELDS =
   'name id user role node nodes resources confirm ticket state on stopServices votes version'.split(' ');
 /** The identity of a credential that the request has created. */
-const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expires'];
+const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expires', 'replaces'];
 const LIST_LENGTH_MAX = 32;
 
 export const fieldOf = (value: unknown, field: string): unknown =>

@@ -165,8 +165,11 @@ export interface ApiClient {
   /** Makes the node that serves the request reload keys, nodes and links from its files. */
   reload(): Promise<RingReport>;
   expectVotes(votes: number): Promise<ExpectedVotesReport>;
-  /** Creates an invitation, valid for one hour, with which another host can join the cluster through `nyxctl join`. */
-  invite(): Promise<CreatedInvitation>;
+  /**
+   * Creates an invitation, valid for one hour, with which another host can join the cluster through `nyxctl join`. With
+   * `replaces`, the host takes the place of that node.
+   */
+  invite(replaces?: string): Promise<CreatedInvitation>;
   invitations(): Promise<InvitationSummary[]>;
   withdrawInvitation(id: string): Promise<ChangeReport>;
   /** Adds this host to the cluster. The endpoint's token must be the secret of an invitation. */
@@ -278,7 +281,7 @@ function accessCalls(transport: Transport): AccessCalls {
   const post = <Answer>(path: string, body?: unknown): Promise<Answer> =>
     transport.request('POST', path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
   return {
-    invite: () => post('/api/v1/invitations'),
+    invite: (replaces) => post(`/api/v1/invitations${replaces === undefined ? '' : `?replaces=${segment(replaces)}`}`),
     invitations: () => transport.request('GET', '/api/v1/invitations', {}) as ReturnType<ApiClient['invitations']>,
     withdrawInvitation: (id) =>
       transport.request('DELETE', `/api/v1/invitations/${segment(id)}`, {

@@ -142,6 +142,7 @@ export const InvitationSummary = Type.Object(
     user: Type.String({ description: 'The user who created the invitation.' }),
     expires: Type.String({ format: 'date-time' }),
     node: Nullable(Type.String({ description: 'The host that has used the invitation.' })),
+    replaces: Type.Optional(Type.String({ description: 'The node whose host the invited host replaces.' })),
   },
   { $id: 'InvitationSummary', additionalProperties: false },
 );
@@ -154,6 +155,7 @@ export const CreatedInvitation = Type.Object(
       description: 'The invitation for `nyxctl join`. It is shown only once and is not stored.',
     }),
     expires: Type.String({ format: 'date-time' }),
+    replaces: Type.Optional(Type.String({ description: 'The node whose host the invited host replaces.' })),
   },
   { $id: 'CreatedInvitation', additionalProperties: false },
 );

@@ -55,8 +55,8 @@ function previewRoute(app: Parameters<RoutePlugin>[0], { service, invitations }:
     async (request, reply) => {
       const { body, caller } = request;
       reply.header('cache-control', 'no-store');
-      if (isForwarded(request)) invitations.requireUsableBy(principalOf(request), body);
-      return service.previewJoin(body, { by: caller, reason: '' });
+      const invitation = isForwarded(request) ? invitations.usableBy(principalOf(request), body) : undefined;
+      return service.previewJoin(body, { by: caller, reason: '' }, invitation?.replaces);
     },
   );
 }
@@ -73,6 +73,17 @@ export const joiningRoutes: RoutePlugin = async (app, options) => {
         operationId: 'inviteNode',
         summary: 'Create an invitation for a host to join the cluster',
         tags: ['joining'],
+        querystring: Type.Object(
+          {
+            replaces: Type.Optional(
+              Type.String({
+                maxLength: 64,
+                description: 'The node whose place the host takes. It must be fenced, confirmed off or shut down.',
+              }),
+            ),
+          },
+          { additionalProperties: false },
+        ),
         response: {
           201: Type.Ref('CreatedInvitation', {
             description: 'The invitation is shown only in this response and cannot be retrieved later.',
@@ -88,9 +99,9 @@ export const joiningRoutes: RoutePlugin = async (app, options) => {
           t`Cannot create an invitation, because the API of this node is not reachable from other hosts.`,
         );
       }
-      const { id, secret, expires } = await invitations.create(principalOf(request));
+      const { secret, ...created } = await invitations.create(principalOf(request), request.query.replaces);
       reply.code(201).header('cache-control', 'no-store');
-      return { id, invitation: formatInvitation({ fingerprint, secret }), expires };
+      return { ...created, invitation: formatInvitation({ fingerprint, secret }) };
     },
   );
 

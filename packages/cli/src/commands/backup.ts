@@ -4,24 +4,35 @@
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { nodeOfHost, readConfiguration, replicatedDisks, SECRETS_DIRECTORY, secretsNamed } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  nodeOfHost,
+  readConfiguration,
+  replicatedDisks,
+  SECRETS_DIRECTORY,
+  secretsNamed,
+} from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { thisHost } from '@nyx/doctor/this-host';
 import { isNyxError, listed, NyxError, type NyxErrorCode, printable } from '@nyx/foundation';
 import { isOwnFile, replaceFile } from '@nyx/foundation/files';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
-import type { Command, CommandContext } from '../command.ts';
+import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import { confirmPrompt } from '../draft.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
 import { readInputFile } from '../input-file.ts';
+import { hasRetiredKey, retiredKeysFile, retireKeys } from '../key-retirement.ts';
 import { audited } from '../local-audit.ts';
 import {
   CONFIGURATION_FILE,
+  type FileToInstall,
   installFiles,
   ownDocument,
   RESET_NODE_COMMAND,
   readOwn,
   refuseFormerNode,
+  STATE_DIRECTORY,
   secretFiles,
 } from '../node-files.ts';
 import { startOwnNode } from '../node-service.ts';
@@ -29,6 +40,8 @@ import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../prefl
 import { UsageError } from '../usage-error.ts';
 
 const FORMAT = 'nyx-backup 1';
+/** The manager reads this file when it creates a cluster. */
+const WITNESS_IDENTITY_FILE = join(STATE_DIRECTORY, 'manager', 'witness-identity');
 
 /** The contents of a backup file. Anyone who has the file can impersonate any node of the cluster. */
 interface Backup {
@@ -41,6 +54,8 @@ interface Backup {
    * informational: restoring the backup does not reapply them.
    */
   readonly held: readonly string[];
+  /** Lets a re-created cluster take over the record at the witness. Otherwise an old host could still win there. */
+  readonly witnessIdentity: string | null;
 }
 
 function describeOverride({ kind, node, resource }: StatusView['overrides'][number]): string {
@@ -72,17 +87,20 @@ function secretsToKeep({ terminal }: CommandContext, document: string): Backup['
  * Returns the current configuration and overrides. Falls back to the local configuration file if the manager is
  * unreachable.
  */
-async function currentConfiguration(context: CommandContext): Promise<Pick<Backup, 'document' | 'held'>> {
+async function currentConfiguration(
+  context: CommandContext,
+): Promise<Pick<Backup, 'document' | 'held' | 'witnessIdentity'>> {
   try {
     const { document } = await context.api().configuration();
-    return { document, held: describeOverrides(await context.api().status()) };
+    const status = await context.api().status();
+    return { document, held: describeOverrides(status), witnessIdentity: status.witness?.identity ?? null };
   } catch (error) {
     const own = isNyxError(error) && error.code === 'NYX_API_UNREACHABLE' ? ownDocument() : null;
     if (own === null) throw error;
     context.terminal.note(
       `nyxd is not responding. Backing up ${CONFIGURATION_FILE} instead; the backup will not record which resources are stopped.`,
     );
-    return { document: own, held: [] };
+    return { document: own, held: [], witnessIdentity: null };
   }
 }
 
@@ -119,13 +137,14 @@ export const backup: Command = {
   examples: ['nyxctl backup web.nyx-backup', 'nyxctl backup - | gpg --symmetric > web.nyx-backup.gpg'],
   async run(context, [path = '']) {
     if (context.isRemote) throw new UsageError('backup must run on a cluster node and does not work with --url.');
-    const { document, held } = await currentConfiguration(context);
+    const { document, held, witnessIdentity } = await currentConfiguration(context);
     const read = readConfiguration(document, 'the current configuration');
     if (!read.ok)
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
     const secrets = secretsToKeep(context, document);
     const names = Object.keys(secrets);
-    const kept: Backup = { format: FORMAT, document, key: readOwn(read.configuration.keyFile), secrets, held };
+    const key = readOwn(read.configuration.keyFile);
+    const kept: Backup = { format: FORMAT, document, key, secrets, held, witnessIdentity };
     const text = `${JSON.stringify(kept, null, 2)}\n`;
     const { terminal } = context;
     const changed = await audited(context, 'backup', async () => {
@@ -146,6 +165,8 @@ export const backup: Command = {
     terminal.note(`Backed up ${listed(parts)} of cluster ${read.configuration.cluster}.`);
     if (held.length > 0)
       terminal.note(`The backup will not restore these stop, standby or maintenance states: ${held.join('; ')}.`);
+    if (read.configuration.witness && witnessIdentity === null)
+      terminal.note("Not backed up: the cluster's identity at the witness. Make a new backup when nyxd is running.");
     if (replicatedDisks(read.configuration).length > 0)
       terminal.note('Not backed up: /etc/drbd.d/*.res. Copy these files too, and put them back before a restore.');
     terminal.note(terminal.noteStyles.dim('To re-create the cluster, run on each host: nyxctl restore FILE'));
@@ -166,12 +187,12 @@ function readBackup(path: string): Backup {
   } catch (error) {
     if (isNyxError(error)) throw error;
   }
-  const { format, document, key, secrets, held = [] } = value ?? {};
+  const { format, document, key, secrets, held = [], witnessIdentity = null } = value ?? {};
   const isWhole = format === FORMAT && typeof document === 'string' && typeof key === 'string';
   if (!isWhole || typeof secrets !== 'object' || secrets === null) return refuse();
   if (Object.values(secrets).some((text) => typeof text !== 'string')) return refuse();
-  if (!Array.isArray(held)) return refuse();
-  return { format, document, key, secrets, held };
+  if (!Array.isArray(held) || (witnessIdentity !== null && typeof witnessIdentity !== 'string')) return refuse();
+  return { format, document, key, secrets, held, witnessIdentity };
 }
 
 const lostOverridesError = (held: Backup['held']): NyxError =>
@@ -216,57 +237,89 @@ export function refuseOutdated(
   );
 }
 
+/** Returns the name of the node that this host would become. Throws if the backup must not be restored here. */
+function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): string {
+  const names = nodes.map(({ name }) => name as string);
+  // Require `--alone` to restore a single-node backup. Such a cluster starts its services at once, although nodes
+  // that joined after the backup may still be running them.
+  if (nodes.length === 1 && !options.has('alone')) {
+    throw new NyxError(
+      'NYX_CLUSTER_CONFIRMATION',
+      `The backup contains only the node ${listed(names)}. If other nodes joined after the backup was made, restoring it here would start a second copy of their services.`,
+      {
+        remedy:
+          'If the cluster is running on other nodes, remove this node there and run nyxctl join here. Otherwise add --alone.',
+      },
+    );
+  }
+  const own = nodeOfHost(nodes, thisHost());
+  if (own === null) {
+    throw new NyxError(
+      'NYX_CLUSTER_UNKNOWN_NODE',
+      `This host (${hostname()}) is not in the backup, which contains ${listed(names)}.`,
+      {
+        remedy:
+          'Give this host the link addresses of its node. If the cluster is running, use nyxctl invite and nyxctl join instead.',
+      },
+    );
+  }
+  return own.name;
+}
+
+/** Returns the files to install. After an earlier restore, the host has its own key and state, which must stay. */
+function restoredFiles({ document, key, secrets, witnessIdentity }: Backup, keyFile: string): readonly FileToInstall[] {
+  const isRepeated = ownDocument() !== null && existsSync(keyFile);
+  const identity = witnessIdentity === null ? [] : [{ path: WITNESS_IDENTITY_FILE, text: `${witnessIdentity}\n` }];
+  return [
+    ...secretFiles(secrets),
+    ...(isRepeated ? [] : [{ path: keyFile, text: key }, retiredKeysFile(key), ...identity]),
+    { path: CONFIGURATION_FILE, text: document },
+  ];
+}
+
+/** The nodes that cannot take part in a key rotation. */
+const absentNodes = ({ nodes, seenBy }: StatusView): readonly string[] =>
+  nodes.flatMap(({ name, state }) => (name === seenBy || ['online', 'standby', 'joining'].includes(state) ? [] : name));
+
 export const restore: Command = {
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: {
     timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
     alone: { help: 'Confirm that no other node has joined since this single-node backup was made' },
-    yes: { help: 'Proceed although stop, standby and maintenance states are not restored' },
+    yes: { help: 'Do not ask, and proceed although stop, standby and maintenance states are not restored' },
     ...PREFLIGHT_OPTIONS,
   },
   details: [
     'Run this on a host that has no cluster configuration and whose name is in the backup. If the cluster is still running, the host ' +
       'joins it and receives the current state. Otherwise the cluster is re-created once all of its hosts have been restored.',
+    'The old host of the node must be off. Once all nodes are online, the command rotates the cluster key, which locks the old ' +
+      'hosts out. To replace a host of a running cluster, prefer nyxctl invite --replace, which checks that the old host is off.',
     PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl restore web.nyx-backup', 'gpg --decrypt web.nyx-backup.gpg | nyxctl restore -'],
   async run(context, [path = ''], options) {
     if (context.isRemote) throw new UsageError('restore must run on the host itself and does not work with --url.');
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
-    const { document, key, secrets, held } = readBackup(path);
-    if (held.length > 0 && !options.has('yes')) throw lostOverridesError(held);
-    const read = readConfiguration(document, path);
+    const saved = readBackup(path);
+    if (saved.held.length > 0 && !options.has('yes')) throw lostOverridesError(saved.held);
+    const read = readConfiguration(saved.document, path);
     if (!read.ok)
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
     const { nodes, keyFile, cluster } = read.configuration;
-    const names = nodes.map(({ name }) => name as string);
-    // Require `--alone` to restore a single-node backup. Such a cluster starts its services at once, although nodes
-    // that joined after the backup may still be running them.
-    if (nodes.length === 1 && !options.has('alone')) {
-      throw new NyxError(
-        'NYX_CLUSTER_CONFIRMATION',
-        `The backup contains only the node ${listed(names)}. If other nodes joined after the backup was made, restoring it here would start a second copy of their services.`,
-        {
-          remedy:
-            'If the cluster is running on other nodes, remove this node there and run nyxctl join here. Otherwise add --alone.',
-        },
-      );
-    }
-    if (nodeOfHost(nodes, thisHost()) === null) {
-      throw new NyxError(
-        'NYX_CLUSTER_UNKNOWN_NODE',
-        `This host (${hostname()}) is not in the backup, which contains ${listed(names)}.`,
-        {
-          remedy: 'To replace a node, give this host its link addresses. To add a new node: nyxctl join ADDRESS',
-        },
-      );
-    }
-    const files = [...secretFiles(secrets), { path: keyFile, text: key }, { path: CONFIGURATION_FILE, text: document }];
+    const node = restoredNode(read.configuration, options);
+    const files = restoredFiles(saved, keyFile);
     const paths = files.map((file) => file.path);
+    const { terminal, program } = context;
     if (ownDocument() === null) {
       refuseFormerNode();
-      await requireReadyHost(options, document, paths);
+      await requireReadyHost(options, saved.document, paths);
+      // The cluster takes this host's word for what runs on the node.
+      const question = `This host will become ${node}. Is any other host that was ${node} powered off?`;
+      if ((await confirmPrompt(context, options)?.(question)) === false) {
+        terminal.note('Nothing was changed.');
+        return EXIT.refused;
+      }
     }
     const isWritten = !paths.every(existsSync);
     await installFiles(files);
@@ -279,17 +332,21 @@ export const restore: Command = {
           remedy: 'Check the log: journalctl -u nyxd -n 20',
         }),
     );
-    if (status.configuration.version === 0) {
-      refuseOutdated(status.warnings, (await context.api().ring()).refusedPeers, names);
+    const names = nodes.map(({ name }) => name as string);
+    const isFormed = status.configuration.version > 0;
+    if (!isFormed) refuseOutdated(status.warnings, (await context.api().ring()).refusedPeers, names);
+    terminal.print(`Restored this host as node ${node} of cluster ${cluster}.`);
+    const absent = isFormed ? absentNodes(status) : names.filter((name) => name !== node);
+    const isKeyRotated = absent.length === 0 && (await retireKeys(context, timeoutMs));
+    context.result({ changed: isWritten || isServiceChanged || isKeyRotated, cluster: status.cluster, node });
+    const whenOnline = `when ${listed(absent)} ${absent.length === 1 ? 'is' : 'are'} online too`;
+    if (!isFormed) terminal.print(`The cluster will start ${whenOnline}.`);
+    if (hasRetiredKey()) {
+      terminal.print(`Keep the old host off, because it still has the cluster key. The last restore rotates the key.`);
+      terminal.print(`If no other host needs a restore, run this command again ${whenOnline}.`);
     }
-    context.result({ changed: isWritten || isServiceChanged, cluster: status.cluster, node: status.seenBy });
-    const { terminal, program } = context;
-    terminal.print(`Restored this host as node ${status.seenBy} of cluster ${cluster}.`);
-    if (status.configuration.version === 0) {
-      const others = names.filter((name) => name !== status.seenBy);
-      terminal.print(`The cluster will start when ${listed(others)} ${others.length === 1 ? 'is' : 'are'} online too.`);
-      terminal.print(terminal.styles.dim(`Next, on ${listed(others)}: nyxctl restore ${path}`));
-    } else terminal.print(terminal.styles.dim(`Next: ${program} status`));
+    const next = isFormed ? `Next: ${program} status` : `Next, on ${listed(absent)}: nyxctl restore ${path}`;
+    terminal.print(terminal.styles.dim(next));
     return EXIT.done;
   },
 };

@@ -1,6 +1,7 @@
 /** `invite` and `invitation`: manage the invitations with which other hosts can join the cluster. */
 import { hostname } from 'node:os';
-import type { Command } from '../command.ts';
+import { listed } from '@nyx/foundation';
+import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { hostInterfaces } from '../host-interfaces.ts';
 import { restrictedHostOf } from '../listener-address.ts';
@@ -11,15 +12,17 @@ const timeOf = (at: string): string => new Date(at).toTimeString().slice(0, 5);
 export const invite: Command = {
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: {},
+  options: { replace: { value: 'NODE', help: 'Let the new host take the place of this node' } },
   details: [
     'The invitation is valid for one host and one hour. Anyone who has it can join as a fully trusted node. It includes the ' +
       'certificate fingerprint with which the new host verifies this node.',
+    'With --replace, the new host gets the name, constraints, parameters and fence devices of the node, and its join ends with a ' +
+      'key rotation. The node must be fenced, confirmed off or shut down.',
   ],
-  examples: ['nyxctl invite'],
+  examples: ['nyxctl invite', 'nyxctl invite --replace beta'],
   async run(context, _given, options) {
     const { terminal } = context;
-    const created = await context.api().invite();
+    const created = await context.api().invite(options.value('replace') ?? undefined);
     const address = await ownAddress(context);
     context.result({ changed: true, ...created, address });
     if (options.has('json')) return EXIT.done;
@@ -27,10 +30,21 @@ export const invite: Command = {
       `Invitation ${created.id} for one host, valid until ${timeOf(created.expires)}. It will not be shown again:`,
     );
     terminal.print(created.invitation);
+    if (created.replaces !== undefined) await adviseOnReplacement(context, created.replaces);
     terminal.note(terminal.noteStyles.dim(`Next, on the new host: nyxctl join ${address}`));
     return EXIT.done;
   },
 };
+
+/** A device that still controls the old host would report a successful fencing while the new host keeps running. */
+async function adviseOnReplacement(context: CommandContext, node: string): Promise<void> {
+  const { terminal, program } = context;
+  const { fencing } = await context.api().status();
+  const devices = fencing.devices.filter(({ targets }) => targets.includes(node)).map(({ id }) => id);
+  terminal.note(`The new host will replace ${node}. Keep the old host off until the join has finished.`);
+  if (devices.length > 0)
+    terminal.note(`Before the join, make sure that ${listed(devices)} will fence the new host: ${program} fence set`);
+}
 
 export const invitationList: Command = {
   argumentsUsage: '',
@@ -44,8 +58,15 @@ export const invitationList: Command = {
     context.result(invitations);
     if (invitations.length === 0) terminal.print('There are no invitations.');
     else {
-      const rows = invitations.map(({ id, user, expires, node }) => [id, user, timeOf(expires), node ?? '-']);
-      for (const line of formatTable(['ID', 'CREATED BY', 'EXPIRES', 'USED BY'], rows, terminal)) terminal.print(line);
+      const rows = invitations.map((each) => [
+        each.id,
+        each.user,
+        timeOf(each.expires),
+        each.replaces ?? '-',
+        each.node ?? '-',
+      ]);
+      const header = ['ID', 'CREATED BY', 'EXPIRES', 'REPLACES', 'USED BY'];
+      for (const line of formatTable(header, rows, terminal)) terminal.print(line);
     }
     return EXIT.done;
   },
@@ -69,7 +90,7 @@ export const invitationWithdraw: Command = {
  * Returns an address at which the new host can reach this node. Prefers a link address, because the new host must be on
  * that network anyway.
  */
-async function ownAddress(context: Parameters<Command['run']>[0]): Promise<string> {
+async function ownAddress(context: CommandContext): Promise<string> {
   const restricted = restrictedHostOf(await context.api().certificate());
   if (restricted !== null) return restricted.replaceAll(/[[\]]/g, '');
   const { nodes, seenBy } = await context.api().status();

@@ -9,6 +9,7 @@ import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
+import { retiredKeysFile, retireKeys } from '../key-retirement.ts';
 import {
   CONFIGURATION_FILE,
   installFiles,
@@ -41,7 +42,7 @@ async function askToJoin(
   context: CommandContext,
   address: string,
   options: GivenOptions,
-): Promise<{ readonly name: string; readonly files: NodeFiles }> {
+): Promise<{ readonly name: string; readonly files: NodeFiles; readonly isReplacement: boolean }> {
   const name = ownName(options);
   refuseFormerNode();
   const { fit, isChosen } = await ownNetworks(options);
@@ -54,9 +55,11 @@ async function askToJoin(
       addresses: fit.map((each) => `${each.address}/${each.prefix}`),
       ...(isChosen ? { links: fit.map((each) => each.address) } : {}),
     };
-    const preview = await member.previewJoin(newcomer);
-    await requireReadyHost(options, preview.document, preview.paths);
-    return { name, files: await member.join(newcomer) };
+    const { document, paths, replaces } = await member.previewJoin(newcomer);
+    if (replaces !== undefined && options.has('name') && name !== replaces)
+      throw new UsageError(`This invitation replaces ${replaces}, and the node keeps its name.`, 'Omit --name.');
+    await requireReadyHost(options, document, paths);
+    return { name, files: await member.join(newcomer), isReplacement: replaces !== undefined };
   } catch (error) {
     throw toJoinError(error, address);
   }
@@ -86,18 +89,23 @@ function toJoinError(error: unknown, address: string): unknown {
   }
 }
 
-async function installNode(address: string, { name, files }: Awaited<ReturnType<typeof askToJoin>>): Promise<void> {
+async function installNode(
+  address: string,
+  { name, files, isReplacement }: Awaited<ReturnType<typeof askToJoin>>,
+): Promise<void> {
   try {
     await installFiles([
       ...secretFiles(files.secrets),
       { path: files.keyFile, text: files.key },
+      ...(isReplacement ? [retiredKeysFile(files.key)] : []),
       // Write the configuration file last: once it exists, the host starts as a cluster node.
       { path: CONFIGURATION_FILE, text: files.document },
     ]);
   } catch (error) {
     if (!isNyxError(error)) throw error;
     const { code, message, remedy, data } = error;
-    const goOn = `Then run nyxctl join ${address} again with the same invitation. To cancel the join instead, run on ${address}: nyxctl remove ${name}`;
+    const cancel = isReplacement ? '' : ` To cancel the join instead, run on ${address}: nyxctl remove ${name}`;
+    const goOn = `Then run nyxctl join ${address} again with the same invitation.${cancel}`;
     throw new NyxError(code, message, { remedy: `${remedy}. ${goOn}`.replace('..', '.'), data, cause: error });
   }
 }
@@ -155,6 +163,7 @@ export const join: Command = {
     'ADDRESS is the address of the node that created the invitation. The command prompts for the invitation or reads it from stdin, ' +
       'then fetches the cluster key, secrets and configuration from that node. Links use the networks that all nodes share. ' +
       'Existing files are never overwritten. If the command is interrupted, run it again to resume.',
+    'With an invitation from nyxctl invite --replace, this host takes the place of that node, and then rotates the cluster key.',
     PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl join 10.77.1.1', 'nyxctl join 10.77.1.1 < invitation'],
@@ -170,11 +179,13 @@ export const join: Command = {
     }
     terminal.note('Starting nyxd and connecting to the other nodes. This can take a minute on a busy host.');
     const { status, isServiceChanged } = await startOwnNode(context, timeoutMs, isJoined, notJoined);
-    context.result({ changed: document === null || isServiceChanged, cluster: status.cluster, node: status.seenBy });
     const peers = peersOf(status).filter(isThere);
     const links = Math.min(...peers.map((peer) => peer.links.length));
     const names = [...peers.map(({ name }) => name), status.seenBy];
     terminal.print(`${listed(names)} are connected over ${counted(links, 'link')}.`);
+    const isKeyRotated = await retireKeys(context, timeoutMs);
+    const changed = document === null || isServiceChanged || isKeyRotated;
+    context.result({ changed, cluster: status.cluster, node: status.seenBy });
     const unfenced = status.warnings.find(({ code }) => code === ('NYX_CLUSTER_UNFENCED' satisfies NyxErrorCode));
     if (unfenced) terminal.print(`No fence device is configured yet. ${unfenced.remedy}`);
     else if (names.length === 2 && status.fencing.devices.length === 0 && !status.witness)

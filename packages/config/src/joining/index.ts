@@ -2,4 +2,4 @@
 
 export { type HostInterface, type LinkCandidate, type LinkSelection, selectLinkInterfaces } from './host-interfaces.ts';
 export { type FirstNode, initialDocument } from './initial-document.ts';
-export { roomFor, withJoiningNode } from './newcomer.ts';
+export { roomFor, withJoiningNode, withReplacedHost } from './newcomer.ts';

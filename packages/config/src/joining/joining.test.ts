@@ -3,7 +3,7 @@ import { isInNetwork } from '../model/ip-address.ts';
 import { readConfiguration } from '../read-configuration.ts';
 import { type HostInterface, selectLinkInterfaces } from './host-interfaces.ts';
 import { initialDocument } from './initial-document.ts';
-import { withJoiningNode } from './newcomer.ts';
+import { withJoiningNode, withReplacedHost } from './newcomer.ts';
 
 function card(name: string, address: string | null, more: Partial<HostInterface> = {}): HostInterface {
   const [ip = '', prefix = '24'] = (address ?? '').split('/');
@@ -166,5 +166,26 @@ describe('adding a node to a configuration', () => {
       expect(() => withJoiningNode([initial], { ...far, links })).toThrow('valid address for each of the 3 links');
     }
     expect(() => withJoiningNode([initial], { ...far, name: 'a b' })).toThrow('is not a valid node name');
+  });
+});
+
+describe('replacing the host of a node', () => {
+  const document = `cluster: web
+nodes:
+  alpha: { id: 1, links: [10.0.0.1, 10.1.0.1] }
+  beta: { id: 2, links: [10.0.0.2, 10.9.0.2], attributes: { rack: b } }
+`;
+  const replaced = (...addresses: string[]): string => withReplacedHost(document, 'beta', { name: 'new', addresses });
+
+  it('changes only its link addresses', () => {
+    expect(replaced('10.1.0.7/24', '10.0.0.7/24')).toBe(document.replace('10.0.0.2, 10.9.0.2', '10.0.0.7, 10.1.0.7'));
+  });
+
+  it('keeps the addresses that the new host has, also on a routed link', () => {
+    expect(replaced('10.0.0.7/24', '10.0.0.2/24', '10.9.0.2/24')).toBe(document);
+  });
+
+  it('never drops a link', () => {
+    expect(() => replaced('10.0.0.7/24')).toThrow('new has no address in the network of link 1');
   });
 });

@@ -1,5 +1,6 @@
 /**
- * Adds a joining node to a configuration: assigns its ID and link addresses, and removes `two-node` if necessary.
+ * Adds a joining node to a configuration: assigns its ID and link addresses, and removes `two-node` if necessary. A host
+ * that replaces another changes only the link addresses of its node.
  *
  * Every link connects all nodes, so the new node needs an address in each link's network. A single-node cluster does
  * not depend on its links yet, so only those that both nodes can use are kept.
@@ -58,10 +59,21 @@ const refuse = (message: string, remedy?: string): NyxError =>
 const listText = (addresses: readonly string[]): string =>
   `[${addresses.map((address) => (address.includes(':') ? JSON.stringify(address) : address)).join(', ')}]`;
 
-/** Returns the joining node's link addresses, and the indices of the existing links to keep. */
+type NodeLinks = readonly [name: string, links: readonly string[]];
+
+const otherNodes = (document: string, name: string): readonly NodeLinks[] =>
+  Object.entries(nodesIn(document)).flatMap(([other, node]) =>
+    other === name ? [] : [[other, linksOf(node)] as const],
+  );
+
+/**
+ * Returns the joining node's link addresses, and the indices of the existing links to keep. `former` are the addresses
+ * of the host that it replaces. The node keeps those that it has, because a routed link shares no subnet with its peers.
+ */
 function commonLinks(
-  others: readonly (readonly [name: string, links: readonly string[]])[],
+  others: readonly NodeLinks[],
   newcomer: JoiningNode,
+  former: readonly string[] | null = null,
 ): { readonly own: readonly string[]; readonly staying: readonly number[] } {
   const [first] = others;
   const all = [...(first?.[1] ?? []).keys()];
@@ -75,16 +87,16 @@ function commonLinks(
       'Specify one IP address per link.',
     );
   }
-  const found = all.map((link) =>
-    addressOn(
-      link,
-      others.map(([, links]) => links),
-      newcomer,
-    ),
-  );
+  const isOwn = (address: string): boolean => newcomer.addresses.some((text) => text.startsWith(`${address}/`));
+  const ofOthers = others.map(([, links]) => links);
+  const found = all.map((link) => {
+    const kept = former?.[link];
+    return kept !== undefined && isOwn(kept) ? kept : addressOn(link, ofOthers, newcomer);
+  });
   const missing = all.filter((link) => found[link] === null);
   const staying = all.filter((link) => found[link] !== null);
-  if (staying.length === 0 || (others.length > 1 && missing.length > 0)) {
+  const needsAllLinks = others.length > 1 || former !== null;
+  if (staying.length === 0 || (needsAllLinks && missing.length > 0)) {
     throw refuse(
       `${newcomer.name} has no address in the network of ${missing.map((link) => `link ${link} (${where(link)})`).join(' or ')}`,
     );
@@ -105,12 +117,9 @@ export function withJoiningNode(documents: readonly string[], newcomer: JoiningN
       remedy: 'Choose a name that has only letters, digits and hyphens, and pass it with --name.',
     });
   }
-  const nodes = nodesIn(document);
-  const others = Object.entries(nodes)
-    .filter(([other]) => other !== name)
-    .map(([other, node]) => [other, linksOf(node)] as const);
+  const others = otherNodes(document, name);
   const { own, staying } = commonLinks(others, newcomer);
-  const known = nodes[name];
+  const known = nodesIn(document)[name];
   const id = known === undefined ? freshId(documents) : Number(known.id);
   const changed = others.filter(([, links]) => links.length > staying.length);
   if (known && changed.length === 0 && linksOf(known).join() === own.join()) return document;
@@ -125,4 +134,15 @@ export function withJoiningNode(documents: readonly string[], newcomer: JoiningN
       }),
     ),
   ]);
+}
+
+/**
+ * Returns the configuration in which the node `name` has the link addresses of its new host. Everything else stays as
+ * it is. Throws `NYX_CLUSTER_NO_COMMON_NETWORK` unless the host has an address on every link.
+ */
+export function withReplacedHost(document: string, name: string, host: JoiningNode): string {
+  const former = linksOf(nodesIn(document)[name] ?? {});
+  const { own } = commonLinks(otherNodes(document, name), host, former);
+  if (own.join() === former.join()) return document;
+  return editDocument(document, [{ type: 'set', path: ['nodes', name, 'links'], text: listText(own) }]);
 }

@@ -58,4 +58,9 @@ describe('all nodes can apply a node list change at once', () => {
   ])('%s', (_, nodes, may) => {
     expect(keepsLinks(before, read(document('', nodes)))).toBe(may);
   });
+
+  test('if all addresses of one node change, only while that node is off', () => {
+    const after = read(document('', two('10.0.0', '10.1.0').replaceAll('.0.2', '.0.7')));
+    expect([[], ['one'], ['two']].map((gone) => keepsLinks(before, after, gone))).toEqual([false, false, true]);
+  });
 });

@@ -61,10 +61,10 @@ export const changedNodeIds = (
 
 /**
  * True if a node can switch from the configuration `before` to `after` automatically: the change needs no restart, and
- * the nodes stay connected even if they switch at different times.
+ * the nodes stay connected even if they switch at different times. See {@link keepsLinks} for `gone`.
  */
-export const mayFollow = (before: LocalPart, after: LocalPart): boolean =>
-  localDifferences(before, after).restart.length === 0 && keepsLinks(before, after);
+export const mayFollow = (before: LocalPart, after: LocalPart, gone: readonly string[] = []): boolean =>
+  localDifferences(before, after).restart.length === 0 && keepsLinks(before, after, gone);
 
 const byId = (nodes: readonly NodeConfiguration[]): readonly NodeConfiguration[] =>
   [...nodes].sort((left, right) => left.id - right.id);
@@ -73,12 +73,17 @@ const ofRing = ({ id, name, votes, links }: NodeConfiguration): unknown => [id, 
 
 /**
  * True if at least one link keeps its addresses on all nodes that are in both configurations. Only then can all nodes
- * apply the change at once without losing contact; otherwise the operator must reload them one at a time.
+ * apply the change at once without losing contact; otherwise the operator must reload them one at a time. The nodes
+ * in `gone` are off and have no contact to lose, so all their addresses may change.
  */
-export function keepsLinks(before: Pick<LocalPart, 'nodes'>, after: Pick<LocalPart, 'nodes'>): boolean {
+export function keepsLinks(
+  before: Pick<LocalPart, 'nodes'>,
+  after: Pick<LocalPart, 'nodes'>,
+  gone: readonly string[] = [],
+): boolean {
   const staying = before.nodes.flatMap(({ name, links }) => {
     const node = after.nodes.find((each) => each.name === name);
-    return node ? [{ before: links, after: node.links }] : [];
+    return node ? [{ before: gone.includes(name) ? node.links : links, after: node.links }] : [];
   });
   const isKept = (_: unknown, link: number): boolean =>
     staying.every((node) => node.before[link] !== undefined && node.before[link] === node.after[link]);

@@ -1,4 +1,4 @@
-/** Adds a joining node to the running cluster and returns the files that it needs to start. */
+/** Admits a host to the running cluster, as a new node or in place of an old host, and returns the files that it needs. */
 import { readFile } from 'node:fs/promises';
 import { type ClusterConfiguration, SECRETS_DIRECTORY } from '@nyx/config';
 import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Requester } from '@nyx/contract';
@@ -6,6 +6,7 @@ import { type Log, NyxError } from '@nyx/foundation';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import { replacementRefusal } from '../replicated/rules/replacement.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 
@@ -42,6 +43,11 @@ function refuseKnown({ name }: JoiningNode, { nodes }: Readonly<ClusterState>): 
   throw new NyxError('NYX_CLUSTER_NODE_EXISTS', `${name} has already joined this cluster`);
 }
 
+function refuseUnlessReplaceable(name: string, state: ClusterState): void {
+  const refusal = replacementRefusal(state, name);
+  if (refusal) throw new NyxError(refusal.code, refusal.message, refusal);
+}
+
 async function secretsOf(host: AdmissionHost, names: readonly string[]): Promise<Record<string, string>> {
   const found: Record<string, string> = {};
   for (const name of names) {
@@ -55,8 +61,9 @@ async function secretsOf(host: AdmissionHost, names: readonly string[]): Promise
   return found;
 }
 
-async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Requester) {
-  refuseKnown(newcomer, host.state());
+async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Requester, replaces?: string) {
+  if (replaces === undefined) refuseKnown(newcomer, host.state());
+  else refuseUnlessReplaceable(replaces, host.state());
   refuseChangedFiles(host.state());
   const revisions = host.revisions();
   const [current] = revisions;
@@ -64,7 +71,9 @@ async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, reques
   if (!current || !keyFile)
     throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
   const documents = revisions.map(({ document }) => document);
-  const document = await host.queryWorker.ask(requester.by, 'withJoiningNode', () => [documents, newcomer]);
+  const document = await (replaces === undefined
+    ? host.queryWorker.ask(requester.by, 'withJoiningNode', () => [documents, newcomer])
+    : host.queryWorker.ask(requester.by, 'withReplacedHost', () => [current.document, replaces, newcomer]));
   return { current, document, keyFile };
 }
 
@@ -73,21 +82,30 @@ export async function previewAdmission(
   host: AdmissionHost,
   newcomer: JoiningNode,
   requester: Requester,
+  replaces?: string,
 ): Promise<JoinPreview> {
-  const { document, keyFile } = await draftAdmission(host, newcomer, requester);
+  const { document, keyFile } = await draftAdmission(host, newcomer, requester, replaces);
   const secrets = await secretsOf(host, await host.queryWorker.ask(requester.by, 'secretsNamed', () => [document]));
-  return { document, paths: [keyFile, ...Object.keys(secrets).map((name) => `${SECRETS_DIRECTORY}/${name}`)] };
+  const paths = [keyFile, ...Object.keys(secrets).map((name) => `${SECRETS_DIRECTORY}/${name}`)];
+  return { document, paths, ...(replaces !== undefined && { replaces }) };
 }
 
 /** Implements `ClusterMembers.admit`. */
-export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
-  const { name } = newcomer;
-  const { current, document } = await draftAdmission(host, newcomer, requester);
+export async function admitNode(
+  host: AdmissionHost,
+  newcomer: JoiningNode,
+  requester: Requester,
+  replaces?: string,
+): Promise<NodeFiles> {
+  const name = replaces ?? newcomer.name;
+  const { current, document } = await draftAdmission(host, newcomer, requester, replaces);
   if (document !== current.document) {
     const { version: base } = current.documentRevision;
     await host.service.submit({ type: 'configure', document, origin: `the join of ${name}`, base }, requester);
   }
   await host.followed();
+  // The old host may have returned during the change.
+  if (replaces !== undefined) refuseUnlessReplaceable(replaces, host.state());
   const configuration = host.configuration();
   if (!configuration?.nodes.some((node) => node.name === name)) {
     throw new NyxError('NYX_CLUSTER_OVERTAKEN', `${name} was removed from the configuration while it was joining`);

@@ -41,6 +41,7 @@ import { ManagerCore } from '../manager-core.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { nameOfId } from '../replicated/apply/names.ts';
+import { goneNames } from '../replicated/state/cluster-state.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
 import { entriesAfter } from '../replicated/state/journal.ts';
 import { renderEntry } from '../reporting/catalog.ts';
@@ -150,7 +151,7 @@ class Manager implements RunningManager {
   #statusQueued = false;
   #over = false;
 
-  constructor(options: ManagerOptions, { settings, store, boot, file, recovered }: Origin) {
+  constructor(options: ManagerOptions, { settings, store, boot, file, recovered, witnessIdentity }: Origin) {
     this.#options = options;
     this.#store = store;
     this.ended = this.#end.promise;
@@ -163,7 +164,7 @@ class Manager implements RunningManager {
     const { twoNode, waitForAll } = settings.quorum;
     this.#handover = new HandoverFiles(options.runDirectory, options.clock, options.log);
     this.#core = new ManagerCore({
-      self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll },
+      self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll, witnessIdentity },
       cluster: settings.cluster,
       startId,
       environment: cachingEnvironment(options.schedule),
@@ -201,7 +202,8 @@ class Manager implements RunningManager {
     this.#localFile = new LocalFile({
       ...options.configurationFile,
       digestOf: (document) => this.#queryWorker.ask(identity.name, 'digestOf', () => [document]),
-      mayFollow: (before, after) => this.#queryWorker.ask(identity.name, 'mayFollow', () => [before, after]),
+      mayFollow: (before, after) =>
+        this.#queryWorker.ask(identity.name, 'mayFollow', () => [before, after, goneNames(this.#core.state)]),
       onDigest: (digest) => feed({ type: 'file-written', digest }),
       log: options.log,
     });
@@ -472,12 +474,12 @@ class Manager implements RunningManager {
     return this.#commands.submit(command, requester);
   }
 
-  admit(newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
-    return admitNode(this.#admissionHost(), newcomer, requester);
+  admit(newcomer: JoiningNode, requester: Requester, replaces?: string): Promise<NodeFiles> {
+    return admitNode(this.#admissionHost(), newcomer, requester, replaces);
   }
 
-  previewJoin(newcomer: JoiningNode, requester: Requester) {
-    return previewAdmission(this.#admissionHost(), newcomer, requester);
+  previewJoin(newcomer: JoiningNode, requester: Requester, replaces?: string) {
+    return previewAdmission(this.#admissionHost(), newcomer, requester, replaces);
   }
 
   #admissionHost(): AdmissionHost {

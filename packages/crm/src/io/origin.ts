@@ -27,6 +27,8 @@ export interface Origin {
   readonly store: StateStore;
   readonly recovered: ClusterState | null;
   readonly boot: string;
+  /** Present if this host was restored from the backup of a cluster with a witness. */
+  readonly witnessIdentity: string | undefined;
 }
 
 /** Loads the startup data. Throws a `NyxError` if the configuration file or the state directory is unusable. */
@@ -60,7 +62,8 @@ export async function readOrigin(options: OriginOptions): Promise<Origin> {
     );
   }
   const file = { path, digest: reading.digest, document: reading.document };
-  return { file, settings, store, recovered: recovered.state, boot: await nameOfBoot(options) };
+  const witnessIdentity = (await textOf(join(options.stateDirectory, 'witness-identity'))) || undefined;
+  return { file, settings, store, recovered: recovered.state, boot: await nameOfBoot(options), witnessIdentity };
 }
 
 const textOf = async (path: string): Promise<string> => (await readFile(path, 'utf8').catch(() => '')).trim();

@@ -23,7 +23,7 @@ export class Bootstrapper {
   /** Proposes the first configuration, unless there is a configuration or a pending proposal. */
   propose(
     { state, epoch }: Pick<Replica, 'state' | 'epoch'>,
-    { document, digest }: Membership['file'],
+    { file: { document, digest }, witnessIdentity }: Pick<Membership, 'file' | 'witnessIdentity'>,
     effects: Effects,
   ): void {
     const allReady = state.nodes.every((node) => node.condition !== 'joining');
@@ -33,7 +33,8 @@ export class Bootstrapper {
     if (document === null || digest === null) return;
     this.#attempts += 1;
     this.#commandId = `${prefix}${this.#attempts}`;
-    effects.send.push({ type: 'bootstrap', commandId: this.#commandId, document, documentDigest: digest });
+    const restored = witnessIdentity === undefined ? {} : { witnessIdentity };
+    effects.send.push({ type: 'bootstrap', commandId: this.#commandId, document, documentDigest: digest, ...restored });
   }
 
   noteRefused(commandId: string, effects: Effects): void {

@@ -24,7 +24,7 @@ import {
   isTree,
   writtenValue,
 } from '@nyx/config/editing';
-import { withJoiningNode } from '@nyx/config/joining';
+import { withJoiningNode, withReplacedHost } from '@nyx/config/joining';
 import { redactDocument } from '@nyx/config/redactor';
 import type {
   CheckScope,
@@ -97,9 +97,9 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       return reading.ok ? reading.digest : '';
     },
     /** True if a node can switch from the first configuration to the second without a restart or a manual reload. */
-    mayFollow: (before: string, after: string): boolean => {
+    mayFollow: (before: string, after: string, gone: readonly string[]): boolean => {
       const [one, other] = [readDocument(before, ''), readDocument(after, '')];
-      return one.ok && other.ok && mayFollow(one.configuration, other.configuration);
+      return one.ok && other.ok && mayFollow(one.configuration, other.configuration, gone);
     },
     plan: (basis: DryRunBasis, change: ConfigurationChange, agents: KnownAgents | null) =>
       planOf(basis, change, check(change.document, change.origin, agents, 'host')),
@@ -124,6 +124,7 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
     whyNot,
     whatIf,
     withJoiningNode,
+    withReplacedHost,
     secretsNamed,
     redactDocument,
   };

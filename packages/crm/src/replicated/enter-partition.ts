@@ -5,6 +5,7 @@
 
 import { type Agreed, isMajority, nextComponent, votersOf } from './agreement/primary-component.ts';
 import { commitProposals, decideProposals } from './apply/commands/changes.ts';
+import { forgetFencingSpeedOf } from './apply/commands/obsolete-records.ts';
 import type { ApplyContext } from './apply/context.ts';
 import { markAlertsShared, mergeAlertedIncidents } from './apply/incident-alerts.ts';
 import { endInstancesOn, noteReboot } from './apply/instances/node-events.ts';
@@ -65,6 +66,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   }
   const names = present.map((member) => member.name);
   if (!agreement.live) logClusterRestart(context, entry);
+  forgetReplacedHosts(context, summaries);
   noteHosts(context, entry);
   // This peer may have run the cluster while the source's host was down. Although it is a member now, treat its
   // resources as unknown until it has caught up and been probed.
@@ -122,6 +124,14 @@ function logClusterRestart(
     data: { fromDisk: true },
   });
   for (const member of members) member.conditionSeq = seq;
+}
+
+/** A node that has been a member, and now has no stored state, may have a new host. */
+function forgetReplacedHosts({ state, configuration }: ApplyContext, summaries: readonly Summary[]): void {
+  for (const { name, bootstrap } of summaries) {
+    if (configuration && bootstrap === null && findNode(state, name)?.boot)
+      forgetFencingSpeedOf(state, configuration, name);
+  }
 }
 
 function noteHosts({ state, environment, ring }: ApplyContext, { present, summaries }: PartitionEntry): void {
@@ -207,7 +217,10 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
     // The peer may have replaced the witness's record since this node wrote it.
-    if (state.arbitration) state.arbitration.recorded = [];
+    if (state.arbitration) {
+      state.arbitration.recorded = [];
+      state.arbitration.isRecoveryUnrecorded = true;
+    }
     // The nodes that are off now may have fabric-fenced these members earlier, and written to the shared disks since.
     for (const name of members)
       if (canBeFabricFenced(configuration, name)) sendAccessEvent(findNode(state, name), 'FABRIC_FENCED');

@@ -57,6 +57,8 @@ export interface Membership {
   readonly shared: Readonly<Record<string, string>>;
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
+  /** The identity at the witness that `nyxctl restore` has left on this host. Only the bootstrap uses it. */
+  readonly witnessIdentity?: string | undefined;
 }
 
 /** This member's view of the ring at the time of a membership change. */

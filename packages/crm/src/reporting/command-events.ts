@@ -180,6 +180,9 @@ export const COMMAND_EVENTS = {
   ),
   'token-revoked': command<{ name: string }>(({ name }) => t`token ${name} was revoked`),
   'invitation-created': command<{ id: string }>(({ id }) => t`invitation ${id} was created`),
+  'replacement-invited': command<{ id: string; node: string }>(
+    ({ id, node }) => t`invitation ${id} was created to replace the host of ${node}`,
+  ),
   'invitation-used': command<{ id: string; node: string }>(({ id, node }) => t`invitation ${id} was used by ${node}`),
   'invitation-withdrawn': command<{ id: string }>(({ id }) => t`invitation ${id} was withdrawn`),
 };

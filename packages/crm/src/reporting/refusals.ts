@@ -117,6 +117,32 @@ const REFUSALS = {
     message: t`the invitation was already used by ${node}`,
   }),
 
+  // Replacing a host
+  'replaced-node-unknown': ({ node, known }: With<'node'> & { known: Names }) => ({
+    code: 'NYX_CLUSTER_UNKNOWN_NODE',
+    message: t`cannot replace ${node}: the nodes are ${listed(known)}`,
+  }),
+  'replaced-node-online': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_NODE_IN_USE',
+    message: t`cannot replace ${node}: it is still a member of the cluster`,
+    remedy: t`On ${node}, run: systemctl disable --now nyxd`,
+  }),
+  'replaced-node-not-off': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_NODE_IN_USE',
+    message: t`cannot replace ${node}: it may still be running resources`,
+    remedy: t`Verify that ${node} is powered off, and then run: nyxctl recover --confirm=${node}`,
+  }),
+  'replaced-node-has-data': ({ node, resource }: With<'node' | 'resource'>) => ({
+    code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
+    message: t`cannot replace ${node}: only that node has the up-to-date data of ${resource}`,
+    remedy: t`Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
+  }),
+  'replaced-node-may-win': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_WITNESS_NOT_RECORDED',
+    message: t`cannot replace ${node}: the witness has not recorded the recovery yet, so the old host could still win there`,
+    remedy: t`Repair the witness, and try again.`,
+  }),
+
   // Configuration changes
   'cluster-not-created': () => ({
     code: 'NYX_CLUSTER_NOT_READY',

@@ -24,6 +24,7 @@ export function witnessStatus(input: StatusInput): WitnessStatus | null {
     ...conditionOf(input, state.arbitration),
     arbiter: terms.castingVote !== null ? 'casting-vote' : terms.witness ? 'witness' : 'fencing',
     castingVote: terms.castingVote,
+    identity: state.arbitration.cluster,
     generation,
     recorded: [...recorded],
     nodes: (configuration?.nodes ?? input.roster).map(({ name }) => nodeOf(input, name)),

@@ -17,7 +17,7 @@ test.each([2, 16, 64])('the DC of %i nodes sends one valid bootstrap message in 
     const epoch = epochOf({ ring: { seq: 1_800_000_000_000, representative: nodeId(1) }, change, members });
     bootstrapper.propose(
       { state: emptyState(), epoch },
-      { path: 'nyx.yaml', document: 'cluster: a', digest: 'd' },
+      { file: { path: 'nyx.yaml', document: 'cluster: a', digest: 'd' } },
       effects,
     );
   }

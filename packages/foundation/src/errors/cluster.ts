@@ -35,9 +35,8 @@ export const CLUSTER_ERRORS = {
     remedy: 'Check the state of the cluster with: nyxctl status',
   },
   NYX_CLUSTER_NODE_IN_USE: {
-    meaning:
-      'A node can be removed from the configuration only if it runs no resources and a majority of the nodes is online.',
-    remedy: 'First run this on the node to be removed: nyxctl leave',
+    meaning: 'A node can be removed or replaced only if it runs no resources and a majority of the nodes is online.',
+    remedy: 'First run this on that node: nyxctl leave',
   },
   NYX_CLUSTER_NODE_ID_CHANGED: {
     meaning: 'The configuration gives an existing node a different ID. The other nodes would no longer recognize it.',
@@ -51,7 +50,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_NODE_EXISTS: {
     meaning: 'A node with this name has already joined the cluster.',
     remedy:
-      'To replace the existing node, run nyxctl leave on it, then run on a member: nyxctl remove NODE. Then create a new invitation. Otherwise rename this host.',
+      'To take the place of that node, use an invitation from: nyxctl invite --replace NODE. Otherwise rename this host.',
   },
   NYX_CLUSTER_NO_COMMON_NETWORK: {
     meaning:

@@ -235,6 +235,8 @@ export const BootstrapMessage = Type.Object({
   commandId: Name,
   document: Type.String(),
   documentDigest: Type.String(),
+  /** The identity at the witness of the cluster whose backup is restored. */
+  witnessIdentity: Type.Optional(Type.String()),
 });
 
 /** The sender has the proposal on disk. */

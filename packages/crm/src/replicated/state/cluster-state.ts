@@ -98,6 +98,8 @@ export const Proposal = ReadonlyFields({
   /** Absent if the change leaves the users as they are. */
   users: Type.Optional(ReadonlyList(UserCredentials)),
   grants: Type.Optional(Grants),
+  /** A restored cluster takes over the record of its predecessor, so that no old host can win there. */
+  witnessIdentity: Type.Optional(Text),
   /**
    * The change ends cluster-wide maintenance mode while a lost node may also be making decisions. That node is fenced
    * before the change is committed.
@@ -428,6 +430,8 @@ export const findNode = (state: ClusterState, name: string): NodeRecord | undefi
 
 /** Whether no agent can be running on the node: it was fenced, shut down gracefully, or was never a member. */
 export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);
+
+export const goneNames = ({ nodes }: ClusterState): string[] => nodes.filter(isGone).map(({ name }) => name);
 
 export const isIncarnationFenced = (node: NodeRecord | undefined, incarnation: number | null): boolean =>
   incarnation !== null && node?.lastFenced?.incarnation === incarnation;

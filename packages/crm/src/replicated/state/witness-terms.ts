@@ -5,7 +5,7 @@
 
 import type { WitnessLocation } from '@nyx/config';
 import { type Static, Type } from 'typebox';
-import { Nullable, Num, ReadonlyFields, ReadonlyList, Table, Text } from '../../schema-parts.ts';
+import { Flag, Nullable, Num, ReadonlyFields, ReadonlyList, Table, Text } from '../../schema-parts.ts';
 import { type ArmedWatchdog, NodeReport, Terms } from '../messages/witness-messages.ts';
 
 export const Arbitration = Type.Object({
@@ -18,6 +18,8 @@ export const Arbitration = Type.Object({
   reports: Table(NodeReport),
   /** The highest generation of the record that is known to have been written. */
   generation: Num,
+  /** Since the last `nyxctl recover`, neither the record nor the peer's disk has changed, so the peer could still win. */
+  isRecoveryUnrecorded: Type.Optional(Flag),
   /** The members in the record that was last written. Empty from a meeting until the next write. */
   recorded: ReadonlyList(Text),
 });

@@ -19,6 +19,7 @@ import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
 import {
   type AttributesByNode,
   type ClusterState,
+  goneNames,
   LINEAGE_MAX,
   type Proposal,
   versionOf,
@@ -134,7 +135,7 @@ export function draftConfiguration(context: CommandContext, command: CommandOf<'
   if (refusal) return refusal;
   const attributes: AttributesByNode = {};
   for (const node of after.nodes) attributes[node.name] = basis.attributes[node.name] ?? { standby: false };
-  const summary = configurationSummary(configuration, after, command.origin);
+  const summary = configurationSummary(state, configuration, after, command.origin);
   const { document, digest: documentDigest } = reading;
   const overrides = configuredOverrides(after, basis.overrides);
   const access = accessAfterConfiguration(state, Object.keys(attributes), environment.digest);
@@ -235,6 +236,7 @@ function removalRefusal(
 
 /** Summarizes a configuration change, including the steps for settings that each node reads from its own file. */
 function configurationSummary(
+  state: ClusterState,
   before: ClusterConfiguration,
   after: ClusterConfiguration,
   origin: string,
@@ -246,7 +248,7 @@ function configurationSummary(
     return { code, parameters: { origin, settings: restart } };
   }
   return {
-    code: keepsLinks(before, after) ? 'configuration-changed' : 'configuration-needs-reload',
+    code: keepsLinks(before, after, goneNames(state)) ? 'configuration-changed' : 'configuration-needs-reload',
     parameters: { origin },
   };
 }
@@ -270,12 +272,13 @@ export function applyBootstrap(context: ApplyContext, message: MessageOf<'bootst
     attributes,
     overrides: [],
     fencesFirst: false,
+    ...(message.witnessIdentity !== undefined && { witnessIdentity: message.witnessIdentity }),
   });
 }
 
 function propose(
   context: ApplyContext,
-  draft: Draft & Pick<Proposal, 'commandId' | 'requester' | 'fencesFirst'>,
+  draft: Draft & Pick<Proposal, 'commandId' | 'requester' | 'fencesFirst' | 'witnessIdentity'>,
 ): void {
   const proposal: Proposal = {
     ...draft,

@@ -59,13 +59,16 @@ function revokeToken(grants: Grants, { name }: CommandOf<'revoke-token'>): Acces
 }
 
 function createInvitation(users: Users, grants: Grants, command: CommandOf<'create-invitation'>): AccessChange {
-  const { id, user, isOwned, parent, created } = command.invitation;
+  const { id, user, isOwned, parent, created, replaces } = command.invitation;
   const hasOwner = users.some(({ name, sessionSecret }) => name === user && sessionSecret === command.sessionSecret);
   if ((isOwned && !hasOwner) || isRevoked(grants, parent)) return refusalFor('user-changed', { name: user });
   const current = grants.invitations.filter(({ expires }) => expires > created);
   return {
     grants: { ...grants, invitations: [...current, command.invitation].slice(-INVITATIONS_MAX) },
-    summary: { code: 'invitation-created', parameters: { id } },
+    summary:
+      replaces === undefined
+        ? { code: 'invitation-created', parameters: { id } }
+        : { code: 'replacement-invited', parameters: { id, node: replaces } },
   };
 }
 

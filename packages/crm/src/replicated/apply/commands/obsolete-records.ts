@@ -3,9 +3,9 @@
  * same name does not inherit them.
  */
 
-import { type ClusterConfiguration, fencingLevelOf, placedPrimitives } from '@nyx/config';
+import { type ClusterConfiguration, devicesFor, fencingLevelOf, placedPrimitives } from '@nyx/config';
 import { withoutUnconfigured } from '../../state/agent-attributes.ts';
-import { type ClusterState, isGone, isNodeFabricFenced } from '../../state/cluster-state.ts';
+import { type ClusterState, type DeviceRecord, isGone, isNodeFabricFenced } from '../../state/cluster-state.ts';
 import { nodeRecord } from '../nodes/presence.ts';
 
 /** Creates a record for each configured node, and deletes the records of removed nodes. */
@@ -52,9 +52,19 @@ export function updateDeviceRecords(
   for (const [id, record] of Object.entries(state.devices)) {
     const hardware = hardwareOf(after, id);
     if (hardware === undefined) delete state.devices[id];
-    else if (hardware !== hardwareOf(before, id)) {
-      record.offDurationsMs = [];
-      record.checkDurationsMs = [];
-    }
+    else if (hardware !== hardwareOf(before, id)) forgetSpeed(record);
   }
+}
+
+/** Deletes the measured speed of the devices that fence a node. Its new host may have another BMC at the same address. */
+export function forgetFencingSpeedOf(state: ClusterState, configuration: ClusterConfiguration, node: string): void {
+  for (const { id } of devicesFor(configuration, node)) {
+    const record = state.devices[id];
+    if (record) forgetSpeed(record);
+  }
+}
+
+function forgetSpeed(record: DeviceRecord): void {
+  record.offDurationsMs = [];
+  record.checkDurationsMs = [];
 }

@@ -1,7 +1,8 @@
 /** Applies the commands that change who has access, and ends sessions and invitations when a node is removed. */
 
-import type { AccessState, ClusterCommand, UserCredentials } from '@nyx/contract';
+import type { AccessState, ClusterCommand, Grants, UserCredentials } from '@nyx/contract';
 import { refusalFor } from '../../../reporting/refusals.ts';
+import { replacementRefusal } from '../../rules/replacement.ts';
 import type { ClusterState } from '../../state/cluster-state.ts';
 import type { Digest } from '../../state/lineage.ts';
 import type { CommandOf } from '../context.ts';
@@ -25,9 +26,18 @@ const proposedAccess = ({ committed, proposals }: ClusterState) => ({
   grants: proposals.findLast(({ grants }) => grants !== undefined)?.grants ?? committed.grants,
 });
 
+/** The node that the command's invitation replaces. Its old host can return between the creation and the use. */
+function replacedBy(command: AccessCommand, { invitations }: Grants): string | undefined {
+  if (command.type === 'create-invitation') return command.invitation.replaces;
+  return command.type === 'use-invitation' ? invitations.find(({ id }) => id === command.id)?.replaces : undefined;
+}
+
 /** Returns the users and grants after the command and all earlier proposals are committed, or a refusal. */
 export function accessAfter(state: ClusterState, command: AccessCommand): AccessChange {
   const before = proposedAccess(state);
+  const replaced = replacedBy(command, before.grants);
+  const refusal = replaced === undefined ? null : replacementRefusal(state, replaced);
+  if (refusal) return refusal;
   const change = isUserCommand(command)
     ? usersAfter(before.users, command)
     : grantsAfter(before.users, before.grants, command);

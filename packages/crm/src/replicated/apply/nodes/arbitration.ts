@@ -29,6 +29,7 @@ export function applyWitness(context: ApplyContext, { step }: WitnessMessage): v
     case 'written': {
       arbitration.generation = Math.max(arbitration.generation, step.generation);
       arbitration.recorded = step.members;
+      delete arbitration.isRecoveryUnrecorded;
       const cause = state.nodes.find(({ name }) => name !== sender)?.conditionSeq || null;
       if (step.members.length > 1) writeEntry(state, writer, { code: 'witness-ready', parameters: {} });
       else writeTrigger(state, writer, { code: 'witness-won', parameters: { node: sender }, node: sender, cause });
@@ -63,6 +64,7 @@ function applyStored(
   if (arbitration.change.storedOn.length < 2) return;
   arbitration.terms = change.terms;
   arbitration.change = null;
+  delete arbitration.isRecoveryUnrecorded;
   consequences.push({ type: 'terms-changed' });
   const { witness, castingVote: node } = change.terms;
   if (node !== null || witness?.url !== before.witness?.url) arbitration.recorded = [];
@@ -114,12 +116,14 @@ export function enterArbitration(
 export function configureArbitration(
   { state, environment }: ApplyContext,
   { witness, nodes }: ClusterConfiguration,
-  { commandId, at }: Proposal,
+  { commandId, at, witnessIdentity }: Proposal,
 ): void {
   if (state.arbitration ? nodes.length === 2 : !witness) return;
   const generation = state.arbitration?.generation ?? 0;
   const cluster =
-    state.arbitration?.cluster ?? environment.digest(`${state.committed.version?.digest} ${commandId} ${at}`);
+    state.arbitration?.cluster ??
+    witnessIdentity ??
+    environment.digest(`${state.committed.version?.digest} ${commandId} ${at}`);
   const initial = { cluster, terms: FENCING_TERMS, change: null, reports: {}, generation, recorded: [] };
   // The procedures of this epoch keep a reference to the object.
   state.arbitration = Object.assign(state.arbitration ?? {}, initial);
