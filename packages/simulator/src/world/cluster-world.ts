@@ -47,7 +47,7 @@ const NO_FRAMES: readonly RingFrame[] = [];
 const NO_EFFECTS: BodyEffects = { persist: [], send: [], timers: [], deliver: [], trace: [] };
 
 export class ClusterWorld implements WorldTruth {
-  readonly queue = new EventQueue();
+  readonly queue: EventQueue;
   readonly network: Network;
   readonly settings: NodeSettings;
   readonly watchdogs: Watchdogs;
@@ -82,7 +82,9 @@ export class ClusterWorld implements WorldTruth {
     scenario: Scenario,
     random: SeededRandom,
     onTrace: (process: SimulatedProcess, trace: BodyEffects['trace'][number]) => void,
+    queue = new EventQueue(),
   ) {
+    this.queue = queue;
     this.scenario = scenario;
     this.twoNode = scenario.quorum.twoNode;
     this.#random = random;

@@ -1,5 +1,7 @@
 /** Tests that the replicated state keeps no facts about objects that a configuration change has removed or replaced. */
 import { expect, it } from 'vitest';
+import { replaceHost } from '../../src/managed/world/replaced-host.ts';
+import { SeededRandom } from '../../src/world/seeded-random.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
@@ -21,6 +23,19 @@ it.each([
   expect(measured()).toHaveLength(1);
   apply(scene, document().replaceAll(before, after));
   expect(measured()).toHaveLength(measurements);
+});
+
+it.each([
+  ['keeps its measured speed if its target reboots', false, 1],
+  ['counts as never used if its target has a new host', true, 0],
+])('a fence device %s', (_, isReplaced, measurements) => {
+  const scene = Scene.started();
+  scene.ask('node-1', { type: 'fence', node: 'node-2', confirm: 'node-2' });
+  scene.settle();
+  if (isReplaced) replaceHost(scene.cluster, scene.host('node-2'), new SeededRandom('new host'));
+  scene.boot('node-2');
+  scene.settle();
+  expect(scene.core('node-1').state.devices['power-2']?.offDurationsMs).toHaveLength(measurements);
 });
 
 it('only the event log and the configuration history mention a removed resource or fence device', () => {

@@ -1,7 +1,10 @@
 /** Scripted runs for the recordings, with the messages and commands that random clusters seldom or never send. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
+import { replacementCommands } from '../../src/managed/scenario/replacements.ts';
 import { DATA } from '../../src/managed/world/documents.ts';
+import { replaceHost } from '../../src/managed/world/replaced-host.ts';
+import { SeededRandom } from '../../src/world/seeded-random.ts';
 import { document, GROUP } from '../managed/documents.ts';
 import type { Scene, SceneOptions } from '../managed/scene.ts';
 
@@ -41,6 +44,16 @@ function accept(scene: Scene, node: string, command: ClusterCommand): void {
 const configure = (extra: string): ClusterCommand => ({ type: 'configure', document: document(extra), origin: 'file' });
 
 export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(scene: Scene): void }>> = {
+  replacement: {
+    options: {},
+    play(scene) {
+      scene.lose('node-2');
+      for (const command of replacementCommands('new-host', 'node-2')) accept(scene, 'node-1', command);
+      replaceHost(scene.cluster, scene.host('node-2'), new SeededRandom('new host'));
+      scene.boot('node-2');
+      scene.settle();
+    },
+  },
   administration: {
     options: {},
     play(scene) {

@@ -100,6 +100,8 @@ export interface ManagedScenario {
   readonly hasRecoveries: boolean;
   /** True if operations sometimes end before their agent runs. */
   readonly hasLaunchFaults?: boolean;
+  /** True if an operator replaces hosts during the fault phase. */
+  readonly hasReplacements?: boolean;
   /** True if an operator performs documented procedures during the fault phase. `faults` then holds only commands. */
   readonly hasProcedures?: boolean;
   /** True if one failure at a time strikes the healthy cluster, instead of `faults`. */
@@ -301,6 +303,27 @@ const withRestarts: Narrowed = (drawn) => ({
   interruptsFailovers: true,
 });
 
+/** Hosts are replaced among sparse faults. Half of the runs have a witness. */
+const withReplacements: Narrowed = (drawn, random) => {
+  const base = random.chance(0.5) ? withWitness(drawn, random) : drawn;
+  const { faults } = withFaults('losePower', 'cutOff', 'crashManager', 'move', 'configure', 'leave')(base);
+  return {
+    ...base,
+    faults: base.hasRecoveries ? base.faults : faults,
+    faultIntervalMs: [3000, 15_000],
+    faultPhaseMs: 45_000,
+    hasProcedures: false,
+    hasSingleFailures: false,
+    hasReplacements: true,
+  };
+};
+
+/** Adds replacements to some runs with random faults. */
+const sometimesReplacing = (scenario: ManagedScenario, random: SeededRandom): ManagedScenario =>
+  !scenario.hasProcedures && !scenario.hasSingleFailures && random.stream('replacements').chance(0.1)
+    ? { ...scenario, hasReplacements: true }
+    : scenario;
+
 const withSettings: Narrowed = (drawn, random) => ({
   ...drawn,
   terms: { ...drawn.terms, settings: RARE_SETTINGS.flatMap((choices) => drawSetting(choices, random)) },
@@ -452,7 +475,8 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   verdicts: withVerdicts,
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   tickets: withTickets,
-  witness: withWitness,
+  witness: (drawn, random) => sometimesReplacing(withWitness(drawn, random), random),
+  replacements: withReplacements,
   votes: (drawn, random) => ({
     ...drawn,
     terms: { ...drawn.terms, votes: drawVotes(drawn.nodeCount, random) },
@@ -540,7 +564,7 @@ export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 export function makeManagedScenario(random: SeededRandom, name: string | null): ManagedScenario {
   const drawn = drawManagedScenario(random);
   const hasLaunchFaults = name === null && random.stream('launch').chance(0.15);
-  const scenario = NAMED[name ?? '']?.(drawn, random.stream('named')) ?? { ...drawn, hasLaunchFaults };
+  const scenario = NAMED[name ?? '']?.(drawn, random.stream('named')) ?? (hasLaunchFaults ? { ...drawn, hasLaunchFaults } : sometimesReplacing(drawn, random));
   const levels = random.stream('fencing levels');
   return levels.chance(SECOND_LEVEL_SHARES[name ?? ''] ?? 0) ? withSecondLevel(scenario, levels) : scenario;
 }

@@ -8,6 +8,7 @@ import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
+import { ReplacedHostsStayPassive } from '../checkers/replaced-hosts.ts';
 import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
 import { TicketsAreEnforced } from '../checkers/tickets.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
@@ -28,6 +29,7 @@ import { Operators } from './operators.ts';
 import { Procedures } from './procedures.ts';
 import { PromisedTakeovers } from './promised-takeovers.ts';
 import { RandomBehavior } from './random-behavior.ts';
+import { Replacements } from './replacements.ts';
 import { ReplicatedData } from './replicated-data.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
 import { ShapeAgents } from './shape-agents.ts';
@@ -146,7 +148,8 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
   if (scenario.terms.shape) cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));
-  const parts = { scenario, behavior, operators, promises };
+  const oldHosts = new ReplacedHostsStayPassive();
+  const parts = { scenario, behavior, operators, promises, oldHosts };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
     coverage.count(`fault: ${fault.name}`);
@@ -166,7 +169,8 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     violation = { property, message };
     say(`VIOLATION ${message}`);
   }
-  for (const { property, evaluations } of checkers) coverage.counts.set(`checked: ${property}`, evaluations);
+  for (const { property, evaluations } of [...checkers, oldHosts])
+    coverage.counts.set(`checked: ${property}`, evaluations);
   const steps = cluster.ring.pace.stepCount;
   return { seed, scenario, steps, virtualMs: cluster.queue.nowMs, violation, faults, coverage: coverage.counts };
 }
@@ -175,11 +179,13 @@ interface RunParts {
   readonly scenario: ManagedScenario;
   readonly operators: Operators;
   readonly promises: readonly PromisedTakeovers[];
+  /** Watches the hosts that have been replaced. */
+  readonly oldHosts: ManagedChecker;
 }
 
 function runPhases(
   cluster: ManagedCluster,
-  { scenario, operators, promises }: RunParts,
+  { scenario, operators, promises, oldHosts }: RunParts,
   nemesis: ManagedNemesis,
   random: SeededRandom,
 ): void {
@@ -207,6 +213,7 @@ function runPhases(
     failovers.perform(faultsEndMs);
   } else nemesis.begin();
   if (scenario.hasLaunchFaults) injectLaunchFaults(cluster, random.stream('launch faults'), faultsEndMs);
+  if (scenario.hasReplacements) new Replacements(cluster, oldHosts, random.stream('replacements'), faultsEndMs).begin();
   const { tickets } = scenario.terms;
   const keepers = tickets && new TicketOperators(cluster, tickets, random.stream('tickets'));
   if (keepers) cluster.addChecker(keepers);

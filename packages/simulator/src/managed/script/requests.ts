@@ -1,6 +1,7 @@
 /** Translates the `ask` lines of a script into cluster commands. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
+import { replacementCommands } from '../scenario/replacements.ts';
 import { type DocumentTerms, documentOf, nameOfNode, WITNESS } from '../world/documents.ts';
 import { durationOf } from './duration.ts';
 
@@ -35,6 +36,10 @@ function plainCommand(verb: string, [first = '', ...others]: readonly string[]):
       return { type: 'leave', stopServices: true };
     case 'announce-restart':
       return { type: 'announce-restart', withinMs: durationOf(first) ?? 0 };
+    case 'invite':
+      return replacementCommands('script', node)[0];
+    case 'join':
+      return replacementCommands('script', node)[1];
     case 'recover':
       return { type: 'recover', confirm: [first, ...others].map((each) => nameOfNode(Number(each))) };
     default:

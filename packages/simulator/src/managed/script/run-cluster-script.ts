@@ -18,6 +18,9 @@
  *     watchdog 1 missing|0.96         removes a host's watchdog device | sets the rate of its timer and the host's clock
  *     boot 1 [10s]                    powers a host on; its ring daemon starts after the delay
  *     power off 1 | dc | all          cuts the power; `dc` means the current DC, also in other commands
+ *     replace 1                       gives a node that is off a new host
+ *     restore 2 [witness ...]         replaces all hosts by a new cluster from a backup; takes the options of `nodes`
+ *     return                          boots the hosts that were replaced
  *     crash manager|ring 1 | all      crashes a process; a manager is restarted automatically, a ring daemon is not
  *     start ring 1                    starts a ring daemon that has exited
  *     timing 1 slow|wide-area         sets the timing of a ring daemon's next start
@@ -46,6 +49,7 @@
  *     kill web                        crashes a resource wherever it runs
  *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE [NODE], cleanup,
  *                                     fence, measure 2 pdu-a, leave, announce-restart 60s, recover NODE...
+ *     ask 1 invite|join 2             creates | uses an invitation that replaces the host of a node
  *     ask 1 acknowledge               tries to acknowledge every problem that the manager reports
  *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
  *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`,
@@ -82,6 +86,7 @@ import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
 import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
+import { ReplacedHostsStayPassive } from '../checkers/replaced-hosts.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
 import { releaseOf } from '../scenario/mixed-releases.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
@@ -90,6 +95,7 @@ import { reloadRing, SLOW_TIMINGS, setTiming, shareStateDisks } from '../world/d
 import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE_MEMBERS, WITNESS } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { type ReplacedHost, replaceHost } from '../world/replaced-host.ts';
 import type { DiskCondition, StateDisk } from '../world/state-disk.ts';
 import { type RecordDamage, WITNESS_FAULTS } from '../world/witness-stores.ts';
 import { conditionOf } from './conditions.ts';
@@ -132,6 +138,7 @@ class ClusterScript {
   readonly #behavior = new ScriptedBehavior();
   readonly #moreCheckers: readonly ManagedChecker[];
   readonly #onTrace: (line: string) => void;
+  readonly #oldHosts: ReplacedHost[] = [];
   #cluster: ManagedCluster | null = null;
   #terms: DocumentTerms | null = null;
   #latest: OperatorRequest | null = null;
@@ -153,6 +160,9 @@ class ClusterScript {
     else if (verb === 'expect') this.#expect(words.join(' '));
     else if (verb === 'always') this.#always = [...this.#always, words.join(' ')];
     else if (command === 'no more always') this.#always = [];
+    else if (verb === 'replace') this.#replace(words[0]);
+    else if (verb === 'restore') this.#restore(words);
+    else if (verb === 'return') for (const old of this.#oldHosts) old.boot(old.own);
     else if (verb === 'reload') this.#hosts(words[0]).forEach(reloadRing);
     else if (verb === 'timing') this.#setTiming(words);
     else if (verb === 'witness') this.#setWitness(words);
@@ -170,7 +180,7 @@ class ClusterScript {
     return this.#cluster;
   }
 
-  #begin([count = '', ...options]: readonly string[]): void {
+  #begin([count = '', ...options]: readonly string[], site?: ManagedCluster): void {
     const ids = Array.from({ length: Number(count) }, (_, index) => index + 1);
     const isVm = options.includes('vm');
     const witness = isVm ? { ...WITNESS, watchdogMs: 120_000 } : WITNESS;
@@ -205,6 +215,7 @@ class ClusterScript {
         hasOtherNetwork: false,
         bmcsDieWithHosts: terms.levels !== undefined,
         detectionSkewMs: DETECTION_SKEW_MS,
+        ...(site && { site }),
       },
       this.#behavior,
       new SeededRandom('script'),
@@ -222,6 +233,23 @@ class ClusterScript {
     if (terms.witness) this.#until('witness ready', TIMEOUT_MS);
     this.#until('settled', TIMEOUT_MS);
     this.#expect('web anywhere');
+  }
+
+  #replace(word: string | undefined): void {
+    for (const host of this.#hosts(word)) {
+      const old = replaceHost(this.#present, host, new SeededRandom(`old ${host.name}`));
+      old.addChecker(new ReplacedHostsStayPassive());
+      this.#oldHosts.push(old);
+    }
+  }
+
+  /** The restored cluster has a history of its own, and so gets new checkers. Its hosts are off. */
+  #restore(options: readonly string[]): void {
+    const site = this.#present;
+    const witnessIdentity = site.hosts[0]?.disk.read()?.arbitration?.cluster;
+    this.#replace('all');
+    this.#begin([...options, 'off'], site);
+    for (const host of this.#present.hosts) host.witnessIdentity = witnessIdentity;
   }
 
   #hosts(word: string | undefined): readonly ManagedHost[] {

@@ -62,6 +62,8 @@ export interface ClusterTerms {
   /** True if a BMC stops responding when its host loses power, unless the BMC itself has switched the host off. */
   readonly bmcsDieWithHosts?: boolean;
   readonly environment?: Environment;
+  /** Another cluster, whose time and witness this one shares. */
+  readonly site?: Pick<ManagedCluster, 'queue' | 'witness'>;
 }
 
 const EPOCH_START_MS = Date.UTC(2026, 0, 1);
@@ -109,10 +111,10 @@ export class ManagedCluster implements Checker {
     this.behavior = behavior;
     this.#random = random;
     this.#say = say;
-    this.ring = new ClusterWorld(terms.ring, random.stream('ring'), () => {});
+    this.ring = new ClusterWorld(terms.ring, random.stream('ring'), () => {}, terms.site?.queue);
     this.ring.addChecker(this);
     this.#signs = new SignsOfLife(this);
-    this.witness = new WitnessStores(this, random.stream('witness'));
+    this.witness = terms.site?.witness ?? new WitnessStores(this, random.stream('witness'));
     this.hosts = this.ring.hosts.map((node) => {
       const disk = new StateDisk(this.queue, random.stream(`state disk ${node.id}`));
       const skewMs = random.stream(`clock ${node.id}`).unit() * terms.clockSkewMaxMs;
@@ -148,7 +150,7 @@ export class ManagedCluster implements Checker {
 
   /** Powers a host on. Its ring daemon starts after `startsAfterMs`. */
   boot(host: ManagedHost, startsAfterMs = 0): void {
-    if (host.isPowered) return;
+    if (host.isPowered || host.isUnplugged) return;
     const agents = this.#agentsOf(host);
     host.agents = agents;
     host.hasStartedRing = false;
@@ -165,7 +167,7 @@ export class ManagedCluster implements Checker {
 
   /** Starts the ring daemon and the manager on a powered host. */
   startRing(host: ManagedHost): void {
-    if (!host.isPowered || host.ring.isUp) return;
+    if (!host.isPowered || host.ring.isUp || (host.isUnplugged && host.hasLeft)) return;
     host.hasLeft = false;
     host.hasStartedRing = true;
     this.ring.start(host.ring);

@@ -16,12 +16,16 @@ export class ManagedHost {
   readonly disk: StateDisk;
   /** The host's configuration file. Each starting manager reads its local settings from this file. */
   document: string;
+  /** The identity at the witness that `nyxctl restore` has left on the host. */
+  witnessIdentity: string | undefined;
   /** Turns the production environment into that of the Nyx release on this host. Read when a manager starts. */
   release = (environment: Environment): Environment => environment;
   /** The host's resources and agents since its last boot, or `null` while it is powered off. */
   agents: HostAgents | null = null;
   /** The files that its managers have left in the run directory since the last boot. */
   handover = NO_HANDOVER;
+  /** True while an operator is replacing the host. Once it is off or shut down, it stays so. */
+  isUnplugged = false;
   /** When the host was last powered on. */
   poweredSinceMs = 0;
   /** The whole host, including its kernel, is frozen until this time. */

@@ -4,7 +4,8 @@ import { type ClusterState, type Effects, type Environment, ManagerCore, setting
 import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
-  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release' | 'handover'>;
+  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release' | 'handover'> &
+    Partial<Pick<ManagedHost, 'witnessIdentity'>>;
   /** An ID that is unique to this manager process. */
   readonly startId: string;
   /** The state recovered from disk, or `null`. */
@@ -34,7 +35,7 @@ class StatusCachingCore extends ManagerCore {
 
 /** Returns the member's identity and the cluster's name, from the host's own configuration file. */
 export function membershipOf(
-  { name: hostName, document, poweredSinceMs }: Omit<ManagerStart['host'], 'release' | 'handover'>,
+  { name: hostName, document, poweredSinceMs, witnessIdentity }: Omit<ManagerStart['host'], 'release' | 'handover'>,
   environment: Environment,
 ): Pick<ConstructorParameters<typeof ManagerCore>[0], 'self' | 'cluster'> {
   const reading = environment.readDocument(document, CONFIGURATION_FILE);
@@ -52,6 +53,7 @@ export function membershipOf(
       shared: settings.shared,
       twoNode: settings.quorum.twoNode,
       waitForAll: settings.quorum.waitForAll,
+      witnessIdentity,
     },
     cluster: settings.cluster,
   };
