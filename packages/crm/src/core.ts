@@ -16,7 +16,7 @@ export type {
   AlertEffect,
   Effects,
   Ending,
-  InheritedHandover,
+  InheritedCheckpoint,
   InputBody,
   Reply,
   ResourceAgentWork,

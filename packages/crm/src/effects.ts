@@ -55,14 +55,14 @@ export type WitnessAnswer =
   /** Any request can fail or time out. A failed swap may still take effect, at any later time. */
   | { readonly kind: 'failed'; readonly reason: string };
 
-/** Replaces one of the files that a manager keeps for the next one; see `member/handover/handover.ts`. */
-export interface HandoverWrite {
+/** Replaces one of the files that a manager keeps for the next one; see `member/checkpoint/checkpoint.ts`. */
+export interface CheckpointWrite {
   readonly file: 'note' | 'state';
   readonly text: string;
 }
 
 /** The files that earlier managers have written since the host booted, each `null` if it is missing. */
-export interface InheritedHandover extends Readonly<Record<HandoverWrite['file'], string | null>> {
+export interface InheritedCheckpoint extends Readonly<Record<CheckpointWrite['file'], string | null>> {
   /** Added to a time in the note, it gives that time on this manager's monotonic clock. */
   readonly clockShiftMs: number;
 }
@@ -75,7 +75,7 @@ export interface ManagerCoreOptions {
   readonly environment: Environment;
   /** The state that was read from disk, or `null` if there is none. */
   readonly recovered: ClusterState | null;
-  readonly handover: InheritedHandover;
+  readonly checkpoint: InheritedCheckpoint;
   /** The directory in which diverged configuration histories are saved for the operator. */
   readonly divergedDirectory: string;
 }
@@ -284,7 +284,7 @@ export interface AlertEffect {
  */
 export interface Effects {
   /** Each must be stored, or its file removed, before any other effect. */
-  readonly handover: HandoverWrite[];
+  readonly checkpoint: CheckpointWrite[];
   readonly writes: Write[];
   readonly send: MessageBody[];
   readonly timers: TimerEffect[];
@@ -319,7 +319,7 @@ export interface Effects {
 }
 
 export const noEffects = (): Effects => ({
-  handover: [],
+  checkpoint: [],
   writes: [],
   send: [],
   timers: [],

@@ -13,11 +13,11 @@ import type { MissedHeartbeatView } from './dc/fencing/missed-heartbeat-handler.
 import { type Effects, type Input, type InputOf, type ManagerCoreOptions, noEffects } from './effects.ts';
 import { Alerting } from './member/alerts/alerting.ts';
 import { Bootstrapper } from './member/bootstrapper.ts';
+import { Checkpoint } from './member/checkpoint/checkpoint.ts';
+import { WriteHold } from './member/checkpoint/write-hold.ts';
 import { DiskHandler, requestSecretCheck } from './member/disk-handler.ts';
 import { type DryRunBasis, dryRunBasisOf } from './member/dry-run.ts';
 import { Freeze } from './member/freeze.ts';
-import { Handover } from './member/handover/handover.ts';
-import { WriteHold } from './member/handover/write-hold.ts';
 import { LocalRole } from './member/local-role.ts';
 import { LocalWorkHandler } from './member/local-work-handler.ts';
 import { MemberReports } from './member/member-reports.ts';
@@ -56,7 +56,7 @@ export class ManagerCore {
   readonly #reports: MemberReports;
   readonly #freeze: Freeze;
   readonly #witness: WitnessHandler;
-  readonly #handover: Handover;
+  readonly #checkpoint: Checkpoint;
   readonly #writeHold: WriteHold;
   #reportedSeq: number;
   #nowMs = 0;
@@ -67,7 +67,7 @@ export class ManagerCore {
     this.#options = options;
     this.#replica = new Replica(options.self, options.environment, options.recovered);
     this.#localWork = new LocalWorkHandler(options.self.name);
-    this.#handover = new Handover(options, this.#replica, this.#ring, this.#localWork);
+    this.#checkpoint = new Checkpoint(options, this.#replica, this.#ring, this.#localWork);
     this.#writeHold = new WriteHold(this.#replica, this.#ring, options.environment);
     this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state, () => this.#isWriteHeld);
     this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
@@ -97,7 +97,7 @@ export class ManagerCore {
     });
     this.#replica.integrity.guard('preparing for a restart', () => {
       const conditions = { networkFailure: this.#reports.conditions.networkFailure, isWriteHeld: this.#isWriteHeld };
-      this.#handover.finishStep(conditions, this.#nowMs, this.#effects);
+      this.#checkpoint.finishStep(conditions, this.#nowMs, this.#effects);
     });
     this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
     return this.#effects;
@@ -107,7 +107,7 @@ export class ManagerCore {
     const { state } = this.#replica;
     const [revision, planned] = [state.revision, plannedRevision(state)];
     this.#take(input);
-    if (this.#handover.resume(this.#nowMs)) this.#noteAnnouncedRestarts();
+    if (this.#checkpoint.resume(this.#nowMs)) this.#noteAnnouncedRestarts();
     this.#followReplica();
     this.#followWriteHold();
     if (this.#replica.state !== state || plannedRevision(state) !== planned) this.#noteChange();
@@ -327,7 +327,7 @@ export class ManagerCore {
     this.#submissions.takeTimer(id, this.#effects);
     this.#unsent.takeTimer(id, this.#effects);
     this.#reports.reach.takeTimer(id);
-    this.#handover.takeTimer(id, this.#nowMs, this.#effects);
+    this.#checkpoint.takeTimer(id, this.#nowMs, this.#effects);
     if (this.#writeHold.takeTimer(id, this.#effects)) this.#noteChange();
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
@@ -387,7 +387,7 @@ export class ManagerCore {
       mayPeerResume: this.#isWriteHeld,
       lacksStatus: (device, target) => this.#localWork.powerChecks.lacksStatus(device, target),
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
-      ownNetworkFailure: this.#reports.conditions.networkFailure ?? this.#handover.networkFailure,
+      ownNetworkFailure: this.#reports.conditions.networkFailure ?? this.#checkpoint.networkFailure,
       isFrozen: this.#freeze.isFrozen,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
     };

@@ -1,7 +1,7 @@
 description: A timer ends the write hold, although the peer's ring has received nothing.
 caught-by: --script packages/simulator/test/clusters/frozen-while-peer-has-no-manager.txt
 edits:
-  - file: packages/crm/src/member/handover/write-hold.ts
+  - file: packages/crm/src/member/checkpoint/write-hold.ts
     find: |
       if (id !== CONFIRMATION_TIMER) return false;
     replace: |

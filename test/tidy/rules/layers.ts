@@ -18,7 +18,7 @@ const LAYERS: Readonly<Record<string, string>> = {
   'packages/crm/src/dc': 'planning fencing alerts *',
   'packages/scheduler/src': `model rules plan history state replay cib constraints assign actions ordering graph report
     run.ts schedule.ts status simulate explain index.ts`,
-  'packages/crm/src/member': 'alerts fencing witness * handover',
+  'packages/crm/src/member': 'alerts fencing witness * checkpoint',
 };
 
 /** Returns the entry of `directory` that contains `path`, and its position in the table: -1 if it is not listed. */

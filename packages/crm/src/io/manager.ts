@@ -52,12 +52,12 @@ import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
+import { CheckpointFiles } from './checkpoint-files.ts';
 import { ClusterUsers } from './cluster-users.ts';
 import { compileNextSchema } from './codec.ts';
 import { cachedRedaction, revisionAt } from './configuration-history.ts';
 import { configurationQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
-import { HandoverFiles } from './handover-files.ts';
 import { LocalFile } from './local-file.ts';
 import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
@@ -126,7 +126,7 @@ class Manager implements RunningManager {
   readonly #core: ManagerCore;
   readonly #session: RingSession;
   readonly #disk: DiskWriter;
-  readonly #handover: HandoverFiles;
+  readonly #checkpoint: CheckpointFiles;
   readonly #agents: AgentRunner;
   readonly #witness: WitnessRunner;
   readonly #alerts: Alerts;
@@ -162,14 +162,14 @@ class Manager implements RunningManager {
     const identity = { name: settings.self as string, id: (self?.id ?? 0) as number };
     this.#self = { by: identity.name, reason: '' };
     const { twoNode, waitForAll } = settings.quorum;
-    this.#handover = new HandoverFiles(options.runDirectory, options.clock, options.log);
+    this.#checkpoint = new CheckpointFiles(options.runDirectory, options.clock, options.log);
     this.#core = new ManagerCore({
       self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll, witnessIdentity },
       cluster: settings.cluster,
       startId,
       environment: cachingEnvironment(options.schedule),
       recovered,
-      handover: this.#handover.read(),
+      checkpoint: this.#checkpoint.read(),
       divergedDirectory: join(options.stateDirectory, 'diverged'),
     });
     this.users = new ClusterUsers(this.#core.state.committed);
@@ -247,7 +247,7 @@ class Manager implements RunningManager {
   }
 
   #carryOut(effects: Effects): void {
-    for (const write of effects.handover) this.#handover.write(write);
+    for (const write of effects.checkpoint) this.#checkpoint.write(write);
     for (const write of effects.writes) this.#disk.write(write);
     const unsent = effects.send.flatMap((body) => this.#session.send(body) ?? []);
     for (const timer of effects.timers) {

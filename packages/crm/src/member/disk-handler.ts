@@ -64,7 +64,7 @@ export class DiskHandler {
   #state: ClusterState;
   #writtenSeq: number;
 
-  /** `recovered` is the state that was read from disk. For `isHeld`, see `handover/write-hold.ts`. */
+  /** `recovered` is the state that was read from disk. For `isHeld`, see `checkpoint/write-hold.ts`. */
   constructor(divergedDirectory: string, recovered: ClusterState, isHeld: () => boolean) {
     this.#isHeld = isHeld;
     this.#divergedDirectory = divergedDirectory;

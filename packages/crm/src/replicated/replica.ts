@@ -234,7 +234,7 @@ export class Replica {
 
   /**
    * Repeats the agreement of a lone waiting member with the state of its previous manager. The caller has checked that
-   * the peer cannot have continued alone (`member/handover/handover.ts`).
+   * the peer cannot have continued alone (`member/checkpoint/checkpoint.ts`).
    */
   resume(state: ClusterState, ringView: LocalRingView): void {
     this.#stored = this.state;

@@ -39,7 +39,7 @@ import { nextAttemptMs, windowEndMs } from './turns.ts';
 
 export interface FencingView extends DelayView {
   readonly epoch: string;
-  /** The peer has no manager, and its next one may resume the fence race; see `member/handover/write-hold.ts`. */
+  /** The peer has no manager, and its next one may resume the fence race; see `member/checkpoint/write-hold.ts`. */
   readonly mayPeerResume: boolean;
   /** Whether the level that begins with `device` is known not to report the target's power status. */
   readonly lacksStatus: (device: string, target: string) => boolean;

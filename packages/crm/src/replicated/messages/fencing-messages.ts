@@ -86,7 +86,7 @@ export const fencingStep = (fields: Pick<Fencing, 'epoch' | 'step' | 'target'> &
 /** At `revision`, the sender saw the holder change. See `member/fencing/holder-watch.ts`. */
 export const HolderSeen = Type.Object({ type: Type.Literal('holder-seen'), epoch: Epoch, revision: Count });
 
-/** Its delivery proves that the peer's ring has received it. See `member/handover/write-hold.ts`. */
+/** Its delivery proves that the peer's ring has received it. See `member/checkpoint/write-hold.ts`. */
 export const Contact = Type.Object({ type: Type.Literal('contact'), contact: Type.String() });
 
 /** The result of a fence device check. */

@@ -110,7 +110,7 @@ export const Summary = Type.Object({
   incarnation: Count,
   /** The epoch from which this member has live state, or null if it has only the state on its disk. */
   cameFrom: Nullable(Type.String()),
-  /** Present if it has the previous manager's state, and its peer cannot have continued alone since (`member/handover`). */
+  /** Present if it has the previous manager's state, and its peer cannot have continued alone since (`member/checkpoint`). */
   isResumed: Type.Optional(Type.Literal(true)),
   /** The last primary partition that its replica belonged to. */
   component: ComponentRecord,

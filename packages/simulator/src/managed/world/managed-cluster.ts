@@ -24,7 +24,7 @@ import { type ManagedChecker, type OperatorRequest, showStatuses } from '../chec
 import { nameOfNode, SHARED_DISK } from './documents.ts';
 import { type DeviceBehavior, FenceDevices, type FenceOrder } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
-import { ManagedHost, NO_HANDOVER } from './managed-host.ts';
+import { ManagedHost, NO_CHECKPOINT } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
 import { buildManager } from './production-manager.ts';
 import { runResourceAgent } from './resource-agent-work.ts';
@@ -156,7 +156,7 @@ export class ManagedCluster implements Checker {
     host.hasStartedRing = false;
     host.poweredSinceMs = this.queue.nowMs;
     host.frozenUntilMs = 0;
-    host.handover = NO_HANDOVER;
+    host.checkpoint = NO_CHECKPOINT;
     this.registered.delete(host.name);
     this.#say(`${host.name} boots`);
     for (const checker of this.#checkers) checker.onBoot?.(host);
@@ -329,7 +329,7 @@ export class ManagedCluster implements Checker {
       ring,
       disk,
       handOver: ({ file, text }) => {
-        host.handover = { ...host.handover, [file]: host.unlaunchable.has('all') ? null : text };
+        host.checkpoint = { ...host.checkpoint, [file]: host.unlaunchable.has('all') ? null : text };
       },
       now: () => ({ nowMs: host.ring.clockMs, epochMs: EPOCH_START_MS + this.queue.nowMs + host.clockSkewMs }),
       witnessClockRate: () => host.watchdog.clockRate,

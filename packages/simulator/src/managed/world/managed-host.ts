@@ -1,5 +1,5 @@
 /** One host of a simulated cluster: its power state, ring daemon, manager, disk and resources. */
-import type { Environment, InheritedHandover, OperationInFlight } from '@nyx/crm/core';
+import type { Environment, InheritedCheckpoint, OperationInFlight } from '@nyx/crm/core';
 import type { NodeId } from '@nyx/foundation';
 import type { SimulatedNode } from '../../world/simulated-node.ts';
 import { nameOfNode } from './documents.ts';
@@ -8,7 +8,7 @@ import type { ManagerProcess } from './manager-process.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateDisk } from './state-disk.ts';
 
-export const NO_HANDOVER: InheritedHandover = { note: null, state: null, clockShiftMs: 0 };
+export const NO_CHECKPOINT: InheritedCheckpoint = { note: null, state: null, clockShiftMs: 0 };
 
 export class ManagedHost {
   readonly name: string;
@@ -23,7 +23,7 @@ export class ManagedHost {
   /** The host's resources and agents since its last boot, or `null` while it is powered off. */
   agents: HostAgents | null = null;
   /** The files that its managers have left in the run directory since the last boot. */
-  handover = NO_HANDOVER;
+  checkpoint = NO_CHECKPOINT;
   /** True while an operator is replacing the host. Once it is off or shut down, it stays so. */
   isUnplugged = false;
   /** When the host was last powered on. */

@@ -29,7 +29,7 @@ export interface ManagerPorts {
   readonly queue: EventQueue;
   readonly ring: RingConnection;
   readonly disk: StateWriter;
-  readonly handOver: (write: Effects['handover'][number]) => void;
+  readonly handOver: (write: Effects['checkpoint'][number]) => void;
   /** Reads the host's monotonic clock and wall clock. */
   readonly now: () => { readonly nowMs: number; readonly epochMs: number };
   /** The rate of the timers of the witness procedures, which race against the watchdogs. */
@@ -213,7 +213,7 @@ export class ManagerProcess {
   /** Executes the effects in the order that the state machine's contract requires. */
   #carryOut(effects: Effects): void {
     const { disk, ring, runAgent, onReplies } = this.#ports;
-    for (const write of effects.handover) this.#ports.handOver(write);
+    for (const write of effects.checkpoint) this.#ports.handOver(write);
     for (const write of effects.writes) disk.write(write);
     const unsent = effects.send.flatMap((body) => this.#send(body));
     for (const timer of effects.timers) {

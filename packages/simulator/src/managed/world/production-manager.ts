@@ -4,7 +4,7 @@ import { type ClusterState, type Effects, type Environment, ManagerCore, setting
 import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
-  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release' | 'handover'> &
+  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release' | 'checkpoint'> &
     Partial<Pick<ManagedHost, 'witnessIdentity'>>;
   /** An ID that is unique to this manager process. */
   readonly startId: string;
@@ -35,7 +35,7 @@ class StatusCachingCore extends ManagerCore {
 
 /** Returns the member's identity and the cluster's name, from the host's own configuration file. */
 export function membershipOf(
-  { name: hostName, document, poweredSinceMs, witnessIdentity }: Omit<ManagerStart['host'], 'release' | 'handover'>,
+  { name: hostName, document, poweredSinceMs, witnessIdentity }: Omit<ManagerStart['host'], 'release' | 'checkpoint'>,
   environment: Environment,
 ): Pick<ConstructorParameters<typeof ManagerCore>[0], 'self' | 'cluster'> {
   const reading = environment.readDocument(document, CONFIGURATION_FILE);
@@ -67,7 +67,7 @@ export function buildManager(start: ManagerStart): ManagerCore {
     startId,
     environment,
     recovered,
-    handover: host.handover,
+    checkpoint: host.checkpoint,
     divergedDirectory: '/var/lib/nyx/manager/diverged',
   });
 }

@@ -10,10 +10,10 @@ import type { Replica } from '../../replicated/replica.ts';
 import { type ClusterState, isNodeOnline, JOURNAL_MAX } from '../../replicated/state/cluster-state.ts';
 import type { LocalWorkHandler } from '../local-work-handler.ts';
 import type { RingWatch } from '../ring-watch.ts';
-import { EMPTY_NOTE, type HandoverNote, readNote } from './handover-note.ts';
+import { type CheckpointNote, EMPTY_NOTE, readNote } from './checkpoint-note.ts';
 import { allowsResumption, RESUMPTION_WINDOW_MS } from './resumption.ts';
 
-const RUNNING_TIMER = 'handover/running';
+const RUNNING_TIMER = 'checkpoint/running';
 /** How often the note says again that the manager is running. */
 const RUNNING_INTERVAL_MS = 1000;
 /** The number of recent events in the copy of the state. The disk supplies the older ones. */
@@ -25,15 +25,15 @@ interface LocalConditions {
   readonly isWriteHeld: boolean;
 }
 
-export class Handover {
+export class Checkpoint {
   readonly #options: ManagerCoreOptions;
   readonly #replica: Replica;
   readonly #ring: RingWatch;
   readonly #localWork: LocalWorkHandler;
-  readonly #inherited: HandoverNote;
+  readonly #inherited: CheckpointNote;
   /** The previous manager's copy of the state, until this manager has live state. */
   #inheritedState: string | null;
-  #lastRunning: HandoverNote['lastRunning'];
+  #lastRunning: CheckpointNote['lastRunning'];
   /** When the timer for the next renewal of `#lastRunning` was armed, or `null` if it is not armed. */
   #renewedMs: number | null = null;
   #writtenNote: string;
@@ -47,7 +47,7 @@ export class Handover {
     this.#replica = replica;
     this.#ring = ring;
     this.#localWork = localWork;
-    const { note, state, clockShiftMs } = options.handover;
+    const { note, state, clockShiftMs } = options.checkpoint;
     this.#inherited = note === null ? EMPTY_NOTE : readNote(note);
     this.#inheritedState = state;
     this.#writtenNote = note ?? JSON.stringify(EMPTY_NOTE);
@@ -121,14 +121,14 @@ export class Handover {
     this.#hasBegun = true;
     if (this.#replica.integrity.fault !== null) this.#lastRunning = null;
     else if (this.#replica.inSync) this.#followState(isWriteHeld, nowMs, effects);
-    const note: HandoverNote = {
+    const note: CheckpointNote = {
       orders: fenceAgents.orders,
       race: holder.basis,
       networkFailure: networkFailure ?? (holder.isInherited ? this.#inherited.networkFailure : null),
       lastRunning: this.#lastRunning,
     };
     const text = JSON.stringify(note);
-    if (text !== this.#writtenNote) effects.handover.push({ file: 'note', text });
+    if (text !== this.#writtenNote) effects.checkpoint.push({ file: 'note', text });
     this.#writtenNote = text;
   }
 
@@ -164,6 +164,6 @@ export class Handover {
     if (isCurrent && !effects.writes.some(({ type }) => type === 'state')) return;
     const text = JSON.stringify({ ...state, journal: state.journal.slice(-COPIED_EVENTS) });
     this.#copied = { state, agentAttributes, fencing };
-    effects.handover.push({ file: 'state', text });
+    effects.checkpoint.push({ file: 'state', text });
   }
 }

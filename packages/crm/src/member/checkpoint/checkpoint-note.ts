@@ -6,7 +6,7 @@ import { Fencing } from '../../replicated/messages/fencing-messages.ts';
 import { Nullable, Num, ReadonlyFields, ReadonlyList, TextOrNull } from '../../schema-parts.ts';
 import { RaceBasis } from '../fencing/holder-watch.ts';
 
-const HandoverNote = Type.Object({
+const CheckpointNote = Type.Object({
   /** The orders of this node's power fence agents that are running, or may still take effect. */
   orders: ReadonlyList(Fencing),
   race: Nullable(RaceBasis),
@@ -14,15 +14,15 @@ const HandoverNote = Type.Object({
   /** When a manager whose successor may resume was last running, on the monotonic clock, and on which ring process. */
   lastRunning: Nullable(ReadonlyFields({ incarnation: Num, atMs: Num })),
 });
-export type HandoverNote = Static<typeof HandoverNote>;
+export type CheckpointNote = Static<typeof CheckpointNote>;
 
-export const EMPTY_NOTE: HandoverNote = { orders: [], race: null, networkFailure: null, lastRunning: null };
+export const EMPTY_NOTE: CheckpointNote = { orders: [], race: null, networkFailure: null, lastRunning: null };
 
 /** Parses a note. One that this release cannot read counts as empty, so the manager starts from its disk. */
-export function readNote(text: string): HandoverNote {
+export function readNote(text: string): CheckpointNote {
   try {
     const value: unknown = JSON.parse(text);
-    return Value.Check(HandoverNote, value) ? (value as HandoverNote) : EMPTY_NOTE;
+    return Value.Check(CheckpointNote, value) ? (value as CheckpointNote) : EMPTY_NOTE;
   } catch {
     return EMPTY_NOTE;
   }

@@ -1,5 +1,5 @@
 /**
- * Stores what a manager leaves for the next one (`member/handover/handover.ts`) in the run directory. Writes are
+ * Stores what a manager leaves for the next one (`member/checkpoint/checkpoint.ts`) in the run directory. Writes are
  * synchronous, because the directory is in memory and the manager must not act before they are complete.
  */
 
@@ -7,13 +7,13 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage, type Log, type MonotonicClock } from '@nyx/foundation';
 import { replaceFileSync } from '@nyx/foundation/files';
-import type { HandoverWrite, InheritedHandover } from '../effects.ts';
+import type { CheckpointWrite, InheritedCheckpoint } from '../effects.ts';
 
 const FORMAT = '1';
 /** The format, the origin of the writer's monotonic clock on the host's monotonic clock, and the text. */
 const CONTENT = /^(\S+) (\S+)\n(.*)$/s;
 
-export class HandoverFiles {
+export class CheckpointFiles {
   readonly #directory: string;
   readonly #log: Log;
   /** The monotonic clock of each process has its own origin. */
@@ -27,13 +27,13 @@ export class HandoverFiles {
   }
 
   /** Reads the previous manager's files. One that is missing or has another format is `null`. */
-  read(): InheritedHandover {
+  read(): InheritedCheckpoint {
     const note = this.#read('note');
     const clockShiftMs = note ? note.originMs - this.#originMs : 0;
     return { note: note?.text ?? null, state: this.#read('state')?.text ?? null, clockShiftMs };
   }
 
-  #read(file: HandoverWrite['file']): { readonly originMs: number; readonly text: string } | null {
+  #read(file: CheckpointWrite['file']): { readonly originMs: number; readonly text: string } | null {
     try {
       const [, format, origin, text = ''] = CONTENT.exec(readFileSync(this.#path(file), 'utf8')) ?? [];
       return format === FORMAT && Number.isFinite(Number(origin)) ? { originMs: Number(origin), text } : null;
@@ -43,7 +43,7 @@ export class HandoverFiles {
   }
 
   /** Replaces a file. If that fails, it removes the file, so that the next manager never resumes from an outdated one. */
-  write({ file, text }: HandoverWrite): void {
+  write({ file, text }: CheckpointWrite): void {
     try {
       replaceFileSync(this.#path(file), `${FORMAT} ${this.#originMs}\n${text}`);
       if (file === 'state') this.#isFailing = false;
@@ -57,7 +57,7 @@ export class HandoverFiles {
     }
   }
 
-  #remove(file: HandoverWrite['file']): void {
+  #remove(file: CheckpointWrite['file']): void {
     try {
       rmSync(this.#path(file), { force: true });
     } catch {
@@ -65,7 +65,7 @@ export class HandoverFiles {
     }
   }
 
-  #path(file: HandoverWrite['file']): string {
-    return join(this.#directory, `handover-${file}`);
+  #path(file: CheckpointWrite['file']): string {
+    return join(this.#directory, `checkpoint-${file}`);
   }
 }

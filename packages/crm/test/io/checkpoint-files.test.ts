@@ -4,18 +4,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { HandoverFiles } from '../../src/io/handover-files.ts';
+import { CheckpointFiles } from '../../src/io/checkpoint-files.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'nyx-handover-'));
+  directory = mkdtempSync(join(tmpdir(), 'nyx-checkpoint-'));
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
 const HOUR_MS = 3_600_000;
 
-const manager = (clockAheadMs = 0): HandoverFiles =>
-  new HandoverFiles(directory, { nowMs: () => performance.now() + clockAheadMs }, silentLog);
+const manager = (clockAheadMs = 0): CheckpointFiles =>
+  new CheckpointFiles(directory, { nowMs: () => performance.now() + clockAheadMs }, silentLog);
 
 test('the next manager reads both files, and can convert times to its own clock', () => {
   const first = manager(HOUR_MS);
@@ -29,12 +29,12 @@ test('the next manager reads both files, and can convert times to its own clock'
 test('a file that cannot be replaced is removed', () => {
   const first = manager();
   first.write({ file: 'state', text: 'outdated' });
-  mkdirSync(join(directory, 'handover-state.new'));
+  mkdirSync(join(directory, 'checkpoint-state.new'));
   first.write({ file: 'state', text: 'current' });
   expect(manager().read().state).toBeNull();
 });
 
 test('a file in another format counts as missing', () => {
-  writeFileSync(join(directory, 'handover-note'), '2 0\n{}');
+  writeFileSync(join(directory, 'checkpoint-note'), '2 0\n{}');
   expect(manager().read().note).toBeNull();
 });
