@@ -554,6 +554,9 @@ const SECOND_LEVEL_SHARES: Readonly<Record<string, number>> = {
   power: 0.35,
   silence: 0.35,
   switch: 0.35,
+  restarts: 0.35,
+  replacements: 0.35,
+  witness: 0.2,
   levels: 1,
 };
 
@@ -564,7 +567,9 @@ export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 export function makeManagedScenario(random: SeededRandom, name: string | null): ManagedScenario {
   const drawn = drawManagedScenario(random);
   const hasLaunchFaults = name === null && random.stream('launch').chance(0.15);
-  const scenario = NAMED[name ?? '']?.(drawn, random.stream('named')) ?? (hasLaunchFaults ? { ...drawn, hasLaunchFaults } : sometimesReplacing(drawn, random));
+  const scenario =
+    NAMED[name ?? '']?.(drawn, random.stream('named')) ??
+    (hasLaunchFaults ? { ...drawn, hasLaunchFaults } : sometimesReplacing(drawn, random));
   const levels = random.stream('fencing levels');
   return levels.chance(SECOND_LEVEL_SHARES[name ?? ''] ?? 0) ? withSecondLevel(scenario, levels) : scenario;
 }
