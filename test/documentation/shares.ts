@@ -52,6 +52,7 @@ export const NAMES: readonly string[] = [
   'nyxctl recover --confirm',
   'nyxctl remove',
   'nyxctl replicate',
+  'nyxctl restore',
   'nyxctl stop',
   'nyxctl why',
   'nyxctl witness add',
