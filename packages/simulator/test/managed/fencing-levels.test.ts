@@ -43,6 +43,23 @@ describe('the first attempt to fence a lost node', () => {
     expect(attemptsOf(scene, 'node-2')).toEqual(['pdu-a-1']);
   });
 
+  it('uses the PDUs while an earlier order to power the host on is unsettled, too', () => {
+    const scene = sceneWithPdus(3, (text) => text.replaceAll('3 }, action: off', '50 }, action: reboot'));
+    const { behavior, devices } = scene.cluster;
+    const { device: works } = behavior;
+    scene.ask('node-1', { type: 'fence', node: 'node-3', confirm: 'node-3' });
+    scene.runUntil(() => !scene.host('node-3').isPowered);
+    behavior.device = () => ({ cutMs: null, answerMs: 50, succeeds: false });
+    scene.runUntil(() => scene.core('node-1').state.nodes[2]?.fencing?.unsettled?.action === 'on');
+    behavior.device = works;
+    scene.boot('node-3');
+    scene.runFor(5000);
+    devices.disconnect(null, 'node-3', 'power');
+    scene.cluster.stall(scene.host('node-3'), 300_000, false);
+    scene.runUntil(() => !scene.host('node-3').isPowered);
+    expect(attemptsOf(scene, 'node-1')).toEqual(['power-3', 'pdu-a-3']);
+  });
+
   it('keeps the order of a first level that has no status action', () => {
     const scene = sceneWithPdus(3);
     const { behavior } = scene.cluster;

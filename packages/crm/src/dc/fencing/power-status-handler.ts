@@ -49,6 +49,8 @@ interface LevelQueries extends LevelContact {
   /** Identifies the pending or latest query. */
   readonly number: number;
   readonly incarnation: number;
+  /** False if an order to power the host on could still take effect when the query began. */
+  readonly canProve: boolean;
 }
 
 export class PowerStatusHandler {
@@ -62,11 +64,15 @@ export class PowerStatusHandler {
   /** Queries the power status of the target's current incarnation, on each level that has no such query pending. */
   ask({ state, configuration, nowMs }: PowerView, target: string, effects: Effects): void {
     const incarnation = findNode(state, target)?.incarnation ?? null;
-    if (incarnation === null || this.#mayPowerOn({ state, configuration, nowMs }, target)) return;
+    if (incarnation === null) return;
+    const levels = powerLevels(configuration, target);
+    const canProve = !this.#mayPowerOn({ state, configuration, nowMs }, target);
+    // A reply that can prove nothing still helps to choose among several levels.
+    if (!canProve && levels.length < 2) return;
     const addresses = configuration.nodes.find(({ name }) => name === target)?.links ?? [];
     const queries = this.#queries.get(target) ?? new Map<string, LevelQueries>();
     this.#queries.set(target, queries);
-    for (const { device, level } of powerLevels(configuration, target)) {
+    for (const { device, level } of levels) {
       const { askedMs, latest } = this.contactOf(state, target, device);
       if (askedMs !== null || (state.devices[device]?.distrustReason ?? null) !== null) continue;
       if (level[0] && levelDefect(configuration, level[0])) continue;
@@ -75,7 +81,7 @@ export class PowerStatusHandler {
         timeoutMs: Math.min(each.timeoutMs, QUERY_TIMEOUT_MS),
       }));
       this.#count += 1;
-      queries.set(device, { number: this.#count, incarnation, askedMs: nowMs, latest });
+      queries.set(device, { number: this.#count, incarnation, canProve, askedMs: nowMs, latest });
       effects.agents.push({ type: 'ask-power', question: this.#count, target, addresses, uses });
     }
   }
@@ -103,7 +109,7 @@ export class PowerStatusHandler {
     const tookMs = nowMs - asked.askedMs;
     queries?.set(device, { ...asked, askedMs: null, latest: { hasAnswered: powerStatus !== null, tookMs } });
     const wasSilent = aliveMsAgo !== null && nowMs - aliveMsAgo < asked.askedMs;
-    if (powerStatus === 'off' && wasSilent)
+    if (powerStatus === 'off' && wasSilent && asked.canProve)
       this.#proofs.set(target, { incarnation: asked.incarnation, device, tookMs });
     return true;
   }
