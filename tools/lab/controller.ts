@@ -177,7 +177,11 @@ class Controller {
     }
     if (outlet !== null) this.#outletsOff[action === 'off' ? 'add' : 'delete'](outlet);
     if (action === 'on') {
-      if (machine.power === 'off') await machine.switchOn();
+      // Two PDUs switch the host on at the same moment.
+      if (machine.power === 'off')
+        await machine.switchOn().catch((error: unknown) => {
+          if (!(error instanceof NyxError && error.code === 'NYX_LAB_NODE_ON')) throw error;
+        });
       return say(200, `${name} is on`);
     }
     if (action !== 'off' && action !== 'reboot') return say(404, `unknown action ${action}`);
