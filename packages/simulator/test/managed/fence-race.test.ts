@@ -16,3 +16,15 @@ describe('the node that does not run the service', () => {
     expect(silent - dead).toBeGreaterThan(1500);
   });
 });
+
+it.each([4000, 6000, 8000, 10_000, 12_000, 14_000])(
+  'the turns do not overlap if a node announces a restart of %i ms and is partitioned instead',
+  (withinMs) => {
+    const scene = Scene.started({ deviceMs: 2500 });
+    scene.runFor(6000);
+    scene.ask('node-2', { type: 'announce-restart', withinMs });
+    scene.cut('node-2');
+    scene.runFor(40_000);
+    expect(scene.fenced).toHaveLength(1);
+  },
+);

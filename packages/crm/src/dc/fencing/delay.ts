@@ -300,10 +300,14 @@ export function firstAttempt(
   const turns = window && { ...window, firstMs, roundMs: times.ofSelf.ms + times.ofPeer.ms };
   const tieBreak = withGracePeriod(ofTurn, configuration, silentMs);
   const ms = turns ? Math.round(nextAttemptMs(turns, nowMs) - nowMs) : tieBreak.ms;
-  const returnMs = Math.max(node.lateFencingMs, restartLeftMs);
-  if (returnMs <= ms) return { ms, origin: tieBreak.origin, turns };
-  const origin =
-    returnMs === restartLeftMs ? phrase('restart-announced', { target }) : phrase('may-rejoin-soon', { target });
-  // A node that has restarted does not race, so the attempt need not wait for a later turn.
-  return { ms: returnMs, origin, turns: turns && { ...turns, firstMs: nowMs + returnMs } };
+  const { lateFencingMs } = node;
+  if (Math.max(lateFencingMs, restartLeftMs) <= ms) return { ms, origin: tieBreak.origin, turns };
+  // A node that has announced a restart may not carry it out, and then takes its turns as usual.
+  if (restartLeftMs >= lateFencingMs) {
+    const untilMs = nextAttemptMs(turns, nowMs + restartLeftMs);
+    return { ms: Math.round(untilMs - nowMs), origin: phrase('restart-announced', { target }), turns };
+  }
+  // A node that has rebooted does not race, so the attempt need not wait for a later turn.
+  const origin = phrase('may-rejoin-soon', { target });
+  return { ms: lateFencingMs, origin, turns: turns && { ...turns, firstMs: nowMs + lateFencingMs } };
 }
