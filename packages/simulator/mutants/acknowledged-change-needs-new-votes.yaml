@@ -3,5 +3,5 @@ caught-by: --script packages/simulator/test/clusters/acknowledged-change-survive
 edits:
   - file: packages/crm/src/replicated/enter-partition.ts
     find: |
-      if (!agreement.live) commitProposals(context);
+      if (!agreement.live && agreement.partitionRole === 'primary') commitProposals(context);
     replace: ''

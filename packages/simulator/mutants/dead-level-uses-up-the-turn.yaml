@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/host-dies-with-its-bmc.txt
 edits:
   - file: packages/crm/src/dc/fencing/level-choice.ts
     find: |
-      if (!preferred) return
+      if (!preferred)
     replace: |
-      if (levels.length > 0 || !preferred) return
+      if (levels.length > 0 || !preferred)

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/restart-announced.txt
 edits:
   - file: packages/crm/src/dc/fencing/fencing-reconciler.ts
     find: |
-      if (awaitsPlan) return
+      if (awaitsPlan || mayCross)
     replace: |
-      if (false) return
+      if (mayCross)

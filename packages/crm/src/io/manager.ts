@@ -157,9 +157,8 @@ class Manager implements RunningManager {
     this.ended = this.#end.promise;
     this.ring = ringOperations(options.ring);
     const startId = Buffer.from(options.random.bytes(4)).toString('hex');
-    const self = settings.nodes.find((node) => node.name === settings.self);
     const roster = settings.nodes.map(({ name, id, votes }) => ({ name: name as string, id: id as number, votes }));
-    const identity = { name: settings.self as string, id: (self?.id ?? 0) as number };
+    const identity = { name: settings.self as string, id: roster.find(({ name }) => name === settings.self)?.id ?? 0 };
     this.#self = { by: identity.name, reason: '' };
     const { twoNode, waitForAll } = settings.quorum;
     this.#checkpoint = new CheckpointFiles(options.runDirectory, options.clock, options.log);

@@ -101,6 +101,16 @@ function ringOf({ nodeCount, terms }: ManagedScenario): ReturnType<typeof ringSc
   return { ...ring, quorum: { ...ring.quorum, ...terms.settings?.find(({ quorum }) => quorum)?.quorum } };
 }
 
+const worldOf = (scenario: ManagedScenario): ManagedCluster['terms'] => ({
+  ring: ringOf(scenario),
+  document: documentOf(scenario.terms),
+  noticesDeaths: scenario.noticesDeaths,
+  clockSkewMaxMs: scenario.clockSkewMaxMs,
+  hasOtherNetwork: scenario.hasOtherNetwork,
+  bmcsDieWithHosts: scenario.bmcsDieWithHosts ?? false,
+  detectionSkewMs: DETECTION_SKEW_MS,
+});
+
 export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const { seed, skippedFaults, onTrace, except = [] } = options;
   const random = new SeededRandom(`managed seed ${seed}`);
@@ -109,20 +119,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const coverage = new ManagedCoverage();
   const faults: ManagedFault[] = [];
   const say = (words: string): void => onTrace?.(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`);
-  const cluster: ManagedCluster = new ManagedCluster(
-    {
-      ring: ringOf(scenario),
-      document: documentOf(scenario.terms),
-      noticesDeaths: scenario.noticesDeaths,
-      clockSkewMaxMs: scenario.clockSkewMaxMs,
-      hasOtherNetwork: scenario.hasOtherNetwork,
-      bmcsDieWithHosts: scenario.bmcsDieWithHosts ?? false,
-      detectionSkewMs: DETECTION_SKEW_MS,
-    },
-    behavior,
-    random.stream('world'),
-    say,
-  );
+  const cluster: ManagedCluster = new ManagedCluster(worldOf(scenario), behavior, random.stream('world'), say);
   const isScripted = scenario.hasProcedures || scenario.hasSingleFailures || scenario.interruptsFailovers;
   for (const { requester, kind } of scenario.unreachableDevices ?? [])
     cluster.devices.disconnect(requester, null, kind);
