@@ -36,6 +36,18 @@ describe('the first attempt to fence a lost node', () => {
     expect(attemptsOf(scene, survivor)).toEqual([device]);
   });
 
+  it('stays in its turn although the dead BMC usually takes many seconds to answer', () => {
+    const scene = sceneWithPdus();
+    for (const node of ['node-1', 'node-2'])
+      for (let count = 0; count < 9; count++)
+        scene
+          .host(node)
+          .manager?.take({ type: 'device-checked', device: 'power-2', working: true, reason: '', durationMs: 7000 });
+    scene.runFor(100);
+    scene.cluster.devices.disconnect(null, 'node-2', 'power');
+    expect(waitAfterFreezing(scene, 'node-2', 'node-1')).toBeLessThan(8000);
+  });
+
   it('uses the PDUs without a grace period, too', () => {
     const scene = sceneWithPdus(3, (text) => `${text}defaults: { fencing-grace-period: 0s }\n`);
     scene.cluster.devices.disconnect(null, 'node-1', 'power');

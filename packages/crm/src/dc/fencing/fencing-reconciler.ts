@@ -35,7 +35,7 @@ import {
   lostTargets,
   urgentTargets,
 } from './targets.ts';
-import { nextAttemptMs, windowEndMs } from './turns.ts';
+import { nextAttemptMs, queryWaitEndMs, windowEndMs } from './turns.ts';
 
 export interface FencingView extends DelayView {
   readonly epoch: string;
@@ -261,7 +261,7 @@ export class FencingReconciler {
       ...this.#power.contactOf(view.state, target, id),
       lacksStatus: view.lacksStatus(id, target),
     });
-    const turnMs = timing?.turns ? dueMs + timing.turns.windowMs / 2 : Number.POSITIVE_INFINITY;
+    const turnMs = timing?.turns ? queryWaitEndMs(timing.turns, dueMs) : Number.POSITIVE_INFINITY;
     const waitUntil = (endMs: number | null) => (endMs === null ? 0 : Math.floor(Math.min(endMs, turnMs) - view.nowMs));
     if (levels.length === 1) {
       const { askedMs } = contactOf(levels[0]);

@@ -33,3 +33,10 @@ export function nextAttemptMs(turns: Turns | null, atMs: number): number {
   if (atMs <= beginMs) return beginMs;
   return atMs <= beginMs + turns.windowMs - turns.responseMs ? atMs : beginMs + turns.roundMs;
 }
+
+/** Allows for a timer that fires late. */
+const TIMER_MARGIN_MS = 500;
+
+/** Until when an attempt that was due at `dueMs` may wait for a status query, and still begin in the same turn. */
+export const queryWaitEndMs = (turns: Turns, dueMs: number): number =>
+  Math.min(dueMs + turns.windowMs / 2, windowEndMs(turns, dueMs) - turns.responseMs - TIMER_MARGIN_MS);
