@@ -408,6 +408,7 @@ export class ManagerCore {
       epochMs: this.#epochMs,
       quorate: this.quorate,
       isRecovered: this.#isRecovered,
+      isDefeated: this.#witness.view.defeat !== null,
       ready: inSync && isNodeOnline(state, this.#options.self.name),
       reason: this.#localRole.reason(inSync),
       schedule: this.#options.environment.schedule,

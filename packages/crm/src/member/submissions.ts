@@ -19,7 +19,7 @@ import { commandLevel, featureLevelRefusal } from '../replicated/apply/feature-l
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { isMember } from '../replicated/machines/node-machine.ts';
 import { activityIn, activityOf } from '../replicated/model/activity.ts';
-import { commitRefusal, type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
+import { commitRefusal, denialOf, type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { isDurable } from '../replicated/rules/durability.ts';
 import {
   type ConfiguredState,
@@ -42,6 +42,8 @@ export interface SubmissionView extends Partition {
   readonly quorate: boolean;
   /** An operator has forced the members to continue regardless of votes; see {@link Replica.isRecovered}. */
   readonly isRecovered: boolean;
+  /** This member has lost its peer, and cannot win at the witness in time. */
+  readonly isDefeated: boolean;
   /** This member is in sync and online. */
   readonly ready: boolean;
   readonly reason: string;
@@ -391,14 +393,18 @@ export class Submissions {
   }
 
   /** The outcome of the command whose event log entry is `seq`. */
-  outcomeOf(seq: number, { state, configuration, epochMs }: SubmissionView, isUnchanged = false): CommandOutcome {
+  outcomeOf(seq: number, view: SubmissionView, isUnchanged = false): CommandOutcome {
+    const { state, configuration, epochMs } = view;
     const since = state.journal.findLast((entry) => entry.kind === 'settled');
     // The DC has nothing to do while a watchdog counts down, but the requested fencing is not over.
     const awaitsReset = state.nodes.some(
       ({ name, fenceRequests }) =>
         fenceRequests.some((each) => each.seq === seq) && selfFencingMs(state, name) !== null,
     );
-    const settled = state.settled && !awaitsReset && (isUnchanged || (since !== undefined && since.seq > seq));
+    // Nor has it while this node is asking the witness.
+    const awaitsWin = !view.isDefeated && denialOf(view, { kind: 'commit' }) === 'witness-not-won';
+    const isIdle = state.settled && !awaitsReset && !awaitsWin;
+    const settled = isIdle && (isUnchanged || (since !== undefined && since.seq > seq));
     const priorLocations = this.#priorLocations.get(keyOf(seq, isUnchanged));
     if (!configuration || !priorLocations) return { settled, moved: [], restarted: [], blocked: [] };
     const outcome = outcomeSince(seq, priorLocations, state, locationsIn(state, configuration, epochMs));

@@ -52,6 +52,7 @@ describe('the query worker', () => {
       ready: true,
       reason: '',
       isRecovered: false,
+      isDefeated: false,
       isWaiting: false,
       frozenBy: null,
     } as const;

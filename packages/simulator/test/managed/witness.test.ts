@@ -68,6 +68,15 @@ describe('the holder fails', () => {
     expect(scene.log).not.toContain(`promote ${DATA} ${STANDBY}`);
   });
 
+  it('a failover test is not over while the standby is still asking the witness', () => {
+    const scene = started({ fencing: 'devices' });
+    scene.cluster.witness.latencyMs = 300;
+    scene.runFor(2000);
+    const { seq = 0 } = scene.ask(STANDBY, { type: 'test-failover', node: HOLDER }).acceptance ?? {};
+    scene.runUntil(() => scene.core(STANDBY).outcomeOf(seq).settled);
+    scene.expectService(STANDBY);
+  });
+
   it('a frozen holder is fenced without a fence race', () => {
     const scene = started({ fencing: 'devices' }, { deviceMs: 20 });
     scene.cluster.stall(scene.host(HOLDER), 60_000, false);
