@@ -176,6 +176,7 @@ export const join: Command = {
     else {
       refuseOwnCluster(document);
       terminal.print(`Using the existing configuration in ${CONFIGURATION_FILE}.`);
+      terminal.note('This host already belongs to the cluster, so it uses no invitation and replaces no host.');
     }
     terminal.note('Starting nyxd and connecting to the other nodes. This can take a minute on a busy host.');
     const { status, isServiceChanged } = await startOwnNode(context, timeoutMs, isJoined, notJoined);

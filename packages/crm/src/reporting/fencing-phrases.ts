@@ -40,7 +40,7 @@ export const FENCING_PHRASES = {
   'time-unmeasured': ({ device }: With<'device'>) =>
     t`fencing time not yet measured for ${device}; see nyxctl fence measure --help`,
   'time-measured': ({ device }: With<'device'>) => t`fencing time measured with ${device}`,
-  'time-estimated': ({ device }: With<'device'>) => t`fencing time estimated for ${device}`,
+  'time-estimated': ({ device }: With<'device'>) => t`fencing time of ${device}, with a safety margin`,
   'time-without-device': ({ target }: With<'target'>) => t`no device can fence ${target}`,
   'no-fence-race': () => t`only the partition with quorum may fence`,
   'restart-announced': ({ target }: With<'target'>) =>

@@ -40,6 +40,6 @@ export function outageCost(configuration: ClusterConfiguration, events: readonly
   const message =
     slowest === null
       ? t`a network outage of more than ${outage} can stop the services`
-      : t`a network outage of more than ${outage} can stop the services, but the watchdog timeout of ${timeout} leaves the ${describeDuration(ms)} that this takes`;
+      : t`a network outage of more than ${outage} can stop the services. They stop within ${describeDuration(ms)}, so the watchdog timeout of ${timeout} is long enough`;
   return { outcome: 'stop', message, remedy: '' };
 }
