@@ -310,10 +310,14 @@ function assessDownMember(
   // Resources keep running during an announced restart, and while a node's manager is briefly down.
   if (silent.some((node) => node !== lost || node.backByMs > epochMs)) return { is: 'unknown' };
   const isFailed = activity?.instances.some(({ failure }) => failure !== null && !failure.ignored) ?? false;
-  const isUnprobed = state.nodes.some(
+  const unprobed = state.nodes.filter(
     (node) => isOnline(node) && names.every((name) => awaitsProbe(state, configuration, name, node.name)),
   );
-  if (!lost && !isFailed && (isUnprobed || state.nodes.some(isCatchingUpUncertain))) return { is: 'unknown' };
+  // A lost peer says nothing about an instance that was serving on a node whose manager has restarted.
+  const wasServing = (node: NodeRecord): boolean =>
+    mayRunThere(node) && (!mustBePromoted || names.some((name) => findInstance(state, name, node.name)?.wasPromoted));
+  const isOpen = lost ? unprobed.some(wasServing) : unprobed.length > 0 || state.nodes.some(isCatchingUpUncertain);
+  if (!isFailed && isOpen) return { is: 'unknown' };
   const places = mustBePromoted ? state.lastPromoted : state.lastNode;
   const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
   const record = node === null ? undefined : findNode(state, node);

@@ -1,5 +1,7 @@
 /** Tests how long a node of a two-node cluster delays fencing to let its peer win the fence race. */
 import { describe, expect, it } from 'vitest';
+import { DATA } from '../../src/managed/world/documents.ts';
+import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
 describe('the node that does not run the service', () => {
@@ -28,3 +30,13 @@ it.each([4000, 6000, 8000, 10_000, 12_000, 14_000])(
     expect(scene.fenced).toHaveLength(1);
   },
 );
+
+it('a manager that resumes during a partition reports no outage of the instance that stays promoted on its node', () => {
+  const scene = Scene.started({ document: document('', 2, { resources: [...GROUP, DATA] }) });
+  scene.runFor(2000);
+  scene.cut('node-2');
+  scene.restartManager('node-1');
+  scene.runFor(30_000);
+  expect(scene.fenced).toEqual(['fenced node-2 by node-1']);
+  expect(scene.core('node-1').state.journal.filter(({ kind }) => kind.startsWith('service-'))).toEqual([]);
+});
