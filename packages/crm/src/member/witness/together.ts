@@ -46,7 +46,8 @@ export function* checkWitness(member: Member, repair: Repair): Steps {
     if (reading && generation === replica.state.arbitration?.generation) repair.isNeeded = reading.members.length < 2;
     const works = reading !== null && !(needsProof && hasFailed(member, location, yield proof));
     if (works && needsProof) member.health = { location, problem: null };
-    const restMs = Math.max(untilNextCheckMs(member, beganMs), works ? 0 : HOLD_OFF_MS);
+    // A long interval saves requests, but must not delay the return to a witness that has recovered.
+    const restMs = works ? untilNextCheckMs(member, beganMs) : HOLD_OFF_MS;
     yield pause(restMs, () => configured() !== location);
   }
 }

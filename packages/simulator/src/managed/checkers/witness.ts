@@ -119,8 +119,8 @@ export class NoNeedlessReset implements ManagedChecker {
   }
 }
 
-/** The default check interval, and a margin for the delivery of the report. */
-const NOTICE_MS = 2000 + 1000;
+/** A margin for the delivery of the report. */
+const REPORT_MS = 1000;
 /** A check makes two attempts, and the check before it may end with a slow read. */
 const NOTICE_TIMEOUTS = 2.6;
 
@@ -130,6 +130,7 @@ export class ReadyMeansWinnable implements ManagedChecker {
   readonly #cluster: ManagedCluster;
   /** When a host was last unable to check the witness or to report. */
   #disturbedMs = 0;
+  #document = '';
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
@@ -139,13 +140,17 @@ export class ReadyMeansWinnable implements ManagedChecker {
     const { hosts, queue, witness } = this.#cluster;
     const isInContact = ({ answers, manager }: ManagedHost): boolean =>
       answers && hosts.every(({ id }) => manager?.sees(id)) && manager?.core.state.arbitration?.recorded.length === 2;
-    if (!hosts.every(isInContact)) this.#disturbedMs = queue.nowMs;
+    // A check that is under way keeps the old interval and timeout.
+    const document = hosts[0]?.manager?.core.state.committed.document ?? '';
+    if (!hosts.every(isInContact) || document !== this.#document) this.#disturbedMs = queue.nowMs;
+    this.#document = document;
     for (const { name, manager } of hosts) {
-      const timeoutMs = manager?.core.configuration?.witness?.location.timeoutMs;
+      const configured = manager?.core.configuration?.witness;
       const forMs = Math.min(witness.unusableForMs(name), queue.nowMs - this.#disturbedMs);
-      if (timeoutMs === undefined || forMs === 0) continue;
+      if (!configured || forMs === 0) continue;
       this.evaluations++;
-      if (forMs > NOTICE_MS + NOTICE_TIMEOUTS * timeoutMs && manager?.core.status().witness?.state === 'ready')
+      const limitMs = configured.checkIntervalMs + NOTICE_TIMEOUTS * configured.location.timeoutMs + REPORT_MS;
+      if (forMs > limitMs && manager?.core.status().witness?.state === 'ready')
         throw new Violation(this.property, `${name} has been unable to win for ${forMs.toFixed(0)} ms`);
     }
   }

@@ -16,6 +16,7 @@ export const drawWitness = (random: SeededRandom): WitnessTerms => ({
     { watchdogMs: null, timeoutMs: 1500 },
   ]),
   isDisarmed: false,
+  checkIntervalMs: random.stream('checks').pick([2000, 2000, 5000]),
 });
 
 /** Adds, removes, replaces, disarms or arms the witness. A cluster without fence devices must keep one. */

@@ -13,14 +13,21 @@ export interface WitnessTerms {
   readonly watchdogMs: number | null;
   readonly timeoutMs: number;
   readonly isDisarmed: boolean;
+  readonly checkIntervalMs?: number;
 }
 
 export const WITNESS: WitnessTerms = { store: 1, watchdogMs: 3000, timeoutMs: 1500, isDisarmed: false };
 
 /** Returns the `witness` section of a configuration, as one line. */
-export function witnessSection({ store, watchdogMs, timeoutMs, isDisarmed }: WitnessTerms): string {
+export function witnessSection({
+  store,
+  watchdogMs,
+  timeoutMs,
+  isDisarmed,
+  checkIntervalMs = 2000,
+}: WitnessTerms): string {
   const watchdog = watchdogMs === null ? '' : `, watchdog: { timeout: ${watchdogMs}ms }`;
-  return `witness: { backend: etcd, url: "https://10.2.0.${store}:2379", timeout: ${timeoutMs}ms, disarmed: ${isDisarmed}${watchdog} }`;
+  return `witness: { backend: etcd, url: "https://10.2.0.${store}:2379", timeout: ${timeoutMs}ms, check-interval: ${checkIntervalMs}ms, disarmed: ${isDisarmed}${watchdog} }`;
 }
 
 /** A second fencing level for each node. Its first device is then a BMC. */
