@@ -102,6 +102,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   [AB, `${UP}; crash a@1; stop a@1; start a@1; settled`, 'restart'],
   [AB, `${UP}; unmanage a; crash a@1; settled; manage; monitor a@1 = 7; monitor b@2; start a@1; settled`, 'restart'],
   [AB, `${UP}; unmanage b; lose 1; start a@3; manage; settled`],
+  [AB, `${UP}; unmanage b; lose 1; start a@3 (; manage; start a@3 ); settled`],
+  [AB, `${UP}; unmanage b; lose 1; manage; start a@3; settled`, 'restart'],
   [AB, `${UP}; lose 1; monitor a@3; settled`],
   [AB, `${UP}; migrate_to a@1; migrate_from a@3; stop a@1; settled`],
   [AB, `${UP}; migrate_to b@2; migrate_from b@3; stop b@2; lose 1; start a@2; settled`, 'restart'],

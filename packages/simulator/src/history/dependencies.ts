@@ -42,6 +42,8 @@ export class Dependencies {
   readonly #reliances = new Map<LoggedInstance, Map<string, Period[]>>();
   /** For each instance, the periods whose end the cluster could not know of when its latest start or promotion began. */
   readonly #currentAtBegin = new Map<LoggedInstance, readonly Period[]>();
+  /** For each instance, the primitives that could not be stopped when its latest start or promotion began. */
+  readonly #heldAtBegin = new Map<LoggedInstance, ReadonlySet<string>>();
 
   constructor(instances: Instances) {
     this.#instances = instances;
@@ -49,11 +51,13 @@ export class Dependencies {
 
   /** Judges an operation that begins. Call this before the instance's state changes. */
   begin(instance: LoggedInstance, operation: string): readonly HistoryProblem[] {
-    if (operation in ENTERS)
+    if (operation in ENTERS) {
+      this.#heldAtBegin.set(instance, this.heldPrimitives());
       this.#currentAtBegin.set(
         instance,
         this.#instances.all.flatMap(({ periods }) => Object.values(periods)).filter(isCurrent),
       );
+    }
     return this.#instances.rules.dependencies.flatMap((dependency) => {
       const { dependent, role, prerequisites, needs, isSymmetrical } = dependency;
       if (dependent === instance.primitive && ENTERS[operation] === role)
@@ -115,10 +119,10 @@ export class Dependencies {
 
   /**
    * Notes that an instance has entered a role. Its dependents need no restart if a probe found it there, or if they
-   * cannot be restarted now.
+   * cannot be restarted now. Nor do they if they could not be stopped when the operation began, which is when they had to stop.
    */
   enter(prerequisite: LoggedInstance, role: ActiveRole, isFound: boolean): void {
-    const held = this.heldPrimitives();
+    const held = new Set([...this.heldPrimitives(), ...(this.#heldAtBegin.get(prerequisite) ?? [])]);
     for (const dependency of this.#instances.rules.dependencies) {
       if (dependency.needs !== role || !dependency.prerequisites.includes(prerequisite.primitive)) continue;
       for (const instance of this.#instances.of(dependency.dependent)) {
