@@ -408,7 +408,6 @@ export class ManagerCore {
       epochMs: this.#epochMs,
       quorate: this.quorate,
       isRecovered: this.#isRecovered,
-      isDefeated: this.#witness.view.defeat !== null,
       ready: inSync && isNodeOnline(state, this.#options.self.name),
       reason: this.#localRole.reason(inSync),
       schedule: this.#options.environment.schedule,
@@ -512,7 +511,8 @@ export class ManagerCore {
 
   /** The outcome of the command whose event log entry is `seq`. */
   outcomeOf(seq: number, isUnchanged = false): CommandOutcome {
-    return this.#submissions.outcomeOf(seq, this.#memberView(), isUnchanged);
+    const isDefeated = this.#witness.view.defeat !== null;
+    return this.#submissions.outcomeOf(seq, { ...this.#memberView(), isDefeated }, isUnchanged);
   }
 
   /** The current configuration, or `null` while this member does not know it. */

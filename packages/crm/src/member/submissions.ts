@@ -42,14 +42,17 @@ export interface SubmissionView extends Partition {
   readonly quorate: boolean;
   /** An operator has forced the members to continue regardless of votes; see {@link Replica.isRecovered}. */
   readonly isRecovered: boolean;
-  /** This member has lost its peer, and cannot win at the witness in time. */
-  readonly isDefeated: boolean;
   /** This member is in sync and online. */
   readonly ready: boolean;
   readonly reason: string;
   readonly schedule: Environment['schedule'];
   /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
   readonly problems: () => readonly HealthProblem[];
+}
+
+interface OutcomeView extends SubmissionView {
+  /** This member has lost its peer, and cannot win at the witness in time. */
+  readonly isDefeated: boolean;
 }
 
 type ConfiguredView = SubmissionView & ConfiguredState;
@@ -393,7 +396,7 @@ export class Submissions {
   }
 
   /** The outcome of the command whose event log entry is `seq`. */
-  outcomeOf(seq: number, view: SubmissionView, isUnchanged = false): CommandOutcome {
+  outcomeOf(seq: number, view: OutcomeView, isUnchanged = false): CommandOutcome {
     const { state, configuration, epochMs } = view;
     const since = state.journal.findLast((entry) => entry.kind === 'settled');
     // The DC has nothing to do while a watchdog counts down, but the requested fencing is not over.

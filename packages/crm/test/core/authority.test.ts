@@ -55,7 +55,7 @@ describe('the authority of a partition', () => {
 describe('a simulation', () => {
   function remarksOf(state: ClusterState, ...changes: readonly Injection[]) {
     const members = ['alpha', 'beta'];
-    const member = { ready: true, reason: '', isRecovered: false, isDefeated: false, isWaiting: false, frozenBy: null };
+    const member = { ready: true, reason: '', isRecovered: false, isWaiting: false, frozenBy: null };
     const basis = {
       ...member,
       state,

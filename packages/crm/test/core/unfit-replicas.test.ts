@@ -38,7 +38,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
     problems: () => [],
     partitionRole: 'primary' as const,
   };
-  const member = { ...view, isRecovered: false, isDefeated: false, ready: true, reason: '', summaries: [] };
+  const member = { ...view, isRecovered: false, ready: true, reason: '', summaries: [] };
   const model = clusterModel(view);
   const plan = schedule(model);
   return {

@@ -52,7 +52,6 @@ describe('the query worker', () => {
       ready: true,
       reason: '',
       isRecovered: false,
-      isDefeated: false,
       isWaiting: false,
       frozenBy: null,
     } as const;
