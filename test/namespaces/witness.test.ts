@@ -162,7 +162,7 @@ const grantsNothing =
 const OPERATIONS: Rows = {
   'a missing record grants nothing': grantsNothing('rm $record', 'is missing'),
   'a corrupt record grants nothing': grantsNothing('truncate -s 50 $record', 'is corrupt'),
-  'an old record grants nothing': grantsNothing(`sed -i -E 's/("generation":)[0-9]+/\\10/' $record`, 'generation 0'),
+  'an old record grants nothing': grantsNothing(`sed -i -E 's/("generation":)[0-9]+/\\10/' $record`, 'is outdated'),
   'a foreign record grants nothing': grantsNothing(
     `sed -i 's/"cluster":"/&0/' $record`,
     'another cluster',

@@ -99,11 +99,12 @@ export class NoNeedlessReset implements ManagedChecker {
     const operations = manager.core.state.instances.flatMap(({ pending }) => pending);
     if (operations.some(({ migration }) => migration?.target === name)) return false;
     const own = manager.core.state.instances.filter(({ node }) => node === name);
+    // A manager that waits with only its stored state does not learn that a resource has crashed.
     const isKnown =
       own.length > 0 &&
       own.every(
-        ({ state, isConfirmedUnpromoted, pending }) =>
-          pending.length === 0 && (state === 'stopped' || isConfirmedUnpromoted),
+        ({ resource, state, isConfirmedUnpromoted, pending }) =>
+          pending.length === 0 && (state === 'stopped' || (isConfirmedUnpromoted && host.agents?.active.has(resource))),
       );
     return isKnown && manager.core.state.settled && exclusiveResources(host, manager.core).length === 0;
   }
