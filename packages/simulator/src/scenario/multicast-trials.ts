@@ -14,7 +14,7 @@ const REPAIR_MS = 30;
 /** The time after which a datagram size that no longer arrives must have been abandoned. */
 const SIZE_EXPIRY_MS = 1700;
 /** A message of this size fits into one datagram, and is larger than any heartbeat or token. */
-const MESSAGE_BYTES = 500;
+const MESSAGE_BYTES = 300;
 
 /** Waits until multicast to `node` is in `state`, and all other multicast is active. */
 function awaitsState(context: TrialContext, node: SimulatedNode, state: MulticastState): void {
