@@ -92,7 +92,15 @@ function assessed(
   if (status.manager.state === 'down') return withUnknownVerdict(status, 'down');
   const id = 'nyx-service';
   const nodes = 'node' in health && health.node ? [health.node] : [];
-  const assessment = { health, nodes, isCritical: true, isPlanned: false, stopped: new Map(), unmanaged: [] };
+  const assessment = {
+    health,
+    nodes,
+    isCritical: true,
+    isPlanned: false,
+    isNew: false,
+    stopped: new Map(),
+    unmanaged: [],
+  };
   return withVerdict({
     status,
     isCurrent: status.manager.state === 'dc' || status.manager.state === 'member',

@@ -19,7 +19,7 @@ import { t } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { PartitionRole } from '../replicated/agreement/primary-component.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
-import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
+import type { PrimitiveActivity } from '../replicated/model/activity.ts';
 import { awaitsProbe } from '../replicated/rules/discovery.ts';
 import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { isCatchingUpUncertain } from '../replicated/rules/safety.ts';
@@ -46,6 +46,7 @@ import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../replicated/
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
 import { resourceWait } from './resource-waits.ts';
+import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service. */
@@ -85,6 +86,8 @@ export interface ResourceAssessment {
   readonly isCritical: boolean;
   /** It is down only because of a start, restart or move that is in progress. */
   readonly isPlanned: boolean;
+  /** It was just added and is starting for the first time. Until it runs or fails, it counts as stopped. */
+  readonly isNew: boolean;
   /** Where it runs or is promoted, or was last seen if that is not known. */
   readonly nodes: readonly string[];
   /** The members that are stopped on purpose. */
@@ -115,7 +118,7 @@ export function assessServices(view: ServiceView, model: ClusterModel): Readonly
 /** Assesses each top-level resource, by id in configuration order. `model` is the scheduler's current input. */
 export function assessResources(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ResourceAssessment> {
   const { state, configuration } = view;
-  const activities = activityIn(model, configuration);
+  const activities = reportedActivity(view, model);
   const healths = assessMembers(view, activities);
   const stops = intendedStops(view, healths);
   inheritOutages(view, healths, stops);
@@ -123,7 +126,12 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     state.alerting.incidents.filter(({ isSudden, isAlerted }) => isSudden || isAlerted).map(({ subject }) => subject),
   );
   const assess = (id: string, members: readonly PlacedPrimitive[]): ResourceAssessment => {
-    const wanted = members.filter(({ primitive }) => !stops.has(primitive.id));
+    const unstopped = members.filter(({ primitive }) => !stops.has(primitive.id));
+    const established = unstopped.filter((placed) => !awaitsFirstStart(view, placed));
+    const isNew = established.length < unstopped.length && isNewResource(view, members);
+    const wanted = isNew
+      ? established.filter(({ primitive }) => healths.get(primitive.id)?.is === 'down')
+      : established;
     const critical = wanted.filter(({ meta }) => meta.critical);
     const all = (critical.length > 0 ? critical : wanted).flatMap(({ primitive }) => healths.get(primitive.id) ?? []);
     const absent = all.filter(({ is }) => is === 'down' || is === 'unknown');
@@ -137,6 +145,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
       health,
       isCritical: critical.length > 0,
       isPlanned: isInProgress && !unplanned.has(id),
+      isNew: isNew && health.is === 'stopped',
       nodes: nodesOf(state, health, activities.get(members[0]?.primitive.id ?? '')),
       stopped: new Map(
         members.flatMap(({ primitive }) => {
@@ -157,8 +166,11 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
 const isHostRestart = (health: ServiceHealth): boolean => health.is === 'down' && health.cause?.type === 'restarting';
 
 function nodesOf(state: ClusterState, health: ServiceHealth, activity?: PrimitiveActivity): readonly string[] {
-  if (health.is === 'down') return health.isUncertain && health.node !== null ? [health.node] : [];
   const { promotedOn = [], activeOn = [] } = activity ?? {};
+  if (health.is === 'down') {
+    const { node, isUncertain } = health;
+    return isUncertain && node !== null && (activeOn.includes(node) || !isNodeOnline(state, node)) ? [node] : [];
+  }
   const nodes = promotedOn.length > 0 ? promotedOn : activeOn;
   return health.is === 'up' ? nodes.filter((node) => isNodeOnline(state, node)) : nodes;
 }

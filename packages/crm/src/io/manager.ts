@@ -353,9 +353,10 @@ class Manager implements RunningManager {
   }
 
   isServing(check: ServiceCheck): boolean {
-    const { configuration, quorate } = this.#core;
+    const { state, configuration, quorate } = this.#core;
     if (this.#over || !configuration || !quorate || !this.#session.isCurrent) return false;
-    return this.#services.isRunning(configuration, check, this.#options.clock.nowMs());
+    const { settings, clock } = this.#options;
+    return this.#services.isRunning({ state, configuration, self: settings.self }, check, clock.nowMs());
   }
 
   monitoring(): MonitoringView {

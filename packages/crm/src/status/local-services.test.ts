@@ -2,6 +2,7 @@ import { readConfiguration } from '@nyx/config';
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import type { Ending } from '../effects.ts';
+import { emptyState } from '../replicated/state/cluster-state.ts';
 import type { OperationInFlight } from '../replicated/state/instance.ts';
 import { DETECTION_SUSPENDED } from '../replicated/state/instance.ts';
 import { LocalServices } from './local-services.ts';
@@ -10,7 +11,7 @@ const read = readConfiguration(
   `cluster: site
 nodes: { alpha: { id: 1, links: [10.0.0.1] } }
 fencing: unfenced
-resources: { web: { agent: 'systemd:nginx' } }
+resources: { site: { group: { web: { agent: 'systemd:nginx' }, cache: { agent: 'systemd:redis' } } } }
 `,
   'nyx.yaml',
 );
@@ -28,7 +29,27 @@ it.each([
   const answers = [{}, change, {}].map((each) => {
     const report = { ...MONITOR, ...SUCCESS, expectedExitCode: 0, detection: null, ...each };
     services.noteInput({ type: 'recurring-report', trigger: 'interval', ...report }, 0);
-    return services.isRunning(read.configuration, { id: 'web', acceptsUnmonitored: true }, 0);
+    return services.isRunning(
+      { ...read, state: emptyState(), self: 'alpha' },
+      { id: 'web', acceptsUnmonitored: true },
+      0,
+    );
   });
   expect(answers).toEqual([true, false, true]);
+});
+
+it.each([
+  [[], 'site', false],
+  [['cache'], 'site', true],
+  [['cache'], 'cache', false],
+  [['web', 'cache'], 'site', false],
+])('does not wait for the first start of a member of a serving group: added %j, %s', (added, id, expected) => {
+  assert(read.ok, 'the configuration is valid');
+  const services = new LocalServices();
+  services.noteWork({ type: 'schedule', operation: MONITOR as OperationInFlight }, 0);
+  const report = { ...MONITOR, ...SUCCESS, expectedExitCode: 0, detection: null };
+  services.noteInput({ type: 'recurring-report', trigger: 'interval', ...report }, 0);
+  const state = emptyState();
+  state.transition.added = added;
+  expect(services.isRunning({ ...read, state, self: 'alpha' }, { id, acceptsUnmonitored: true }, 0)).toBe(expected);
 });

@@ -5,12 +5,15 @@
  * for a peer, and forgets healthy resources at every cleanup.
  */
 
-import { type ClusterConfiguration, namesInState, placedPrimitives } from '@nyx/config';
+import { namesInState, placedPrimitives } from '@nyx/config';
 import type { ServiceCheck } from '@nyx/contract';
 import type { RingStatus } from '@nyx/membership/client';
 import type { AgentWork, Ending, InputBody } from '../effects.ts';
+import { awaitsFirstStart, isNewResource } from '../health/routine-work.ts';
+import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { DETECTION_SUSPENDED } from '../replicated/state/instance.ts';
 
+type LocalView = ConfiguredState & { readonly self: string };
 type Role = NonNullable<ServiceCheck['role']>;
 
 /** Covers the gap between an operation and its monitor, and the renewal of all monitors when partitions merge. */
@@ -91,12 +94,12 @@ export class LocalServices {
     }
   }
 
-  /** True if an instance of the resource, or of every member of the group, runs here. False for an unknown ID. */
-  isRunning(
-    configuration: ClusterConfiguration,
-    { id, role, acceptsUnmonitored }: ServiceCheck,
-    nowMs: number,
-  ): boolean {
+  /**
+   * True if an instance of the resource, or of every member of the group, runs here. False for an unknown ID. A member
+   * that was just added to the group counts only after its first start.
+   */
+  isRunning(view: LocalView, { id, role, acceptsUnmonitored }: ServiceCheck, nowMs: number): boolean {
+    const { configuration, self } = view;
     const runs = (name: string): boolean => {
       const instance = this.#instances.get(name);
       if (!instance?.role || instance.role !== (role ?? instance.role)) return false;
@@ -105,7 +108,10 @@ export class LocalServices {
     const members = placedPrimitives(configuration).filter(
       ({ primitive, group }) => primitive.id === id || group === id,
     );
-    return members.length > 0 && members.every((member) => namesInState(configuration, member).some(runs));
+    const needed = isNewResource(view, members)
+      ? members
+      : members.filter((each) => !awaitsFirstStart(view, each, self));
+    return needed.length > 0 && needed.every((member) => namesInState(configuration, member).some(runs));
   }
 
   #instance(resource: string): LocalInstance {

@@ -19,7 +19,8 @@ import type { InstanceStatus, Override, ResourceState, ResourceStatus } from '@n
 import { listed, t } from '@nyx/foundation';
 import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
 import { resourceWait } from '../health/resource-waits.ts';
-import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
+import { awaitsFirstStart, reportedActivity } from '../health/routine-work.ts';
+import type { PrimitiveActivity } from '../replicated/model/activity.ts';
 import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
 import { type ClusterState, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
@@ -43,6 +44,7 @@ interface Subject {
   /** The resource's names in the replicated state. There is only one, unless it is a unique clone. */
   readonly names: readonly string[];
   readonly isClone: boolean;
+  readonly isNew: boolean;
   readonly activity: PrimitiveActivity | undefined;
   /** The nodes on which the resource was last seen active and is not in maintenance mode. */
   readonly monitoredOn: readonly string[];
@@ -59,7 +61,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
   const { state, configuration, epochMs, membership } = input;
   if (!configuration) return [];
   const model = clusterModel({ state, configuration, epochMs, quorate: membership?.quorum.quorate ?? false });
-  const activities = activityIn(model, configuration);
+  const activities = reportedActivity({ state, configuration }, model);
   const overrides = effectiveOverrides(state, configuration);
   return placedPrimitives(configuration).map((placed) => {
     const id = placed.primitive.id as string;
@@ -73,6 +75,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
       id,
       names,
       isClone: placed.clone !== null,
+      isNew: awaitsFirstStart({ state, configuration }, placed),
       activity,
       monitoredOn,
       maintenance: maintenanceOf(overrides, placed, place),
@@ -252,7 +255,7 @@ function resourceState(input: StatusInput, configuration: ClusterConfiguration, 
   if (activity && activity.activeOn.length > 0 && activity.activeOn.every(isUnlaunchable)) return 'blocked';
   const isStuck = state.blocked.some((entry) => entry.resource === id);
   if (activity && activity.activeOn.length > 0) return subject.isClone && isStuck ? 'blocked' : 'started';
-  if (waitReason !== null) return 'unknown';
+  if (waitReason !== null) return subject.isNew && !subject.stop ? 'starting' : 'unknown';
   return isStuck || activity?.instances.some(({ blocked }) => blocked) ? 'blocked' : 'stopped';
 }
 

@@ -279,6 +279,8 @@ const Transition = Type.Object({
    * was unplanned.
    */
   ranBefore: ReadonlyList(Text),
+  /** The primitives that were added to the configuration, unless they replace members of their group. For the status. */
+  added: ReadonlyList(Text),
 });
 type Transition = Static<typeof Transition>;
 
@@ -360,6 +362,7 @@ export const noTransition = (): Transition => ({
   restarts: [],
   stopped: [],
   ranBefore: [],
+  added: [],
 });
 
 /** The state of a cluster before bootstrap. */

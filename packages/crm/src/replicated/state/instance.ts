@@ -122,6 +122,8 @@ export const Instance = Type.Object({
   isConfirmedUnpromoted: Flag,
   /** Whether the instance was promoted when its role was last known. A guess for use while it is probed again. */
   wasPromoted: Flag,
+  /** The state is `unknown` only because of a cleanup, and a monitor had confirmed the instance until then. For the status. */
+  isRechecked: Flag,
   /** `null` once the instance is confirmed stopped, and if it has never run on the node. */
   startedWith: Nullable(StartParameters),
   /** At most one operation that is not recurring, and the recurring monitors that await their first result. */
@@ -175,6 +177,7 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
     state: 'unknown',
     isConfirmedUnpromoted: false,
     wasPromoted: false,
+    isRechecked: false,
     startedWith: null,
     pending: [],
     history: [],
@@ -209,6 +212,11 @@ export function removeBlankInstances(state: WithInstances): void {
 /** After these events, the result of a pending operation either never arrives or is out of date. */
 const ENDS_PENDING: readonly InstanceEvent[] = ['RESULTS_MISSED', 'NODE_JOINED', 'NODE_FENCED', 'NODE_FABRIC_FENCED'];
 
+const isConfirmedByMonitor = ({ state, history, detection }: Instance): boolean =>
+  (state === 'started' || state === 'promoted') &&
+  detection !== DETECTION_SUSPENDED &&
+  history.some(({ intervalMs }) => intervalMs > 0);
+
 /** Applies an event to the instance: changes its state, and drops what no longer holds in the new state. */
 export function sendEvent(instance: Instance, event: InstanceEvent): void {
   const state = nextState(instance.state, event);
@@ -218,6 +226,7 @@ export function sendEvent(instance: Instance, event: InstanceEvent): void {
     : null;
   // The next probe shows whether the agent can be launched.
   if (event === 'REPROBE' || ENDS_PENDING.includes(event)) instance.launchFailure = null;
+  instance.isRechecked = event === 'REPROBE' && (instance.isRechecked || isConfirmedByMonitor(instance));
   instance.state = state;
   // A start or a stop cannot promote the instance.
   if (state !== 'starting' && state !== 'stopping') {

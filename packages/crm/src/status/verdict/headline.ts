@@ -28,11 +28,14 @@ export function headlineOf(
     : sentencesFor('maintenance', [...new Set(targets)]);
   const outages = outageSentences(facts, services);
   const partial = services.filter((each) => isRunning(each) && stoppedMembers(facts, each.id, false).length > 0);
+  const added = services.map(({ id }) => id).filter((id) => facts.assessments.get(id)?.isNew);
   const main =
     outages.length > 0
       ? outages
       : [...runningSentences(services, partial), ...partialSentences(partial), ...stopSentences(facts, services)];
-  return joinSentences([...main, ...maintenance]) || t`No resources are configured.`;
+  return (
+    joinSentences([...main, ...sentencesFor('starting', added), ...maintenance]) || t`No resources are configured.`
+  );
 }
 
 function outageSentences({ assessments }: HealthFacts, services: readonly ServiceStatus[]): readonly string[] {

@@ -83,7 +83,7 @@ function serviceStatus(
   const lacksRedundancy = ({ state }: HealthProblem): boolean => state !== 'degraded' && state !== 'stopped';
   const whileRunning = open.some(lacksRedundancy) ? 'no-redundancy' : open.length > 0 ? 'degraded' : 'healthy';
   const [first] = isRunning ? open : problems;
-  const isConfiguredStop = availability === 'stopped' && !first;
+  const isConfiguredStop = availability === 'stopped' && !first && !assessment?.isNew;
   const missing = parts.filter((part) => {
     const needed = assessments.get(part);
     return part !== id && needed && outageCondition(needed) !== null;

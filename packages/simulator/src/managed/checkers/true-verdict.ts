@@ -93,6 +93,10 @@ function isDetectablyDown(sample: Sample, host: ManagedHost, placed: PlacedPrimi
   return history.hasSpread(Math.max(changedMs, history.busyMs) + intervalMs);
 }
 
+/** Clients cannot depend on a member that was just added to their service, so its first start is no outage. */
+const isBeingAdded = ({ host }: Sample, { primitive: { id } }: PlacedPrimitive): boolean =>
+  Boolean(host.manager?.core.state.transition.added.includes(id) && !host.manager.core.state.lastNode[id]);
+
 function* outagesAreReported(sample: Sample) {
   const { cluster, history, host, status } = sample;
   if (!history.hasSpread()) return;
@@ -100,8 +104,8 @@ function* outagesAreReported(sample: Sample) {
     const own = status.resources.filter(({ id }) => service.resources.includes(id));
     const claimed = [...service.nodes, ...own.map(({ node }) => node)];
     const places = cluster.hosts.filter(({ name }) => !isRunning(service) || claimed.includes(name));
-    const missing = essentialMembers(host, status, service).find((placed) =>
-      places.every((place) => isDetectablyDown(sample, place, placed)),
+    const missing = essentialMembers(host, status, service).find(
+      (placed) => !isBeingAdded(sample, placed) && places.every((place) => isDetectablyDown(sample, place, placed)),
     );
     if (!missing) continue;
     yield isRunning(service) &&

@@ -7,6 +7,7 @@ import {
   placedPrimitives,
   primitiveOf,
   stoppingBefore,
+  topLevelOf,
   withoutNumber,
 } from '@nyx/config';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
@@ -29,6 +30,7 @@ export function applyToInstances(
   overridesBefore: CommittedState['overrides'],
 ): void {
   noteRemovals(state, before, after);
+  noteAdditions(state, before, after);
   for (const instance of state.instances.filter(losesNumber(after))) {
     // The scheduler would mistake the history of `web:1` for that of `web`.
     clearFailures(instance);
@@ -67,6 +69,13 @@ function noteRemovals(state: ClusterState, before: ClusterConfiguration, after: 
       else instance.startedWith = { ...instance.startedWith, removal };
     }
   }
+}
+
+/** A member that replaces another one is left out, because its service is incomplete until it has started. */
+function noteAdditions({ transition }: ClusterState, before: ClusterConfiguration, after: ClusterConfiguration): void {
+  const reduced = new Set(removedFrom(before, after).map(topLevelOf));
+  const added = removedFrom(after, before).filter((placed) => !reduced.has(topLevelOf(placed)));
+  transition.added = [...transition.added, ...added.map(({ primitive }) => primitive.id)];
 }
 
 /** Cleans up each failed resource whose definition has changed: the change may be the fix. */

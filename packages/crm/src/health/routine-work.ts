@@ -1,0 +1,38 @@
+/** Keeps a cleanup and the addition of a resource from looking like an outage. No decision may depend on this. */
+
+import { namesInState, type PlacedPrimitive } from '@nyx/config';
+import type { ClusterModel } from '@nyx/scheduler';
+import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
+import { assumingUnchanged } from '../replicated/model/instance-model.ts';
+import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
+
+/** Like `activityIn`, but an instance that was healthy until a cleanup keeps its role while it is probed again. */
+export function reportedActivity(
+  { state, configuration }: ConfiguredState,
+  model: ClusterModel,
+): ReadonlyMap<string, PrimitiveActivity> {
+  const rechecked = state.instances.filter(({ isRechecked }) => isRechecked);
+  return activityIn(rechecked.length === 0 ? model : assumingUnchanged(model, state, rechecked), configuration);
+}
+
+/**
+ * Whether the primitive was just added, and has not yet failed or reached its role: on `node`, or without it, on any
+ * node. This ends when the cluster settles, so a resource that cannot start is reported.
+ */
+export function awaitsFirstStart(
+  { state, configuration }: ConfiguredState,
+  placed: PlacedPrimitive,
+  node?: string,
+): boolean {
+  if (!state.transition.added.includes(placed.primitive.id)) return false;
+  const names = namesInState(configuration, placed);
+  const own = state.instances.filter((each) => names.includes(each.resource) && each.node === (node ?? each.node));
+  if (own.some(({ failures }) => failures.length > 0)) return false;
+  if (node !== undefined) return own.every(({ history }) => history.every(({ operation }) => operation !== 'start'));
+  const places = placed.clone?.promotion ? state.lastPromoted : state.lastNode;
+  return names.every((name) => places[name] === undefined);
+}
+
+/** Whether all members of a top-level resource were just added. It then has no clients yet. */
+export const isNewResource = ({ state }: ConfiguredState, members: readonly PlacedPrimitive[]): boolean =>
+  members.every(({ primitive }) => state.transition.added.includes(primitive.id));
