@@ -19,6 +19,8 @@ const LOOK_EVERY_MS = 2000;
 const RETRY_MS = 60_000;
 const PERMISSION_BITS = 0o777;
 
+type Outcome = 'up-to-date' | 'followed' | 'stays';
+
 export interface LocalFileOptions {
   readonly path: string;
   /** The file's content when the manager started. */
@@ -36,7 +38,7 @@ export class LocalFile {
   readonly #options: LocalFileOptions;
   /**
    * The content of the local configuration file when its digest was last reported. Null if the file is missing;
-   * undefined if computing the digest failed and must be retried.
+   * undefined if the digest must be reported again.
    */
   #text: string | null | undefined;
   #retry: NodeJS.Timeout | undefined;
@@ -76,9 +78,19 @@ export class LocalFile {
    * Writes the current configuration (the first history entry) to the file if the file holds an earlier version.
    *
    * Returns `stays` without writing if an operator has edited the file, or if the change needs a restart or a manual
-   * reload. A status warning then explains what to do. Rejects if the write fails.
+   * reload. A status warning then explains what to do. Rejects if the write fails. In every case the digest is reported
+   * afterward, because the warning waits for that report.
    */
-  async follow([current, ...earlier]: readonly KeptDocument[]): Promise<'up-to-date' | 'followed' | 'stays'> {
+  async follow(history: readonly KeptDocument[]): Promise<Outcome> {
+    try {
+      return await this.#update(history);
+    } finally {
+      this.#text = undefined;
+      await this.#read();
+    }
+  }
+
+  async #update([current, ...earlier]: readonly KeptDocument[]): Promise<Outcome> {
     const { path, mayFollow, log } = this.#options;
     const text = await readFile(path, 'utf8').catch(() => null);
     if (text === null || current === undefined) return 'stays';
@@ -96,7 +108,6 @@ export class LocalFile {
     if (!isEarlierRevision) await replaceFile(`${target}.before`, text, { mode });
     await replaceFile(target, version === null ? next.document : withVersion(next), { mode });
     log.log('info', 'updated the local configuration file to the current version', { path, version: next.version });
-    await this.#read();
     return 'followed';
   }
 

@@ -274,7 +274,7 @@ function withoutFencing(input: StatusInput, target: string, remedy: string): str
 function configurationWarnings({ state, configuration }: StatusInput): Warning[] {
   const isNode = (name: string): boolean => configuration?.nodes.some((node) => node.name === name) ?? true;
   const differing = state.nodes
-    .flatMap(({ name, file }) => (file ? [{ node: name, ...file }] : []))
+    .flatMap(({ name, file }) => (file && !file.isFollowing ? [{ node: name, ...file }] : []))
     .filter(
       ({ node, digest }) =>
         state.committed.documentDigest !== '' && digest !== state.committed.documentDigest && isNode(node),

@@ -30,8 +30,9 @@ describe('the configuration', () => {
     expect(refusal).toMatchObject({ code: 'NYX_CLUSTER_NODE_ID_CHANGED', message: expect.stringContaining('node-2') });
   });
 
-  it("is reported as differing from a node's file until that file is updated, even after a manager restart", () => {
+  it('is reported as differing from a file that its node did not update, even after a manager restart', () => {
     const cluster = Scene.started();
+    const previous = cluster.core('node-1').state.committed.documentDigest;
     cluster.ask('node-2', configure);
     cluster.settle();
     const differing = (): readonly string[] =>
@@ -42,7 +43,8 @@ describe('the configuration', () => {
           code === 'NYX_CLUSTER_FILE_DIFFERS' ? (/node-\d/.exec(message) ?? []) : [],
         )
         .toSorted();
-    expect(differing()).toEqual(['node-1', 'node-2']);
+    expect(differing()).toEqual([]);
+    cluster.writeFile('node-2', previous);
     const digest = cluster.core('node-1').state.committed.documentDigest;
     cluster.writeFile('node-1', digest);
     cluster.runFor(1000);

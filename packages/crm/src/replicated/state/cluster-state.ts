@@ -132,8 +132,11 @@ export const NodeRecord = Type.Object({
   ringVotes: NumOrNull,
   /** The last reported state of its replicated volumes. */
   replicas: ReadonlyList(ReplicatedCopy),
-  /** Its own configuration file, with the digest of the content. */
-  file: Nullable(ReadonlyFields({ path: Text, digest: Text })),
+  /**
+   * Its own configuration file, with the digest of the content. `isFollowing` lasts from a change of the configuration
+   * until the node has tried to update the file, and reports the digest again.
+   */
+  file: Nullable(ReadonlyFields({ path: Text, digest: Text, isFollowing: Type.Optional(Flag) })),
   /** The boot of its host during which it was last a member, or null if it never was. */
   boot: TextOrNull,
   /** Identifies its state disk, which a replacement of the host does not inherit. Null if it was never a member. */

@@ -38,7 +38,7 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
   if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
   const { fileDigest } = observed;
-  if (node?.file && fileDigest !== undefined) node.file = { ...node.file, digest: fileDigest };
+  if (node?.file && fileDigest !== undefined) node.file = { path: node.file.path, digest: fileDigest };
   if (applyAbsence(state, observed.absent, context.members)) announceConditions(state, writer, observed.silentMs);
 }
 
