@@ -18,12 +18,15 @@ function fencingOf({ fencing, witness }: StatusView, node: string): { readonly t
   const named = (state: (typeof own)[number]['state']): readonly string[] =>
     own.filter((device) => device.state === state).map(({ id }) => id);
   const [working, failing, unknown] = [named('working'), named('failing'), named('unknown')];
+  if (fencing.pending.some(({ target, state }) => target === node && state === 'self-fencing'))
+    return { tone: 'warn', words: t.watchdogAwaited };
   if (failing.length > 0) return { tone: 'bad', words: t.powerBroken(failing) };
   if (fencing.pending.some(({ target, lastError }) => target === node && lastError !== null))
     return { tone: 'bad', words: t.fencingFailed };
   if (working.length > 0) return { tone: 'good', words: t.power(working) };
   if (unknown.length > 0) return { tone: 'none', words: t.powerUnknown(unknown) };
-  if (takeoverMs === null) return { tone: 'warn', words: t.watchdogIdle };
+  // The watchdogs are disarmed on purpose while one node runs the cluster.
+  if (takeoverMs === null) return { tone: witness?.state === 'alone' ? 'none' : 'warn', words: t.watchdogIdle };
   return { tone: 'good', words: t.watchdog(duration(takeoverMs)) };
 }
 

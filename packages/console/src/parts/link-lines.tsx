@@ -31,11 +31,11 @@ export const DownLinks = ({ node: { downLinks = [] } }: { readonly node: NodeSta
     </p>
   ));
 
-export function WitnessMark({ status: { witness } }: { readonly status: StatusView }) {
+export function WitnessMark({ status: { witness, seenBy } }: { readonly status: StatusView }) {
   const t = texts().health;
   return witness ? (
     <a class="witness" href={linkTo('health')} title={witness.reason} data-tone={witnessTone(witness)}>
-      {t.witness} <b>{t.witnessStates[witness.state]}</b>
+      {t.witness} <b>{witness.state === 'alone' ? t.continues(seenBy) : t.witnessStates[witness.state]}</b>
     </a>
   ) : null;
 }

@@ -265,7 +265,11 @@ export class Watchdog {
     }
     if (effects.guard !== undefined) publish(effects.guard);
     if (effects.starvedReason === null) log.log('warn', 'resumed feeding the watchdog', { device: device.path });
-    else if (effects.starvedReason !== undefined) {
+    else if (effects.awaitsContest) {
+      const message =
+        'the peer does not answer; the watchdog resets this host unless it may continue alone or stops its services';
+      log.log('warn', message, { device: device.path });
+    } else if (effects.starvedReason !== undefined) {
       log.log('error', 'the watchdog is not fed and will reset this host', {
         device: device.path,
         reason: effects.starvedReason,

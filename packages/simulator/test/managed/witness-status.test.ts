@@ -59,6 +59,16 @@ describe('the status with a witness', () => {
     for (const entry of idle) expect(entry).toMatchObject({ code: 'takeover-waits', parameters: { blocked: [] } });
   });
 
+  it('does not log that a dead node responded if its watchdog expires while its fence device hangs', () => {
+    const scene = Scene.started({ document: documentWith({ fencing: 'devices' }), deviceMs: 50_000 });
+    scene.awaitWitness();
+    scene.lose('node-1');
+    scene.runFor(5000);
+    const codes = scene.core('node-2').state.journal.map(({ code }) => code);
+    expect(codes).toEqual(expect.arrayContaining(['fencing-started', 'self-fenced']));
+    expect(codes).not.toContain('fencing-canceled');
+  });
+
   it('shows no outdated takeover gap once the witness is ready', () => {
     const scene = Scene.started({ document: documentWith({ witness: { ...WITNESS, isDisarmed: true } }) });
     expect(reach(scene, 'node-2', 'disarmed', 3000).takeoverGaps).toHaveLength(1);

@@ -34,6 +34,19 @@ describe('the watchdog', () => {
     expect(core.step({ type: 'check', facts: WELL, nowMs: 3 }).device).toBe('nothing');
   });
 
+  it("tells the peer's silence under an order from a later reason that certainly resets the host", () => {
+    const core = new WatchdogCore(DETECTION_MS, true, false);
+    const order = { detectionMs: DETECTION_MS, timeoutMs: TIMEOUT_MS, isReset: false };
+    core.step({ type: 'order', order });
+    core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });
+    const check = () => core.step({ type: 'check', facts: { ...WELL, peerAnsweredMs: 1000 }, nowMs: 1000 });
+    expect(check()).toMatchObject({ device: 'nothing', awaitsContest: true });
+    expect(check()).not.toHaveProperty('starvedReason');
+    core.step({ type: 'order', order: { ...order, isReset: true } });
+    const { starvedReason, awaitsContest } = check();
+    expect([starvedReason, awaitsContest]).toEqual([expect.stringContaining('fence itself'), undefined]);
+  });
+
   it('is fed on a node that has not been quorate since boot', () => {
     const check = armed();
     for (let each = 0; each < 100; each += 1) {

@@ -87,6 +87,8 @@ export interface WatchdogEffects {
   readonly rememberQuorate: boolean;
   /** A change to log: the reason why feeding stopped, or `null` if it resumed. */
   readonly starvedReason?: string | null;
+  /** With a reason: only the peer's silence stops the feeding, as at the start of every failover through the witness. */
+  readonly awaitsContest?: true;
   /** The host has outlived an order to reset. The order continues as an ordinary one. */
   readonly hasFailedToReset?: true;
   /** Milliseconds until the next check, or `null` for no further check. */
@@ -94,6 +96,8 @@ export interface WatchdogEffects {
 }
 
 const NOTHING: WatchdogEffects = { device: 'nothing', rememberQuorate: false, againMs: null };
+
+const peerIsSilent = (): string => t`the peer does not answer heartbeats`;
 
 export class WatchdogCore {
   readonly #detectionMs: number;
@@ -206,7 +210,10 @@ export class WatchdogCore {
     const rememberQuorate = facts.quorate && facts.isOperational && !this.#hasBeenQuorate;
     this.#hasBeenQuorate ||= rememberQuorate;
     const reason = this.#reasonToStarve(facts, nowMs);
-    const starvedReason = (reason === null) === (this.#starvedFor === null) ? {} : { starvedReason: reason };
+    const awaitsContest = reason === peerIsSilent();
+    const isSame =
+      (reason === null) === (this.#starvedFor === null) && awaitsContest === (this.#starvedFor === peerIsSilent());
+    const starvedReason = isSame ? {} : { starvedReason: reason, ...(awaitsContest && { awaitsContest }) };
     this.#starvedFor = reason;
     if (this.#timeoutMs === null) {
       const next = reason === null ? { device: 'open' as const } : { againMs: OPEN_RETRY_MS };
@@ -232,7 +239,7 @@ export class WatchdogCore {
     if (failed && nowMs - (this.#healthyAtMs ?? nowMs) > RECOVERY_MS)
       return t`${failed.name} has not recovered: ${failed.reason}`;
     const isAnswered = (facts.peerAnsweredMs ?? Number.POSITIVE_INFINITY) <= order.detectionMs;
-    return isAnswered ? null : t`the peer does not answer heartbeats`;
+    return isAnswered ? null : peerIsSilent();
   }
 
   #configuredReason(facts: WatchdogFacts, nowMs: number): string | null {

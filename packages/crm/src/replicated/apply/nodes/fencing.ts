@@ -314,7 +314,9 @@ function applyUnsuccessful(context: ApplyContext, step: Fencing, operation: Fenc
   sendAccessEvent(findNode(state, step.target), 'FENCE_AGENT_ENDED');
   if (step.mayTakeEffect) noteUnsettled(context, step);
   // The target was fenced by other means, so the agent was canceled. That says nothing about the device.
-  if (!operation && isIncarnationFenced(findNode(state, step.target), step.incarnation)) return;
+  const node = findNode(state, step.target);
+  const isSelfFenced = step.step === 'aborted' && node?.condition === 'fenced';
+  if (!operation && (isSelfFenced || isIncarnationFenced(node, step.incarnation))) return;
   const hasFailed = step.step === 'failed';
   if (hasFailed && step.device !== null) {
     const device = deviceRecord(state, step.device);
