@@ -103,6 +103,27 @@ describe('the status screen', () => {
     expect(screen.includes('last seen')).toBe(state === 'unknown');
   });
 
+  it('shows a countdown at once, and the details of a problem only with --details', async () => {
+    const countdown = { label: 'Time until fencing', endsAt: '2026-01-01T12:00:12.000Z' };
+    const problem = { countdown, nextStep: null, details: ['The peer goes first.'] };
+    const warnings = [{ code: 'NYX_CLUSTER_FENCING_FAILS', message: 'beta is lost', remedy: '', problem }];
+    bed.service.show({ ...statuses.healthyStatus({}, { warnings }), lastEvent: 0 });
+    await bed.startApi();
+    const [{ stdout: brief }, { stdout: full }] = [await bed.ask('status'), await bed.ask('status', '--details')];
+    expect(brief).toMatch(/Time until fencing: 12 s .*\n.*No action is needed.*\n.*nyxctl status --details/);
+    expect([brief, full].map((screen) => screen.includes('The peer goes first.'))).toEqual([false, true]);
+  });
+
+  it('has one line for each service of a large cluster, unless the details are requested', () => {
+    const status = statuses.healthyStatus();
+    const resources = [1, 2, 3, 4, 5].flatMap((n) => status.resources.map((each) => ({ ...each, id: each.id + n })));
+    const screens = [false, true].map((showsDetails) =>
+      statusScreen({ ...status, resources }, { ...WIDE, showsDetails }),
+    );
+    expect(screens.map((lines) => lines.join().includes('res_ip5'))).toEqual([false, true]);
+    expect(screens[0]).toContain('  ● nyx-service  healthy  nyx-primary');
+  });
+
   it('has a short form, in which one long name does not pad the other lines', async () => {
     const status = statuses.linkDownStatus();
     const services = ['web', 'mail', 'a-name-that-is-wider-than-half-of-the-terminal'].flatMap((id, failCount) =>

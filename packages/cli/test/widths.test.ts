@@ -6,8 +6,9 @@ import { ENTRIES } from '../src/command-table.ts';
 import { commandHelp, mainHelp } from '../src/help.ts';
 import { eventLines } from '../src/screens/event-lines.ts';
 import { whatIfLines, whyLines, whyNotLines } from '../src/screens/reason-lines.ts';
-import { type ScreenOptions, statusScreen } from '../src/screens/status-screen.ts';
+import { statusScreen } from '../src/screens/status-screen.ts';
 import { formatTable } from '../src/screens/table.ts';
+import type { ScreenOptions } from '../src/screens/verdict-lines.ts';
 import { plainStyles, stylesFor } from '../src/terminal.ts';
 
 const WIDTHS = Array.from({ length: 81 }, (_, more) => 40 + more);

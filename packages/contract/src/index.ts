@@ -98,6 +98,7 @@ export {
 export { hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
 export {
   ClusterVerdict,
+  Countdown,
   HealthProblem,
   HealthSeverity,
   HealthState,

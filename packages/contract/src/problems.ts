@@ -6,7 +6,15 @@
  */
 import { joinSentences, t, translated, withPeriod } from '@nyx/foundation';
 import type { StatusView, Warning } from './status-view.ts';
-import type { ClusterVerdict, HealthProblem, HealthSeverity, HealthState, NextStep, StepAction } from './verdict.ts';
+import type {
+  ClusterVerdict,
+  Countdown,
+  HealthProblem,
+  HealthSeverity,
+  HealthState,
+  NextStep,
+  StepAction,
+} from './verdict.ts';
 
 /** The prefixes of problem ids. Among problems of equal severity and state, an earlier kind ranks first. */
 export const PROBLEM_KINDS = [
@@ -41,8 +49,13 @@ export interface ProblemDraft {
   readonly severity?: HealthSeverity;
   readonly code?: string;
   readonly summary: string;
-  /** Sentences or complete clauses. */
+  /** Sentences or complete clauses. Of a critical problem, only the error or the first cause is shown at once. */
   readonly causes?: readonly (string | null | undefined)[];
+  /** The summary is enough in an emergency, so all causes become details. */
+  readonly isSelfExplanatory?: boolean;
+  /** Sentences that are shown on request, after the remaining causes. */
+  readonly details?: readonly (string | null | undefined)[];
+  readonly countdown?: Countdown | null;
   /** The output of an agent, which is quoted as it is. */
   readonly error?: string;
   /** `null` only if Nyx is handling the problem. */
@@ -76,7 +89,12 @@ function asSentence(text: string, names: ReadonlySet<string>): string {
 /** Completes a draft. `names` are the names of nodes, resources and devices. */
 export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>): HealthProblem {
   const { kind, state = 'degraded', severity = 'warning', services = [], nodes = [], nextStep, failure } = draft;
-  const causes = new Set(draft.causes?.flatMap((cause) => (cause ? asSentence(translated(cause), names) : [])));
+  const sentencesOf = (texts: ProblemDraft['causes'] = []): readonly string[] => [
+    ...new Set(texts.flatMap((text) => (text ? asSentence(translated(text), names) : []))),
+  ];
+  const causes = sentencesOf([draft.error && t`Error: ${draft.error}`, ...(draft.causes ?? [])]);
+  const shown = draft.isSelfExplanatory ? 0 : severity === 'critical' ? 1 : causes.length;
+  const details = joinSentences([...causes.slice(shown), ...sentencesOf(draft.details)]);
   const isTolerable = severity === 'warning' && state !== 'down' && state !== 'unknown';
   return {
     id: `${kind}-${shortHash(JSON.stringify([draft.identity, state, services.toSorted(), nodes]))}`,
@@ -84,8 +102,10 @@ export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>)
     severity,
     ...(draft.code && { code: draft.code }),
     summary: asSentence(translated(draft.summary), names),
-    cause: joinSentences([draft.error ? asSentence(t`Error: ${draft.error}`, names) : null, ...causes]) || null,
+    cause: joinSentences(causes.slice(0, shown)) || null,
+    ...(draft.countdown && { countdown: draft.countdown }),
     nextStep,
+    ...(details && { details }),
     services: [...services],
     nodes: [...nodes],
     ...(failure && { failure: { resource: failure.resource, node: failure.node, operation: failure.operation } }),

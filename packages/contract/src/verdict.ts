@@ -45,6 +45,15 @@ export const NextStep = Type.Object({
 });
 export type NextStep = Static<typeof NextStep>;
 
+export const Countdown = Type.Object(
+  {
+    label: Type.String({ description: 'What the remaining time is, such as `Time until fencing`.' }),
+    endsAt: Type.String({ format: 'date-time', description: 'An estimate. The wait can end earlier, or begin again.' }),
+  },
+  { description: 'Present while Nyx waits before it acts by itself.' },
+);
+export type Countdown = Static<typeof Countdown>;
+
 /** One reason why the cluster is not healthy. */
 export const HealthProblem = Type.Object({
   id: Type.String({ description: 'Identifies the cause. It is the same on every node and in every language.' }),
@@ -53,7 +62,9 @@ export const HealthProblem = Type.Object({
   code: Type.Optional(Type.String({ description: 'The code in the error catalog, if the problem has one.' })),
   summary: Type.String({ description: 'What is wrong, in one short sentence.' }),
   cause: OptionalText('Why, if the summary does not say it. An error from an agent appears only here.'),
+  countdown: Type.Optional(Countdown),
   nextStep: Type.Union([NextStep, Type.Null()]),
+  details: Type.Optional(Type.String({ description: 'Further causes, alternatives and risks, to show on request.' })),
   services: Type.Array(Type.String(), { description: 'The affected services.' }),
   nodes: Type.Array(Type.String(), { description: 'The affected nodes.' }),
   failure: Type.Optional(

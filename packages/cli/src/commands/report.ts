@@ -81,7 +81,7 @@ async function collect(socketPath: string, range: TimeRange, limitMs: number): P
 
 /** Renders the first status and the findings of `doctor` as these commands print them. */
 function screensOf({ parts }: CollectedReport): NodePart['files'] {
-  const screen = { columns: 120, styles: plainStyles };
+  const screen = { columns: 120, styles: plainStyles, showsDetails: true };
   const files = parts.flatMap((part) => part.files);
   return Object.entries({ status: statusScreen, doctor: examinationLines }).flatMap(([name, render]) => {
     const json = files.find((file) => file.name === `${name}.json`);

@@ -44,6 +44,7 @@ export const status: Command = {
   argumentCount: [0, 0],
   options: {
     short: { help: 'Show only the problems and one line for each service' },
+    details: { help: 'Show the details of each problem, and every resource of a large cluster' },
     watch: { help: 'Refresh continuously until Ctrl-C' },
     check: { help: 'Print one line and report the health in the exit code' },
   },
@@ -61,7 +62,9 @@ export const status: Command = {
   async run(context, _given, options): Promise<ExitCode> {
     if (options.has('check') && options.has('watch')) throw new UsageError('--check cannot be used with --watch.');
     if (options.has('check')) return check(context);
-    const screen = options.has('short') ? shortStatusScreen : statusScreen;
+    const layout = options.has('short') ? shortStatusScreen : statusScreen;
+    const screen: typeof statusScreen = (view, { columns, styles }, rows) =>
+      layout(view, { columns, styles, showsDetails: options.has('details') }, rows);
     if (options.has('watch')) return watchStatus(context, options.has('json'), () => readStatus(context), screen);
     const { terminal } = context;
     const view = await readStatus(context);

@@ -3,7 +3,7 @@
 import type { JournalEntry } from '@nyx/contract';
 import { traitsOfKind } from '@nyx/contract/event-kinds';
 import { printable } from '@nyx/foundation';
-import type { ScreenOptions } from './status-screen.ts';
+import type { ScreenOptions } from './verdict-lines.ts';
 import { foldLine, hangingText, timeOfDay } from './text.ts';
 
 const SEQ_WIDTH = 6;

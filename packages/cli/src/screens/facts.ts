@@ -6,6 +6,7 @@
 import type { StatusView } from '@nyx/contract';
 import { describeDuration, listed, printable } from '@nyx/foundation';
 import type { Style, Styles } from '../terminal.ts';
+import { commonVersion } from './node-lines.ts';
 import { hangingText } from './text.ts';
 import { isInProblems } from './verdict-lines.ts';
 import { watchdogText } from './witness-screen.ts';
@@ -138,11 +139,13 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
   ];
   if (status.manager.state === 'down') return lines;
   const { version, author } = status.configuration;
+  const release = commonVersion(status);
   const configuration = version === 0 ? 'cluster not created yet' : `version ${version} by ${author}`;
   return [
     ...lines,
     ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
     ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
+    ...(release === null ? [] : fact('Nyx', printable(release), columns, styles)),
     ...ticketFacts(status, columns, styles),
     ...replicaFacts(status, columns, styles),
     ...witnessFacts(status, columns, styles),

@@ -45,6 +45,12 @@ function linkLine(link: LinkStatus, styles: Styles): string {
   return `      ${styles.bad('down')}  link ${link.link} for ${describeDuration(link.sinceMs)}, ${path}${flaps}`;
 }
 
+/** Returns the Nyx version of the reachable nodes, or `null` if they run different ones. */
+export function commonVersion({ nodes }: StatusView): string | null {
+  const [version = null, ...others] = new Set(nodes.flatMap((node) => node.version ?? []));
+  return others.length === 0 ? version : null;
+}
+
 function nodeLines(
   node: NodeStatus,
   status: StatusView,
@@ -59,7 +65,7 @@ function nodeLines(
     ...(node.name === status.seenBy ? ['this node'] : []),
     ...(node.standby && node.state !== 'standby' ? ['will rejoin in standby'] : []),
     ...(short === null || short === '' ? [] : [short]),
-    ...(node.version === undefined ? [] : [`Nyx ${printable(node.version)}`]),
+    ...(node.version === undefined || commonVersion(status) !== null ? [] : [`Nyx ${printable(node.version)}`]),
   ].join(', ');
   const paint = styles[style];
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;

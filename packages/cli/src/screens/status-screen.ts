@@ -11,12 +11,10 @@ import { factLines } from './facts.ts';
 import { nodesLines, nodesSummary } from './node-lines.ts';
 import { resourcesLines } from './resource-lines.ts';
 import { foldLine, hangingText, momentNear } from './text.ts';
-import { healthProblemLines, isInProblems, serviceLines, verdictLines } from './verdict-lines.ts';
+import { healthProblemLines, isInProblems, type ScreenOptions, serviceLines, verdictLines } from './verdict-lines.ts';
 
-export interface ScreenOptions {
-  readonly columns: number;
-  readonly styles: Styles;
-}
+/** With more resources, the screen has one line for each service instead. */
+const RESOURCES_SHOWN_MAX = 16;
 
 const section = (title: string, lines: readonly string[], styles: Styles): string[] =>
   lines.length === 0 ? [] : ['', styles.bold(title), ...lines];
@@ -49,9 +47,14 @@ function failureLines(status: StatusView, { columns, styles }: ScreenOptions): s
   return [...lines, `    → see the log: nyxctl logs ${last.resource.replace(/:\d+$/, '')} --node ${last.node}`];
 }
 
-function verdictWithProblems(status: StatusView, { columns, styles }: ScreenOptions): string[] {
-  const problems = status.verdict.problems.flatMap((each) => healthProblemLines(each, status.at, columns, styles));
-  return [...verdictLines(status, columns, styles), ...section('Problems', problems, styles)];
+const detailsHint = ({ styles }: ScreenOptions): string => styles.dim('  For details, run: nyxctl status --details');
+
+function verdictWithProblems(status: StatusView, options: ScreenOptions): string[] {
+  const { columns, styles, showsDetails } = options;
+  const { problems } = status.verdict;
+  const lines = problems.flatMap((each) => healthProblemLines(each, status.at, options));
+  if (!showsDetails && problems.some(({ details }) => details)) lines.push(detailsHint(options));
+  return [...verdictLines(status, columns, styles), ...section('Problems', lines, styles)];
 }
 
 /** Returns the short form of the screen, which has one line for each service and summarizes the nodes. */
@@ -74,8 +77,11 @@ export function statusScreen(status: StatusView, options: ScreenOptions, rows = 
     ...factLines(status, columns, styles),
     ...section('Nodes', nodesLines(status, columns, styles), styles),
   ].flatMap(fold);
+  const isSummarized = !options.showsDetails && status.resources.length > RESOURCES_SHOWN_MAX;
   const services = [
-    ...section('Resources', resourcesLines(status, columns, styles), styles),
+    ...(isSummarized
+      ? section('Services', [...serviceLines(status, columns, styles), detailsHint(options)], styles)
+      : section('Resources', resourcesLines(status, columns, styles), styles)),
     ...section('Failures', failureLines(status, options), styles),
   ].flatMap(fold);
   const fits = head.length + cluster.length + services.length <= rows;

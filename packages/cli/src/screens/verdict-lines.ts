@@ -5,6 +5,13 @@ import type { Styles } from '../terminal.ts';
 import { FAIL_COUNT_INFINITY } from './resource-lines.ts';
 import { columnWidth, counted, hangingText, momentNear, timeOfDay, widest } from './text.ts';
 
+export interface ScreenOptions {
+  readonly columns: number;
+  readonly styles: Styles;
+  /** Also shows the details of each problem, and every resource of a large cluster. */
+  readonly showsDetails?: boolean;
+}
+
 const LOOKS: Readonly<Record<HealthSeverity, readonly [mark: string, style: keyof Styles]>> = {
   ok: ['●', 'good'],
   warning: ['▲', 'warn'],
@@ -34,8 +41,19 @@ function stepLines(text: string, columns: number): string[] {
   return parts.flatMap((part, index) => hangingText(index === 0 ? '    → ' : '      ', part, columns));
 }
 
-export function healthProblemLines(problem: HealthProblem, now: string, columns: number, styles: Styles): string[] {
-  const { id, code, summary, cause, nextStep, acknowledgment } = problem;
+/** The time of day stays true on a screen that is not redrawn. */
+function countdownLines({ countdown, nextStep }: HealthProblem, now: string, columns: number): string[] {
+  if (!countdown) return [];
+  const leftS = Math.max(0, Math.ceil((Date.parse(countdown.endsAt) - Date.parse(now)) / 1000));
+  return [
+    ...hangingText('    ', `${printable(countdown.label)}: ${leftS} s (until ${timeOfDay(countdown.endsAt)})`, columns),
+    ...(nextStep === null ? stepLines('No action is needed yet.', columns) : []),
+  ];
+}
+
+export function healthProblemLines(problem: HealthProblem, now: string, options: ScreenOptions): string[] {
+  const { columns, styles, showsDetails } = options;
+  const { id, code, summary, cause, nextStep, details, acknowledgment } = problem;
   const [mark, style] = acknowledgment ? (['✓', 'dim'] as const) : LOOKS[problem.severity];
   const paragraph = (first: string, text: string): string[] => hangingText(first, printable(text), columns);
   const head = paragraph(`  ${styles[style](mark)} `, code ? `${summary} (${code})` : summary);
@@ -47,7 +65,9 @@ export function healthProblemLines(problem: HealthProblem, now: string, columns:
   return [
     ...head,
     ...(cause === null ? [] : paragraph('    ', cause)),
+    ...countdownLines(problem, now, columns),
     ...(nextStep === null ? [] : stepLines(printable(nextStep.text), columns)),
+    ...(details && showsDetails ? paragraph('    ', details) : []),
     ...(problem.acknowledgeable ? [styles.dim(`    To acknowledge it: nyxctl ack ${id} --reason TEXT`)] : []),
   ];
 }
@@ -94,4 +114,6 @@ export function verdictSummary({ cluster, verdict: { state, headline, problems }
 
 /** True if a problem already contains the text, so that the rest of the screen need not repeat it. */
 export const isInProblems = ({ verdict }: StatusView, text: string): boolean =>
-  verdict.problems.some(({ summary, cause }) => `${summary} ${cause}`.toLowerCase().includes(text.toLowerCase()));
+  verdict.problems.some(({ summary, cause, details }) =>
+    `${summary} ${cause} ${details}`.toLowerCase().includes(text.toLowerCase()),
+  );

@@ -1,6 +1,6 @@
 /** Shows the problems of the manager's verdict, each with its cause, its next step and its acknowledgment. */
-import type { ClusterVerdict, HealthProblem, StatusView } from '@nyx/contract';
-import { minuteMs } from '../live.ts';
+import type { ClusterVerdict, Countdown, HealthProblem, StatusView } from '@nyx/contract';
+import { minuteMs, nodeMs, silentS } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
 import { toneOfHealth } from '../model/placement.ts';
 import { texts } from '../texts/index.ts';
@@ -20,12 +20,23 @@ interface ProblemProperties {
   readonly isMain?: boolean;
 }
 
+function RemainingTime({ label, endsAt }: Countdown) {
+  const leftS = Math.max(0, Math.ceil((Date.parse(endsAt) - nodeMs.value) / 1000));
+  return (
+    <p class="countdown" role="timer">
+      {label} <b>{`${leftS} ${texts().units.s}`}</b>
+    </p>
+  );
+}
+
 export function ProblemDetails({ status, problem, isMain = false }: ProblemProperties) {
-  const { summary, cause, nextStep, acknowledgeable, acknowledgment: known } = problem;
+  const { summary, cause, countdown, nextStep, details, acknowledgeable, acknowledgment: known } = problem;
   return (
     <div class="problem" data-tone={known ? 'none' : toneOfHealth(problem)}>
       {isMain && status.verdict.headline.includes(summary) ? null : <p class="summary">{summary}</p>}
       {cause === null ? null : <p class="cause">{cause}</p>}
+      {countdown && silentS.value === 0 ? <RemainingTime {...countdown} /> : null}
+      {countdown && !nextStep ? <p class="muted">{texts().problems.noAction}</p> : null}
       {known ? (
         <p>{texts().problems.acknowledgedBy(known.by, moment(known.at, minuteMs.value), known.reason)}</p>
       ) : (
@@ -35,6 +46,12 @@ export function ProblemDetails({ status, problem, isMain = false }: ProblemPrope
         {nextStep?.action && !known ? <StepButton action={nextStep.action} isMain={isMain} /> : null}
         {acknowledgeable || known ? <ActButton act={ACTS[known ? 'unacknowledge' : 'acknowledge'](problem)} /> : null}
       </div>
+      {details ? (
+        <details>
+          <summary>{texts().problems.details}</summary>
+          <p class="muted">{details}</p>
+        </details>
+      ) : null}
     </div>
   );
 }

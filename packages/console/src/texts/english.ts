@@ -65,6 +65,8 @@ export const english = {
   },
   problems: {
     others: 'Other problems',
+    details: 'Details',
+    noAction: 'No action is needed yet.',
     more: (count: number) => `${count} more ${count === 1 ? 'problem' : 'problems'}`,
     acknowledged: 'Acknowledged problems',
     acknowledgedCount: (count: number) => `${count} acknowledged`,

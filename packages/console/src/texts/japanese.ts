@@ -62,6 +62,8 @@ export const japanese: Wording = {
   },
   problems: {
     others: 'その他の問題',
+    details: '詳細',
+    noAction: '現時点で対応は不要です。',
     more: (count) => `ほかの問題 ${count} 件`,
     acknowledged: '確認済みの問題',
     acknowledgedCount: (count) => `確認済み ${count} 件`,

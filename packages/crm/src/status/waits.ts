@@ -7,8 +7,8 @@
  */
 
 import { placedPrimitives } from '@nyx/config';
-import type { Warning } from '@nyx/contract';
-import { formatDuration, listed, t } from '@nyx/foundation';
+import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
+import { formatDuration, joinSentences, listed, t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
@@ -187,6 +187,12 @@ function describeMultipleActive(input: StatusInput, absent: readonly NodeRecord[
 export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]): string =>
   t`If you have verified that ${namesOf(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover. ${describeRecoveryRisk(input, absent)}`;
 
+/** The command shows the evidence and the risk, and asks for a confirmation. */
+const recoveryStep = (absent: readonly NodeRecord[]): string =>
+  absent.length === 1
+    ? t`To continue without it, run: nyxctl recover`
+    : t`To continue without them, run: nyxctl recover`;
+
 /** Describes in one sentence what blocks the members. Returns `null` if they are not blocked. */
 export function describeClusterWait(input: StatusInput): string | null {
   const { self, members, state, partitionRole, configuration } = input;
@@ -204,17 +210,24 @@ export function describeClusterWait(input: StatusInput): string | null {
 }
 
 /** Returns warnings about what the members need before they can run the cluster again, each with its remedy. */
-export function waitWarnings(input: StatusInput): Warning[] {
+export function waitWarnings(input: StatusInput): DetailedWarning[] {
   const { agreement, state, self, members } = input;
   const what = describeClusterWait(input);
   if (what === null || agreement === null || input.localRole === 'refused') return [];
   if (agreement.kind === 'waiting' && agreement.heldBy)
     return agreement.heldBy === 'listening' ? [] : [warning('NYX_CLUSTER_FORMER_NODE', what)];
   if (input.localRole === 'lastSurvivor' && !('unobservedPeer' in agreement)) return [];
-  const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy)];
+  /** `step` is the short form of the remedy. */
+  const awaited = (remedy: string, step?: string): DetailedWarning[] => [
+    {
+      ...warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy),
+      ...(step && { problem: { nextStep: nextStepOf(step), details: [remedy] } }),
+    },
+  ];
   if (agreement.kind === 'waiting' && state.committed.bootstrap === null) {
     return awaited(
       t`Start the missing nodes: systemctl start nyxd. If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there.`,
+      t`Start the missing nodes: systemctl start nyxd`,
     );
   }
   const absent = pendingAbsentNodes(input);
@@ -223,6 +236,7 @@ export function waitWarnings(input: StatusInput): Warning[] {
       const peer = namesOf(absent);
       return awaited(
         t`Check the services on ${peer}, and repair the links to it. If ${peer} is off, start it. If it is destroyed, see "Recover a node that cannot win" in the witness guide.`,
+        t`Check the services on ${peer}, and repair the links to it.`,
       );
     }
     const { defeat, health } = input.witness;
@@ -230,7 +244,9 @@ export function waitWarnings(input: StatusInput): Warning[] {
       health?.problem && witnessFor(state, self.name)
         ? t`Start or reconnect ${namesOf(absent)}, or repair the witness.`
         : t`Start or reconnect ${namesOf(absent)}.`;
-    return defeat ? awaited(`${first} ${recoveryRemedy(input, absent)}`) : [];
+    return defeat
+      ? awaited(`${first} ${recoveryRemedy(input, absent)}`, joinSentences([first, recoveryStep(absent)]))
+      : [];
   }
   if (input.partitionRole !== 'non-primary') return [];
   if (agreement.kind === 'agreed' && agreement.behind.includes(self.name) && !input.isCurrent) return [];
@@ -240,5 +256,6 @@ export function waitWarnings(input: StatusInput): Warning[] {
       t`Start more nodes. If the missing nodes are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover.`,
     );
   }
-  return awaited(t`Start ${namesOf(absent)}. ${recoveryRemedy(input, absent)}`);
+  const start = t`Start ${namesOf(absent)}.`;
+  return awaited(joinSentences([start, recoveryRemedy(input, absent)]), joinSentences([start, recoveryStep(absent)]));
 }

@@ -213,7 +213,11 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
       severity: 'critical',
       summary: t`Failover is blocked: ${target} could not be fenced.`,
       ...(hasDevice ? { error } : { causes: [error] }),
-      nextStep: nextStepOf(remedy, { type: 'recover', node: target }),
+      nextStep: nextStepOf(
+        t`Make sure that ${target} is powered off, or data can be destroyed. Then run: nyxctl recover`,
+        { type: 'recover', node: target },
+      ),
+      details: [remedy],
       nodes: [target],
     } as const;
     return [{ ...base, problem }];

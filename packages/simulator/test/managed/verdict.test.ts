@@ -2,6 +2,7 @@
 import type { StatusView } from '@nyx/contract';
 import type { ClusterCommand } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
+import { WITNESS } from '../../src/managed/world/documents.ts';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
 import { agreedStatus, ON_DISK, PINNED, setSecondLink, spreadOut } from './verdict-scenes.ts';
@@ -94,10 +95,11 @@ const sentencesOf = ({ verdict: { headline, takeover, problems } }: StatusView):
   [
     headline,
     ...(takeover ? [takeover] : []),
-    ...problems.flatMap(({ summary, cause, nextStep, acknowledgeable }) => [
+    ...problems.flatMap(({ summary, cause, nextStep, details, acknowledgeable }) => [
       `- ${summary}${acknowledgeable ? ' (acknowledgeable)' : ''}`,
       ...(cause ? [`  ${cause}`] : []),
       `  [${nextStep?.action?.type ?? 'text'}] ${nextStep?.text}`,
+      ...(details ? [`  [details] ${details}`] : []),
     ]),
   ].join('\n');
 
@@ -186,15 +188,29 @@ it('keeps a running service down until the database that it needs is promoted ag
   });
 });
 
-it('does not say that a node is joining while its manager is down', () => {
+it('gives a manager that is down as the only problem, with the time that it has to return', () => {
   const scene = Scene.started(ON_DISK);
-  scene.restartManager('node-2', 30_000);
+  scene.restartManager('node-1', 30_000);
   scene.runFor(5000);
-  const summaries = scene
-    .core('node-1')
-    .status()
-    .verdict.problems.map(({ summary }) => summary);
-  expect(summaries).toContain('The manager on node-2 is down.');
+  const { at, verdict } = scene.core('node-2').status();
+  expect(verdict.problems).toMatchObject([{ summary: 'The manager on node-1 is down.', cause: null }]);
+  expect(Date.parse(verdict.problems[0]?.countdown?.endsAt ?? '') - Date.parse(at)).toBeCloseTo(40_000, -3);
+});
+
+it.each([
+  ['fencing', 'fencing-started', { devicesReportPower: false }],
+  ['a watchdog', 'self-fenced', { document: document('', 2, { witness: WITNESS, fencing: 'none' }) }],
+])('says one sentence while it waits for %s, and counts down to the end of the wait', (_, code, options) => {
+  const scene = Scene.started(options);
+  scene.runFor(20_000);
+  scene.kill('node-1');
+  const first = () => scene.core('node-2').status().verdict.problems[0];
+  scene.runUntil(() => first()?.countdown !== undefined);
+  const problem = first();
+  expect(problem).toMatchObject({ cause: null, nextStep: null, details: expect.any(String) });
+  const end = () => scene.core('node-2').state.journal.find((entry) => entry.code === code);
+  scene.runUntil(() => end() !== undefined);
+  expect(Date.parse(end()?.at ?? '')).toBeCloseTo(Date.parse(problem?.countdown?.endsAt ?? ''), -3.3);
 });
 
 it('names the dependency that keeps a service down', () => {

@@ -1,6 +1,6 @@
 /** The problems of the membership, the nodes and the links, and those that the warnings describe. */
 
-import type { NodeStatus } from '@nyx/contract';
+import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { type NyxErrorCode, t } from '@nyx/foundation';
 import type { HealthFacts } from './health-facts.ts';
@@ -84,6 +84,9 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
           ? t`This partition is waiting for other nodes and starts no resources.`
           : t`This partition has no quorum and starts no resources.`,
         causes: [wait?.summary ?? quorum.reason],
+        // Only with a witness is there more to say than the number of votes.
+        isSelfExplanatory: !quorum.quorate && !facts.status.witness && facts.isCurrent,
+        details: wait?.details ?? [],
         nextStep: nextStepOf(
           remedy,
           wait && configuration.version > 0 && !facts.hasPeerWon ? { type: 'recover' } : null,
@@ -101,19 +104,42 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
   return [{ ...own, severity: 'unknown', summary, causes: [manager.reason], nextStep: null }];
 }
 
-function nodeProblems(
-  { status, absenceOf, standbyEndOf, withoutManager }: HealthFacts,
-  node: NodeStatus,
-): readonly ProblemDraft[] {
+/** A member is fenced for a reason that the operator does not know yet. For a lost node, the reason only explains the delay. */
+function fencingProblem(
+  { countdownFor, conditionOf }: HealthFacts,
+  { name, pending }: NodeStatus,
+  { state, reason }: FencingStatus['pending'][number],
+): Pick<ProblemDraft, 'summary'> & Partial<ProblemDraft> {
+  if (conditionOf(name) !== 'lost') return { summary: t`${name} must be fenced.`, causes: [reason, pending] };
+  const countdown = countdownFor(name);
+  const summary =
+    state === 'self-fencing'
+      ? t`${name} is not responding, so Nyx is waiting for its watchdog.`
+      : t`${name} is not responding and must be fenced.`;
+  return { summary, countdown, causes: [pending, reason], isSelfExplanatory: countdown !== null };
+}
+
+/** The services on the node cannot be checked until its manager is back, and are no problem of their own. */
+function managerProblem(facts: HealthFacts, name: string): Pick<ProblemDraft, 'summary'> & Partial<ProblemDraft> {
+  const unchecked = [...facts.assessments].flatMap(([id, { health }]) => (health.is === 'unknown' ? id : []));
+  const countdown = facts.countdownFor(name);
+  return {
+    summary: t`The manager on ${name} is down.`,
+    countdown,
+    isSelfExplanatory: countdown !== null,
+    ...(unchecked.length > 0 && { state: 'unknown', severity: 'unknown', services: facts.servicesWith(unchecked) }),
+  };
+}
+
+function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
+  const { status, absenceOf, standbyEndOf, conditionOf } = facts;
   const { name, state, pending } = node;
   const about = { kind: 'node', identity: [state, absenceOf(name)], nodes: [name], causes: [pending] } as const;
   const start = nextStepOf(t`Make sure that ${name} is powered on and connected, and run there: systemctl start nyxd`);
   const fencing = status.fencing.pending.find(({ target }) => target === name);
   if (fencing) {
-    const summary =
-      fencing.state === 'self-fencing' ? t`Nyx is waiting for the watchdog of ${name}.` : t`${name} must be fenced.`;
-    const causes = [fencing.reason, pending];
-    return [{ ...about, kind: 'fencing', severity: 'critical', summary, causes, nextStep: null }];
+    const wording = fencingProblem(facts, node, fencing);
+    return [{ ...about, kind: 'fencing', severity: 'critical', nextStep: null, ...wording }];
   }
   switch (state) {
     case 'lost':
@@ -131,8 +157,7 @@ function nodeProblems(
     case 'never-seen':
       return [{ ...about, summary: t`${name} has not been seen yet.`, nextStep: start }];
     case 'joining':
-      if (withoutManager.includes(name))
-        return [{ ...about, summary: t`The manager on ${name} is down.`, nextStep: null }];
+      if (conditionOf(name) === 'manager-gone') return [{ ...about, nextStep: null, ...managerProblem(facts, name) }];
       return [{ ...about, summary: t`${name} is joining the cluster.`, nextStep: null }];
     case 'standby':
     case 'online': {

@@ -1,17 +1,19 @@
 /** The facts from which the verdict is computed, and their collection from the manager's state. */
 
 import { placedPrimitives, type ServiceDefinition, serviceLayout, topLevelOf } from '@nyx/config';
-import type { FailureStatus, StatusView } from '@nyx/contract';
+import type { Countdown, FailureStatus, StatusView } from '@nyx/contract';
 import type { DetailedWarning } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
 import { assessResources, type ResourceAssessment } from '../../health/services.ts';
 import { currentTakeovers, type TakeoverOutlook } from '../../health/takeover.ts';
 import { namedIn } from '../../history/event-subjects.ts';
+import type { NodeCondition } from '../../replicated/machines/node-machine.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/state/link-outages.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
+import { countdownFor } from '../countdowns.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 import { hasPeerWon } from '../witness-status.ts';
@@ -33,9 +35,10 @@ export interface HealthFacts {
   readonly servicesWith: (resources: readonly string[]) => readonly string[];
   /** Returns a value that differs for each absence of the node. */
   readonly absenceOf: (node: string) => number | null;
-  /** The nodes that are in the ring but have lost their manager. The status lists them as joining. */
-  readonly withoutManager: readonly string[];
+  /** More exact than the status, which lists a node without a manager as joining, and a lost one as being fenced. */
+  readonly conditionOf: (node: string) => NodeCondition | undefined;
   readonly hasPeerWon: boolean;
+  readonly countdownFor: (node: string) => Countdown | null;
   /** Returns the event that last ended a standby of the node, or 0 if the event log has none. */
   readonly standbyEndOf: (node: string) => number;
 }
@@ -77,8 +80,9 @@ export function collectHealthFacts(
     servicesWith: (resources) => [
       ...new Set(resources.flatMap((each) => users.get(tops.get(each) ?? each)?.map(({ id }) => id) ?? [])),
     ],
-    withoutManager: state.nodes.filter(({ condition }) => condition === 'manager-gone').map(({ name }) => name),
+    conditionOf: (node) => findNode(state, node)?.condition,
     hasPeerWon: hasPeerWon(input),
+    countdownFor: (node) => countdownFor(input, node),
     absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
     standbyEndOf: (node) =>
       state.journal.findLast((entry) => entry.code === 'standby-ended' && namedIn(entry, 'node').includes(node))?.seq ??

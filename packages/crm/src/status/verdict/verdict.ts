@@ -34,7 +34,10 @@ export function withVerdict(facts: HealthFacts): StatusView {
 
 function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
   const { status, assessments } = facts;
-  const drafts = withGaps(facts, withOutages(facts, [...clusterProblems(facts), ...resourceProblems(facts)]));
+  const all = withGaps(facts, withOutages(facts, [...clusterProblems(facts), ...resourceProblems(facts)]));
+  // A node without a manager is the reason why services cannot be checked, and the headline names them.
+  const isExplained = all.some(({ kind, severity }) => kind === 'node' && severity === 'unknown');
+  const drafts = all.filter(({ kind, severity }) => !(isExplained && kind === 'outage' && severity === 'unknown'));
   const names = new Set([
     ...assessments.keys(),
     ...status.nodes.map(({ name }) => name),

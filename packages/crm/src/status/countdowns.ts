@@ -1,0 +1,37 @@
+/** Computes when the cluster stops waiting for an absent node. It uses only replicated times, so all members agree. */
+
+import type { Countdown } from '@nyx/contract';
+import { t } from '@nyx/foundation';
+import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
+import { fencingObstacle } from '../health/readiness.ts';
+import { eventMs } from '../history/event-subjects.ts';
+import { findNode } from '../replicated/state/cluster-state.ts';
+import { mayRunSomething } from '../replicated/state/instance-queries.ts';
+import { isoTime } from '../replicated/state/journal.ts';
+import { selfFencingMs } from '../replicated/state/witness-terms.ts';
+import type { StatusInput } from './view-input.ts';
+import { awaitsWatchdogOf } from './witness-status.ts';
+
+/** Returns `null` unless Nyx acts by itself when the wait for the node ends. */
+export function countdownFor(input: StatusInput, name: string): Countdown | null {
+  const { state, configuration, isCurrent } = input;
+  const node = findNode(state, name);
+  const absence = node && state.journal.findLast(({ seq }) => seq === node.conditionSeq);
+  if (!node || !absence || !configuration || !isCurrent) return null;
+  const noticedMs = eventMs(absence);
+  if (node.condition === 'manager-gone' && mayRunSomething(state, configuration, name)) {
+    const endsAt = isoTime(noticedMs + absenceTimeoutMs('manager-gone', configuration));
+    return { label: t`Time left for the manager to return`, endsAt };
+  }
+  if (node.condition !== 'lost') return null;
+  const { fencing } = node;
+  if (awaitsWatchdogOf(input, name)) {
+    const { silentMs } = absence.data;
+    const heardMs = noticedMs - (typeof silentMs === 'number' ? silentMs : 0);
+    const endsAt = isoTime(heardMs + (selfFencingMs(state, name) ?? 0));
+    return { label: t`Longest time until the takeover`, endsAt };
+  }
+  if (fencing?.phase !== 'delayed' || fencing.delayMs === 0 || fencingObstacle({ state, configuration }, name))
+    return null;
+  return { label: t`Time until fencing`, endsAt: isoTime(fencing.sinceMs + Math.ceil(fencing.delayMs)) };
+}
