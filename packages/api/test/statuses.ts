@@ -108,6 +108,7 @@ function assessed(
     assessments: new Map([[id, assessment]]),
     takeovers: {
       gaps: (status.takeoverGaps ?? []).map((gap) => ({ ...gap, cause: 'scheduler' })),
+      uncertain: [],
       successors: new Map(status.takeoverGaps && [[id, 'nyx-secondary']]),
     },
     warnings: status.warnings,

@@ -163,7 +163,14 @@ export const WhatIfAnswerSchema = Type.Object(
       description: 'The impact on each service, and the nodes on which it runs or is promoted before and after.',
     }),
     obstacle: Type.Optional(
-      text('A known problem that would prevent the failover. Only `placements` and `services` take it into account.'),
+      text(
+        'A known problem that would prevent the failover, or why the prediction is uncertain. Only `placements` and `services` take it into account.',
+      ),
+    ),
+    isUncertain: Type.Optional(
+      Type.Boolean({
+        description: 'True if the services that would stop may fail over, once an agent has set a score.',
+      }),
     ),
     changes: Type.Array(Type.String(), { description: 'All actions that the cluster would take, one sentence each.' }),
     summary: Type.Array(

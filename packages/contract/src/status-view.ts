@@ -342,6 +342,11 @@ export const TakeoverGap = Type.Object(
     why: Type.String({
       description: 'Why no other node would be able to take over the resources if this node failed.',
     }),
+    isUncertain: Type.Optional(
+      Type.Boolean({
+        description: 'True if the takeover depends only on a promotion score that an agent has yet to set.',
+      }),
+    ),
   },
   { $id: 'TakeoverGap', additionalProperties: false },
 );

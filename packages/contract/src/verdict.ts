@@ -105,7 +105,9 @@ export const ClusterVerdict = Type.Object(
     state: HealthState,
     severity: HealthSeverity,
     headline: Type.String({ description: 'Whether the services are running, and where, in one short sentence.' }),
-    takeover: OptionalText('What happens if a node fails now. Null unless a takeover can be promised.'),
+    takeover: OptionalText(
+      'What happens if a node fails now. Null unless a takeover is expected, or depends on an agent.',
+    ),
     problems: Type.Array(HealthProblem, {
       description: 'The most urgent first and acknowledged ones last. The first has the cause and the next step.',
     }),

@@ -1,7 +1,7 @@
 /**
  * `why`, `why-not` and `what-if`: explanations of the scheduler's decisions. They change nothing.
  */
-import type { StatusView, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
+import type { StatusView, TakeoverGap, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
@@ -36,7 +36,10 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: Type.Unsafe<WhyAnswer>(Type.Ref('WhyAnswer')) },
       },
     },
-    async ({ params, caller, headers }) => forReader({ headers }, () => service.why(params.id, caller)),
+    async ({ params, caller, headers }) => {
+      const answer = await forReader({ headers }, () => service.why(params.id, caller));
+      return forReader({ headers }, () => withFailoverOutlook(answer, service.status()));
+    },
   );
 
   app.get(
@@ -86,14 +89,44 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
   );
 };
 
+/**
+ * The scheduler knows neither the votes, the witness nor the fence devices, and takes a missing promotion score as final.
+ * Where the status says more about the failover of a running resource, the answer follows it.
+ */
+function withFailoverOutlook(answer: WhyAnswer, { takeoverGaps, resources }: StatusView): WhyAnswer {
+  const members = resources.filter(({ id, group }) => id === answer.resource || group === answer.resource);
+  const [first] = members;
+  if (!first || answer.actions.length > 0 || members.some(({ state }) => state !== 'started')) return answer;
+  const gap = takeoverGaps?.find((each) => each.resources.includes(first.group ?? first.id));
+  if (!gap || (answer.reasons.length > 0 && !gap.isUncertain)) return answer;
+  const place = first.instances?.some(({ role }) => role === 'Promoted')
+    ? t`${answer.resource} is promoted on ${gap.node}`
+    : t`${answer.resource} runs on ${gap.node}`;
+  return {
+    ...answer,
+    sentence: gap.isUncertain ? t`${place}, and its failover is uncertain` : t`${place}, but would not fail over now`,
+    reasons: [{ sentence: gap.why, depth: 0 }],
+    suggestion: null,
+    isDecidedByScore: false,
+  };
+}
+
 type Placement = WhatIfAnswer['placements'][number];
 
 /** The scheduler assumes that fencing works. Where the manager knows better, the resources stay where they were. */
 function withTakeoverGap(answer: WhatIfAnswer, { takeoverGaps, resources }: StatusView): WhatIfAnswer {
-  const gap = takeoverGaps?.find(({ node }) => answer.lostNodes.includes(node));
+  const heldBy = (gap: TakeoverGap): ReadonlySet<string> =>
+    new Set(resources.filter(({ id, group }) => gap.resources.includes(group ?? id)).map(({ id }) => id));
+  const isUnpromoted = ({ impact, after }: Placement): boolean => impact === 'down' && after.length > 0;
+  const doubt = takeoverGaps?.find(
+    (each) =>
+      each.isUncertain && answer.placements.some((place) => isUnpromoted(place) && heldBy(each).has(place.resource)),
+  );
+  if (doubt) return { ...answer, isUncertain: true, obstacle: t`This prediction is uncertain: ${doubt.why}.` };
+  const gap = takeoverGaps?.find(({ node, isUncertain }) => answer.lostNodes.includes(node) && !isUncertain);
   // Another assumption, such as the end of a standby, may close the gap.
   if (!gap || answer.assumed.length > 1) return answer;
-  const held = new Set(resources.filter(({ id, group }) => gap.resources.includes(group ?? id)).map(({ id }) => id));
+  const held = heldBy(gap);
   const placements = answer.placements.map((each): Placement => {
     if (each.impact !== 'interrupted' || !held.has(each.resource)) return each;
     return { ...each, after: each.before.filter(({ node }) => node !== gap.node), impact: 'down' };

@@ -24,8 +24,9 @@ import { type ConfiguredState, onlineNames } from '../replicated/state/cluster-s
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
 import { phrase } from '../reporting/phrases.ts';
-import type { Obstacle, RecordedGap } from '../reporting/service-events.ts';
+import { isUncertainGap, type Obstacle, type RecordedGap } from '../reporting/service-events.ts';
 import { endedResources } from '../scheduling/ended-resources.ts';
+import { planWithFutureScores } from './future-scores.ts';
 import { arbitrationObstacle, fencingObstacle, isRuledOutWhenReady, needsFencing } from './readiness.ts';
 import type { ResourceAssessment } from './services.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
@@ -46,7 +47,7 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   const { configuration } = view;
   const gap = (ids: readonly string[], obstacle: Obstacle): RecordedGap => ({
     node,
-    resources: [...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(topLevelOf))],
+    resources: topsOf(configuration, ids),
     ...obstacle,
   });
   const obstacle = obstacleTo(view, node);
@@ -58,20 +59,36 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   if (unfenceable !== null && (waiting.length > 0 || !usesWitness(view.state))) return gap(waiting, unfenceable);
   const without = withoutNode(model, node);
   const then = view.schedule(without);
-  const { stopped, demoted } = endedResources(plan, then, new Set([node]), configuration);
-  const ended = [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
+  const endedIn = (later: Schedule): readonly string[] => {
+    const { stopped, demoted } = endedResources(plan, later, new Set([node]), configuration);
+    return [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
+  };
+  // A node has only one gap, so what is certain to end comes before what is uncertain.
+  const hopeful = planWithFutureScores(configuration, without, then, view.schedule);
+  const best = hopeful?.plan ?? then;
+  const ended = endedIn(best);
+  const uncertain = hopeful ? endedIn(then).filter((id) => !ended.includes(id)) : [];
   if (ended.length === 0) {
-    const hidden = unreachableAddresses(view, heldBy(configuration, plan, node), then);
+    const hidden = unreachableAddresses(view, heldBy(configuration, plan, node), best);
     const [ids, successors] = [hidden.map(({ id }) => id), new Set(hidden.map(({ successor }) => successor))];
-    return ids.length === 0
-      ? null
-      : gap(ids, { cause: 'other', why: phrase('successors-unreachable', { nodes: [...successors] }) });
+    if (ids.length > 0)
+      return gap(ids, { cause: 'other', why: phrase('successors-unreachable', { nodes: [...successors] }) });
+    return hopeful && uncertain.length > 0 ? gap(uncertain, { cause: 'unscored', why: hopeful.why }) : null;
   }
+  const certainGap = (obstacle: Obstacle): RecordedGap => ({
+    ...gap(ended, obstacle),
+    ...(uncertain.length > 0 && { uncertain: topsOf(configuration, uncertain) }),
+  });
+  const { demoted } = endedResources(plan, best, new Set([node]), configuration);
   const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
-  if (unfit) return gap(ended, { cause: 'replica', why: unfit.why });
-  const known = placementObstacle(view, then, node, ended);
-  return gap(ended, known ?? { cause: 'scheduler', why: noTakeoverWords(without, then, ended[0] ?? '', node) });
+  if (unfit) return certainGap({ cause: 'replica', why: unfit.why });
+  const known = placementObstacle(view, best, node, ended);
+  return certainGap(known ?? { cause: 'scheduler', why: noTakeoverWords(without, then, ended[0] ?? '', node) });
 }
+
+const topsOf = (configuration: ClusterConfiguration, ids: readonly string[]): string[] => [
+  ...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(topLevelOf)),
+];
 
 const withoutNode = (model: ClusterModel, node: string): ClusterModel =>
   inject(model, [{ kind: 'node', node, state: 'down' }]);
@@ -127,6 +144,8 @@ export function successorsOf(view: TakeoverView, model: ClusterModel, plan: Sche
 export interface TakeoverOutlook {
   /** They name only resources that are running. */
   readonly gaps: readonly RecordedGap[];
+  /** The top-level resources whose takeover depends on a promotion score that an agent has yet to set. */
+  readonly uncertain: readonly string[];
   /** The node that would take over, by top-level resource. */
   readonly successors: ReadonlyMap<string, string>;
 }
@@ -151,6 +170,7 @@ export function currentTakeovers(
   const isRechecked = (gap: Obstacle): boolean =>
     gap.cause === 'nodes-unavailable' || gap.cause === 'quorum' || (!usesWitness(state) && isRuledOutWhenReady(gap));
   const gaps: RecordedGap[] = [];
+  const uncertain: string[] = [];
   const successors = new Map<string, string>();
   for (const [node, entries] of Map.groupBy(running, ([, { nodes }]) => nodes[0] ?? '')) {
     const held = entries.map(([id]) => id);
@@ -158,16 +178,18 @@ export function currentTakeovers(
     if (obstacle) gaps.push({ node, resources: held, ...obstacle });
     if (obstacle || !isChecked) continue;
     const gap = state.alerting.takeoverGaps?.find((each) => each.node === node);
-    const stranded = new Set(gap?.resources);
-    const resources = held.filter((id) => stranded.has(id));
-    if (gap && resources.length > 0 && !isRechecked(gap)) gaps.push({ ...gap, resources });
+    const resources = held.filter((id) => gap?.resources.includes(id));
+    const doubtful = gap && isUncertainGap(gap) ? resources : held.filter((id) => gap?.uncertain?.includes(id));
+    if (gap && resources.length > 0 && !isRechecked(gap) && !isUncertainGap(gap)) gaps.push({ ...gap, resources });
+    uncertain.push(...doubtful);
+    const stranded = new Set([...resources, ...doubtful]);
     const others = available.filter((name) => name !== node);
     for (const id of held) {
       const to = recordsSuccessors(view) ? recorded.get(`${id} ${node}`) : others.length === 1 && others[0];
       if (to && others.includes(to) && !stranded.has(id)) successors.set(id, to);
     }
   }
-  return { gaps, successors };
+  return { gaps, uncertain, successors };
 }
 
 /** Returns the floating addresses in `held` that the plan `then` moves to a node that clients cannot reach. */

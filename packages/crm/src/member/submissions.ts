@@ -8,6 +8,7 @@ import type { ClusterCommand, CommandAcceptance, CommandOutcome, HealthProblem }
 import { listed, t } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
+import { planWithFutureScores } from '../health/future-scores.ts';
 import { arbitrationObstacle } from '../health/readiness.ts';
 import { takeoverGap } from '../health/takeover.ts';
 import { acknowledgmentRefusal } from '../replicated/apply/commands/acknowledgments.ts';
@@ -32,6 +33,7 @@ import { selfFencingMs } from '../replicated/state/witness-terms.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
+import { isUncertainGap } from '../reporting/service-events.ts';
 import { joinWithCommas } from '../reporting/template.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
 import { type EndedResources, endedResources } from '../scheduling/ended-resources.ts';
@@ -175,12 +177,12 @@ function failoverTestRefusal(view: ConfiguredView, node: string): Refusal | null
   if (!isNodeOnline(view.state, node)) return null;
   const model = clusterModel(view);
   const gap = takeoverGap(view, model, view.schedule(model), node);
-  return (
-    gap && {
-      code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
-      message: t`the services would not be able to fail over from ${node}: ${renderPhrase(gap.why)}`,
-    }
-  );
+  // A test is the way to find out whether an uncertain failover works.
+  if (!gap || isUncertainGap(gap)) return null;
+  return {
+    code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
+    message: t`the services would not be able to fail over from ${node}: ${renderPhrase(gap.why)}`,
+  };
 }
 
 /** Refuses to power-cycle a node unless the other nodes can continue without it. */
@@ -201,15 +203,18 @@ function serviceStop(
   const { state, configuration, quorate } = view;
   const attributes = { ...state.committed.attributes };
   for (const name of names) attributes[name] = { standby: true };
-  const plan = view.schedule(clusterModel({ ...view, state: withCommitted(state, { attributes }) }));
-  const ended = describeStops(
-    endedResources(plan, quorate ? plan : withoutStarts(plan), new Set(onlineNames(state)), configuration),
-  );
+  const model = clusterModel({ ...view, state: withCommitted(state, { attributes }) });
+  const plan = view.schedule(model);
+  const stopsIn = (then: Schedule): readonly string[] =>
+    describeStops(endedResources(plan, then, new Set(onlineNames(state)), configuration));
+  const ended = stopsIn(quorate ? plan : withoutStarts(plan));
   if (ended.length === 0) return null;
-  return {
-    code: 'NYX_CLUSTER_SERVICE_STOPS',
-    message: under(joinWithCommas(ended)),
-  };
+  const code = 'NYX_CLUSTER_SERVICE_STOPS';
+  const hopeful = quorate ? planWithFutureScores(configuration, model, plan, view.schedule) : null;
+  const certain = hopeful ? stopsIn(hopeful.plan) : ended;
+  if (!hopeful || certain.length > 0) return { code, message: under(joinWithCommas(certain)) };
+  const doubt = under(t`the services might stop`);
+  return { code, message: t`${doubt}: ${renderPhrase(hopeful.why)}` };
 }
 
 /**

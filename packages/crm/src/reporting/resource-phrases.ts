@@ -92,6 +92,8 @@ export const RESOURCE_PHRASES = {
     t`${resource} cannot run on ${listed(nodes)} until its failures there are cleared`,
   'no-other-node': () => t`there is no other node`,
   'no-usable-device': ({ node }: With<'node'>) => t`no usable fence device is configured for ${node}`,
+  'promotion-undecided': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
+    t`the agent of ${resource} has set no promotion score on ${listed(nodes)}; some agents set it only when the promoted instance is gone`,
   'successors-unreachable': ({ nodes }: { nodes: Names }) => t`clients cannot reach ${listed(nodes)}`,
   'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) =>
     joinWithCommas(nodes.map(describeUnavailable)),

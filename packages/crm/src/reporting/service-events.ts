@@ -17,6 +17,7 @@ export type GapCause =
   | 'replica'
   | 'pinned'
   | 'failures'
+  | 'unscored'
   | 'scheduler'
   | 'other';
 
@@ -28,10 +29,15 @@ export const RecordedGap = Informational(
     cause: OpenChoice<GapCause>(),
     /** With the cause `failures`: the resource that has failed on the other nodes. */
     failedResource: Type.Optional(Type.String()),
+    /** Further resources, which by themselves would have a gap with the cause `unscored`. */
+    uncertain: Type.Optional(Type.Array(Type.String())),
     why: Phrase,
   }),
 );
 export type RecordedGap = Static<typeof RecordedGap>;
+
+/** Whether the takeover may well succeed, because it depends only on a future promotion score. That is no problem. */
+export const isUncertainGap = ({ cause }: Pick<RecordedGap, 'cause'>): boolean => cause === 'unscored';
 
 /** Why no node would take over. */
 export type Obstacle = Omit<RecordedGap, 'node' | 'resources'>;
@@ -191,6 +197,7 @@ export const SERVICE_EVENTS = {
   'redundancy-lost': event<{ gaps: readonly RecordedGap[] }>('redundancy-lost', ({ gaps }) =>
     joinSentences(
       gaps
+        .filter((gap) => !isUncertainGap(gap))
         .slice(0, REASONS_MAX)
         .map(
           ({ node, resources, why }) =>

@@ -15,6 +15,7 @@ import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { ticketModels } from '../replicated/state/tickets.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
+import { isUncertainGap } from '../reporting/service-events.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { replicaStatuses } from './replica-status.ts';
 import { resourceStatuses } from './resource-status.ts';
@@ -96,7 +97,12 @@ function takeoverGaps(
       : gaps?.length === 0 && usesWitness(state) && (witness?.state !== 'degraded' || isUnusable(witness));
   return gaps === null || isOutdated
     ? null
-    : gaps.map(({ node, resources, why }) => ({ node, resources, why: renderPhrase(why) }));
+    : gaps.map((gap) => ({
+        node: gap.node,
+        resources: gap.resources,
+        why: renderPhrase(gap.why),
+        ...(isUncertainGap(gap) && { isUncertain: true }),
+      }));
 }
 
 /** The replicated state keeps the field names that are on disk; the API has its own. */

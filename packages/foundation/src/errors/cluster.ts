@@ -144,8 +144,8 @@ export const CLUSTER_ERRORS = {
     remedy: 'Install the same version of Nyx on all nodes.',
   },
   NYX_CLUSTER_SERVICE_STOPS: {
-    meaning: 'The command would leave a running service without any node to run on.',
-    remedy: 'Bring another node back first, or repeat the command with --yes to stop the service.',
+    meaning: 'The command would, or might, leave a running service without any node to run on.',
+    remedy: 'Bring another node back first, or repeat the command with --yes if the service may stop.',
   },
   NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED: {
     meaning: 'The problem has ended or cannot be acknowledged, or the reason is missing.',

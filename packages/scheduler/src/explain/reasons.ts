@@ -121,6 +121,8 @@ export interface WhatIfAnswer {
   }[];
   /** Added for a live cluster: a known problem that would prevent the failover. */
   readonly obstacle?: string;
+  /** Added for a live cluster: the services that would stop may fail over instead. `obstacle` says why. */
+  readonly isUncertain?: boolean;
   /** Every change in the resulting plan, one sentence each, fencing first. */
   readonly changes: readonly string[];
   readonly summary: readonly SummaryEntry[];

@@ -58,6 +58,15 @@ describe('why', () => {
     expect(answer.sentence).toBe('res_ip may be running on nyx-primary, where the cluster manager is not responding');
   });
 
+  it.each([
+    ['start', [], 'the start of res_filesystem on nyx-primary is in progress'],
+    ['stop', serviceOn('nyx-primary'), 'the stop of res_filesystem on nyx-primary is in progress'],
+  ] as const)('does not treat a %s in flight as done', (kind, history, sentence) => {
+    const model = twoNodes({ history, inFlight: [{ kind, resource: 'res_filesystem', node: 'nyx-primary' }] });
+    expect(why(model, 'res_filesystem').sentence).toBe(sentence);
+    expect(why(model, 'nyx-service').sentence).toMatch(new RegExp(`^nyx-service is not fully running: .*${sentence}`));
+  });
+
   it('names every constraint that bans a node', () => {
     const locations = ['a', 'b'].map((id) => ({ id, resource: 'nyx-service', node: 'nyx-primary', score: -1_000_000 }));
     const model = twoNodes({ history: serviceOn('nyx-secondary') });

@@ -17,7 +17,7 @@ import type { IncidentUpdate, Successor } from '../../replicated/messages/alert-
 import { type ConfiguredState, onlineNames, plannedRevision } from '../../replicated/state/cluster-state.ts';
 import { isService, type ServiceIncident, type Subject, WITNESS_SUBJECT } from '../../replicated/state/incidents.ts';
 import { operationsInFlight } from '../../replicated/state/instance-queries.ts';
-import type { RecordedGap } from '../../reporting/service-events.ts';
+import { isUncertainGap, type RecordedGap } from '../../reporting/service-events.ts';
 import { AcknowledgmentReview } from './acknowledgment-review.ts';
 import { backEntry, downEntry, recoveryTime, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
 import { ALERT_GRACE_PERIOD_MS, type IncidentReview, reviewIncidents } from './incidents.ts';
@@ -227,7 +227,7 @@ const hasStopsLeft = (state: IncidentView['state'], { graph }: Schedule): boolea
 
 const redundancyOf = (gaps: readonly RecordedGap[] | null): ServiceHealth => {
   if (gaps === null) return { is: 'unknown' };
-  const [first] = gaps;
+  const first = gaps.find((gap) => !isUncertainGap(gap));
   return first ? { ...OUTAGE, node: first.node, cause: null } : { is: 'up', node: null };
 };
 

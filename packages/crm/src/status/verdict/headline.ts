@@ -87,8 +87,16 @@ function stopSentences(facts: HealthFacts, services: readonly ServiceStatus[]): 
 }
 
 /** Promises a takeover only for the services that have a takeover node. */
-export function takeoverSentence(services: readonly ServiceStatus[]): string | null {
+export function takeoverSentence({ takeovers }: HealthFacts, services: readonly ServiceStatus[]): string | null {
   if (services.some(({ state }) => state === 'down' || state === 'unknown')) return null;
+  const uncertain = services.filter(({ id, state }) => takeovers.uncertain.includes(id) && state !== 'no-redundancy');
+  if (uncertain.length === 0) return promisedTakeover(services);
+  const names = listedBriefly(uncertain.map(({ id }) => id));
+  const doubt = t`The failover of ${names} is uncertain: it depends on a promotion score that the agent has not set yet.`;
+  return joinSentences([promisedTakeover(services), doubt]);
+}
+
+function promisedTakeover(services: readonly ServiceStatus[]): string | null {
   const single = services.filter(({ state, nodes }) => state !== 'stopped' && nodes.length === 1);
   const covered = single.filter(({ takeoverNode }) => takeoverNode !== null);
   const [first] = covered;

@@ -69,7 +69,7 @@ export function collectHealthFacts(
     assessments,
     takeovers: view
       ? currentTakeovers(view, assessments, status.takeoverGaps !== null)
-      : { gaps: [], successors: new Map() },
+      : { gaps: [], uncertain: [], successors: new Map() },
     warnings: warnings.map((each, index) => ({
       ...each,
       problem: { identity: [each.code, english[index]?.message], ...each.problem },

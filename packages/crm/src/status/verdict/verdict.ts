@@ -29,7 +29,7 @@ export function withVerdict(facts: HealthFacts): StatusView {
     serviceStatus(facts, service, byService.get(service.id)?.map(({ problem }) => problem) ?? [], resources),
   );
   const headline = headlineOf(facts, services, ranked.problems);
-  return { ...status, verdict: { ...ranked, headline, takeover: takeoverSentence(services) }, services };
+  return { ...status, verdict: { ...ranked, headline, takeover: takeoverSentence(facts, services) }, services };
 }
 
 function problemsOf(facts: HealthFacts): readonly HealthProblem[] {

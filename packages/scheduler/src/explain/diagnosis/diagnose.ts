@@ -5,7 +5,7 @@ import { stripInstance } from '../../state/names.ts';
 import { anyWeighed, type Cause, mergeCauses } from './cause.ts';
 import { whyChanged, whyPrefersNode, whyStays } from './changes.ts';
 import { whyNoFailover } from './failover.ts';
-import { describeOutcome } from './outcome.ts';
+import { describeOutcome, operationInProgress } from './outcome.ts';
 import {
   allNodes,
   hardCauses,
@@ -52,6 +52,7 @@ export function diagnose(lookup: PlanIndex, resource: string): Diagnosis {
   if (changes.length > 0) {
     return problemDiagnosis(outcome, whyChanged(lookup, resource));
   }
+  if (operationInProgress(lookup, members, resource) !== null) return healthyDiagnosis(outcome);
   const absent = absentOf(lookup, resource, members);
   if (absent !== null) return problemDiagnosis(outcome, whyNowhere(lookup, absent));
   if (isPromotedNowhere(lookup, resource, members)) {

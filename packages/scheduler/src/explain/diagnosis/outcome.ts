@@ -129,6 +129,28 @@ function changeOfPlaces(lookup: PlanIndex, subject: Subject, now: Places, next: 
   return t`${current}, and will start on ${listed(more)} and be stopped on ${listed(fewer)}`;
 }
 
+const IN_PROGRESS: Readonly<Record<string, (name: string, nodes: string) => string>> = {
+  start: (name, nodes) => t`the start of ${name} on ${nodes} is in progress`,
+  stop: (name, nodes) => t`the stop of ${name} on ${nodes} is in progress`,
+  promote: (name, nodes) => t`the promotion of ${name} on ${nodes} is in progress`,
+  demote: (name, nodes) => t`the demotion of ${name} on ${nodes} is in progress`,
+};
+
+/** The plan counts an operation in flight as if it had taken effect, but it can still take minutes, or fail. */
+export function operationInProgress(
+  { model }: PlanIndex,
+  members: readonly ResourceAssignment[],
+  name: string,
+): string | null {
+  const ids = new Set(members.map(({ resource }) => stripInstance(resource)));
+  const own = model.inFlight.filter(({ resource, hasEnded }) => !hasEnded && ids.has(stripInstance(resource ?? '')));
+  for (const [kind, words] of Object.entries(IN_PROGRESS)) {
+    const nodes = own.filter((each) => each.kind === kind).map(({ node }) => node);
+    if (nodes.length > 0) return words(name, listed(sorted(nodes)));
+  }
+  return null;
+}
+
 /**
  * Describes the state and planned changes of one primitive and all its instances. The text follows the resource name.
  */
@@ -137,6 +159,8 @@ function sentenceAbout(lookup: PlanIndex, members: readonly ResourceAssignment[]
   const entries = lookup.plan.summary.filter(({ resource }) => resource !== null && ids.has(resource));
   const isPromotable = members.some(({ resource }) => lookup.isPromotable(resource));
   const subject = { name: listed(names), isPlural: names.length > 1, isPromotable };
+  const inProgress = operationInProgress(lookup, members, subject.name);
+  if (inProgress !== null) return inProgress;
   const now = placesNow(members);
   // A resource that cannot start on its assigned node only stops, so it does not move there.
   const staysDown = ({ resource, nextNode }: ResourceAssignment): boolean =>
@@ -172,7 +196,9 @@ export function describeOutcome(lookup: PlanIndex, resource: string, name = reso
   });
   const [first, ...others] = outcomes.toSorted((left, right) => right.weight - left.weight);
   if (first === undefined) return t`the state of ${resource} is unknown`;
-  if (first.weight > 0 && others.some(({ weight }) => weight === 0)) {
+  const isBusy =
+    others.length > 0 && outcomes.some(({ members }) => operationInProgress(lookup, members, name) !== null);
+  if (isBusy || (first.weight > 0 && others.some(({ weight }) => weight === 0))) {
     const parts = [first, ...others].map(({ members, names }) => sentenceAbout(lookup, members, names));
     return t`${name} is not fully running: ${joinClauses(parts)}`;
   }

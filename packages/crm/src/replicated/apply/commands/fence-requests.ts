@@ -7,6 +7,7 @@
 import { devicesFor, isFabricLevel } from '@nyx/config';
 import { phrase } from '../../../reporting/phrases.ts';
 import { refusalFor } from '../../../reporting/refusals.ts';
+import { isUncertainGap } from '../../../reporting/service-events.ts';
 import { isMember, isOnline } from '../../machines/node-machine.ts';
 import { canResetItself } from '../../rules/self-reset.ts';
 import { findNode } from '../../state/cluster-state.ts';
@@ -53,7 +54,7 @@ export function decideFailoverTest(
   }
   if (!state.settled) return refusalFor('test-unsettled', {});
   const gap = state.alerting.takeoverGaps?.find(({ node }) => node === name);
-  if (gap) return refusalFor('test-without-takeover', gap);
+  if (gap && !isUncertainGap(gap)) return refusalFor('test-without-takeover', gap);
   if (state.alerting.takeoverGaps === null) return refusalFor('test-takeover-unknown', {});
   return {
     ...fencing,
