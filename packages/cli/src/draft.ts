@@ -19,9 +19,13 @@ export const DRAFT_OPTIONS: OptionDescriptions = { yes: { help: 'Do not ask for 
 /**
  * Prints the diff and the plan for a change without applying it. Returns `EXIT.done` if the change would be accepted.
  */
-export async function showPlan(context: CommandContext, change: ConfigurationChange): Promise<ExitCode> {
+export async function showPlan(
+  context: CommandContext,
+  change: ConfigurationChange,
+  showsActions: boolean,
+): Promise<ExitCode> {
   await showDifference(context, change);
-  return printPlan(context, await context.api().planConfiguration(change));
+  return printPlan(context, await context.api().planConfiguration(change), showsActions);
 }
 
 /** Prints the diff against the current configuration, and returns the current version. */
@@ -63,12 +67,12 @@ export async function previewUnlessBusy<Answer>(
 export const exitCodeOfPlan = ({ consequences }: ConfigurationPlan): ExitCode =>
   consequences === null ? EXIT.refused : EXIT.done;
 
-function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitCode {
+function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan, showsActions = false): ExitCode {
   const { check, refusal, consequences } = plan;
   for (const problem of check.problems) terminal.note(`${problem.rendered}\n`);
   if (plan.changed === false) terminal.print('Applying this would leave the configuration unchanged.');
   else if (consequences !== null) {
-    for (const line of consequenceLines(consequences, terminal)) terminal.print(line);
+    for (const line of consequenceLines(consequences, terminal, showsActions)) terminal.print(line);
   }
   if (refusal !== null) {
     terminal.note(`${terminal.noteStyles.bad('The change would be refused:')} ${refusal.message}`);

@@ -18,9 +18,14 @@ export const CommandPlan = Type.Object(
       Type.Object(
         {
           sentence: Type.String({
-            description: 'A description of an action that the configuration change would cause, with its reason.',
+            description: 'What would happen to one service or node, with the reason.',
           }),
-          interrupts: Type.Boolean({ description: 'True if the action stops a running resource, even briefly.' }),
+          interrupts: Type.Boolean({ description: 'True if an action stops a running resource, even briefly.' }),
+          actions: Type.Optional(
+            Type.Array(Type.String(), {
+              description: 'The action of each resource, if the sentence summarizes several.',
+            }),
+          ),
         },
         CLOSED,
       ),
@@ -32,6 +37,7 @@ export const CommandPlan = Type.Object(
     blocked: Type.Array(Type.Object({ resource: Type.String(), sentence: Type.String() }, CLOSED), {
       description: 'The resources that are not blocked now but would be after the configuration change.',
     }),
+    uncertainty: Type.Optional(Type.String({ description: 'Why the real actions may differ.' })),
   },
   CLOSED,
 );

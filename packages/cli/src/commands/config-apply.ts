@@ -23,7 +23,7 @@ async function changeIn(context: CommandContext, path: string, isApplied = false
 export const configPlan: Command = {
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
-  options: {},
+  options: { actions: { help: 'Show the action of each resource, not only of each service' } },
   details: [
     "Shows which resources would stop, start and move, without changing anything. The scheduler runs twice on the cluster's current " +
       'state: once with the current configuration and once with FILE. Use - to read from stdin.',
@@ -31,7 +31,7 @@ export const configPlan: Command = {
   examples: ['nyxctl config plan nyx.yaml'],
   async run(context, [path = ''], options) {
     const change = await changeIn(context, path);
-    if (!options.has('json')) return showPlan(context, change);
+    if (!options.has('json')) return showPlan(context, change, options.has('actions'));
     const plan = await context.api().planConfiguration(change);
     context.result(plan);
     return exitCodeOfPlan(plan);

@@ -14,7 +14,7 @@ const assumptionsIn = (given: readonly string[]): readonly string[] =>
 export const whatIfCommand: Command = {
   argumentsUsage: 'CHANGE...',
   argumentCount: [1, 100],
-  options: { ...FILE_OPTIONS },
+  options: { ...FILE_OPTIONS, actions: { help: 'List the planned actions even if there are many' } },
   details: [
     'CHANGE is one of: node NODE up|down|lost|standby|unstandby|maintenance|managed|leaving|fenced; ' +
       'RESOURCE failed on NODE; cleanup RESOURCE [on NODE]; move RESOURCE to NODE; remove constraint ID (in nyx.yaml: its number); ' +
@@ -36,7 +36,7 @@ export const whatIfCommand: Command = {
         ? await context.api().whatIf(assumptions)
         : (await import('@nyx/scheduler')).whatIf(model, assumptions);
     context.result(answer);
-    for (const line of whatIfLines(answer, terminal)) terminal.print(line);
+    for (const line of whatIfLines(answer, terminal, options.has('actions'))) terminal.print(line);
     return EXIT.done;
   },
 };

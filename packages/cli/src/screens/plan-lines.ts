@@ -4,20 +4,26 @@ import { printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { counted, hangingText } from './text.ts';
 
-/** Returns the planned actions. Actions that interrupt a service are marked, and counted in the last line. */
+/**
+ * Returns one line for each service, and with `showsActions` one for each resource. The lines that interrupt something
+ * are marked.
+ */
 export function consequenceLines(
-  { changes, blocked }: NonNullable<ConfigurationPlan['consequences']>,
+  { changes, blocked, uncertainty }: NonNullable<ConfigurationPlan['consequences']>,
   { styles, columns }: Pick<Terminal, 'styles' | 'columns'>,
+  showsActions: boolean,
 ): readonly string[] {
   const interruptions = changes.filter(({ interrupts }) => interrupts).length;
   return [
     ...(changes.length === 0 ? [] : [styles.bold('Planned actions')]),
-    ...changes.flatMap(({ sentence, interrupts }) =>
-      hangingText(interrupts ? `  ${styles.warn('●')} ` : '  ○ ', printable(sentence), columns),
-    ),
+    ...changes.flatMap(({ sentence, interrupts, actions = [] }) => [
+      ...hangingText(interrupts ? `  ${styles.warn('●')} ` : '  ○ ', printable(sentence), columns),
+      ...(showsActions ? actions : []).flatMap((action) => hangingText('    ↳ ', printable(action), columns)),
+    ]),
     ...blocked.flatMap(({ resource, sentence }) =>
       hangingText(`  ${styles.bad('✗')} `, printable(`${resource} would be blocked: ${sentence}`), columns),
     ),
+    ...(uncertainty ? hangingText('', printable(uncertainty), columns).map(styles.warn) : []),
     interruptions === 0
       ? 'No running resource is interrupted.'
       : `${counted(interruptions, 'action')} (marked ●) would interrupt a running resource.`,

@@ -165,22 +165,31 @@ export const whyNotLines = (answer: WhyNotAnswer, paper: Paper, shown: Omit<Show
   ...suggestionLines(answer, shown, paper),
 ];
 
+const ACTIONS_SHOWN_MAX = 8;
+
 /**
  * Formats the answer to `what-if`. It suggests no next command, because other commands describe the real cluster rather
  * than the hypothetical one.
  */
-export function whatIfLines(answer: WhatIfAnswer, paper: Paper): readonly string[] {
-  const { assumed, differences, changes, blocked } = answer;
+export function whatIfLines(answer: WhatIfAnswer, paper: Paper, showsActions = false): readonly string[] {
+  const { assumed, differences, changes, blocked, services } = answer;
   const { styles, columns } = paper;
   const rows = differences.map(
     ({ resource, before, after }) => [`  ${resource}`, `${printable(before)} → ${printable(after)}`] as const,
   );
+  // Only the answer of a live cluster names the services that would restart in place.
+  const isSummarized = !showsActions && services !== undefined && changes.length > ACTIONS_SHOWN_MAX;
+  const restarts = (isSummarized ? services : [])
+    .filter(({ id, impact }) => impact === 'interrupted' && !differences.some(({ resource }) => resource === id))
+    .map(({ id }) => [`  ${id}`, 'interrupted, but stays in place'] as const);
+  const actions = isSummarized
+    ? [styles.dim(`To list the ${changes.length} planned actions, add --actions.`)]
+    : [styles.bold('Planned actions'), ...changes.flatMap((change) => hangingText('  ', printable(change), columns))];
   return [
     ...hangingText('If ', `${printable(assumed.join(', and '))}:`, columns),
     ...(differences.length === 0 ? hangingText('  ', 'No resource would change location.', columns) : []),
-    ...labeledLines(rows, columns),
-    ...(changes.length === 0 ? ['No actions would be taken.'] : [styles.bold('Planned actions')]),
-    ...changes.flatMap((change) => hangingText('  ', printable(change), columns)),
+    ...labeledLines([...rows, ...restarts], columns),
+    ...(changes.length === 0 ? ['No actions would be taken.'] : actions),
     ...blocked.flatMap(({ resource, sentence: why }) =>
       hangingText(`  ${styles.bad('✗')} `, `${resource} would be blocked: ${sentence(why)}`, columns),
     ),

@@ -2,8 +2,9 @@
 import type { CommandPlan } from '@nyx/contract';
 import { texts } from '../texts/index.ts';
 
-export function PlanEffects({ changes, blocked }: CommandPlan) {
+export function PlanEffects({ changes, blocked, uncertainty }: CommandPlan) {
   const t = texts();
+  const actions = changes.flatMap((change) => change.actions ?? change.sentence);
   return (
     <section class="consequences">
       <h3>{t.ask.follows}</h3>
@@ -21,6 +22,17 @@ export function PlanEffects({ changes, blocked }: CommandPlan) {
           </li>
         ))}
       </ul>
+      {uncertainty ? <p>{uncertainty}</p> : null}
+      {actions.length > changes.length ? (
+        <details>
+          <summary>{t.problems.details}</summary>
+          <ul>
+            {actions.map((action) => (
+              <li key={action}>{action}</li>
+            ))}
+          </ul>
+        </details>
+      ) : null}
     </section>
   );
 }

@@ -4,7 +4,7 @@
  * message.
  */
 
-import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
+import { type ClusterConfiguration, placedPrimitives, serviceLayout } from '@nyx/config';
 import type { ClusterCommand, Requester, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
 import {
@@ -18,12 +18,14 @@ import {
 } from '@nyx/scheduler';
 import type { GateInput } from '../dc/cycle.ts';
 import { forecastGates } from '../dc/forecast.ts';
+import { planWithFutureScores } from '../health/future-scores.ts';
 import { adoptConfiguration, commitProposals } from '../replicated/apply/commands/changes.ts';
 import { recoveryRefusal } from '../replicated/apply/commands/requests.ts';
 import type { ApplyContext, Environment } from '../replicated/apply/context.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { applyCommand } from '../replicated/apply-message.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
 import { frozenRefusal, isAllowedWhileFrozen } from './freeze.ts';
@@ -156,13 +158,20 @@ export function dryRunCommand(
   const assumed = afterProbes(command, before, after, configuration);
   const { changes, blocked } = consequences(before, assumed, {
     unblocks: command.type === 'recover' && state.nodes.every(({ condition }) => condition !== 'lost'),
+    services: serviceLayout(configuration).services.map(({ parts }) => parts),
   });
   const input = { state, configuration, partitionRole, quorate, model: assumed, schedule };
-  const held = changes.length === 0 ? [] : newlyHeld({ ...input, plan: schedule(assumed) }, before);
+  const plan = changes.length === 0 ? null : schedule(assumed);
+  const held = plan ? newlyHeld({ ...input, plan }, before) : [];
+  const hopeful =
+    plan &&
+    changes.some(({ interrupts }) => interrupts) &&
+    planWithFutureScores(configuration, assumed, plan, schedule);
+  const doubt = hopeful && { uncertainty: t`This prediction is uncertain: ${renderPhrase(hopeful.why)}.` };
   const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));
   return {
     refusal: null,
-    consequences: { changes, blocked: [...blocked, ...others] },
+    consequences: { changes, blocked: [...blocked, ...others], ...doubt },
     changed: !(isUnchanged && quorate),
   };
 }

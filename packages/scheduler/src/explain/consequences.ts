@@ -1,5 +1,5 @@
 /** Predicts the effect of a change by comparing the plan with the change against the plan without it. */
-import { t } from '@nyx/foundation';
+import { joinClauses, listed, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
@@ -9,18 +9,29 @@ import { attributesSet } from './diagnosis/attribute-sources.ts';
 import { causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
-import { changeWords, reasonWords } from './words.ts';
+import { changeWords, isMove, reasonWords } from './words.ts';
 
 export interface Consequences {
-  /** The actions that are scheduled only because of the change, fencing first. */
+  /** The actions that are scheduled only because of the change: one entry for each fenced node, then for each service. */
   readonly changes: readonly {
     /** For example `restart web on a: its parameters have changed`. */
     readonly sentence: string;
-    /** True if the action interrupts a running resource or node, even briefly. */
+    /** True if an action interrupts a running resource or node, even briefly. */
     readonly interrupts: boolean;
+    /** The action of each primitive or instance with its cause, if the sentence summarizes several. */
+    readonly actions?: readonly string[];
   }[];
   /** The resources that the change would newly block, each with the reason. */
   readonly blocked: readonly { readonly resource: string; readonly sentence: string }[];
+  /** Added by the manager: why the real actions may differ. */
+  readonly uncertainty?: string;
+}
+
+interface Options {
+  /** The actions that were already planned count too, because they were waiting for this change. */
+  readonly unblocks?: boolean;
+  /** The top-level resources of each service, its own first. Any other top-level resource is reported by itself. */
+  readonly services?: readonly (readonly string[])[];
 }
 
 const INTERRUPTING: ReadonlySet<SummaryVerb> = new Set<SummaryVerb>([
@@ -33,11 +44,9 @@ const INTERRUPTING: ReadonlySet<SummaryVerb> = new Set<SummaryVerb>([
   'Fence',
 ]);
 
-/**
- * Returns the effects of changing the cluster from `before` to `changed`. With `unblocks`, the actions that were already
- * planned count too, because they were waiting for this change. Throws the same errors as `schedule`.
- */
-export function consequences(before: ClusterModel, changed: ClusterModel, { unblocks = false } = {}): Consequences {
+/** Returns the effects of changing the cluster from `before` to `changed`. Throws the same errors as `schedule`. */
+export function consequences(before: ClusterModel, changed: ClusterModel, options: Options = {}): Consequences {
+  const { unblocks = false, services = [] } = options;
   const after = withoutAttributes(changed, attributesSet(before), attributesSet(changed));
   const without = schedule(before);
   const planned = schedule(after);
@@ -45,13 +54,20 @@ export function consequences(before: ClusterModel, changed: ClusterModel, { unbl
   const known = new Set(unblocks ? [] : without.summary.map(changeWords));
   const blocked = new Set(blockedIn(without).map(({ resource }) => resource));
   const configured = new Set(after.resources.flatMap(configuredTree).map(({ id }) => id));
+  const tops = new Map(planned.assignment.resources.map(({ resource, top }) => [resource, top]));
+  const steps = planned.summary
+    .filter((entry) => !known.has(changeWords(entry)))
+    .map((entry) => ({
+      entry,
+      top: tops.get(entry.resource ?? '') ?? changeWords(entry),
+      cause: causeOf(lookup, entry, configured),
+    }));
   return {
-    changes: planned.summary
-      .filter((entry) => !known.has(changeWords(entry)))
-      .map((entry) => ({
-        sentence: sentenceOf(lookup, entry, configured),
-        interrupts: !entry.blocked && INTERRUPTING.has(entry.verb),
-      })),
+    changes: byService(steps, services).map(({ own, all }) => ({
+      sentence: summarize(lookup, own),
+      interrupts: all.some(({ entry }) => !entry.blocked && INTERRUPTING.has(entry.verb)),
+      ...(all.length > 1 && { actions: all.map(({ entry, cause }) => withCause(changeWords(entry), cause)) }),
+    })),
     blocked: blockedIn(planned).filter(({ resource }) => !blocked.has(resource)),
   };
 }
@@ -70,13 +86,54 @@ function withoutAttributes(model: ClusterModel, before: ReadonlySet<string>, aft
   return { ...model, nodes };
 }
 
-/** Describes a planned change and, if it interrupts a running resource, its cause. */
-function sentenceOf(lookup: PlanIndex, entry: SummaryEntry, configured: ReadonlySet<string>): string {
+/** Returns the cause of a planned change, if it is worth telling. */
+function causeOf(lookup: PlanIndex, entry: SummaryEntry, configured: ReadonlySet<string>): string | null {
   const { resource, reason, verb } = entry;
   const isRemoved = resource !== null && !configured.has(stripInstance(resource));
-  if (isRemoved) return t`${changeWords(entry)}: it is no longer configured`;
+  if (isRemoved) return t`it is no longer configured`;
   const isPlain = resource === null || !INTERRUPTING.has(verb) || reason === 'resource definition change';
   const [cause] = isPlain ? [] : causesToReasons(whyChanged(lookup, resource));
-  if (cause) return `${changeWords(entry)}: ${cause.sentence}`;
-  return reason === null || verb === 'Fence' ? changeWords(entry) : `${changeWords(entry)}: ${reasonWords(reason)}`;
+  return cause?.sentence ?? (reason === null || verb === 'Fence' ? null : reasonWords(reason));
+}
+
+const withCause = (change: string, cause: string | null): string => (cause === null ? change : t`${change}: ${cause}`);
+
+interface Step {
+  readonly entry: SummaryEntry;
+  readonly top: string;
+  readonly cause: string | null;
+}
+
+/** A resource that only supports a service, such as its disk, is part of that service's entry if both change. */
+function byService(steps: readonly Step[], services: readonly (readonly string[])[]) {
+  const byTop = Map.groupBy(steps, ({ top }) => top);
+  const changed = services.filter(([id = '']) => byTop.has(id));
+  const serviceOf = (top: string): string =>
+    services.some(([id]) => id === top) ? top : (changed.find((parts) => parts.includes(top))?.[0] ?? top);
+  return [...Map.groupBy(steps, ({ top }) => serviceOf(top))].map(([id, all]) => ({ own: byTop.get(id) ?? [], all }));
+}
+
+/** Describes the steps of one top-level resource, with the first cause. A group stands for all its members. */
+function summarize(lookup: PlanIndex, steps: readonly Step[]): string {
+  const [first] = steps;
+  if (!first || steps.length === 1) return first ? withCause(changeWords(first.entry), first.cause) : '';
+  const basesOf = (names: readonly (string | null)[]) => [...new Set(names.map((name) => stripInstance(name ?? '')))];
+  const memberCount = basesOf(lookup.members(first.top).map(({ resource }) => resource)).length;
+  const alike = Map.groupBy(
+    steps.map(({ entry }) => entry),
+    (entry) => changeWords({ ...entry, resource: first.top, ...(!isMove(entry) && { fromNode: null, toNode: null }) }),
+  );
+  const clauses = [...alike.values()].flatMap((entries) => {
+    const names = basesOf(entries.map(({ resource }) => resource));
+    const resource = names.length === memberCount ? first.top : listed(names);
+    const nodes = listed([...new Set(entries.flatMap(({ fromNode, toNode }) => toNode ?? fromNode ?? []))]);
+    return entries
+      .slice(0, 1)
+      .map((entry) => changeWords({ ...entry, resource, ...(!isMove(entry) && { fromNode: nodes, toNode: nodes }) }));
+  });
+  const { entry, cause } = steps.find((step) => step.cause !== null) ?? first;
+  // The cause of a single action says "its parameters", which is ambiguous next to several names.
+  const isEdited = entry.reason === 'resource definition change';
+  const edited = t`the parameters of ${stripInstance(entry.resource ?? '')} have changed`;
+  return withCause(joinClauses(clauses), isEdited ? edited : cause);
 }

@@ -174,12 +174,14 @@ export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
 const fencingWords = (node: string | null, operation: string | null): string =>
   operation === 'on' ? t`unfence ${node ?? ''}` : t`fence ${node ?? ''} (${operation ?? ''})`;
 
+export const isMove = ({ fromNode, toNode }: SummaryEntry): boolean =>
+  fromNode !== null && toNode !== null && fromNode !== toNode;
+
 /** Formats an entry of the plan summary as a sentence. */
 export function changeWords(entry: SummaryEntry): string {
   const { verb, resource, node, fromNode, toNode, fromRole, toRole, blocked, fenceOperation } = entry;
   if (verb === 'Fence') return fencingWords(node, fenceOperation);
-  const isMove = fromNode !== null && toNode !== null && fromNode !== toNode;
-  const step = isMove
+  const step = isMove(entry)
     ? t`${operationWords(verb.toLowerCase())} ${resource ?? ''} from ${fromNode} to ${toNode}`
     : stepWords(verb.toLowerCase(), resource, toNode ?? fromNode);
   const isPromotedToo = toRole === 'Promoted' && fromRole !== 'Promoted' && verb !== 'Promote';

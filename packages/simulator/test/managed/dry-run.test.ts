@@ -11,7 +11,7 @@ import { whatIf } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene } from './scene.ts';
-import { spreadOut } from './verdict-scenes.ts';
+import { ON_DISK, spreadOut } from './verdict-scenes.ts';
 
 const TERMS: DocumentTerms = {
   nodes: [1, 2],
@@ -57,10 +57,7 @@ describe('the dry run of a configuration change', () => {
     [
       'a changed parameter',
       { variants: { address: 2 } },
-      [
-        'restart address on node-1: its parameters have changed',
-        'restart web on node-1: web comes after address in its group, and address will be restarted on node-1',
-      ],
+      ['restart address and web on node-1: the parameters of address have changed'],
       ['start address', 'start web', 'stop address', 'stop web'],
     ],
     ['a new resource', { resources: [...TERMS.resources, 'queue'] }, ['start queue on node-2'], ['start queue']],
@@ -89,10 +86,23 @@ describe('the dry run of a configuration change', () => {
   it('also predicts the moves caused by a standby command', () => {
     const cluster = Scene.started({ document: documentOf(TERMS) });
     const { said } = saidAndDone(cluster, { type: 'standby', nodes: ['node-1'], stopServices: true });
-    expect(said).toEqual(
-      SERVICE_MEMBERS.map((resource) => `move ${resource} from node-1 to node-2: node-1 is in standby`),
-    );
+    expect(said).toEqual(['move service from node-1 to node-2: node-1 is in standby']);
     cluster.expectService('node-2');
+  });
+
+  it('has one line for a service and its disk, with the action of each resource as details', () => {
+    const cluster = Scene.started(ON_DISK);
+    const { consequences } = dryRunOf(cluster, { type: 'standby', nodes: ['node-1'], stopServices: true });
+    expect(consequences?.changes).toMatchObject([
+      { sentence: expect.stringMatching(/^move service /), interrupts: true },
+    ]);
+    expect(consequences?.changes[0]?.actions?.map((action) => action.split(/[ :]/, 2).join(' ')).toSorted()).toEqual([
+      'move address',
+      'move disk',
+      'move web',
+      'promote data',
+      'stop data',
+    ]);
   });
 
   it('changes nothing, and returns the same error as the real command', () => {
@@ -109,7 +119,7 @@ describe('the dry run of a command', () => {
   const maintenance = (begins: boolean): ClusterCommand => ({ type: 'maintenance', begins, nodes: [], resources: [] });
   const RECOVER: ClusterCommand = { type: 'recover', confirm: ['node-1'] };
   const startsOn = (node: string) => ({
-    said: SERVICE_MEMBERS.map((id) => `start ${id} on ${node}`),
+    said: [`start service on ${node}`],
     done: SERVICE_MEMBERS.map((id) => `start ${id}`).toSorted(),
   });
 
@@ -248,5 +258,5 @@ it('lists the starts that wait for a confirmation among its effects', () => {
     { type: 'recover', confirm: ['node-2'] },
     { by: 'alice', reason: '' },
   );
-  expect(consequences?.changes.map(({ sentence }) => sentence)).toContain('start web on node-1');
+  expect(consequences?.changes.map(({ sentence }) => sentence)).toContain('start service on node-1');
 });
