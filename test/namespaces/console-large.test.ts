@@ -51,6 +51,10 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     const page = await bed().visitor.enter('nyx-primary', { viewport: { width: 390, height: 664 } });
     await page.locator('.service').first().getByText('license-server').waitFor();
     expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBe(0);
+    await page.getByRole('searchbox').fill('192.168.2.205');
+    await expect
+      .poll(() => page.locator('.service').allTextContents())
+      .toEqual([expect.stringMatching(/^mail-gateway/)]);
     await page.getByRole('searchbox').fill('spam');
     await page.locator('.member', { hasText: 'mail-spam-filter' }).waitFor();
     expect(await page.locator('.service').allTextContents()).toEqual([

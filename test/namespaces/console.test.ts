@@ -127,7 +127,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');
     await pressInPanel(page, 'resource/res_nginx', 'Restart');
-    await page.getByRole('dialog').getByText('stop res_nginx').waitFor();
+    await page.getByRole('dialog').getByText('stop res_nginx').first().waitFor();
     await page.keyboard.press('Escape');
     await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
     await pressInPanel(page, 'resource/nyx-service', 'Stop');
@@ -145,7 +145,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await says(page, `nyx-service is running on ${active}`);
 
     await pressInPanel(page, `node/${active}`, 'Put in standby');
-    await confirmDialog(page, 'Put in standby', 'move res_nginx');
+    await confirmDialog(page, 'Put in standby', 'move nyx-service');
     await says(page, `nyx-service is running on ${otherThan(session, active)}`);
     await pressInPanel(page, `node/${active}`, 'Bring online');
     await confirmDialog(page, 'Bring online');

@@ -120,6 +120,8 @@ function assessed(
     hasPeerWon: false,
     countdownFor: () => null,
     absenceOf: () => null,
+    addresses: new Map(),
+    standbyRequestOf: () => undefined,
     standbyEndOf: () => 0,
     ...known,
   });

@@ -90,6 +90,7 @@ export const ServiceStatus = Type.Object(
     resources: Type.Array(Type.String(), { description: 'Its own entries of `resources`, in start order.' }),
     dependencies: Type.Array(Type.String(), { description: 'The other entries of `resources` that it needs.' }),
     nodes: Type.Array(Type.String(), { description: 'Where it runs or is promoted, or was last seen if unknown.' }),
+    addresses: Type.Optional(Type.Array(Type.String(), { description: 'Its floating addresses, if it has any.' })),
     since: OptionalText('Since when it has been running there, in ISO 8601.'),
     failCount: Type.Integer({ description: 'The sum over its resources and dependencies on all nodes.' }),
     takeoverNode: OptionalText('The node that would take it over if its node failed now.'),

@@ -14,11 +14,13 @@ it('keeps one hour of counts of online nodes, started resources and failures', (
       { state: 'unknown', activeOn: ['a'] },
       { state: 'unknown', activeOn: [] },
       { state: 'blocked' },
+      { state: 'maintenance', node: 'a' },
+      { state: 'maintenance', node: null },
     ],
     failures: [],
   } as never;
   const hour = Array.from({ length: 360 }, (_, failures) => ({ nodesOnline: 2, resourcesStarted: 3, failures }));
-  expect(withSample(hour, status)).toEqual([...hour.slice(1), { nodesOnline: 1, resourcesStarted: 2, failures: 0 }]);
+  expect(withSample(hour, status)).toEqual([...hour.slice(1), { nodesOnline: 1, resourcesStarted: 3, failures: 0 }]);
 });
 
 it('keeps one hour of samples per link, with gaps while the link was down or did not exist', () => {

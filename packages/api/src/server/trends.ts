@@ -2,11 +2,18 @@
  * Samples of the cluster and of this node's links over the last hour, for the console's charts. Longer history belongs
  * in a metrics system.
  */
-import type { StatusView } from '@nyx/contract';
+import type { ResourceStatus, StatusView } from '@nyx/contract';
 import type { ClusterSample, LinkTrend } from '../http/schemas.ts';
 
 export const SAMPLE_EVERY_MS = 10_000;
 const SAMPLES_MAX = 360;
+
+/**
+ * Just after the loss of a node, resources that still run on the other nodes can be unknown too. In maintenance mode, a
+ * resource counts as it was last seen.
+ */
+const isStarted = ({ state, activeOn, node }: ResourceStatus): boolean =>
+  state === 'started' || (state === 'unknown' && activeOn.length > 0) || (state === 'maintenance' && node !== null);
 
 /** Appends a sample of the current status and returns the last hour of samples, oldest first. */
 export function withSample(
@@ -15,10 +22,7 @@ export function withSample(
 ): ClusterSample[] {
   const now = {
     nodesOnline: nodes.filter(({ state }) => state === 'online').length,
-    // Just after the loss of a node, resources that still run on the other nodes can be unknown too.
-    resourcesStarted: resources.filter(
-      ({ state, activeOn }) => state === 'started' || (state === 'unknown' && activeOn.length > 0),
-    ).length,
+    resourcesStarted: resources.filter(isStarted).length,
     failures: failures.length,
   };
   return [...samples, now].slice(-SAMPLES_MAX);

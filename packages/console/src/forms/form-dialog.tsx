@@ -81,7 +81,7 @@ function PreviewStep({
       {plan.refusal && isOvertaken ? (
         <ProblemText problem={{ ...plan.refusal, remedy: '' }} />
       ) : (
-        <PlanView plan={plan} />
+        <PlanView plan={plan} hasWarnings={false} />
       )}
       <ApplyForm
         change={plan.changed && !isOvertaken ? data : null}

@@ -56,23 +56,26 @@ export function differenceText({ change, section, id, keys }: EntryDifference): 
   );
 }
 
-/** Shows what a configuration would cause, or why it cannot be applied. */
-export function PlanView({ plan }: { readonly plan: ConfigurationPlan }) {
+/** Shows what a configuration would cause, or why it cannot be applied. A form shows its own warnings, without lines. */
+export function PlanView({
+  plan,
+  hasWarnings = true,
+}: {
+  readonly plan: ConfigurationPlan;
+  readonly hasWarnings?: boolean;
+}) {
   const t = texts();
   const { check, refusal, consequences } = plan;
   if (refusal) return <ProblemText problem={refusal} />;
-  if (consequences === null) {
-    const numbered = check.problems.map((each) => ({ ...each, message: formTexts().atLine(each.line, each.message) }));
-    return (
-      <>
-        {numbered.map((problem) => (
-          <ProblemText key={problem.rendered} problem={problem} />
-        ))}
-      </>
-    );
-  }
-  if (plan.changed === false) return <p>{t.configuration.noChange}</p>;
-  return <PlanEffects {...consequences} />;
+  if (consequences && plan.changed === false) return <p>{t.configuration.noChange}</p>;
+  return (
+    <>
+      {(hasWarnings || consequences === null ? check.problems : []).map((each) => (
+        <ProblemText key={each.rendered} problem={{ ...each, message: formTexts().atLine(each.line, each.message) }} />
+      ))}
+      {consequences && <PlanEffects {...consequences} />}
+    </>
+  );
 }
 
 export interface AppliedChange extends CommandAnswer {

@@ -6,7 +6,7 @@ export interface ServiceRow {
   readonly service: ServiceStatus;
   /** The resources of the service in start order, followed by its dependencies. */
   readonly members: readonly ResourceStatus[];
-  /** The members that match the search. Empty if the name or the nodes of the service already match. */
+  /** The members that match the search. Empty if the name, a node or an address of the service already match. */
   readonly matches: readonly ResourceStatus[];
 }
 
@@ -22,7 +22,8 @@ export const toneOfService = (service: ServiceStatus): Tone =>
 
 /**
  * Returns the services that match every word of `query`, ignoring case: the most urgent first, and otherwise in the
- * manager's order. A word matches part of the name of a service, group, resource, node or agent.
+ * manager's order. A word matches part of the name of a service, group, resource, node or agent,
+ * or of a floating address.
  */
 export function serviceRowsOf(status: StatusView, query: string): readonly ServiceRow[] {
   const words = query.toLowerCase().split(/\s+/);
@@ -31,7 +32,8 @@ export function serviceRowsOf(status: StatusView, query: string): readonly Servi
   const byId = new Map(status.resources.map((resource) => [resource.id, resource]));
   return status.services.toSorted(byUrgency).flatMap((service) => {
     const members = [...service.resources, ...service.dependencies].flatMap((id) => byId.get(id) ?? []);
-    if (isMatch([service.id, ...service.nodes])) return [{ service, members, matches: [] }];
+    if (isMatch([service.id, ...service.nodes, ...(service.addresses ?? [])]))
+      return [{ service, members, matches: [] }];
     const matches = members.filter((each) =>
       isMatch([service.id, each.id, each.group, each.agent, ...presencesOf(status, each).map(({ node }) => node)]),
     );

@@ -31,6 +31,8 @@ function RemainingTime({ label, endsAt }: Countdown) {
 
 export function ProblemDetails({ status, problem, isMain = false }: ProblemProperties) {
   const { summary, cause, countdown, nextStep, details, acknowledgeable, acknowledgment: known } = problem;
+  // A prominent button would invite a colleague to end a standby while the node is being patched.
+  const isPlannedWork = problem.id.startsWith('standby');
   return (
     <div class="problem" data-tone={known ? 'none' : toneOfHealth(problem)}>
       {isMain && status.verdict.headline.includes(summary) ? null : <p class="summary">{summary}</p>}
@@ -43,7 +45,7 @@ export function ProblemDetails({ status, problem, isMain = false }: ProblemPrope
         nextStep && <p class="muted">{nextStep.text}</p>
       )}
       <div class="acts">
-        {nextStep?.action && !known ? <StepButton action={nextStep.action} isMain={isMain} /> : null}
+        {nextStep?.action && !known ? <StepButton action={nextStep.action} isMain={isMain && !isPlannedWork} /> : null}
         {acknowledgeable || known ? <ActButton act={ACTS[known ? 'unacknowledge' : 'acknowledge'](problem)} /> : null}
       </div>
       {details ? (

@@ -75,7 +75,7 @@ export const english = {
   services: {
     title: 'Services',
     columns: ['Service', 'State', 'Node', 'Failures'],
-    search: 'Search by name, node or agent',
+    search: 'Search by name, node, address or agent',
     noMatch: 'No matching services.',
     showAll: (count: number) => `Show all ${count} services`,
     resourcesOf: (service: string) => `Resources of ${service}`,

@@ -72,7 +72,7 @@ export const japanese: Wording = {
   services: {
     title: 'サービス',
     columns: ['サービス', '状態', 'ノード', '故障'],
-    search: '名前、ノード、エージェントで検索',
+    search: '名前、ノード、アドレス、エージェントで検索',
     noMatch: '該当するサービスはありません。',
     showAll: (count) => `${count} 件のサービスをすべて表示`,
     resourcesOf: (service) => `${service} のリソース`,

@@ -148,6 +148,13 @@ it.each([
   expect([...severities]).toEqual([expected]);
 });
 
+it('does not count a spare as a service that is missing', () => {
+  const text = document('  spare: { agent: "ocf:heartbeat:Dummy", target-role: Stopped }\n', 2, {
+    resources: [...GROUP, 'queue', 'backup', 'mail'],
+  });
+  expect(agreedStatus(Scene.started({ document: text })).verdict.headline).toBe('All 4 services are running.');
+});
+
 it('names the node that really takes over', () => {
   const scene = Scene.started(spreadOut());
   const promised = agreedStatus(scene).services.find(({ id }) => id === 'backup')?.takeoverNode;

@@ -61,7 +61,13 @@ export const ConfigurationVersion = ReadonlyFields({
 });
 export type ConfigurationVersion = Static<typeof ConfigurationVersion>;
 
-export const AttributesByNode = Table(Type.Object({ standby: Flag }));
+export const AttributesByNode = Table(
+  Type.Object({
+    standby: Flag,
+    /** Who put the node in standby, why and when. */
+    request: Type.Optional(ReadonlyFields({ by: Text, reason: Text, at: Text })),
+  }),
+);
 export type AttributesByNode = Static<typeof AttributesByNode>;
 
 /** Kinds, codes and parameters are not checked against the catalog, because a newer release may have written them. */

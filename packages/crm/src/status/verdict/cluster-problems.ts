@@ -4,6 +4,7 @@ import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { type NyxErrorCode, t } from '@nyx/foundation';
 import type { HealthFacts } from './health-facts.ts';
+import { describeRequest } from './resource-problems.ts';
 
 /** The warnings whose problem is more than a plain warning. */
 const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
@@ -163,12 +164,14 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
     case 'online': {
       // A standby after a failure has its own warning.
       if (!node.standby) return pending === null ? [] : [{ ...about, summary: pending, causes: [], nextStep: null }];
-      const nextStep = nextStepOf(t`To bring it online, run: nyxctl unstandby ${name}`, {
+      const nextStep = nextStepOf(t`When the work on it is finished, run: nyxctl unstandby ${name}`, {
         type: 'unstandby',
         node: name,
       });
       const summary = t`${name} is in standby.`;
-      return [{ ...about, kind: 'standby', identity: [], lastEndedSeq: standbyEndOf(name), summary, nextStep }];
+      const request = facts.standbyRequestOf(name);
+      const causes = [request && describeRequest(request), pending];
+      return [{ ...about, kind: 'standby', identity: [], lastEndedSeq: standbyEndOf(name), summary, causes, nextStep }];
     }
   }
 }

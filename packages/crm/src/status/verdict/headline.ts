@@ -32,7 +32,14 @@ export function headlineOf(
   const main =
     outages.length > 0
       ? outages
-      : [...runningSentences(services, partial), ...partialSentences(partial), ...stopSentences(facts, services)];
+      : [
+          ...runningSentences(
+            services.filter((each) => !isSpare(facts, each)),
+            partial,
+          ),
+          ...partialSentences(partial),
+          ...stopSentences(facts, services),
+        ];
   return (
     joinSentences([...main, ...sentencesFor('starting', added), ...maintenance]) || t`No resources are configured.`
   );
@@ -55,6 +62,14 @@ function outageSentences({ assessments }: HealthFacts, services: readonly Servic
 function partialSentences(partial: readonly ServiceStatus[]): readonly string[] {
   if (partial.length > 1) return [t`${listedBriefly(partial.map(({ id }) => id))} are partly running.`];
   return partial.map(({ id, nodes }) => t`${id} is partly running on ${listedBriefly(nodes)}.`);
+}
+
+/** A spare is meant to be stopped, so it must not make the headline say that a service is missing. */
+function isSpare({ assessments }: HealthFacts, { id, state, severity }: ServiceStatus): boolean {
+  const stops = [...(assessments.get(id)?.stopped.values() ?? [])];
+  return (
+    state === 'stopped' && severity === 'ok' && stops.length > 0 && stops.every(({ isConfigured }) => isConfigured)
+  );
 }
 
 function runningSentences(services: readonly ServiceStatus[], partial: readonly ServiceStatus[]): readonly string[] {

@@ -1,7 +1,7 @@
 /** The facts from which the verdict is computed, and their collection from the manager's state. */
 
-import { placedPrimitives, type ServiceDefinition, serviceLayout, topLevelOf } from '@nyx/config';
-import type { Countdown, FailureStatus, StatusView } from '@nyx/contract';
+import { floatingAddresses, placedPrimitives, type ServiceDefinition, serviceLayout, topLevelOf } from '@nyx/config';
+import type { Countdown, FailureStatus, Override, StatusView } from '@nyx/contract';
 import type { DetailedWarning } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
 import { assessResources, type ResourceAssessment } from '../../health/services.ts';
@@ -39,6 +39,9 @@ export interface HealthFacts {
   readonly conditionOf: (node: string) => NodeCondition | undefined;
   readonly hasPeerWon: boolean;
   readonly countdownFor: (node: string) => Countdown | null;
+  readonly standbyRequestOf: (node: string) => Pick<Override, 'by' | 'reason' | 'at'> | undefined;
+  /** The floating address of each primitive that has one. */
+  readonly addresses: ReadonlyMap<string, string>;
   /** Returns the event that last ended a standby of the node, or 0 if the event log has none. */
   readonly standbyEndOf: (node: string) => number;
 }
@@ -84,6 +87,10 @@ export function collectHealthFacts(
     hasPeerWon: hasPeerWon(input),
     countdownFor: (node) => countdownFor(input, node),
     absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
+    addresses: new Map(
+      (configuration ? floatingAddresses(configuration) : []).map(({ resource, address }) => [resource, address]),
+    ),
+    standbyRequestOf: (node) => state.committed.attributes[node]?.request,
     standbyEndOf: (node) =>
       state.journal.findLast((entry) => entry.code === 'standby-ended' && namedIn(entry, 'node').includes(node))?.seq ??
       0,

@@ -21,7 +21,7 @@ export const resourceProblems = (facts: HealthFacts): readonly ProblemDraft[] =>
       ]
     : [];
 
-function describeRequest({ by, reason, at }: Override): string {
+export function describeRequest({ by, reason, at }: Pick<Override, 'by' | 'reason' | 'at'>): string {
   if (by === BY_CONFIGURATION) return t`It is set in the configuration.`;
   const time = `${at.slice(0, 10)} ${at.slice(11, 16)} UTC`;
   return reason === '' ? t`Requested by ${by} at ${time}.` : t`Requested by ${by} at ${time}: ${reason}`;

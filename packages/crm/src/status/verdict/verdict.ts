@@ -73,7 +73,7 @@ function availabilityOf(assessment: ResourceAssessment | undefined): HealthState
 }
 
 function serviceStatus(
-  { assessments, takeovers, status }: HealthFacts,
+  { assessments, takeovers, status, addresses }: HealthFacts,
   { id, resources, dependencies, parts }: ServiceDefinition,
   problems: readonly HealthProblem[],
   byId: ReadonlyMap<string, ResourceStatus>,
@@ -96,6 +96,7 @@ function serviceStatus(
     lacksDependency ? t`It depends on ${listedBriefly(missing)}.` : null,
     serviceCause(first),
   ]);
+  const floating = [...resources, ...dependencies].flatMap((each) => addresses.get(each) ?? []);
   const canFailOver = isRunning && status.settled && !problems.some(lacksRedundancy);
   return {
     id,
@@ -104,6 +105,7 @@ function serviceStatus(
     resources: [...resources],
     dependencies: [...dependencies],
     nodes: [...(assessment?.nodes ?? new Set(own.flatMap(({ node }) => node ?? [])))],
+    ...(floating.length > 0 && { addresses: floating }),
     since:
       (isRunning &&
         own

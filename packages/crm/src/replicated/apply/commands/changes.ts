@@ -166,7 +166,9 @@ export function draftStandby(context: CommandContext, command: CommandOf<'standb
     if (last) return last;
   }
   const attributes: AttributesByNode = { ...basisOf(state).attributes };
-  for (const name of names) attributes[name] = { standby };
+  const { by, reason } = context.requester;
+  const request = { by, reason, at: isoTime(context.writer.epochMs) };
+  for (const name of names) attributes[name] = standby ? { standby, request } : { standby };
   // Unmanaged resources stay on a node in standby, because Nyx does not stop them.
   const unmanaged = () =>
     primitivesActiveOn(activityOf(state, configuration, context.writer.epochMs), names, 'unmanaged');
