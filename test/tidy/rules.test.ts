@@ -22,6 +22,7 @@ const asObjects = (cases: readonly Case[]) =>
 const CAUGHT: readonly Case[] = [
   ['untranslated', 'a sentence without the tag', 'packages/crm/src/status/a.ts', "x = 'no node is online';"],
   ['untranslated', 'a fragment inside a message', 'packages/crm/src/status/a.ts', `x = t\`it \${'is not online'}\`;`],
+  ['name-lists', 'a join inside a message', 'packages/crm/src/status/a.ts', `x = t\`lost: \${all.join(', ')}\`;`],
   ['message-catalog', 'a sentence in the state machine', REPLICA, "x.reason = 'no node is online';"],
   ['message-catalog', 'a sentence with parameters', REPLICA, `x.reason = \`\${node} is lost\`;`],
   ['import-table', 'an import of a forbidden package', 'packages/crm/src/a.ts', "import { run } from '@nyx/agents';"],
@@ -139,6 +140,7 @@ const CAUGHT: readonly Case[] = [
 const ACCEPTED: readonly Case[] = [
   ['untranslated', 'a tagged sentence', 'packages/crm/src/status/a.ts', 'x = () => t`no node is online`;'],
   ['untranslated', 'a log line', 'packages/api/src/server/a.ts', "log.log('info', 'no node is online');"],
+  ['name-lists', 'a join for a program', 'packages/crm/src/status/a.ts', "x = all.join(', ');"],
   ['message-catalog', 'an assertion', REPLICA, "assert(x, 'a node must be online');"],
   ['message-catalog', 'the description of a state', REPLICA, "x = { description: 'The node is lost.' };"],
   [

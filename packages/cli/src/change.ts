@@ -111,7 +111,7 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
       terminal.print(warn(line));
   }
   const others = outcome.blocked.filter(({ wasBefore }) => wasBefore).map(({ resource }) => resource);
-  if (others.length > 0) terminal.print(dim(`Resources already blocked before this command: ${others.join(', ')}`));
+  if (others.length > 0) terminal.print(dim(`Resources already blocked before this command: ${listed(others)}`));
 }
 
 function exitCodeOfOutcome(outcome: Outcome | null, stopsOnPurpose: boolean): ExitCode {

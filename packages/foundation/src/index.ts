@@ -27,7 +27,7 @@ export {
   resourceId,
 } from './identifiers.ts';
 export { inEnglish, joinSentences, type MessageLanguage, selectedLanguage, t, translated } from './language/message.ts';
-export { joinClauses, listed, withPeriod } from './listed.ts';
+export { joinClauses, listed, listedInFull, withPeriod } from './listed.ts';
 export { nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable, shellWord } from './printable.ts';

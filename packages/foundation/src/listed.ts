@@ -1,8 +1,16 @@
 /** Joins words and clauses in the selected language. */
 import { t } from './language/message.ts';
 
-/** Joins words as a list: `a`, `a and b`, `a, b and c`. */
-export const listed = (words: readonly string[]): string =>
+const NAMES_MAX = 3;
+
+/** Lists at most three names in a sentence, and counts the rest: `a and b`, `a, b, c and 2 more`. */
+export const listed = (names: readonly string[]): string =>
+  names.length <= NAMES_MAX
+    ? listedInFull(names)
+    : t`${names.slice(0, NAMES_MAX).join(', ')} and ${names.length - NAMES_MAX} more`;
+
+/** Lists all words. Use it only where the reader needs each: in a table, or for what to choose from or to confirm. */
+export const listedInFull = (words: readonly string[]): string =>
   words.length < 2 ? words.join('') : t`${words.slice(0, -1).join(', ')} and ${words.at(-1) ?? ''}`;
 
 /** Joins complete clauses with semicolons. */

@@ -2,7 +2,7 @@
 
 import type { ClusterConfiguration, FenceDevice } from '@nyx/config';
 import { deviceDefects, FENCE_TIMEOUT_MS, isFabricAgent, needsUnfencing, plugsOf } from '@nyx/config';
-import { listed, nodeName } from '@nyx/foundation';
+import { listedInFull, nodeName } from '@nyx/foundation';
 import {
   type ClusterModel,
   type FencingLevel,
@@ -123,7 +123,7 @@ function checkLevels(
     return required.length > 0 && !used.every(isEnough);
   });
   if (differing.length === 0) return;
-  const reason = `the fencing levels of ${listed(differing.map(({ name }) => name))} cannot be converted. Put each of their devices into exactly one level, together with the same other devices for every target`;
+  const reason = `the fencing levels of ${listedInFull(differing.map(({ name }) => name))} cannot be converted. Put each of their devices into exactly one level, together with the same other devices for every target`;
   decisions.set('fencing-topology', blocking(reason));
 }
 

@@ -1,7 +1,7 @@
 /** Finds each CIB node in the node list of `corosync.conf`, and replaces host names there with addresses. */
 
 import { isInNetwork, nodeNamedLike } from '@nyx/config';
-import { listed } from '@nyx/foundation';
+import { listedInFull } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { listedNode } from './convert-corosync.ts';
 import type { CorosyncConf, CorosyncNode } from './corosync-conf.ts';
@@ -62,7 +62,7 @@ function impliedNodes(
     return link === undefined ? [] : [{ line, name: member.name, id: null, links: [link], votes: 1 }];
   });
   if (nodes.length === 0) return [];
-  const found = listed(nodes.map(({ name, links }) => `${links[0]} for ${name}`));
+  const found = listedInFull(nodes.map(({ name, links }) => `${links[0]} for ${name}`));
   const reason = `there is no node list, so the addresses come from the IDs and names of the nodes: ${found}. Check them, and add the addresses of any other ring to \`links\``;
   decisions.set(`corosync line ${line}`, changed(reason));
   return nodes;

@@ -10,6 +10,7 @@ import { importTable } from './import-table.ts';
 import { layers } from './layers.ts';
 import { leftovers } from './leftovers.ts';
 import { messageCatalog } from './message-catalog.ts';
+import { nameLists } from './name-lists.ts';
 import { retiredTerms } from './retired-terms.ts';
 import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
@@ -27,6 +28,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'file-creation': fileCreation,
   'message-catalog': messageCatalog,
   untranslated,
+  'name-lists': nameLists,
   sizes,
   'retired-terms': retiredTerms,
   'file-names': fileNames,

@@ -14,7 +14,7 @@ import {
 } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { thisHost } from '@nyx/doctor/this-host';
-import { isNyxError, listed, NyxError, type NyxErrorCode, printable } from '@nyx/foundation';
+import { isNyxError, listed, listedInFull, NyxError, type NyxErrorCode, printable } from '@nyx/foundation';
 import { isOwnFile, replaceFile } from '@nyx/foundation/files';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -160,9 +160,9 @@ export const backup: Command = {
     const parts = [
       'the configuration',
       'the cluster key',
-      ...(names.length === 0 ? [] : [`the secrets ${listed(names)}`]),
+      ...(names.length === 0 ? [] : [`the secrets ${listedInFull(names)}`]),
     ];
-    terminal.note(`Backed up ${listed(parts)} of cluster ${read.configuration.cluster}.`);
+    terminal.note(`Backed up ${listedInFull(parts)} of cluster ${read.configuration.cluster}.`);
     if (held.length > 0)
       terminal.note(`The backup will not restore these stop, standby or maintenance states: ${held.join('; ')}.`);
     if (read.configuration.witness && witnessIdentity === null)

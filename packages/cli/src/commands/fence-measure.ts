@@ -3,7 +3,7 @@
  * level that works, and the turns of a fence race stay long until every level has been measured.
  */
 import type { ApiClient } from '@nyx/api/client';
-import { describeDuration, listed, NyxError } from '@nyx/foundation';
+import { describeDuration, listedInFull, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -49,7 +49,9 @@ async function agree(
   devices: readonly string[],
   options: GivenOptions,
 ): Promise<boolean> {
-  terminal.note(`${node} will be powered off without a shutdown, and on again, through each of: ${listed(devices)}.`);
+  terminal.note(
+    `${node} will be powered off without a shutdown, and on again, through each of: ${listedInFull(devices)}.`,
+  );
   terminal.note(`No service can fail over to ${node} until you take it out of standby.`);
   if (options.has('yes')) return true;
   if (terminal.confirm === null)

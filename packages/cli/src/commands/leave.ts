@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { StatusView } from '@nyx/contract';
-import { isNyxError, listed, NyxError } from '@nyx/foundation';
+import { isNyxError, listedInFull, NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, printMoves, STOP_SERVICES, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
@@ -57,7 +57,7 @@ function printHandover(context: CommandContext, outcome: NonNullable<CommandAnsw
   const unseen = outcome.moved.filter(({ to }) => to === null && !outcome.settled);
   printMoves(context, { ...outcome, moved: outcome.moved.filter((move) => !unseen.includes(move)) });
   if (unseen.length === 0) return;
-  context.terminal.print(`Stopped on this node: ${listed(unseen.map(({ resource }) => resource))}.`);
+  context.terminal.print(`Stopped on this node: ${listedInFull(unseen.map(({ resource }) => resource))}.`);
   context.terminal.print('To check that the resources failed over, run on another node: nyxctl status');
 }
 
@@ -68,7 +68,7 @@ function printUnmanaged({ terminal }: CommandContext, { resources, seenBy }: Sta
       (!managed && activeOn.includes(seenBy)) || (state === 'maintenance' && node === seenBy),
   );
   if (left.length > 0)
-    terminal.print(`Left running (unmanaged or in maintenance mode): ${listed(left.map(({ id }) => id))}.`);
+    terminal.print(`Left running (unmanaged or in maintenance mode): ${listedInFull(left.map(({ id }) => id))}.`);
 }
 
 export const leave: Command = {

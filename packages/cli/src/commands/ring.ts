@@ -4,7 +4,7 @@
  * Locally, these commands use the ring socket, which works even if the manager is down. With `--url` they use the API.
  */
 
-import { describeDuration, describeRoundTrip, listed, printable } from '@nyx/foundation';
+import { describeDuration, describeRoundTrip, listedInFull, printable } from '@nyx/foundation';
 import type { RingClient, RingStatus } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -149,7 +149,7 @@ function transportLines(context: CommandContext, { links }: RingStatus): string[
       : [],
   );
   return [
-    ...fact(context, 'Transport', groups.length === 0 ? 'unicast' : `multicast to ${listed(groups)}`),
+    ...fact(context, 'Transport', groups.length === 0 ? 'unicast' : `multicast to ${listedInFull(groups)}`),
     ...fallbacks.flatMap((text, index) => fact(context, index === 0 ? 'Except' : '', text)),
   ];
 }
@@ -177,8 +177,8 @@ function quorumLines(context: CommandContext, ring: RingStatus): string[] {
   return [
     ...fact(context, 'Quorum', `${quorate ? 'quorate' : 'not quorate'}: ${quorumReason(reason)}`),
     ...fact(context, 'Votes', `${votes} of ${expectedVotes}`),
-    ...fact(context, 'Rules', rules.length === 0 ? 'majority' : listed(rules)),
-    ...(waitingFor.length === 0 ? [] : fact(context, 'Waiting on', listed(waitingFor))),
+    ...fact(context, 'Rules', rules.length === 0 ? 'majority' : listedInFull(rules)),
+    ...(waitingFor.length === 0 ? [] : fact(context, 'Waiting on', listedInFull(waitingFor))),
   ];
 }
 

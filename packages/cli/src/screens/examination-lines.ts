@@ -1,6 +1,6 @@
 /** Formats the output of `doctor`: the findings with their remedies, most severe first, then the checks that passed. */
 import type { Examination, HostFinding } from '@nyx/contract';
-import { listed, printable } from '@nyx/foundation';
+import { listed, listedInFull, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { counted, hangingText } from './text.ts';
 
@@ -20,7 +20,7 @@ function findingLines({ severity, message, remedy, commands }: HostFinding, { co
     ...more,
     ...hangingText('  ', printable(remedy), columns).map(styles.dim),
     // Never wrap a command, so that it can be copied.
-    ...byCommand.map(([command, on]) => `    on ${listed(on.map(({ node }) => node))}: ${printable(command)}`),
+    ...byCommand.map(([command, on]) => `    on ${listedInFull(on.map(({ node }) => node))}: ${printable(command)}`),
     '',
   ];
 }
@@ -33,7 +33,7 @@ export function examinationLines(examination: Examination, screen: Screen): read
     return number === 0 ? [] : [counted(number, severity)];
   };
   const counts = [...count('fault'), ...count('warning'), ...count('hint')];
-  const what = counts.length === 0 ? 'No problems found' : listed(counts);
+  const what = counts.length === 0 ? 'No problems found' : listedInFull(counts);
   const well = passed.flatMap((text) => {
     const [first = '', ...more] = hangingText('  ', printable(text), columns);
     return [`${styles.good('✓')} ${first.slice(2)}`, ...more];

@@ -4,7 +4,7 @@
  */
 
 import type { StatusView } from '@nyx/contract';
-import { describeDuration, listed, printable } from '@nyx/foundation';
+import { describeDuration, listed, listedInFull, printable } from '@nyx/foundation';
 import type { Style, Styles } from '../terminal.ts';
 import { commonVersion } from './node-lines.ts';
 import { hangingText } from './text.ts';
@@ -32,7 +32,7 @@ function devicesText(status: StatusView): string {
   return words
     .map(([state, word]) => [inState(state), word] as const)
     .filter(([names]) => names.length > 0)
-    .map(([names, word]) => `${listed(names)} ${word}`)
+    .map(([names, word]) => `${(word === 'working' ? listed : listedInFull)(names)} ${word}`)
     .join(', ');
 }
 
@@ -110,7 +110,7 @@ function ticketFacts({ tickets = [] }: StatusView, columns: number, styles: Styl
 function replicaFacts({ replicas }: StatusView, columns: number, styles: Styles): string[] {
   return [...Map.groupBy(replicas, ({ resource }) => resource)].flatMap(([resource, all]) => {
     const kinds = [...Map.groupBy(all, replicaPhrase)].map(
-      ([phrase, of]) => `${phrase} ${listed(of.map(nodeAndShare))}`,
+      ([phrase, of]) => `${phrase} ${listedInFull(of.map(nodeAndShare))}`,
     );
     const isWhole = all.every((copy) => replicaPhrase(copy) === UP_TO_DATE);
     return fact('Data', `${resource}: ${kinds.join('; ')}`, columns, styles, isWhole ? undefined : styles.warn);

@@ -1,7 +1,7 @@
 /** Describes where a resource is running, and detects a resource that is active on too many nodes. */
 
 import type { ResourceStatus } from '@nyx/contract';
-import { listed } from '@nyx/foundation';
+import { listedInFull } from '@nyx/foundation';
 
 /** True if a resource that is not a clone is active on more than one node. */
 export const isActiveTwice = ({ instances, activeOn }: ResourceStatus): boolean =>
@@ -17,6 +17,6 @@ export function placeWords({ node, instances }: ResourceStatus): string | null {
   ];
   const promoted = nodesIn(true);
   const others = nodesIn(false).filter((name) => !promoted.includes(name));
-  if (promoted.length === 0) return `on ${listed(others)}`;
-  return `promoted on ${listed(promoted)}${others.length === 0 ? '' : `, unpromoted on ${listed(others)}`}`;
+  if (promoted.length === 0) return `on ${listedInFull(others)}`;
+  return `promoted on ${listedInFull(promoted)}${others.length === 0 ? '' : `, unpromoted on ${listedInFull(others)}`}`;
 }

@@ -3,7 +3,7 @@
  * so that the operator sees both before copying the command.
  */
 import type { Recovery, UnconfirmedNode } from '@nyx/contract';
-import { listed, printable } from '@nyx/foundation';
+import { listedInFull, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { labeledLines } from './table.ts';
 import { momentNear, wrapText } from './text.ts';
@@ -21,12 +21,12 @@ function facts(entries: readonly (readonly [label: string, text: string])[], col
 
 function nodeLines(node: UnconfirmedNode, now: string, { columns, styles }: RecoveryScreenOptions): string[] {
   const { name, how, at, addresses, answers, mayRun } = node;
-  const silent = addresses.length === 0 ? 'no' : `no (tried ${listed(addresses)})`;
+  const silent = addresses.length === 0 ? 'no' : `no (tried ${listedInFull(addresses)})`;
   const lines = facts(
     [
       ['last state', at === null ? how : `${momentNear(at, now)}  ${how}`],
       ['responding', answers === null ? silent : `YES: ${answers}`],
-      ['may be running', mayRun.length === 0 ? 'nothing' : listed(mayRun)],
+      ['may be running', mayRun.length === 0 ? 'nothing' : listedInFull(mayRun)],
     ],
     columns,
   );
@@ -40,7 +40,7 @@ function diskLines({ disks, at }: Recovery, { columns, styles }: RecoveryScreenO
     const state =
       others.length === 0
         ? `configuration version ${version}, ${events}, last ran the cluster alone`
-        : `configuration version ${version}, ${events}, last ran the cluster with ${listed(others)}`;
+        : `configuration version ${version}, ${events}, last ran the cluster with ${listedInFull(others)}`;
     return [node, state];
   });
   return entries.length === 0
@@ -52,7 +52,7 @@ function lastRanLines({ lastRan }: Recovery, { columns, styles }: RecoveryScreen
   const nodes = [...new Set(lastRan.map(({ node }) => node))];
   const entries = nodes.map((name): readonly [string, string] => {
     const resources = lastRan.filter(({ node }) => node === name).map(({ resource }) => resource);
-    return [name, listed(resources)];
+    return [name, listedInFull(resources)];
   });
   return entries.length === 0 ? [] : ['', styles.bold('Last known resource locations'), ...facts(entries, columns)];
 }
@@ -63,14 +63,17 @@ function endLines(recovery: Recovery, program: string, { columns, styles }: Reco
   const names = absent.map((node) => node.name);
   const [isAre, itThem] = names.length === 1 ? ['is', 'it'] : ['are', 'them'];
   if (answering.length > 0) {
-    const text = `${listed(answering)} ${answering.length === 1 ? 'is' : 'are'} still powered on. Either bring nyxd and the cluster network back up there, or power off the host. Then run this command again.`;
+    const text = `${listedInFull(answering)} ${answering.length === 1 ? 'is' : 'are'} still powered on. Either bring nyxd and the cluster network back up there, or power off the host. Then run this command again.`;
     return ['', ...wrapText(text, columns).map(styles.bad)];
   }
   return [
     '',
     ...(risk === null ? [] : wrapText(printable(risk), columns).map(styles.warn)),
     '',
-    ...wrapText(`Verify that ${listed(names)} ${isAre} powered off. Only then, continue without ${itThem}:`, columns),
+    ...wrapText(
+      `Verify that ${listedInFull(names)} ${isAre} powered off. Only then, continue without ${itThem}:`,
+      columns,
+    ),
     `  ${program} recover --confirm=${names.join(',')}`,
   ];
 }

@@ -1,7 +1,7 @@
 /** Formats the Resources section of the status screen as a tree of groups and their members, in configuration order. */
 
 import type { ResourceState, ResourceStatus, StatusView } from '@nyx/contract';
-import { listed, printable } from '@nyx/foundation';
+import { listedInFull, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { isActiveTwice, placeWords } from './places.ts';
 import { columnWidth, hangingText, widest } from './text.ts';
@@ -30,7 +30,7 @@ function commonPlace(members: readonly ResourceStatus[]): string | null {
 }
 
 function stateWords(resource: ResourceStatus, isPlaceShown: boolean): string {
-  if (isActiveTwice(resource)) return `active on ${listed(resource.activeOn)}`;
+  if (isActiveTwice(resource)) return `active on ${listedInFull(resource.activeOn)}`;
   const place = placeWords(resource);
   // A clone in maintenance mode is not monitored, so its current location is unknown. Its reason line gives the last
   // known location.

@@ -8,8 +8,6 @@ import { moment } from '../texts/times.ts';
 import { outcomeText, StepText, TONE_OF_LEVEL } from './incident-text.tsx';
 import { useLatest } from './latest.ts';
 
-const SERVICES_SHOWN = 3;
-
 /** Returns the matching incidents and keeps them current; `null` while they load. Empty filters are ignored. */
 export function useIncidents(query: { readonly [Key in keyof IncidentQuery]?: string | number | undefined }) {
   const given = Object.entries(query).flatMap(([name, value]) => (value ? [[name, String(value)]] : []));
@@ -39,11 +37,7 @@ export function IncidentCard({ incident, isOpen = false }: { readonly incident: 
           {outcomeText(incident)}
         </span>
         <time dateTime={cause.at}>{moment(cause.at, minuteMs.value)}</time>
-        {outage ? (
-          <span class="note">
-            {texts().incident.affected(services.slice(0, SERVICES_SHOWN), services.length - SERVICES_SHOWN)}
-          </span>
-        ) : null}
+        {outage ? <span class="note">{texts().incident.affected(services)}</span> : null}
         {error && cause.level !== 'error' && !isExpanded ? (
           <span class="note">
             <StepText step={error} />

@@ -1,8 +1,11 @@
 /** The English texts of the console. */
 import type { Act } from '../model/acts.ts';
 
-const list = (names: readonly string[]): string =>
-  names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+/** Lists at most three names, and counts the rest. */
+function list(names: readonly string[]): string {
+  if (names.length > 3) return `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;
+  return names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
@@ -151,8 +154,7 @@ export const english = {
     ongoing: 'ongoing',
     recovered: (time: string) => `recovered after ${time}`,
     times: (count: number, last: string) => `${count} times, last at ${last}`,
-    affected: (services: readonly string[], more: number) =>
-      `Affected: ${list(more > 0 ? [...services, `${more} more`] : services)}`,
+    affected: (services: readonly string[]) => `Affected: ${list(services)}`,
     empty: 'No events yet.',
   },
   actWords: ({ name, to }: Act): string =>

@@ -2,7 +2,8 @@
 import type { Act } from '../model/acts.ts';
 import type { Wording } from './english.ts';
 
-const list = (names: readonly string[]): string => names.join('、');
+const list = (names: readonly string[]): string =>
+  names.slice(0, 3).join('、') + (names.length > 3 ? ` ほか ${names.length - 3} 件` : '');
 
 export const japanese: Wording = {
   screens: {
@@ -148,7 +149,7 @@ export const japanese: Wording = {
     ongoing: '継続中',
     recovered: (time) => `${time}後に復旧`,
     times: (count, last) => `${count} 回、最終 ${last}`,
-    affected: (services, more) => `影響: ${services.join('、')}${more > 0 ? ` ほか ${more} 件` : ''}`,
+    affected: (services) => `影響: ${list(services)}`,
     empty: 'イベントはまだありません。',
   },
   actWords: ({ name, to }: Act): string =>

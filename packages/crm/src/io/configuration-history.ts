@@ -1,7 +1,7 @@
 /** Looks up documents in the configuration history, which is ordered from newest to oldest. */
 
 import type { ClusterQueries, RevisionWithDocument } from '@nyx/contract';
-import { NyxError, t } from '@nyx/foundation';
+import { listedInFull, NyxError, t } from '@nyx/foundation';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 
 /** Returns the configuration that was current at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION`. */
@@ -11,7 +11,7 @@ export function revisionAt(history: readonly KeptDocument[], version: number, cu
   const versions = history.map(({ documentRevision }) => documentRevision.version).toReversed();
   throw new NyxError(
     'NYX_CLUSTER_UNKNOWN_VERSION',
-    t`version ${version} is not in the configuration history; available versions: ${versions.join(', ')}`,
+    t`version ${version} is not in the configuration history; available versions: ${listedInFull(versions.map(String))}`,
   );
 }
 

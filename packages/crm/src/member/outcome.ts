@@ -5,7 +5,7 @@
 
 import { placedPrimitives, primitiveOf, withoutNumber } from '@nyx/config';
 import type { CommandOutcome } from '@nyx/contract';
-import { listed } from '@nyx/foundation';
+import { listedInFull } from '@nyx/foundation';
 import { nodesStillRunning } from '../replicated/apply/commands/locations.ts';
 import type { ResourceLocation, ResourceLocations } from '../replicated/apply/context.ts';
 import { removedFrom } from '../replicated/apply/instances/configuration-changes.ts';
@@ -105,4 +105,4 @@ function restartedSince(
 }
 
 const nodeListText = (nodes: readonly string[]): string | null =>
-  nodes.length === 0 ? null : listed(nodes.toSorted());
+  nodes.length === 0 ? null : listedInFull(nodes.toSorted());

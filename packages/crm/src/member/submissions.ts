@@ -231,8 +231,8 @@ function withoutStarts(plan: Schedule): Schedule {
 }
 
 const describeStops = ({ stopped, demoted }: EndedResources): readonly string[] => [
-  ...(stopped.length === 0 ? [] : [t`${stopped.join(', ')} would have no node to run on`]),
-  ...(demoted.length === 0 ? [] : [t`${demoted.join(', ')} would have no node to be promoted on`]),
+  ...(stopped.length === 0 ? [] : [t`${listed(stopped)} would have no node to run on`]),
+  ...(demoted.length === 0 ? [] : [t`${listed(demoted)} would have no node to be promoted on`]),
 ];
 
 /** A request whose effect or cancellation is not yet on every disk. */

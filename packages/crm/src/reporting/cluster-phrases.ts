@@ -19,8 +19,8 @@ export const CLUSTER_PHRASES = {
     t`${node} was the last active node; it gives ${peer} a moment to join before continuing alone`,
   'not-created': ({ needsAll, missing }: { needsAll: boolean; missing: Names }) =>
     needsAll
-      ? t`the cluster has not been created yet, which requires all nodes to be online; missing: ${missing.join(', ')}`
-      : t`the cluster has not been created yet, which requires a majority of the nodes to be online; missing: ${missing.join(', ')}`,
+      ? t`the cluster has not been created yet, which requires all nodes to be online; missing: ${listed(missing)}`
+      : t`the cluster has not been created yet, which requires a majority of the nodes to be online; missing: ${listed(missing)}`,
   'not-listed-by-peer': ({ peer, node }: With<'peer' | 'node'>) =>
     t`${peer} has quorum, and its node list does not include ${node}`,
   'unnamed-node': ({ id }: { id: number }) => t`node ${id}`,

@@ -1,7 +1,7 @@
 /** The summaries of accepted commands. A summary is both the reply to the client and, with its requester, an event. */
 
 import type { JournalKind, Requester, TicketState } from '@nyx/contract';
-import { describeDuration, durationInWords, joinClauses, listed, t } from '@nyx/foundation';
+import { describeDuration, durationInWords, joinClauses, listed, listedInFull, t } from '@nyx/foundation';
 import { describeRequester, type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
 /** The parameters that the event of a command has in addition to those of its summary. */
@@ -50,35 +50,33 @@ export const COMMAND_EVENTS = {
   ),
   'configuration-needs-rolling-restart': command<{ origin: string; settings: Names }>(
     ({ origin, settings }) =>
-      t`the configuration was changed via ${origin}; to apply the change to ${settings.join(', ')}, update the configuration file and restart nyxd on one node at a time`,
+      t`the configuration was changed via ${origin}; to apply the change to ${listedInFull(settings)}, update the configuration file and restart nyxd on one node at a time`,
     'configuration',
   ),
   'configuration-needs-full-restart': command<{ origin: string; settings: Names }>(
     ({ origin, settings }) =>
-      t`the configuration was changed via ${origin}; to apply the change to ${settings.join(', ')}, enable maintenance mode, update the configuration file on every node, stop nyxd on all nodes and then start it again`,
+      t`the configuration was changed via ${origin}; to apply the change to ${listedInFull(settings)}, enable maintenance mode, update the configuration file on every node, stop nyxd on all nodes and then start it again`,
     'configuration',
   ),
 
   'standby-started': command<{ nodes: Names; unmanaged: Names }>(({ nodes, unmanaged }) =>
     unmanaged.length === 0
-      ? t`${nodes.join(', ')} ${isOrAre(nodes)} now in standby`
-      : t`${nodes.join(', ')} ${isOrAre(nodes)} now in standby; ${unmanaged.join(', ')} ${isOrAre(unmanaged)} unmanaged and ${unmanaged.length === 1 ? 'stays' : 'stay'} there`,
+      ? t`${listed(nodes)} ${isOrAre(nodes)} now in standby`
+      : t`${listed(nodes)} ${isOrAre(nodes)} now in standby; ${listed(unmanaged)} ${isOrAre(unmanaged)} unmanaged and ${unmanaged.length === 1 ? 'stays' : 'stay'} there`,
   ),
-  'standby-ended': command<{ nodes: Names }>(
-    ({ nodes }) => t`${nodes.join(', ')} ${isOrAre(nodes)} no longer in standby`,
-  ),
+  'standby-ended': command<{ nodes: Names }>(({ nodes }) => t`${listed(nodes)} ${isOrAre(nodes)} no longer in standby`),
   /** `targets` are nodes and resources. An empty list means the whole cluster. */
   'maintenance-started': command<{ targets: Names }>(({ targets }) =>
     targets.length === 0
       ? t`the cluster is now in maintenance mode: Nyx does not start, stop or monitor the affected resources`
-      : t`${targets.join(', ')} ${isOrAre(targets)} now in maintenance mode: Nyx does not start, stop or monitor the affected resources`,
+      : t`${listed(targets)} ${isOrAre(targets)} now in maintenance mode: Nyx does not start, stop or monitor the affected resources`,
   ),
   /** In `remaining`, `null` means the whole cluster. */
   'maintenance-ended': command<{ targets: Names; remaining: readonly (string | null)[] }>(({ targets, remaining }) => {
-    const ended = t`maintenance mode has ended for ${targets.length === 0 ? t`the whole cluster` : targets.join(', ')}`;
+    const ended = t`maintenance mode has ended for ${targets.length === 0 ? t`the whole cluster` : listed(targets)}`;
     return remaining.length === 0
       ? ended
-      : t`${ended}; still in maintenance mode: ${remaining.map((name) => name ?? t`the cluster`).join(', ')}`;
+      : t`${ended}; still in maintenance mode: ${listed(remaining.map((name) => name ?? t`the cluster`))}`;
   }),
 
   'stop-requested': command<{ resource: string }>(
@@ -140,7 +138,7 @@ export const COMMAND_EVENTS = {
       const restart = t`${node} is restarting and expects to rejoin within ${durationInWords(withinMs)}`;
       return interrupted.length === 0
         ? restart
-        : t`${restart}; without its vote the cluster loses quorum, which interrupts ${interrupted.join(', ')} until ${node} rejoins`;
+        : t`${restart}; without its vote the cluster loses quorum, which interrupts ${listed(interrupted)} until ${node} rejoins`;
     },
   ),
 

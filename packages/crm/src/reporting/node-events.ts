@@ -16,7 +16,7 @@ export const NODE_EVENTS = {
   'node-left': event<{ node: string; mayRun: Names }>('node-left', ({ node, mayRun }) =>
     mayRun.length === 0
       ? t`${node} left the cluster gracefully`
-      : t`${node} left the cluster gracefully; ${mayRun.join(', ')} may still be running there`,
+      : t`${node} left the cluster gracefully; ${listed(mayRun)} may still be running there`,
   ),
   'node-unresponsive': event<OfNode>(
     'node-lost',
@@ -80,7 +80,7 @@ export const NODE_EVENTS = {
   'network-recovered': event<{ node: string; resources: Names }>('network', ({ node, resources }) =>
     resources.length === 0
       ? t`the network of ${node} has recovered`
-      : t`the network of ${node} has recovered, so ${resources.join(', ')} can run there again`,
+      : t`the network of ${node} has recovered, so ${listed(resources)} can run there again`,
   ),
 
   'replica-disconnected': event<OfReplica>(

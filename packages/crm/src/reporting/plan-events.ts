@@ -64,6 +64,6 @@ export const PLAN_EVENTS = {
     return omitted === 0 ? latest : t`${latest}, and ${omitted} more attributes have changed`;
   }),
   'cluster-settled': event<{ blocked: Names }>('settled', ({ blocked }) =>
-    blocked.length === 0 ? t`the cluster has settled` : t`the cluster has settled; blocked: ${blocked.join(', ')}`,
+    blocked.length === 0 ? t`the cluster has settled` : t`the cluster has settled; blocked: ${listed(blocked)}`,
   ),
 };

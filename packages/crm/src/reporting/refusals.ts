@@ -4,7 +4,7 @@
  * Unlike an event, a refusal is neither replicated nor stored, so it is rendered as soon as it is made.
  */
 
-import { listed, type NyxErrorCode, t } from '@nyx/foundation';
+import { listed, listedInFull, type NyxErrorCode, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import type { Names, With } from './template.ts';
 
@@ -21,7 +21,7 @@ const REFUSALS = {
   // Unknown names
   'unknown-node': ({ name, known }: With<'name'> & { known: Names }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_NODE',
-    message: t`unknown node "${name}"; the nodes are ${known.join(', ')}`,
+    message: t`unknown node "${name}"; the nodes are ${listedInFull(known)}`,
   }),
   'unknown-resource': ({ name, near }: With<'name'> & { near: string | null }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
@@ -78,7 +78,7 @@ const REFUSALS = {
   // Users
   'unknown-user': ({ name, known }: With<'name'> & { known: Names }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_USER',
-    message: t`unknown user "${name}"; existing users: ${known.join(', ') || 'none'}`,
+    message: t`unknown user "${name}"; existing users: ${listedInFull(known) || 'none'}`,
   }),
   'user-changed': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_USER_CHANGED',
@@ -120,7 +120,7 @@ const REFUSALS = {
   // Replacing a host
   'replaced-node-unknown': ({ node, known }: With<'node'> & { known: Names }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_NODE',
-    message: t`cannot replace ${node}: the nodes are ${listed(known)}`,
+    message: t`cannot replace ${node}: the nodes are ${listedInFull(known)}`,
   }),
   'replaced-node-online': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
@@ -171,12 +171,12 @@ const REFUSALS = {
     message:
       mayRun.length === 0
         ? t`cannot remove ${node} from the configuration: it has neither left the cluster nor been fenced`
-        : t`cannot remove ${node} from the configuration: it may be running ${mayRun.join(', ')}`,
+        : t`cannot remove ${node} from the configuration: it may be running ${listed(mayRun)}`,
     remedy: t`On ${node}, run: nyxctl leave. If it does not respond, run: nyxctl fence ${node}`,
   }),
   'no-majority-after-change': ({ present }: { present: Names }) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
-    message: t`${present.join(', ')} would not have a majority of the votes after this change`,
+    message: t`${listed(present)} would not have a majority of the votes after this change`,
     remedy: t`Start the missing nodes first. Add nodes and votes one at a time.`,
   }),
   'unmanaged-resource-in-use': ({ resource, node }: With<'resource' | 'node'>) => ({
@@ -292,7 +292,7 @@ const REFUSALS = {
   }),
   'confirmation-incomplete': ({ unconfirmed, pending }: { unconfirmed: Names; pending: Names }) => ({
     code: 'NYX_CLUSTER_CONFIRMATION',
-    message: t`${listed(unconfirmed)} must also be confirmed as powered off`,
+    message: t`${listedInFull(unconfirmed)} must also be confirmed as powered off`,
     remedy: t`After you have verified that each node is powered off, run: nyxctl recover --confirm=${pending.join(',')}`,
   }),
   'confirmation-outdated': () => ({
@@ -327,19 +327,19 @@ const REFUSALS = {
   }),
   'last-node-standby': ({ resources, nodes }: { resources: Names; nodes: Names }) => ({
     code: 'NYX_CLUSTER_SERVICE_STOPS',
-    message: t`${resources.join(', ')} would have no node to run on with ${listed(nodes)} in standby`,
+    message: t`${listed(resources)} would have no node to run on with ${listed(nodes)} in standby`,
   }),
   'last-node-leave': ({ resources, nodes }: { resources: Names; nodes: Names }) => ({
     code: 'NYX_CLUSTER_SERVICE_STOPS',
-    message: t`${resources.join(', ')} would have no node to run on without ${listed(nodes)}`,
+    message: t`${listed(resources)} would have no node to run on without ${listed(nodes)}`,
   }),
   'last-vote': ({ resources, nodes }: { resources: Names; nodes: Names }) => ({
     code: 'NYX_CLUSTER_SERVICE_STOPS',
-    message: t`${resources.join(', ')} would have no node to run on without the vote of ${listed(nodes)}`,
+    message: t`${listed(resources)} would have no node to run on without the vote of ${listed(nodes)}`,
   }),
   'no-handover': ({ resources, nodes }: { resources: Names; nodes: Names }) => ({
     code: 'NYX_CLUSTER_SERVICE_STOPS',
-    message: t`${resources.join(', ')} would stop: the other node cannot continue alone while the state cannot be written on ${listed(nodes)}`,
+    message: t`${listed(resources)} would stop: the other node cannot continue alone while the state cannot be written on ${listed(nodes)}`,
   }),
 
   // Fencing and failover tests
@@ -380,7 +380,7 @@ const REFUSALS = {
   'measurement-of-other-device': ({ name, device, devices }: With<'name' | 'device'> & { devices: Names }) => ({
     code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',
     message: t`${device} is not the first device of a fencing level that powers off ${name}`,
-    ...(devices.length > 0 && { remedy: t`Name one of these devices: ${listed(devices)}` }),
+    ...(devices.length > 0 && { remedy: t`Name one of these devices: ${listedInFull(devices)}` }),
   }),
   'measurement-from-target': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',

@@ -1,7 +1,7 @@
 /** The phrases that explain why a resource is blocked or cannot fail over. */
 import { listed, t } from '@nyx/foundation';
 import { RESOURCE_EVENTS } from './resource-events.ts';
-import { joinWithCommas, type Names, type With } from './template.ts';
+import type { Names, With } from './template.ts';
 
 /** Why a node cannot run resources. */
 export type UnavailableNode = { readonly node: string; readonly state: keyof typeof NODE_STATES };
@@ -63,8 +63,8 @@ export const RESOURCE_PHRASES = {
   'on-absent-node': ({ role, node, condition }: With<'role' | 'node'> & { condition: keyof typeof ABSENCE_TEXT }) =>
     ABSENCE_TEXT[condition](mayBeOn(role, node)),
   'probe-after-migration': ({ nodes }: { nodes: Names }) =>
-    t`it will be probed on ${nodes.join(', ')} after its live migration ends`,
-  'being-probed': ({ nodes }: { nodes: Names }) => t`it is being probed on ${nodes.join(', ')}`,
+    t`it will be probed on ${listed(nodes)} after its live migration ends`,
+  'being-probed': ({ nodes }: { nodes: Names }) => t`it is being probed on ${listed(nodes)}`,
   'on-dependent': ({ resource, node }: With<'resource' | 'node'>) =>
     t`it waits for its dependent ${resource} to stop on ${node}`,
   'membership-not-durable': () => t`too few nodes can write the cluster membership to disk`,
@@ -95,8 +95,7 @@ export const RESOURCE_PHRASES = {
   'promotion-undecided': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
     t`the agent of ${resource} has set no promotion score on ${listed(nodes)}; some agents set it only when the promoted instance is gone`,
   'successors-unreachable': ({ nodes }: { nodes: Names }) => t`clients cannot reach ${listed(nodes)}`,
-  'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) =>
-    joinWithCommas(nodes.map(describeUnavailable)),
+  'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) => listed(nodes.map(describeUnavailable)),
   'successors-inquorate': ({ nodes }: { nodes: Names }) => t`${listed(nodes)} alone would not have quorum`,
   'join-not-written': ({ node }: With<'node'>) =>
     t`${node} could not write to its state disk that its peer has rejoined, so a takeover would need nyxctl recover`,

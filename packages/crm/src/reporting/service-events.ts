@@ -4,7 +4,7 @@ import { type Static, Type } from 'typebox';
 import { Informational, OpenChoice } from '../schema-parts.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
 import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
-import { type EventOf, event, joinWithCommas, type Names } from './template.ts';
+import { type EventOf, event, type Names } from './template.ts';
 
 /** The class of reason why no node would take over. `scheduler` stands for any reason that only the scheduler knows. */
 export type GapCause =
@@ -84,7 +84,7 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
     case 'restarting':
       return t`${cause.resource} is down until a restart or package upgrade on ${cause.node} has finished.`;
     case 'no-node': {
-      const nodes = joinWithCommas(cause.nodes.map(describeUnavailable));
+      const nodes = listed(cause.nodes.map(describeUnavailable));
       return count === 1 ? t`No node can run it: ${nodes}.` : t`No node can run them: ${nodes}.`;
     }
     case 'stopped':

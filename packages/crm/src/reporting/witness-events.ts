@@ -1,5 +1,5 @@
 /** The events of the witness and of self-fencing with two nodes. */
-import { describeDuration, t } from '@nyx/foundation';
+import { describeDuration, listed, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import { event, type Names, type With } from './template.ts';
 
@@ -41,9 +41,9 @@ export const WITNESS_EVENTS = {
     ({ awaited, waiting, blocked }) => {
       const wait =
         awaited === 'witness'
-          ? t`the takeover of ${waiting.join(', ')} is waiting for a win at the witness`
-          : t`the takeover of ${waiting.join(', ')} is waiting for the lost node's watchdog`;
-      return blocked.length === 0 ? wait : t`${wait}; blocked: ${blocked.join(', ')}`;
+          ? t`the takeover of ${listed(waiting)} is waiting for a win at the witness`
+          : t`the takeover of ${listed(waiting)} is waiting for the lost node's watchdog`;
+      return blocked.length === 0 ? wait : t`${wait}; blocked: ${listed(blocked)}`;
     },
   ),
   'self-fenced': event<With<'target'> & { silentMs: number }>(

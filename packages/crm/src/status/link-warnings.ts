@@ -6,7 +6,7 @@
 
 import { type NodeConfiguration, parseAddress } from '@nyx/config';
 import type { Warning } from '@nyx/contract';
-import { t } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -45,6 +45,6 @@ export function peersOnOtherLinks({
 export function linkWarnings(input: StatusInput): readonly Warning[] {
   const peers = peersOnOtherLinks(input);
   if (peers.length === 0) return [];
-  const message = t`the links from ${input.self.name} to ${peers.join(', ')} differ from the current configuration`;
+  const message = t`the links from ${input.self.name} to ${listed(peers)} differ from the current configuration`;
   return [warning('NYX_CLUSTER_LINKS_DIFFER', message)];
 }

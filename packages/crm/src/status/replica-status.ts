@@ -2,7 +2,7 @@
 
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ReplicaStatus, Warning } from '@nyx/contract';
-import { t } from '@nyx/foundation';
+import { listedInFull, t } from '@nyx/foundation';
 import { hasLostDisk } from '../replicated/apply/nodes/observations.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import { suspendedVolume } from '../replicated/rules/unpromotable-volumes.ts';
@@ -45,7 +45,7 @@ function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly
   return [
     warning(
       'NYX_CLUSTER_DATA_PARTED',
-      t`replication of ${resource} has stopped, possibly after a split brain: ${changes.join(', ')}`,
+      t`replication of ${resource} has stopped, possibly after a split brain: ${listedInFull(changes)}`,
       t`On the node whose changes you want to discard (it must not be promoted), run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
     ),
   ];

@@ -5,7 +5,7 @@
 
 import { exposingIpmiParameters } from '@nyx/agents/contract';
 import { deviceDefects, drbdHandlerRemedy, powerLevels, writeSecret } from '@nyx/config';
-import { describeDuration, joinSentences, listed, t } from '@nyx/foundation';
+import { describeDuration, joinSentences, listed, listedInFull, t } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
 
@@ -89,8 +89,8 @@ const bmcPasswordExposed: FindingKind = {
       if (causes.length === 0) return [];
       return {
         nodes: [],
-        message: t`local users can read the BMC password or key of ${id} in the command line of ipmitool, because the device sets ${listed(causes)}`,
-        remedy: t`Remove ${listed(causes)} if possible. Otherwise mount /proc with hidepid=invisible, and use a BMC account that can only control power.`,
+        message: t`local users can read the BMC password or key of ${id} in the command line of ipmitool, because the device sets ${listedInFull(causes)}`,
+        remedy: t`Remove ${listedInFull(causes)} if possible. Otherwise mount /proc with hidepid=invisible, and use a BMC account that can only control power.`,
         commands: [],
       };
     }),

@@ -1,4 +1,4 @@
-import { listed, t } from '@nyx/foundation';
+import { listed, listedInFull, t } from '@nyx/foundation';
 import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 
 const NYX_UNIT = 'nyxd.service';
@@ -73,7 +73,7 @@ const versionDiffers: FindingKind = {
     return [
       {
         nodes: hosts.map(({ node }) => node),
-        message: t`${listed(each)}: mixed versions are meant only for the duration of an upgrade`,
+        message: t`${listedInFull(each)}: mixed versions are meant only for the duration of an upgrade`,
         remedy: t`Install the same version on all nodes, one node at a time.`,
         commands: [],
       },
@@ -120,7 +120,7 @@ const hostHalfSeen: FindingKind = {
       .filter(({ facts }) => facts.missed.length > 0)
       .map(({ node, facts }) => ({
         nodes: [node],
-        message: t`${node} could not check ${listed(facts.missed)}: the check failed or timed out`,
+        message: t`${node} could not check ${listedInFull(facts.missed)}: the check failed or timed out`,
         remedy: t`Run the checks again when the host is less busy. If they keep failing, look for a hung process on that host.`,
         commands: [],
       })),

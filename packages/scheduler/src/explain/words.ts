@@ -1,5 +1,5 @@
 /** Formats parts of a plan as text for operators. */
-import { formatDuration, listed, t, translated } from '@nyx/foundation';
+import { formatDuration, listedInFull, t, translated } from '@nyx/foundation';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import { calendarFields } from '../rules/calendar.ts';
 import { stripInstance } from '../state/names.ts';
@@ -115,7 +115,7 @@ const nextPlace =
 
 function placeWords(places: readonly Place[]): string {
   const nodesIn = (role: string): string =>
-    listed([...new Set(places.flatMap((each) => (each.role === role ? each.nodes : [])))].toSorted());
+    listedInFull([...new Set(places.flatMap((each) => (each.role === role ? each.nodes : [])))].toSorted());
   const [promoted, unpromoted, started] = ['Promoted', 'Unpromoted', 'Started'].map(nodesIn);
   const parts = [
     promoted && t`Promoted on ${promoted}`,

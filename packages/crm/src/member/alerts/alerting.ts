@@ -7,7 +7,7 @@
 
 import type { AlertPayload } from '@nyx/agents/contract';
 import type { ClusterConfiguration } from '@nyx/config';
-import { joinClauses, t } from '@nyx/foundation';
+import { joinClauses, listed, t } from '@nyx/foundation';
 import type { Effects } from '../../effects.ts';
 import { eventOf } from '../../replicated/apply/alert-selection.ts';
 import type { Replica } from '../../replicated/replica.ts';
@@ -94,7 +94,7 @@ function failoverText(entries: readonly StoredEntry[]): string {
   return joinClauses(
     [...routes.values()].map((moved) => {
       const { from, to } = moved[0]?.data ?? {};
-      return t`${moved.map(({ resource }) => resource).join(', ')} moved from ${String(from)} to ${String(to)}`;
+      return t`${listed(moved.flatMap(({ resource }) => resource ?? []))} moved from ${String(from)} to ${String(to)}`;
     }),
   );
 }

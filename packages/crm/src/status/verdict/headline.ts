@@ -1,11 +1,11 @@
 /** The first sentences of the status: whether the services run, and what happens if a node fails. */
 
 import type { HealthProblem, ServiceStatus } from '@nyx/contract';
-import { joinSentences, t } from '@nyx/foundation';
+import { joinSentences, listed, t } from '@nyx/foundation';
 import { hasClusterMaintenance } from '../../replicated/state/overrides.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { outageCondition } from './outage-problems.ts';
-import { listedBriefly, type StatedCondition, stateSentence } from './wording.ts';
+import { type StatedCondition, stateSentence } from './wording.ts';
 
 const isRunning = ({ state }: ServiceStatus): boolean => ['healthy', 'degraded', 'no-redundancy'].includes(state);
 
@@ -60,8 +60,8 @@ function outageSentences({ assessments }: HealthFacts, services: readonly Servic
 
 /** Nyx cannot tell whether clients need the members that are stopped. */
 function partialSentences(partial: readonly ServiceStatus[]): readonly string[] {
-  if (partial.length > 1) return [t`${listedBriefly(partial.map(({ id }) => id))} are partly running.`];
-  return partial.map(({ id, nodes }) => t`${id} is partly running on ${listedBriefly(nodes)}.`);
+  if (partial.length > 1) return [t`${listed(partial.map(({ id }) => id))} are partly running.`];
+  return partial.map(({ id, nodes }) => t`${id} is partly running on ${listed(nodes)}.`);
 }
 
 /** A spare is meant to be stopped, so it must not make the headline say that a service is missing. */
@@ -74,12 +74,12 @@ function isSpare({ assessments }: HealthFacts, { id, state, severity }: ServiceS
 
 function runningSentences(services: readonly ServiceStatus[], partial: readonly ServiceStatus[]): readonly string[] {
   const running = services.filter((each) => isRunning(each) && !partial.includes(each));
-  const names = listedBriefly(running.map(({ id }) => id));
+  const names = listed(running.map(({ id }) => id));
   const nodes = [...new Set(running.flatMap((service) => service.nodes))];
   if (running.length === 0) return [];
-  if (running.length === 1) return [t`${names} is running on ${listedBriefly(nodes)}.`];
+  if (running.length === 1) return [t`${names} is running on ${listed(nodes)}.`];
   if (running.length <= 3)
-    return [nodes.length === 1 ? t`${names} are running on ${listedBriefly(nodes)}.` : t`${names} are running.`];
+    return [nodes.length === 1 ? t`${names} are running on ${listed(nodes)}.` : t`${names} are running.`];
   return running.length === services.length
     ? [t`All ${running.length} services are running.`]
     : [t`${running.length} of ${services.length} services are running.`];
@@ -106,7 +106,7 @@ export function takeoverSentence({ takeovers }: HealthFacts, services: readonly 
   if (services.some(({ state }) => state === 'down' || state === 'unknown')) return null;
   const uncertain = services.filter(({ id, state }) => takeovers.uncertain.includes(id) && state !== 'no-redundancy');
   if (uncertain.length === 0) return promisedTakeover(services);
-  const names = listedBriefly(uncertain.map(({ id }) => id));
+  const names = listed(uncertain.map(({ id }) => id));
   const doubt = t`The failover of ${names} is uncertain: it depends on a promotion score that the agent has not set yet.`;
   return joinSentences([promisedTakeover(services), doubt]);
 }
@@ -117,7 +117,7 @@ function promisedTakeover(services: readonly ServiceStatus[]): string | null {
   const [first] = covered;
   if (!first) return null;
   const others = single.filter(({ takeoverNode }) => takeoverNode === null).map(({ id }) => id);
-  if (others.length > 0) return t`Every running service except ${listedBriefly(others)} can fail over.`;
+  if (others.length > 0) return t`Every running service except ${listed(others)} can fail over.`;
   return covered.every(({ nodes, takeoverNode }) => nodes[0] === first.nodes[0] && takeoverNode === first.takeoverNode)
     ? t`If ${first.nodes[0] ?? ''} fails now, ${first.takeoverNode ?? ''} takes over.`
     : t`If any one node fails now, another node takes over its services.`;

@@ -2,7 +2,7 @@
 
 import type { NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
-import { t } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { ResourceAssessment } from '../../health/services.ts';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type RecordedGap,
 } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { listedBriefly, type StatedCondition, stateSentence } from './wording.ts';
+import { type StatedCondition, stateSentence } from './wording.ts';
 
 export const explainStep = (resource: string): NextStep =>
   nextStepOf(t`To see the details, run: nyxctl why ${resource}`, { type: 'explain', resource });
@@ -147,7 +147,7 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
   const defined = new Set(idsOf(facts.services));
   const describe = ({ node, resources }: RecordedGap): string => {
     const named = resources.filter((id) => defined.has(id));
-    const names = listedBriefly(named.length > 0 ? named : resources);
+    const names = listed(named.length > 0 ? named : resources);
     return t`If ${node} fails now, no other node takes over ${names}.`;
   };
   const extended = problems.map((problem): ProblemDraft => {
@@ -155,7 +155,7 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
     if (!gaps) return problem;
     const services = facts.servicesWith(gaps.flatMap(({ resources }) => resources));
     const losesQuorum = gaps.length > 1 && gaps.every(({ cause }) => cause === 'quorum');
-    const nodes = listedBriefly(gaps.map(({ node }) => node));
+    const nodes = listed(gaps.map(({ node }) => node));
     const risks = losesQuorum ? [t`If one of ${nodes} fails now, the cluster loses quorum.`] : gaps.map(describe);
     return {
       ...problem,

@@ -3,12 +3,12 @@
 import { SCORE_INFINITY, withoutNumber } from '@nyx/config';
 import type { Override, ResourceStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { t } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { BY_CONFIGURATION } from '../../replicated/state/overrides.ts';
 import { describeOutageCause } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { cleanupStep, explainStep } from './outage-problems.ts';
-import { listedBriefly, stateSentence } from './wording.ts';
+import { stateSentence } from './wording.ts';
 
 export const resourceProblems = (facts: HealthFacts): readonly ProblemDraft[] =>
   facts.isCurrent
@@ -94,7 +94,7 @@ function configuredStopProblems({ assessments, services, servicesWith }: HealthF
       identity: [names, origins],
       state: names.some(isStopped) ? 'stopped' : 'degraded',
       summary: stateSentence('stopped', names),
-      causes: [t`The configuration sets target-role: Stopped for ${listedBriefly(origins)}.`],
+      causes: [t`The configuration sets target-role: Stopped for ${listed(origins)}.`],
       nextStep: editStep('target-role'),
       services: servicesWith(names),
     },
@@ -108,7 +108,7 @@ const unmanagedProblems = ({ assessments, servicesWith }: HealthFacts): readonly
       kind: 'resource',
       identity: unmanaged,
       state: 'no-redundancy',
-      summary: t`Nyx does not manage or recover ${listedBriefly(unmanaged)}.`,
+      summary: t`Nyx does not manage or recover ${listed(unmanaged)}.`,
       nextStep: editStep('is-managed'),
       services: servicesWith(unmanaged),
     }));

@@ -3,14 +3,13 @@
 import type { ServiceDefinition } from '@nyx/config';
 import type { HealthProblem, HealthState, ResourceStatus, ServiceStatus, StatusView } from '@nyx/contract';
 import { completeProblem, type ProblemDraft, rankProblems, worstSeverity, worstState } from '@nyx/contract/problems';
-import { joinSentences, t } from '@nyx/foundation';
+import { joinSentences, listed, t } from '@nyx/foundation';
 import type { ResourceAssessment } from '../../health/services.ts';
 import { clusterProblems } from './cluster-problems.ts';
 import { headlineOf, takeoverSentence } from './headline.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { outageCondition, withGaps, withOutages } from './outage-problems.ts';
 import { resourceProblems } from './resource-problems.ts';
-import { listedBriefly } from './wording.ts';
 
 /** Returns the status of `facts` with its verdict and services. It does not run the scheduler. */
 export function withVerdict(facts: HealthFacts): StatusView {
@@ -92,10 +91,7 @@ function serviceStatus(
     return part !== id && needed && outageCondition(needed) !== null;
   });
   const lacksDependency = missing.length > 0 && (availability === 'down' || availability === 'unknown');
-  const cause = joinSentences([
-    lacksDependency ? t`It depends on ${listedBriefly(missing)}.` : null,
-    serviceCause(first),
-  ]);
+  const cause = joinSentences([lacksDependency ? t`It depends on ${listed(missing)}.` : null, serviceCause(first)]);
   const floating = [...resources, ...dependencies].flatMap((each) => addresses.get(each) ?? []);
   const canFailOver = isRunning && status.settled && !problems.some(lacksRedundancy);
   return {

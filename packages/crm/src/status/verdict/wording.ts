@@ -1,14 +1,6 @@
 /** The sentences that the headline and the problems share. */
 import { listed, t } from '@nyx/foundation';
 
-const NAMES_MAX = 4;
-
-/** Lists a few names, and counts the rest. */
-export const listedBriefly = (names: readonly string[]): string =>
-  names.length <= NAMES_MAX
-    ? listed(names)
-    : t`${names.slice(0, NAMES_MAX - 1).join(', ')} and ${names.length - NAMES_MAX + 1} more`;
-
 const SENTENCES = {
   down: (names, isOne) => (isOne ? t`${names} is down.` : t`${names} are down.`),
   uncertain: (names) => t`${names} may be down.`,
@@ -22,4 +14,4 @@ const SENTENCES = {
 export type StatedCondition = keyof typeof SENTENCES;
 
 export const stateSentence = (condition: StatedCondition, names: readonly string[]): string =>
-  SENTENCES[condition](listedBriefly(names), names.length === 1);
+  SENTENCES[condition](listed(names), names.length === 1);

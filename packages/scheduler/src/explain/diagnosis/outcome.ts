@@ -1,6 +1,6 @@
 /** Describes in one sentence where a resource runs and what the plan will do with it. */
 
-import { joinClauses, listed, t } from '@nyx/foundation';
+import { joinClauses, listed, listedInFull, t } from '@nyx/foundation';
 import type { ResourceAssignment, SummaryEntry, SummaryVerb } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import type { PlanIndex } from './plan-index.ts';
@@ -101,7 +101,7 @@ function treatmentWords(entries: readonly SummaryEntry[]): string {
     const kind = verb === 'Migrate' ? 'Move' : verb;
     if (kind !== 'Fence') nodes.set(kind, [...(nodes.get(kind) ?? []), toNode ?? fromNode ?? '']);
   }
-  return listed([...nodes].map(([kind, where]) => TREATMENTS[kind](listed(sorted(where)))));
+  return listedInFull([...nodes].map(([kind, where]) => TREATMENTS[kind](listed(sorted(where)))));
 }
 
 function changeOfPlaces(lookup: PlanIndex, subject: Subject, now: Places, next: Places): string {

@@ -1,6 +1,6 @@
 /** Describes the rules of location constraints: their conditions, and the values that make them match on a node. */
 
-import { joinClauses, listed, t } from '@nyx/foundation';
+import { joinClauses, listed, listedInFull, t } from '@nyx/foundation';
 import type { LocationConstraint, LocationRule } from '../../model/constraint.ts';
 import type {
   AttributeCondition,
@@ -41,7 +41,7 @@ const rangeWords = (name: string, { from, to }: CalendarRange): string =>
   from === to ? `${name} ${from}` : t`${name} ${from ?? ''} to ${to ?? ''}`;
 
 const specWords = (spec: DateSpec): string =>
-  listed(Object.entries(spec).map(([name, range]) => rangeWords(name, range as CalendarRange)));
+  listedInFull(Object.entries(spec).map(([name, range]) => rangeWords(name, range as CalendarRange)));
 
 function dateWords({ operation, startMs, endMs, spec }: DateCondition): string {
   const [start, end] = [momentWords(startMs ?? 0), momentWords(endMs ?? 0)];

@@ -1,6 +1,6 @@
 /** Lists the planned actions on a resource, each with its purpose and the actions that it waits for. */
 
-import { listed, t } from '@nyx/foundation';
+import { listedInFull, t } from '@nyx/foundation';
 import type { OrderConstraint } from '../../model/constraint.ts';
 import type { GraphAction, Schedule } from '../../plan/schedule.ts';
 import { purposeOf } from '../purposes.ts';
@@ -84,7 +84,7 @@ export function stepsOf(lookup: PlanIndex, ids: ReadonlySet<string>): readonly A
 export function orderWords(lookup: PlanIndex, resource: string): readonly string[] {
   return lookup.model.constraints.orders.flatMap((order) => {
     if ('sets' in order) {
-      const all = order.sets.map(({ resources }) => listed(resources));
+      const all = order.sets.map(({ resources }) => listedInFull(resources));
       const isNamed = order.sets.some(({ resources }) => resources.some((id) => lookup.refersTo(id, resource)));
       return isNamed ? [t`constraint ${order.id}: ${all.join(t`, then `)}`] : [];
     }
