@@ -63,7 +63,7 @@ async function inconsistentReplicaCannotTakeOver(holder: Guest, other: Guest): P
   const gaps = async (): Promise<string | undefined> =>
     (await statusOf(other))?.takeoverGaps?.map(({ why }) => why).join();
   const lastRedundancyEvent = async (): Promise<string | undefined> =>
-    (await eventsSince(other, 0)).findLast(({ kind }) => kind.startsWith('redundancy-'))?.kind;
+    (await eventsSince(other, 0)).findLast(({ kind }) => kind.startsWith('problem'))?.kind;
   await other.must('drbdsetup pause-sync 0 && drbdsetup invalidate 0');
   await eventually(
     'the status shows that the inconsistent replica cannot take over',
@@ -77,15 +77,9 @@ async function inconsistentReplicaCannotTakeOver(holder: Guest, other: Guest): P
       (await other.run(`nyxctl ${command}`)).stderr.replace(/\s+/g, ' ').includes(words),
     );
   }
-  await eventually(
-    'a redundancy-lost event is logged',
-    async () => (await lastRedundancyEvent()) === 'redundancy-lost',
-  );
+  await eventually('the lost redundancy is logged', async () => (await lastRedundancyEvent()) === 'problem');
   await other.must('drbdsetup resume-sync 0');
-  await eventually(
-    'a redundancy-back event is logged',
-    async () => (await lastRedundancyEvent()) === 'redundancy-back',
-  );
+  await eventually('its return is logged', async () => (await lastRedundancyEvent()) === 'problem-resolved');
   report('the replica is up to date when redundancy is reported as restored', await isSyncedSecondary(other));
   await checkServes(holder, 'the service did not move');
 }

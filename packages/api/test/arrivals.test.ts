@@ -4,29 +4,14 @@ import { expect, it } from 'vitest';
 import { arrivalsOf } from '../src/http/arrivals.ts';
 import { healthyStatus } from './statuses.ts';
 
-it.each<[JournalKind[], string]>([
-  [['node-lost', 'command'], 'node-lost'],
-  [['node-lost', 'node-joined', 'command'], 'command'],
-])('after %j, the cause of a move is the event %s', (kinds, cause) => {
+it('gives the recorded origin of a move as its cause, and not the trigger of the last plan', () => {
   const { at, resources } = healthyStatus();
-  const events = [...kinds, 'failover' as const].map(
+  const kinds: JournalKind[] = ['failure', 'command', 'failover'];
+  const move = { resource: 'res_ip', cause: 1, data: { from: 'nyx-secondary', to: 'nyx-primary', originSeq: 0 } };
+  const events = kinds.map(
     (kind, seq) =>
-      ({
-        seq,
-        at,
-        kind,
-        message: kind,
-        node: 'nyx-secondary',
-        resource: null,
-        cause: null,
-        data: {},
-        ...(kind === 'failover' && {
-          resource: 'res_ip',
-          cause: seq - 1,
-          data: { from: 'nyx-secondary', to: 'nyx-primary' },
-        }),
-      }) as JournalEntry,
+      ({ seq, at, kind, message: kind, resource: null, data: {}, ...(kind === 'failover' && move) }) as JournalEntry,
   );
   const members = resources.map((resource) => ({ ...resource, since: at }));
-  expect(arrivalsOf(events, members)).toMatchObject([{ cause }]);
+  expect(arrivalsOf(events, members)).toMatchObject([{ cause: 'failure' }]);
 });

@@ -97,7 +97,7 @@ it('keeps an outage of all nodes with the restart of the cluster, in preference 
   const journal: JournalEntry[] = [
     { ...back(1, 1, 0), kind: 'quorum', data: { fromDisk: true } },
     { ...back(2, 1, 0), kind: 'node-joined', cause: 1, data: {} },
-    back(3, 1, null),
+    { ...back(3, 1, null), parameters: recovery(Date.UTC(2026, 0, 1, 0, 3), null, 1) },
     ...Array.from({ length: 100 }, (_each, index) => back(index + 4, 2, 200)),
   ];
   const kept = keptOf(journal);

@@ -64,10 +64,9 @@ export const EVENT_KINDS = {
   failover: kind('info', 'good', ['incident'], 'A resource now runs on a different node.'),
   'service-down': kind('error', 'bad', [], 'A service has been down for more than a brief interruption.'),
   'service-back': kind('info', 'good', [], 'A service that was down is running again.'),
-  'redundancy-lost': kind('warning', 'warn', [], "No other node could take over a node's resources."),
-  'redundancy-back': kind('info', 'good', [], 'Failover is possible again.'),
-  'witness-lost': kind('warning', 'warn', [], 'A node has been unable to use the witness for a minute.'),
-  'witness-back': kind('info', 'good', [], 'Both nodes can use the witness again.'),
+  outage: kind('info', null, [], 'An outage began without another event to explain it, or ended without an alert.'),
+  problem: kind('warning', 'warn', [], 'A problem that needs an operator has lasted for a minute.'),
+  'problem-resolved': kind('info', 'good', [], 'A problem for which an alert was sent has ended.'),
   'witness-record': kind(
     'warning',
     'warn',

@@ -22,6 +22,7 @@ export const PROBLEM_KINDS = [
   'quorum',
   'fencing',
   'outage',
+  'probe',
   'resource',
   'maintenance',
   'stop',
@@ -122,6 +123,10 @@ export const worstState = (all: readonly { readonly state: HealthState }[]): Hea
 
 export const worstSeverity = (all: readonly { readonly severity: HealthSeverity }[]): HealthSeverity =>
   SEVERITIES.find((severity) => all.some((each) => each.severity === severity)) ?? 'ok';
+
+/** Returns the kind of a problem, or `undefined` if only a later release knows it. */
+export const kindOfProblem = ({ id }: HealthProblem): ProblemDraft['kind'] | undefined =>
+  PROBLEM_KINDS.find((kind) => id.startsWith(`${kind}-`));
 
 const kindRank = ({ id }: HealthProblem): number => PROBLEM_KINDS.findIndex((kind) => id.startsWith(kind));
 

@@ -11,7 +11,7 @@ import type {
   PeerSilence,
   RingStatus,
 } from '@nyx/membership/client';
-import type { KernelAnswer, LocalNetworkFailure } from './ports.ts';
+import type { KernelAnswer, LocalNetworkFailure, ProbeChange } from './ports.ts';
 import type { ConsequenceOf, Environment } from './replicated/apply/context.ts';
 import type { TimerEffect } from './replicated/machines/machine.ts';
 import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
@@ -168,8 +168,7 @@ export type InputBody =
   | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
   /** Describes the alerts that this node could not deliver. `null` once all have been delivered. */
   | { readonly type: 'alert-error'; readonly reason: string | null }
-  /** A service responds to its clients again, after an outage of `silentMs`. */
-  | { readonly type: 'clients-answered'; readonly service: string; readonly silentMs: number }
+  | ({ readonly type: 'client-probe' } & ProbeChange)
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
   /** This node's configuration file was written. The digest is empty if the file is not a valid configuration. */
   | { readonly type: 'file-written'; readonly digest: string }

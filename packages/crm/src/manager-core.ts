@@ -116,6 +116,7 @@ export class ManagerCore {
     this.#alerting.follow(this.#replica, this.#isDc(), this.#epochMs, this.#effects);
     this.#reports.reportRingVotes(this.#effects);
     this.#reports.reach.follow(this.#effects);
+    this.#reports.probes.follow(this.#effects);
     this.#reports.failWithheldWrites(this.#effects);
   }
 
@@ -171,8 +172,8 @@ export class ManagerCore {
         return this.#reports.noteConditions({ alertError: input.reason }, this.#effects);
       case 'copies':
         return this.#reports.noteConditions({ copies: [...input.copies] }, this.#effects);
-      case 'clients-answered':
-        return this.#controller.alerts.noteClients(input, this.#epochMs);
+      case 'client-probe':
+        return this.#reports.probes.take(input, this.#epochMs);
       case 'swept':
         return this.#reports.noteSwept(this.#effects);
       case 'unreadable-message':
@@ -255,6 +256,8 @@ export class ManagerCore {
     // This message can change the failover readiness in the status, although it causes no new plan.
     this.#effects.statusChanged ||= body.type === 'incidents';
     this.#followReplica();
+    // Probe results change no plan, but the DC reviews the services when it plans.
+    if (body.type === 'probed') this.#noteChange();
     if (sender.node === this.#options.self.id) this.#controller.noteDelivery(body, this.#effects);
   }
 
@@ -388,6 +391,7 @@ export class ManagerCore {
       lacksStatus: (device, target) => this.#localWork.powerChecks.lacksStatus(device, target),
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
       ownNetworkFailure: this.#reports.conditions.networkFailure ?? this.#checkpoint.networkFailure,
+      silenceSince: (service, sinceMs) => this.#reports.probes.silenceSince(service, sinceMs),
       isFrozen: this.#freeze.isFrozen,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
     };

@@ -60,12 +60,18 @@ export interface ReplicationPort {
   resetConnection(name: string): Promise<void>;
 }
 
+/** A client probe got its first response after `silentMs` without one, or has had none for that long. */
+export interface ProbeChange extends ServiceAddress {
+  readonly isAnswered: boolean;
+  readonly silentMs: number;
+}
+
 /** Probes services the way their clients access them. */
 export interface ClientPort {
   /** Sets the addresses to probe. An address that cannot be probed is skipped. */
   watch(addresses: readonly ServiceAddress[]): void;
-  /** Calls `listener` with the outage duration when a service responds again. Returns a function that unsubscribes. */
-  onSilence(listener: (service: string, silentMs: number) => void): () => void;
+  /** Calls `listener` when a probe begins or ceases to get responses. Returns a function that unsubscribes. */
+  onChange(listener: (change: ProbeChange) => void): () => void;
 }
 
 /**

@@ -29,17 +29,11 @@ const RED = '#c62828';
 const YELLOW = '#f9a825';
 const GREEN = '#2e7d32';
 
-const GOOD: readonly string[] = [
-  'service-back',
-  'redundancy-back',
-  'witness-back',
-  'node-joined',
-  'operation-finished',
-  'test',
-];
+const GOOD: readonly string[] = ['service-back', 'problem-resolved', 'node-joined', 'operation-finished', 'test'];
 
-function colourOf({ kind, event }: AlertPayload): string {
-  if (GOOD.includes(event)) return GREEN;
+function colourOf({ kind, event, data }: AlertPayload): string {
+  // A recovery that is the first alert of its outage also reports a fault.
+  if (GOOD.includes(event) && data.first !== true) return GREEN;
   return event === 'service-down' || event === 'multiply-active' || kind === 'fencing' ? RED : YELLOW;
 }
 

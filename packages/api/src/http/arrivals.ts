@@ -2,21 +2,13 @@
 import type { JournalEntry, ResourceArrival, ResourceStatus } from '@nyx/contract';
 
 function arrivalOf(events: readonly JournalEntry[], entry: JournalEntry): ResourceArrival {
-  let first = entry;
-  for (let next: JournalEntry | undefined = entry; next; next = events.find(({ seq }) => seq === first.cause))
-    first = next;
-  const { from, to = entry.node } = entry.data;
-  // If the old node was already lost, a later event such as an operator's confirmation only unblocked the move.
-  const departure = events.findLast(
-    ({ kind, node, seq }) => node === from && seq < entry.seq && (kind === 'node-lost' || kind === 'node-joined'),
-  );
-  if (departure?.kind === 'node-lost' && departure.seq < first.seq) first = departure;
+  const { from, to = entry.node, originSeq } = entry.data;
   return {
     at: entry.at,
     resource: entry.resource ?? '',
     from: from === undefined ? null : String(from),
     to: String(to),
-    cause: first === entry ? null : first.message,
+    cause: events.find(({ seq }) => seq === originSeq)?.message ?? null,
   };
 }
 

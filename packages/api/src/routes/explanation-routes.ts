@@ -38,7 +38,9 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
     },
     async ({ params, caller, headers }) => {
       const answer = await forReader({ headers }, () => service.why(params.id, caller));
-      return forReader({ headers }, () => withFailoverOutlook(answer, service.status()));
+      return forReader({ headers }, () =>
+        withClientView(withFailoverOutlook(answer, service.status()), service.status()),
+      );
     },
   );
 
@@ -106,6 +108,20 @@ function withFailoverOutlook(answer: WhyAnswer, { takeoverGaps, resources }: Sta
     ...answer,
     sentence: gap.isUncertain ? t`${place}, and its failover is uncertain` : t`${place}, but would not fail over now`,
     reasons: [{ sentence: gap.why, depth: 0 }],
+    suggestion: null,
+    isDecidedByScore: false,
+  };
+}
+
+/** A service whose resources all run can still be down for its clients, which the scheduler does not know. */
+function withClientView(answer: WhyAnswer, { services, resources }: StatusView): WhyAnswer {
+  const service = services.find(({ id, resources: own }) => id === answer.resource || own.includes(answer.resource));
+  if (service?.state !== 'down' || service.cause === null || answer.actions.length > 0) return answer;
+  if (resources.some(({ id, state }) => service.resources.includes(id) && state !== 'started')) return answer;
+  return {
+    ...answer,
+    sentence: t`${answer.resource} is running, but ${service.id} is down for its clients`,
+    reasons: [service.cause, service.nextStep?.text].flatMap((sentence) => (sentence ? { sentence, depth: 0 } : [])),
     suggestion: null,
     isDecidedByScore: false,
   };

@@ -41,7 +41,7 @@ export async function openOutageStore(
   save();
   const stop = service.onEvent(({ kind }) => {
     // A rejoining node has just received the events that it missed.
-    if (kind === 'service-down' || kind === 'service-back' || kind === 'node-joined') save();
+    if (['service-down', 'service-back', 'outage', 'settled', 'node-joined'].includes(kind)) save();
   });
   return {
     history,

@@ -18,7 +18,6 @@
  */
 
 import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
-import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { createMachine } from 'xstate';
 import { type Effects, noEffects } from '../effects.ts';
@@ -71,7 +70,7 @@ import {
 import { ticketModels } from '../replicated/state/tickets.ts';
 import { awaitsWatchdog } from '../replicated/state/witness-terms.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
-import { IncidentReconciler } from './alerts/incident-reconciler.ts';
+import { IncidentReconciler, type IncidentView } from './alerts/incident-reconciler.ts';
 import { ShutdownAlert } from './alerts/shutdown-alert.ts';
 import { AbsenceWatch } from './fencing/absence-watch.ts';
 import { FencingReconciler, type FencingView } from './fencing/fencing-reconciler.ts';
@@ -89,7 +88,7 @@ import { PlanPause } from './planning/plan-pause.ts';
 import { inOrderOfRemoval } from './planning/removal-order.ts';
 import { awaitsReprobe } from './planning/reprobe-waits.ts';
 
-export interface ControllerView extends FencingView {
+export interface ControllerView extends FencingView, Pick<IncidentView, 'problems' | 'silenceSince'> {
   /** The role of this partition, which determines what it may do. */
   readonly partitionRole: PartitionRole;
   readonly epochMs: number;
@@ -99,8 +98,6 @@ export interface ControllerView extends FencingView {
   /** The prefix of operation ids. Unique in the cluster, and different for each run of the manager. */
   readonly idPrefix: string;
   readonly schedule: Environment['schedule'];
-  /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
-  readonly problems: () => readonly HealthProblem[];
 }
 
 type DispatchWork = Omit<DispatchInput, keyof ControllerView | 'nextOperationId'>;
@@ -141,11 +138,11 @@ export class Controller {
   #planning: PlanningState = 'idle';
   /** One per manager, so that the numbers of its power status queries are unique. */
   readonly power = new PowerStatusHandler();
-  // Every member feeds these four, because any member may become the DC.
+  // Every member feeds these three, because any member may become the DC.
   readonly absences = new AbsenceWatch();
-  readonly alerts = new IncidentReconciler();
   readonly fencing = new FencingReconciler(this.power);
   readonly silence = new MissedHeartbeatHandler(this.power);
+  readonly #alerts = new IncidentReconciler();
   readonly #unfencing = new UnfencingReconciler();
   readonly #watch = new OperationWatch();
   readonly #shutdownAlerts = new ShutdownAlert();
@@ -168,7 +165,7 @@ export class Controller {
   }
 
   takeTimer(view: ControllerView | null, id: string, effects: Effects): void {
-    const waiting = [this.#unfencing, this.alerts, this.#pause, this.#targetStops];
+    const waiting = [this.#unfencing, this.#alerts, this.#pause, this.#targetStops];
     if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) return this.noteChange(view, effects);
     const before = effects.send.length;
     const fencingView = view && may(view, 'fence') ? view : null;
@@ -212,7 +209,7 @@ export class Controller {
     this.fencing.reset(effects);
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
-    this.alerts.reset(effects);
+    this.#alerts.reset(effects);
     this.#pause.end(effects);
     this.#take('EPOCH', effects);
   }
@@ -253,7 +250,7 @@ export class Controller {
       effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
     }
     // The review would delay the next step of a transition. The plan at the end of the pause does it instead.
-    if (!(dispatch?.announce === null && this.#pause.isActive)) this.alerts.reviewServices(view, model, plan, effects);
+    if (!(dispatch?.announce === null && this.#pause.isActive)) this.#alerts.reviewServices(view, model, plan, effects);
     armRecheck([plan, ...drainPlans], epochMs, effects);
   }
 
@@ -357,7 +354,7 @@ export class Controller {
   /** Handles the delivery of a message that this DC sent. */
   noteDelivery(body: MessageBody, effects: Effects): void {
     // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
-    if (body.type === 'incidents' && this.alerts.noteDelivery()) this.#take('CHANGED', effects);
+    if (body.type === 'incidents' && this.#alerts.noteDelivery()) this.#take('CHANGED', effects);
     if (!isDecision(body) || this.#inTransit === 0) return;
     this.#inTransit -= 1;
     if (this.#inTransit === 0) this.#take('DELIVERED', effects);

@@ -1,8 +1,9 @@
 /**
- * Determines whether each top-level resource is available. The verdict, alerts and metrics all use this assessment.
+ * Determines whether each top-level resource is available. The verdict, alerts, metrics and history all use this assessment.
  *
  * A resource is up if its members and the resources that they need run on online nodes, and none has failed. One
- * instance of a clone is enough; for a promotable clone, that instance must be promoted.
+ * instance of a clone is enough; for a promotable clone, that instance must be promoted. A client probe overrides that
+ * result once it has contradicted it for some seconds.
  */
 
 import {
@@ -25,6 +26,7 @@ import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { isCatchingUpUncertain } from '../replicated/rules/safety.ts';
 import { suspendedVolume } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
+import { findEntry, isFault, originOf } from '../replicated/state/causes.ts';
 import {
   type ClusterState,
   type ConfiguredState,
@@ -45,6 +47,7 @@ import {
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../replicated/state/overrides.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
+import { compareProbes, FINDING_DELAY_MS, PROBE_GAP_MS, type ProbeComparison } from './client-probes.ts';
 import { resourceWait } from './resource-waits.ts';
 import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
@@ -53,14 +56,16 @@ import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 export type ServiceHealth =
   /** Only alerts get `stoppedMembers`, the members that are stopped on purpose. */
   | { readonly is: 'up'; readonly node: string | null; readonly stoppedMembers?: readonly string[] }
-  /** `stopped`: the service need not run. `unknown`: its state cannot be checked now. */
-  | { readonly is: 'stopped' | 'unknown' }
+  /** Its state cannot be checked now. */
+  | { readonly is: 'unknown' }
+  /** The service need not run. `stop` is present if it was running until the current transition. */
+  | { readonly is: 'stopped'; readonly stop?: { readonly causeSeq: number | null } }
   | { readonly is: 'maintenance'; readonly lastSeenOn?: readonly string[] }
   | (Pick<ServiceIncident, 'node' | 'causeSeq' | 'isSudden' | 'isUncertain'> & {
       readonly is: 'down';
       /** How long ago the service was last known to be up, or `null` if that is unknown. */
       readonly lastUpAgoMs: number | null;
-      /** `null` for lost redundancy, whose event lists the takeover gaps instead. */
+      /** `null` for a problem other than an outage. */
       readonly cause: OutageCause | null;
     });
 
@@ -96,23 +101,55 @@ export interface ResourceAssessment {
   readonly unplannedOutage?: ServiceHealth | undefined;
   /** The members with `is-managed: false`. */
   readonly unmanaged: readonly string[];
+  /** How its client probe contradicts its resources, if it does. */
+  readonly probe?: ProbeComparison;
+  /** Why its resources are down, if it is up only because it answers its probe. */
+  readonly fault?: ServiceHealth & { readonly is: 'down' };
 }
 
 /**
- * Returns the health of each top-level resource for alerts. A non-critical resource causes no outage. An unplanned
+ * Returns the health of each top-level resource for its outage record. A non-critical resource counts as stopped. An unplanned
  * outage goes on when an operator stops the service, so that its cause and the result of fencing are still reported.
  */
-export function assessServices(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ServiceHealth> {
-  const ongoing = view.state.alerting.incidents.filter(({ isSudden, endedMs }) => isSudden && endedMs === null);
+export function assessServices(
+  { state }: ServiceView,
+  assessments: ReadonlyMap<string, ResourceAssessment>,
+): ReadonlyMap<string, ServiceHealth> {
+  const changes = new Map(state.transition.changes.map((change) => [change.service, change]));
+  const ongoing = state.alerting.incidents.filter(({ isSudden, endedMs }) => isSudden && endedMs === null);
   const healthOf = (
     id: string,
-    { health, isCritical, stopped, unplannedOutage }: ResourceAssessment,
+    { health, isCritical, stopped, unplannedOutage, nodes, probe }: ResourceAssessment,
   ): ServiceHealth => {
-    if (health.is === 'up') return { ...health, stoppedMembers: [...stopped.keys()] };
-    if (health.is === 'stopped' && ongoing.some(({ subject }) => subject === id)) return unplannedOutage ?? health;
-    return health.is === 'down' && !isCritical ? { is: 'stopped' } : health;
+    // An outage lasts until the service answers, which may be later than the end of its start.
+    if (health.is === 'up')
+      return probe?.finding === 'unanswered' ? { is: 'unknown' } : { ...health, stoppedMembers: [...stopped.keys()] };
+    const change = changes.get(id);
+    if (health.is === 'down' && isCritical) return withCause(state, health, change);
+    if (health.is !== 'down' && health.is !== 'stopped') return health;
+    if (health.is === 'stopped' && unplannedOutage && ongoing.some(({ subject }) => subject === id))
+      return unplannedOutage;
+    const hasStopped = nodes.length === 0 || state.transition.stopped.some(({ resource }) => stopped.has(resource));
+    return { is: 'stopped', ...(change?.wasRunning && hasStopped && { stop: { causeSeq: change.causeSeq } }) };
   };
-  return new Map([...assessResources(view, model)].map(([id, assessment]) => [id, healthOf(id, assessment)]));
+  return new Map([...assessments].map(([id, assessment]) => [id, healthOf(id, assessment)]));
+}
+
+/** Completes an outage with the first fault or command that led to it. */
+function withCause(
+  state: ClusterState,
+  health: ServiceHealth & { readonly is: 'down' },
+  change: ClusterState['transition']['changes'][number] | undefined,
+): ServiceHealth {
+  const causeSeq = originOf(state, health.causeSeq) ?? change?.causeSeq ?? null;
+  const entry = findEntry(state, causeSeq);
+  if (health.isSudden || (health.cause?.type !== 'stopped' && health.cause?.type !== 'no-node')) {
+    const isRequested = health.cause?.type === 'unanswered' && entry !== undefined && !isFault(entry);
+    return { ...health, causeSeq, isSudden: health.isSudden && !isRequested };
+  }
+  // An orderly stop is unplanned too if a fault caused it, such as the loss of quorum.
+  if (change?.wasRunning) return { ...health, causeSeq, isSudden: entry !== undefined && isFault(entry) };
+  return { ...health, causeSeq: causeSeq ?? originOf(state, state.transition.triggerSeq), lastUpAgoMs: null };
 }
 
 /** Assesses each top-level resource, by id in configuration order. `model` is the scheduler's current input. */
@@ -159,7 +196,41 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
       unmanaged: members.filter(({ meta }) => !meta.isManaged).map(({ primitive }) => primitive.id),
     };
   };
-  return new Map([...serviceLayout(configuration).members].map(([id, members]) => [id, assess(id, members)]));
+  const probed = new Set<string>(configuration.clients.map(({ service }) => service));
+  return new Map(
+    [...serviceLayout(configuration).members].map(([id, members]) => {
+      const assessment = assess(id, members);
+      const { promotedOn = [], activeOn = [] } = activities.get(members[0]?.primitive.id ?? '') ?? {};
+      return [
+        id,
+        probed.has(id) ? withProbe(state, id, assessment, promotedOn.length > 0 ? promotedOn : activeOn) : assessment,
+      ];
+    }),
+  );
+}
+
+/** Corrects an assessment by the service's client probe. `places` are the nodes on which its first member may run. */
+function withProbe(
+  state: ClusterState,
+  id: string,
+  assessment: ResourceAssessment,
+  places: readonly string[],
+): ResourceAssessment {
+  const { health, stopped } = assessment;
+  const [node] = places;
+  // A response proves nothing about a service that runs nowhere: another host may have its address.
+  if (node === undefined || health.is === 'stopped' || health.is === 'unknown') return assessment;
+  const probe = compareProbes(state, id, health.is !== 'down');
+  if (probe === null) return assessment;
+  if (!probe.isConfirmed || probe.finding === 'partly-answered') return { ...assessment, probe };
+  if (health.is === 'down') return { ...assessment, probe, fault: health, health: { is: 'up', node }, nodes: places };
+  const isSudden = health.is === 'up' && stopped.size === 0;
+  const lastUpAgoMs = PROBE_GAP_MS + FINDING_DELAY_MS.unanswered;
+  return {
+    ...assessment,
+    probe,
+    health: { ...OUTAGE, node, isSudden, lastUpAgoMs, cause: { type: 'unanswered', node } },
+  };
 }
 
 /** A restart by the host ends by itself, so it must not hide another outage of the same service. */
@@ -268,7 +339,8 @@ function assessMember(
       remedy: frozen.remedy,
       lostNode: frozen.lostNode,
     };
-    return { ...OUTAGE, node: frozen.node, isSudden: false, cause };
+    const causeSeq = findNode(state, frozen.lostNode ?? '')?.conditionSeq ?? null;
+    return { ...OUTAGE, node: frozen.node, causeSeq, isSudden: false, cause };
   }
   const running = (activity?.instances ?? [])
     .flatMap((each) => (isHealthy(each) ? each.activeOn : []))
@@ -337,13 +409,14 @@ function assessDownMember(
   const ranBefore = names.some((name) => state.transition.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
   const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(failure);
+  const restartSeq = ranBefore ? (state.journal.findLast(({ data }) => data.fromDisk === true)?.seq ?? null) : null;
   // The primary partition may have started the resource after this one stopped it.
   const mayRunElsewhere =
     view.partitionRole === 'non-primary' && state.nodes.some(({ condition }) => condition === 'lost');
   return {
     is: 'down',
     node,
-    causeSeq: isLostOrFenced ? record.conditionSeq : (failure?.seq ?? null),
+    causeSeq: isLostOrFenced ? record.conditionSeq : (failure?.seq ?? restartSeq),
     isSudden: isFailed || isLostOrFenced || ranBefore,
     isUncertain: mayRunElsewhere || (lost !== undefined && configuration.fencing.enabled),
     lastUpAgoMs: isLostOrFenced ? silenceOf(state, record) : sinceStopMs,

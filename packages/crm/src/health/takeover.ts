@@ -166,7 +166,9 @@ export function currentTakeovers(
     .map(({ name }) => name)
     .filter((name) => !overrides.some(({ kind, node }) => kind === 'maintenance' && node === name));
   const recorded = new Map(state.alerting.successors.map((each) => [`${each.resource} ${each.from}`, each.to]));
-  const running = [...assessments].filter(([, { health, nodes }]) => health.is === 'up' && nodes.length === 1);
+  const running = [...assessments].filter(
+    ([, { health, fault, nodes }]) => health.is === 'up' && !fault && nodes.length === 1,
+  );
   const isRechecked = (gap: Obstacle): boolean =>
     gap.cause === 'nodes-unavailable' || gap.cause === 'quorum' || (!usesWitness(state) && isRuledOutWhenReady(gap));
   const gaps: RecordedGap[] = [];

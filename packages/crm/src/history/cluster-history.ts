@@ -24,7 +24,7 @@ import {
   stepOfFold,
 } from './incident-view.ts';
 import { selectOutages } from './saved-outages.ts';
-import { serviceOutages } from './service-outages.ts';
+import { type ServiceOutage, serviceOutages } from './service-outages.ts';
 
 interface Source {
   readonly state: ClusterState;
@@ -50,6 +50,17 @@ function allEntries({ journal }: ClusterState, saved: Saved): StoredEntry[] {
   return [...distinct.sort((one, other) => one.seq - other.seq), ...journal].map(withActualTime);
 }
 
+/** Stands for the outages that have no event, as on a node that waits for its peer and cannot write to the log. */
+function unloggedOutage({ lastSeq, dc }: ClusterState, outages: readonly ServiceOutage[]): StoredEntry[] {
+  const unexplained = outages.filter(({ causeSeq }) => causeSeq === null);
+  if (unexplained.length === 0) return [];
+  const services = unexplained.map(({ service }) => service);
+  const at = isoTime(Math.min(...unexplained.map(({ startMs }) => startMs)));
+  const parameters = { services, uncertain: services, cause: null, situation: '' };
+  const about = { node: null, resource: null, cause: null, data: {} };
+  return [{ seq: lastSeq + 1, at, by: dc ?? '', kind: 'service-down', code: 'service-down', parameters, ...about }];
+}
+
 /** Every open console asks after each change, and the grouping runs on the manager's thread. */
 const CACHE = new WeakMap<ClusterState, { readonly inputs: readonly unknown[]; readonly all: readonly Grouped[] }>();
 
@@ -59,7 +70,10 @@ function grouped({ state, configuration }: Source, saved: Saved): readonly Group
   if (cached?.inputs.every((input, index) => input === inputs[index])) return cached.all;
   const serviceOf = (resource: string): string => topLevelName(configuration, resource);
   const entries = allEntries(state, saved);
-  const groups = groupEvents(entries, serviceOutages(entries, state.alerting.incidents, serviceOf), serviceOf);
+  const outages = serviceOutages(entries, state.alerting.incidents);
+  const unlogged = unloggedOutage(state, outages);
+  const explained = outages.map((each) => ({ ...each, causeSeq: each.causeSeq ?? state.lastSeq + 1 }));
+  const groups = groupEvents([...entries, ...unlogged], explained, serviceOf);
   const all = groups.map((group): Grouped => {
     const [events, outage] = [orderedEvents(group), combinedOutage(group.outages)];
     const faults = events.filter((entry) => eventLevel(entry) !== 'info');

@@ -6,7 +6,7 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import type { LaterKind } from '@nyx/contract/event-kinds';
 import { type ClusterState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
-import { type Subject, WITNESS_SUBJECT } from '../replicated/state/incidents.ts';
+import { nodesOfSubject } from '../replicated/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { isClusterRestart, namedIn } from './event-subjects.ts';
 
@@ -24,8 +24,9 @@ export interface ConditionTie {
 const FLAPPING_MS = 600_000;
 /** The time within which several nodes report the same fault. */
 export const SAME_FAULT_MS = 3000;
-/** The time within which the consequences of a membership change are logged. Lost redundancy takes a minute. */
+/** The time within which the consequences of a membership change are logged. The alert about a problem takes a minute. */
 const AFTERMATH_MS = 120_000;
+const LINK_NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
 const MEMBERSHIP = 'membership';
 
 const tie = (effect: ConditionTie['effect'], key: string, withinMs = 0): ConditionTie => ({ key, effect, withinMs });
@@ -76,13 +77,10 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
     case 'launch-failed':
     case 'launch-recovered':
       return [flapping(`launch ${node} ${resource}`, kind === 'launch-recovered')];
-    case 'redundancy-lost':
-      return [tie('begins', 'redundancy'), ...namedIn(entry, 'node').map((name) => tie('follows', `node ${name}`))];
-    case 'redundancy-back':
-      return [tie('ends', 'redundancy')];
-    case 'witness-lost':
-    case 'witness-back':
-      return [flapping('witness', kind === 'witness-back')];
+    case 'problem':
+    case 'problem-resolved':
+      return problemTies(entry);
+    case 'outage':
     case 'witness-record':
     case 'quorum':
     case 'dc':
@@ -104,6 +102,22 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
       kind satisfies LaterKind;
       return [];
   }
+}
+
+/** The alert about a problem joins the incident that the problem's own events have begun, if there is one. */
+function problemTies({ kind, parameters: { subjects } }: StoredEntry): readonly ConditionTie[] {
+  return (Array.isArray(subjects) ? subjects : []).flatMap((subject: string) => {
+    const nodes = nodesOfSubject(subject);
+    const related = [
+      ...nodes.flatMap((node) => [`node ${node}`, `network ${node}`]),
+      ...(subject.includes(' link:') ? LINK_NUMBERS.map((link) => `link ${link} ${nodes.join(' ')}`) : []),
+      ...(subject.includes(' witness:') ? ['witness'] : []),
+    ];
+    return [
+      flapping(subject, kind === 'problem-resolved'),
+      ...related.map((key) => tie('follows', key, key === 'witness' ? AFTERMATH_MS : 0)),
+    ];
+  });
 }
 
 function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
@@ -142,8 +156,6 @@ function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
 export function conditionHolds(key: string, state: ClusterState, configuration: ClusterConfiguration | null): boolean {
   const [kind, first = '', ...rest] = key.split(' ');
   const configured = (node: string) => configuration?.nodes.find(({ name }) => name === node);
-  const isOpen = (subject: Subject): boolean =>
-    state.alerting.incidents.some((incident) => incident.subject === subject && incident.endedMs === null);
   switch (kind) {
     case 'node':
       return configured(first) !== undefined && !isNodeOnline(state, first);
@@ -158,6 +170,6 @@ export function conditionHolds(key: string, state: ClusterState, configuration: 
     case 'launch':
       return state.instances.some((each) => each.node === first && each.resource === rest[0] && each.launchFailure);
     default:
-      return isOpen(kind === 'witness' ? WITNESS_SUBJECT : null);
+      return state.alerting.incidents.some(({ subject, endedMs }) => subject === key && endedMs === null);
   }
 }

@@ -61,7 +61,7 @@ class Grouping {
   add(entry: StoredEntry): void {
     const outages = this.#outagesByCause.get(entry.seq) ?? [];
     // These reports are added together with their outages.
-    if ((entry.kind === 'service-down' || entry.kind === 'service-back') && outages.length === 0) return;
+    if (['service-down', 'service-back', 'outage'].includes(entry.kind) && outages.length === 0) return;
     const ties = this.#tiesOf(entry);
     const found = this.#candidates(entry, ties).find(
       (each) => each && !(isNewFault(entry) && isRecovered(each, entry)),
@@ -100,7 +100,7 @@ class Grouping {
   }
 
   #servicesOf(entry: StoredEntry): string[] {
-    return entry.kind === 'redundancy-lost' ? [] : namedIn(entry, 'resource').map(this.#serviceOf);
+    return namedIn(entry, 'resource').map(this.#serviceOf);
   }
 
   #candidates(entry: StoredEntry, ties: readonly ConditionTie[]): (EventGroup | undefined)[] {

@@ -219,7 +219,7 @@ class Manager implements RunningManager {
     this.#coolDown = keepWarm(() => this.#core.warmUpPlanner());
     options.network.onImpairment((failure) => feed({ type: 'network-failure', failure }));
     options.replication.onChange((copies) => feed({ type: 'copies', copies }));
-    options.clients.onSilence((service, silentMs) => feed({ type: 'clients-answered', service, silentMs }));
+    options.clients.onChange((change) => feed({ type: 'client-probe', ...change }));
   }
 
   async begin(): Promise<void> {

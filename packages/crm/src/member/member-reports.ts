@@ -7,6 +7,7 @@ import type { Replica } from '../replicated/replica.ts';
 import { votesOf } from '../replicated/rules/authority.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { unrecordedLinks } from '../replicated/state/link-outages.ts';
+import { ClientProbes } from './client-probes.ts';
 import { ClientReach } from './client-reach.ts';
 import type { DiskHandler } from './disk-handler.ts';
 import type { RingWatch } from './ring-watch.ts';
@@ -17,6 +18,7 @@ export class MemberReports {
   /** This node's own problems and files. `fileDigest` is present once the file was written since the manager started. */
   readonly conditions: Conditions = { networkFailure: null, alertError: null, copies: [] };
   readonly reach: ClientReach;
+  readonly probes: ClientProbes;
   /** The conditions that have changed while this member was not in sync. */
   #unreported: Partial<Conditions> = {};
   readonly #self: string;
@@ -34,6 +36,7 @@ export class MemberReports {
     this.#ring = ring;
     this.#disk = disk;
     this.reach = new ClientReach(self, replica);
+    this.probes = new ClientProbes(self, replica);
   }
 
   observe(changes: Partial<Observed>, effects: Effects): void {

@@ -51,7 +51,7 @@ import {
 import { decideRestart, followRestarts } from './apply/commands/restarts.ts';
 import { acceptUnchanged, changesNothing } from './apply/commands/unchanged.ts';
 import type { ApplyContext, CommandContext, CommandMessage, CommandOf, RequestOutcome } from './apply/context.ts';
-import { applyAlertsDelivered, applyIncidentUpdate, queueAlerts } from './apply/incident-alerts.ts';
+import { applyAlertsDelivered, applyIncidentUpdate, applyProbed, queueAlerts } from './apply/incident-alerts.ts';
 import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
 import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
@@ -161,6 +161,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   diverged: always,
   attributes: always,
   'alerts-delivered': always,
+  probed: always,
 };
 
 // 2. Handle
@@ -211,6 +212,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   diverged: applyDiverged,
   fault: applyFault,
   'alerts-delivered': applyAlertsDelivered,
+  probed: applyProbed,
 };
 
 /** Applies or refuses a command. One whose declared state already holds is accepted without a version or an event. */

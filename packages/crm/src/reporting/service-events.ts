@@ -1,4 +1,4 @@
-/** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
+/** The events that operators are alerted to by default: outages, and problems that need an operator. */
 import { describeDuration, joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Informational, OpenChoice } from '../schema-parts.ts';
@@ -46,6 +46,7 @@ export type Obstacle = Omit<RecordedGap, 'node' | 'resources'>;
 export type OutageCause = Readonly<
   | { type: 'replica-frozen'; reason: Phrase; remedy: Phrase; lostNode: string | null }
   | { type: 'unreachable'; node: string; reason: string }
+  | { type: 'unanswered'; node: string }
   | { type: 'node-lost'; node: string; awaitsFencing: boolean }
   | { type: 'awaits-witness' | 'awaits-watchdog'; node: string }
   | { type: 'failed'; resource: string; node: string; operation: string; reason: string }
@@ -70,6 +71,8 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
       return joinSentences([cause.reason, cause.remedy].map((each) => withPeriod(renderPhrase(each))));
     case 'unreachable':
       return t`Clients cannot reach ${cause.node}: ${cause.reason}.`;
+    case 'unanswered':
+      return t`The resources are running on ${cause.node}, but no node gets a response to the client probe.`;
     // These sentences do not say where the resources ran, because some may only depend on a resource of that node.
     case 'node-lost':
       return cause.awaitsFencing
@@ -121,19 +124,6 @@ function describeProspect({ startingOn, blockedBy }: StopCause, isOne: boolean):
   return [isOne ? t`Reason: ${reason}.` : t`One of them is blocked: ${reason}.`];
 }
 
-/** Describes the first causes. A pronoun stands for all resources, so only one cause may use it. */
-function describeCauses(causes: readonly OutageCause[], count: number): string {
-  const stops = causes.filter((cause) => cause.type === 'stopped');
-  const specific = causes.filter(({ type }) => type !== 'stopped').map((cause) => describeOutageCause(cause, count));
-  const stop = stops.find(({ startingOn, blockedBy }) => startingOn ?? blockedBy) ?? stops[0];
-  if (specific.length > 0 || !stop) return joinSentences([...new Set(specific)].slice(0, REASONS_MAX));
-  if (stops.every(({ lastNode }) => lastNode === stop.lastNode)) return describeOutageCause(stop, count);
-  const unavailable = stops.flatMap(({ lastNode: node, lastNodeState: state }) =>
-    node && state ? withPeriod(describeUnavailable({ node, state })) : [],
-  );
-  return joinSentences([...new Set(unavailable), ...describeProspect({ ...stop, startingOn: null }, false)]);
-}
-
 function describeDowntime(ms: number | null, isEstimated: boolean): string {
   if (ms === null) return t`The downtime is unknown.`;
   if (ms === 0) return t`There was no outage.`;
@@ -152,10 +142,10 @@ function describeReturn(services: Names, nodes: Names, wasDown: boolean): string
   return isOne ? t`${names} is running again on ${places}.` : t`${names} are running again on ${places}.`;
 }
 
-/** An alert may be read on a phone, so it gives only the first reasons. */
-const REASONS_MAX = 2;
+/** An alert may be read on a phone, so it gives only the first problems. */
+const PROBLEMS_MAX = 2;
 
-/** The outage of one service, as `service-down` and `service-back` record it. Times are wall-clock times. */
+/** The outage of one service, as `service-back` or `outage-ended` records it. Times are wall-clock times. */
 export interface OutagePeriod {
   readonly service: string;
   readonly causeSeq: number | null;
@@ -167,50 +157,62 @@ export interface OutagePeriod {
   readonly isEstimated: boolean;
 }
 
-/** `periods` has the cause and the times for each service. */
-type OfServices = { services: Names; periods: readonly OutagePeriod[] };
+/** `periods` has the cause and the times for each service. The other times are those of the longest outage. */
+type Ended = { services: Names; periods: readonly OutagePeriod[]; downtimeMs: number | null; isEstimated: boolean };
+
+const describeCause = (cause: Phrase | null | undefined): string | null =>
+  cause ? t`Cause: ${withPeriod(renderPhrase(cause))}` : null;
+
+function describeDown(services: Names, uncertain: Names = []): string {
+  const down = services.filter((name) => !uncertain.includes(name));
+  const certain = down.length === 1 ? t`${listed(down)} is down.` : t`${listed(down)} are down.`;
+  return joinSentences([
+    down.length > 0 ? certain : null,
+    uncertain.length > 0 ? t`${listed(uncertain)} may be down.` : null,
+  ]);
+}
 
 export const SERVICE_EVENTS = {
-  // If only some outages are certain, `uncertain` lists the other services.
-  'service-down': event<OfServices & { isCertain: boolean; uncertain?: Names; causes: readonly OutageCause[] }>(
+  'outage-began': event<{ services: Names; cause: OutageCause }>('outage', ({ services, cause }) =>
+    joinSentences([describeDown(services), describeOutageCause(cause, services.length)]),
+  ),
+  'outage-ended': event<Ended>('outage', ({ services, downtimeMs, isEstimated }) =>
+    joinSentences([t`The outage of ${listed(services)} has ended.`, describeDowntime(downtimeMs, isEstimated)]),
+  ),
+  // `situation` is the verdict's explanation and next step.
+  'service-down': event<{ services: Names; uncertain: Names; cause: Phrase | null; situation: Phrase }>(
     'service-down',
-    ({ services, isCertain, causes, uncertain = isCertain ? [] : services }) => {
-      const down = services.filter((name) => !uncertain.includes(name));
-      const certain = down.length === 1 ? t`${listed(down)} is down.` : t`${listed(down)} are down.`;
-      return joinSentences([
-        down.length > 0 ? certain : null,
-        uncertain.length > 0 ? t`${listed(uncertain)} may be down.` : null,
-        describeCauses(causes, services.length),
-      ]);
-    },
+    ({ services, uncertain, cause, situation }) =>
+      joinSentences([describeDown(services, uncertain), describeCause(cause), renderPhrase(situation)]),
   ),
   // `stopped` lists the members that are stopped on purpose.
-  'service-back': event<
-    OfServices & { nodes: Names; downtimeMs: number | null; isEstimated: boolean; stopped?: Names }
-  >('service-back', ({ services, nodes, downtimeMs, isEstimated, stopped }) =>
+  'service-back': event<Ended & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string }>(
+    'service-back',
+    ({ services, nodes, downtimeMs, isEstimated, stopped, cause, fenced }) =>
+      joinSentences([
+        describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
+        stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
+        describeDowntime(downtimeMs, isEstimated),
+        describeCause(cause),
+        fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,
+      ]),
+  ),
+  'problems-found': event<{ subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
     joinSentences([
-      describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
-      stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
-      describeDowntime(downtimeMs, isEstimated),
+      ...texts.slice(0, PROBLEMS_MAX).map(renderPhrase),
+      texts.length > PROBLEMS_MAX ? t`For all ${texts.length} problems, run: nyxctl status` : null,
     ]),
   ),
-  'redundancy-lost': event<{ gaps: readonly RecordedGap[] }>('redundancy-lost', ({ gaps }) =>
-    joinSentences(
-      gaps
-        .filter((gap) => !isUncertainGap(gap))
-        .slice(0, REASONS_MAX)
-        .map(
-          ({ node, resources, why }) =>
-            t`No failover is possible for ${listed(resources)} on ${node}: ${renderPhrase(why)}.`,
-        ),
-    ),
+  // A partition that was merged has passed on only the subjects of its alerts, without their summaries.
+  'problems-resolved': event<{ subjects: Names; summaries: readonly Phrase[]; remaining: Phrase | null }>(
+    'problem-resolved',
+    ({ summaries, remaining }) =>
+      joinSentences([
+        summaries.length === 0 ? t`Resolved: the problem that a partitioned node reported.` : null,
+        ...summaries.slice(0, PROBLEMS_MAX).map((summary) => t`Resolved: ${renderPhrase(summary)}`),
+        remaining === null ? t`No problem is open.` : t`Still open: ${renderPhrase(remaining)}`,
+      ]),
   ),
-  'redundancy-back': event('redundancy-back', () => t`Failover is possible again.`),
-  'witness-lost': event<{ reason: Phrase; consequence: Phrase }>(
-    'witness-lost',
-    ({ reason, consequence }) => t`${renderPhrase(reason)}. Until that is fixed, ${renderPhrase(consequence)}.`,
-  ),
-  'witness-back': event('witness-back', () => t`Both nodes can use the witness again.`),
 };
 
 export type ServiceEvent = EventOf<typeof SERVICE_EVENTS>;

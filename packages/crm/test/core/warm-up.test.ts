@@ -28,6 +28,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     together: null,
     mayPeerResume: false,
     problems: () => [],
+    silenceSince: () => null,
     isFrozen: false,
     idPrefix: 'beta',
     schedule(model) {

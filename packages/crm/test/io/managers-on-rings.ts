@@ -216,7 +216,7 @@ export class ManagerBed {
         volumes: async () => [],
         thaw: async () => {},
       },
-      clients: { watch: () => {}, onSilence: () => () => {} },
+      clients: { watch: () => {}, onChange: () => () => {} },
       openWitness: () => Promise.reject(new Error('these clusters have no witness')),
       describeAgent: (agent) => Promise.resolve({ agent, operations: [] }),
       queryWorkerProgram: new URL('../query-worker/worker-program.ts', import.meta.url),

@@ -1,7 +1,7 @@
-/** Polls the cluster's services as a client would, to measure how long each outage lasts. */
+/** Polls the cluster's services as a client would, and reports when they cease to answer and answer again. */
 
 import type { ServiceAddress } from '@nyx/config';
-import type { ClientPort } from '@nyx/crm';
+import type { ClientPort, ProbeChange } from '@nyx/crm';
 import { type ServiceWatch, serviceAddress, watchService } from '@nyx/foundation/service';
 
 const ASK_EVERY_MS = 500;
@@ -11,7 +11,7 @@ interface Watched extends ServiceAddress {
 }
 
 export class ClientWatch implements ClientPort {
-  readonly #listeners = new Set<(service: string, silentMs: number) => void>();
+  readonly #listeners = new Set<(change: ProbeChange) => void>();
   #watched: readonly Watched[] = [];
 
   watch(addresses: readonly ServiceAddress[]): void {
@@ -23,14 +23,14 @@ export class ClientWatch implements ClientPort {
       if (known) return known;
       const url = serviceAddress(address);
       if (url === null) return [];
-      const tell = (silentMs: number): void => {
-        for (const listener of this.#listeners) listener(service, silentMs);
+      const tell = (isAnswered: boolean, silentMs: number): void => {
+        for (const listener of this.#listeners) listener({ service, address, isAnswered, silentMs });
       };
       return { service, address, watch: watchService(url, ASK_EVERY_MS, tell) };
     });
   }
 
-  onSilence(listener: (service: string, silentMs: number) => void): () => void {
+  onChange(listener: (change: ProbeChange) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }

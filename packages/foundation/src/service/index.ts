@@ -63,20 +63,31 @@ export interface ServiceWatch {
 }
 
 /**
- * Starts polling the service every `everyMs`. The caller must call `end`. When a response arrives more than two
- * intervals after the previous one, `onSilence` is called with the gap in milliseconds.
+ * Starts polling the service every `everyMs`. The caller must call `end`. `onChange` is called with the milliseconds
+ * since the last response: when there has been none for two intervals, and at the first response after that.
  */
-export function watchService(url: URL, everyMs: number, onSilence: (ms: number) => void = () => {}): ServiceWatch {
+export function watchService(
+  url: URL,
+  everyMs: number,
+  onChange: (isAnswered: boolean, silentMs: number) => void = () => {},
+): ServiceWatch {
   let lastMs = performance.now();
   let longestMs = 0;
-  let hasAnswered = false;
+  let isAnswering: boolean | null = null;
+  // Requests are counted instead of time, so that a stall of this process is not blamed on the service.
+  let unanswered = 0;
+  let hasEnded = false;
   let waiting: { readonly sinceMs: number; readonly resolve: () => void }[] = [];
   const ask = async (): Promise<void> => {
     const askedMs = performance.now();
-    if (!(await serviceResponds(url))) return;
+    if (unanswered++ === 2) {
+      isAnswering = false;
+      onChange(false, askedMs - lastMs);
+    }
+    if (!(await serviceResponds(url)) || hasEnded) return;
     const nowMs = performance.now();
-    if (hasAnswered && nowMs - lastMs > 2 * everyMs) onSilence(nowMs - lastMs);
-    hasAnswered = true;
+    if (!isAnswering) onChange(true, nowMs - lastMs);
+    [isAnswering, unanswered] = [true, 0];
     longestMs = Math.max(longestMs, nowMs - lastMs);
     lastMs = Math.max(lastMs, nowMs);
     const isAnswered = ({ sinceMs }: { readonly sinceMs: number }): boolean => askedMs >= sinceMs;
@@ -88,6 +99,7 @@ export function watchService(url: URL, everyMs: number, onSilence: (ms: number) 
     nextAnswer: () => new Promise((resolve) => waiting.push({ sinceMs: performance.now(), resolve })),
     end() {
       clearInterval(timer);
+      hasEnded = true;
       return Math.round(Math.max(longestMs, performance.now() - lastMs));
     },
   };

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { serviceAddress, watchService } from './index.ts';
 
 test('accepts only HTTP URLs and TCP addresses with a port', () => {
@@ -11,23 +11,18 @@ test('accepts only HTTP URLs and TCP addresses with a port', () => {
     expect(serviceAddress(text)).toBeNull();
 });
 
-test('reports a gap when the next response arrives, but not before the first response', async () => {
-  let nowMs = 0;
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
-  onTestFinished(() => clock.mockRestore());
-  const server = createServer((_, answer) => {
-    const isStarting = nowMs < 300;
-    if (isStarting) nowMs += 100;
-    answer.writeHead(isStarting ? 503 : 200).end();
-  }).listen(0, '127.0.0.1');
+test('reports when the responses cease and when they resume, each once', async () => {
+  let status = 200;
+  const server = createServer((_, answer) => answer.writeHead(status).end()).listen(0, '127.0.0.1');
   await once(server, 'listening');
+  onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;
-  const silences: number[] = [];
-  const watch = watchService(new URL(`http://127.0.0.1:${port}/`), 10, (ms) => silences.push(ms));
-  await watch.nextAnswer();
-  expect([nowMs, silences]).toEqual([300, []]);
-  nowMs += 1000;
-  await watch.nextAnswer();
-  server.close();
-  expect([watch.end(), silences]).toEqual([1000, [1000]]);
+  const changes: boolean[] = [];
+  const watch = watchService(new URL(`http://127.0.0.1:${port}/`), 20, (isAnswered) => changes.push(isAnswered));
+  onTestFinished(() => void watch.end());
+  for (const next of [200, 503, 200]) {
+    status = next;
+    await expect.poll(() => changes.at(-1), { timeout: 20_000 }).toBe(next === 200);
+  }
+  expect(changes.filter((each, index) => each === changes[index - 1])).toEqual([]);
 });

@@ -98,7 +98,7 @@ it('does not hide the alert about a further loss of redundancy', () => {
   agreedStatus(scene);
   configure(scene, PINNED, 'locate: queue, avoid: node != node-2, score: must');
   scene.runUntil(() => scene.alerts.length === 2);
-  expect(scene.alerts[1]).toContain('No failover is possible for queue');
+  expect(scene.alerts[1]).toContain('no other node takes over queue');
 });
 
 it.each<[string, Act]>([

@@ -1,9 +1,18 @@
 /** Tests the alerts that the DC sends about service availability and redundancy. */
 import { describe, expect, it } from 'vitest';
-import { document } from './documents.ts';
+import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
 const ROW_MS = 130_000;
+const lost = (node: string): string => `Cause: ${node} stopped responding; it may be down, unreachable or hung.`;
+const fenced = (node: string) =>
+  expect.stringMatching(
+    `^${node} was fenced and has not rejoined.*no other node takes over service.*systemctl start nyxd`,
+  );
+const BLOCKED = expect.stringMatching(
+  `^service may be down. ${lost('node-1')} Failover is blocked: node-1 could not be fenced.*the device does not answer.*nyxctl recover.*destroy`,
+);
+const REBOOT = 'Cause: the cluster is starting again after a reboot of node-1 and node-2.';
 
 describe('alerts', () => {
   it('report a failover and the loss of redundancy, and later that redundancy is restored', () => {
@@ -11,12 +20,12 @@ describe('alerts', () => {
     cluster.kill('node-1');
     cluster.runFor(ROW_MS);
     expect(cluster.alerts).toEqual([
-      'service is running again on node-2. Estimated downtime: less than a second.',
-      'No failover is possible for service on node-2: node-1 is fenced.',
+      `service is running again on node-2. Estimated downtime: less than a second. ${lost('node-1')} node-1 is fenced.`,
+      fenced('node-1'),
     ]);
     cluster.boot('node-1');
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts.slice(2)).toEqual(['Failover is possible again.']);
+    expect(cluster.alerts.slice(2)).toEqual(['Resolved: node-1 was fenced and has not rejoined. No problem is open.']);
   });
 
   it('report the recovery of dependent services once, even if the last one starts slowly', () => {
@@ -70,14 +79,12 @@ describe('alerts', () => {
     const cluster = Scene.started({ deviceWorks: () => works });
     cluster.kill('node-1');
     cluster.runFor(10 * ROW_MS);
-    expect(cluster.alerts).toEqual([
-      'service may be down. node-1 is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
-    ]);
+    expect(cluster.alerts).toEqual([BLOCKED]);
     works = true;
     cluster.runFor(10 * ROW_MS);
-    expect(cluster.alerts.slice(1)).toEqual([
+    expect(cluster.alerts.slice(1).filter((text) => !text.includes('Fence device power-1'))).toEqual([
       'service is running again on node-2. Estimated downtime: about 22 min.',
-      'No failover is possible for service on node-2: node-1 is fenced.',
+      fenced('node-1'),
     ]);
   });
 
@@ -91,7 +98,11 @@ describe('alerts', () => {
     works = false;
     cluster.crash('web');
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts).toEqual(['service is down. web failed to start on node-2: exit code 1, it failed.']);
+    expect(cluster.alerts).toEqual([
+      expect.stringMatching(
+        /^service is down. Cause: web failed on node-1.* web failed to start on node-2: exit code 1, it failed.*nyxctl cleanup web$/,
+      ),
+    ]);
     works = true;
     cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: null });
     cluster.runFor(ROW_MS);
@@ -107,8 +118,8 @@ describe('alerts', () => {
     cluster.kill('node-2');
     cluster.runFor(ROW_MS);
     expect(cluster.alerts).toEqual([
-      'service is running again on node-1. Estimated downtime: less than a second.',
-      'No failover is possible for service on node-1: node-3 alone would not have quorum.',
+      `service is running again on node-1. Estimated downtime: less than a second. ${lost('node-2')} node-2 is fenced.`,
+      fenced('node-2'),
     ]);
   });
 
@@ -116,13 +127,11 @@ describe('alerts', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.cut('node-1');
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts).toEqual([
-      'service may be down. node-1 is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
-      'No failover is possible for service on node-1: node-2 is not responding.',
-    ]);
+    expect(cluster.alerts).toEqual([BLOCKED, expect.stringContaining('node-2 could not be fenced')]);
     cluster.heal();
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts.slice(2)).toEqual(['service is running on node-1. There was no outage.']);
+    expect(cluster.alerts.slice(2)).toContain('service is running on node-1. There was no outage.');
+    expect(cluster.alerts.slice(2)).toContainEqual(expect.stringMatching(/^Resolved: /));
   });
 
   it('report the recovery after a cluster-wide power loss', () => {
@@ -132,7 +141,7 @@ describe('alerts', () => {
     cluster.runFor(ROW_MS);
     cluster.boot();
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts).toEqual(['service is running again on node-1. The downtime is unknown.']);
+    expect(cluster.alerts).toEqual([`service is running again on node-1. The downtime is unknown. ${REBOOT}`]);
   });
 
   it('report that a node that booted alone is waiting for its peer, and later the recovery', () => {
@@ -154,7 +163,7 @@ describe('alerts', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts).toEqual(['No failover is possible for service on node-1: node-2 is in standby.']);
+    expect(cluster.alerts).toEqual([expect.stringMatching(/^node-2 is in standby.*no other node takes over service/)]);
     cluster.ask('node-1', { type: 'stop', resource: 'service' });
     cluster.runFor(ROW_MS);
     expect(cluster.alerts.slice(1), cluster.trace()).toEqual([]);
@@ -174,7 +183,7 @@ describe('alerts', () => {
     cluster.runFor(apartMs);
     cluster.runUntil(() => !cluster.ask('node-1', { type: 'leave', stopServices: true }).refusal);
     cluster.runUntil(() => cluster.host('node-1').hasLeft);
-    expect(cluster.alerts).toEqual([expect.stringContaining('service is down. No node can run it: node-1 is leaving')]);
+    expect(cluster.alerts).toEqual([expect.stringMatching(/^service is down.*No node can run it: node-1 is leaving/)]);
     cluster.kill('node-1', 'node-2');
     cluster.runFor(ROW_MS);
     cluster.boot();
@@ -203,6 +212,54 @@ describe('alerts', () => {
   });
 });
 
+describe('one incident', () => {
+  it('sends one alert for all services that the loss of quorum stops, however long their stops take', () => {
+    const resources = [...GROUP, 'mail', 'backup', 'queue'];
+    const stopMs = (resource: string): number => 3000 * resources.indexOf(resource) + 100;
+    const cluster = Scene.started({
+      nodeCount: 3,
+      document: document('', 3, { resources, stickiness: 100 }),
+      agent: ({ resource, operation }) => (operation === 'stop' ? { durationMs: stopMs(resource) } : null),
+    });
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-2', 'node-3'], stopServices: false });
+    cluster.settle();
+    cluster.kill('node-2', 'node-3');
+    cluster.runFor(ROW_MS);
+    expect(cluster.alerts).toEqual([expect.stringContaining('no quorum')]);
+  });
+
+  it('sends a second alert only when an operator becomes necessary', () => {
+    let isBroken = false;
+    const cluster = Scene.started({
+      agent: ({ resource, operation }) =>
+        isBroken && resource === 'web' && operation === 'start' ? { exitCode: 1, durationMs: 15_000 } : null,
+      document: document('defaults: { failure-timeout: never }\n'),
+    });
+    isBroken = true;
+    cluster.crash('web');
+    cluster.runFor(3 * ROW_MS);
+    expect(cluster.alerts.map((text) => text.includes('nyxctl cleanup web'))).toEqual([false, true]);
+  });
+
+  it('sends no second alert for a failure from which the service has recovered', () => {
+    const cluster = Scene.started();
+    cluster.crash('web');
+    cluster.runFor(2 * ROW_MS);
+    expect(cluster.alerts).toEqual([expect.stringMatching(/running again.*Cause: web failed on node-1/)]);
+  });
+
+  it('names the failed stop as the cause, and not the silence of the node that was fenced for it', () => {
+    const cluster = Scene.started({
+      agent: ({ resource, operation }, node) =>
+        resource === 'web' && operation === 'stop' && node === 'node-1' ? { exitCode: 1, takesEffect: false } : null,
+    });
+    cluster.ask('node-2', { type: 'move', resource: 'service', node: 'node-2' });
+    cluster.runFor(30_000);
+    expect(cluster.alerts).toEqual([expect.stringMatching(/Cause: web failed on node-1: stop.*node-1 is fenced/)]);
+    expect(cluster.causeOfMove('web')).toBe('resource-failed');
+  });
+});
+
 describe('a stop by an operator during an outage', () => {
   function stopAfterFailure(resource: string): Scene {
     const cluster = Scene.started({ agent: ({ operation }) => (operation === 'stop' ? { durationMs: 5000 } : null) });
@@ -214,7 +271,9 @@ describe('a stop by an operator during an outage', () => {
   }
 
   it('does not hide the failure that caused it', () => {
-    expect(stopAfterFailure('service').alerts).toEqual(['service is down. web failed on node-1: not running.']);
+    expect(stopAfterFailure('service').alerts).toEqual([
+      'service is down. Cause: web failed on node-1 (detected by its monitor): not running.',
+    ]);
   });
 
   it('is not reported as the recovery of the stopped member', () => {
@@ -224,7 +283,7 @@ describe('a stop by an operator during an outage', () => {
   });
 
   it.each([
-    ['is fenced', [/^service is down.*node-1 is fenced/, /^service is running again.*about 2 min/]],
+    ['is fenced', [/^service is down.*node-1 stopped responding/, /^service is running again.*about 2 min/]],
     ['returns', []],
   ])('is reported truthfully if the lost node then %s', (outcome, expected) => {
     let deviceWorks = true;

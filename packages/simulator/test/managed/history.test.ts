@@ -55,6 +55,23 @@ describe('a failed link', () => {
     expect(found()).toMatchObject([{ ongoing: false, recoveredAt: expect.any(String), eventCount: 12 }]);
   });
 
+  it('sends one alert if it lasts, and one recovery, but no recovery when only its peer is gone', () => {
+    const scene = Scene.started({ document: document('', 2, { hasSpareLink: true }) });
+    const ofLink = () => scene.alerts.filter((text) => /^(Resolved: )?Link 0/.test(text));
+    pollLinks(scene, 'node-2');
+    scene.runFor(200_000);
+    expect(ofLink()).toEqual([expect.stringMatching(/^Link 0 between node-1 and node-2 is down/)]);
+    expect(problemsOf(scene)).toHaveLength(1);
+    scene.lose('node-2');
+    scene.runFor(60_000);
+    expect(ofLink()).toHaveLength(1);
+    scene.boot('node-2');
+    scene.runFor(20_000);
+    pollLinks(scene, null);
+    scene.runFor(60_000);
+    expect(ofLink().slice(1)).toEqual([expect.stringMatching(/^Resolved: Link 0/)]);
+  });
+
   it.each([
     ['failure', null, 'node-2'],
     ['recovery', 'node-2', null],
@@ -187,8 +204,12 @@ describe('an outage', () => {
     for (const type of ['stop', 'start'] as const) {
       scene.ask('node-2', { type, resource: 'service' });
       scene.runFor(30_000);
-      expect(outagesOf(scene)).toMatchObject([{ outage }]);
+      expect(outagesOf(scene)[0]).toMatchObject({ outage });
     }
+    expect(outagesOf(scene).map(({ events }) => events[0]?.code)).toEqual([
+      'resource-failure-detected',
+      'stop-requested',
+    ]);
   });
 
   it('has its own cause when it follows another one', () => {
@@ -210,6 +231,6 @@ describe('an outage', () => {
       ...['node-unresponsive', 'resource-failure-detected', 'resource-failure-detected'],
       ...['standby-started', 'cluster-rebooted'],
     ]);
-    expect(problemsOf(scene).filter(({ outage }) => !outage)).toEqual([]);
+    expect(problemsOf(scene).filter(({ outage, cause }) => !outage && !cause.message.includes('standby'))).toEqual([]);
   });
 });

@@ -146,6 +146,14 @@ export class Scene {
     cluster.addChecker(this.#operationLog);
   }
 
+  /** Returns the code of the event that is recorded as the cause of the resource's last move. */
+  causeOfMove(resource: string): string | undefined {
+    const { journal = [] } = this.cluster.hosts.find(({ answers }) => answers)?.manager?.core.state ?? {};
+    const move = journal.findLast((entry) => entry.kind === 'failover' && entry.resource === resource);
+    const cause = journal.find(({ seq }) => seq === move?.data.originSeq);
+    return cause?.code;
+  }
+
   /** Returns a booted and settled cluster. By default, node-1 runs the service. */
   static started(options: SceneOptions = {}): Scene {
     const scene = new Scene(options);

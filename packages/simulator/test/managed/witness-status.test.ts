@@ -215,7 +215,7 @@ describe('alerts with a witness', () => {
     expect(scene.alerts).toHaveLength(count);
     scene.cluster.witness.repair();
     scene.runFor(ALERT_MS);
-    expect(scene.alerts).toContain('Both nodes can use the witness again.');
+    expect(scene.alerts.at(-1)).toMatch(/^Resolved: .*witness/);
     expect(scene.alerts).toHaveLength(2 * count);
   });
 

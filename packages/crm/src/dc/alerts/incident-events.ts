@@ -1,112 +1,152 @@
-/** Builds the events about services and redundancy. Their texts are in `reporting/service-events.ts`. */
+/** Builds the events about outages and problems. Their texts are in `reporting/service-events.ts`. */
 
+import type { HealthProblem } from '@nyx/contract';
+import { joinSentences, t } from '@nyx/foundation';
 import type { ServiceHealth } from '../../health/services.ts';
 import type { IncidentUpdate } from '../../replicated/messages/alert-messages.ts';
-import { outagePeriodOf, type ServiceIncident, type Subject } from '../../replicated/state/incidents.ts';
+import { findEntry } from '../../replicated/state/causes.ts';
+import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
+import type { ServiceIncident } from '../../replicated/state/incidents.ts';
 import { isoTime } from '../../replicated/state/journal.ts';
-import type { RecordedGap } from '../../reporting/service-events.ts';
+import { messageOf } from '../../reporting/catalog.ts';
+import type { OutageCause, OutagePeriod } from '../../reporting/service-events.ts';
 
 type Entry = IncidentUpdate['entries'][number];
+type Healths = ReadonlyMap<string, ServiceHealth>;
+
+/** An outage that has ended, with its final times. */
+export interface EndedOutage extends ServiceIncident {
+  readonly period: OutagePeriod;
+}
 
 const subjectsOf = (incidents: readonly ServiceIncident[]): readonly string[] =>
-  incidents.flatMap(({ subject }) => subject ?? []);
+  incidents.map(({ subject }) => subject);
 
 /** A recovery is logged only after it has lasted for a while. Clients show it at this time instead. */
-export const recoveryTime = (incidents: readonly ServiceIncident[]): Entry['data'] => ({
+const recoveryTime = (incidents: readonly ServiceIncident[]): Entry['data'] => ({
   happenedAt: isoTime(Math.max(...incidents.map(({ endedMs, notedMs }) => endedMs ?? notedMs))),
 });
 
+const describeProblem = ({ summary, cause, nextStep }: HealthProblem): string =>
+  joinSentences([summary, cause, nextStep?.text ?? null]);
+
+const causeEventOf = (state: ClusterState, incidents: readonly ServiceIncident[]) =>
+  findEntry(state, incidents.find(({ causeSeq }) => causeSeq !== null)?.causeSeq ?? null);
+
+/** Describes an outage that no other event explains yet. */
+export const beganEntry = ({ subject, node }: ServiceIncident, cause: OutageCause): Entry => ({
+  event: { code: 'outage-began', parameters: { services: [subject], cause } },
+  node,
+  resource: subject,
+  cause: null,
+  data: {},
+});
+
+/** `problem` is the verdict's explanation of why the services are still down. */
 export function downEntry(
+  state: ClusterState,
   incidents: readonly ServiceIncident[],
-  healthBySubject: ReadonlyMap<Subject, ServiceHealth>,
+  healths: Healths,
+  problem: HealthProblem | undefined,
 ): Entry {
-  const names = subjectsOf(incidents);
-  const absences = names.flatMap((name) => {
-    const health = healthBySubject.get(name);
-    return health?.is === 'down' ? [{ ...health, name }] : [];
+  const services = subjectsOf(incidents);
+  const uncertain = services.filter((name) => {
+    const health = healths.get(name);
+    return health?.is === 'down' && health.isUncertain;
   });
-  const isSure =
-    absences.some(({ isUncertain }) => !isUncertain) ||
-    names.some((name) => healthBySubject.get(name)?.is === 'stopped');
-  const uncertain = absences.filter(({ isUncertain }) => isUncertain).map(({ name }) => name);
-  const all = absences.flatMap(({ cause }) => cause ?? []);
-  const causes = [...new Map(all.map((cause) => [JSON.stringify(cause), cause])).values()];
-  const periods = incidents.map((incident) => outagePeriodOf(incident));
-  const node = incidents[0]?.node ?? null;
+  const cause = causeEventOf(state, incidents);
+  const { resource, node, operation } = problem?.failure ?? {};
+  const isRepeated = cause?.resource === resource && cause?.node === node && cause?.data.operation === operation;
+  const isOfOutage = problem?.id.startsWith('outage');
+  const situation = problem ? describeProblem({ ...problem, summary: isOfOutage ? '' : problem.summary }) : '';
+  const parameters = {
+    services,
+    uncertain,
+    cause: cause && !(problem && isRepeated) ? messageOf(cause) : null,
+    situation,
+  };
   return {
-    event: {
-      code: 'service-down',
-      parameters: {
-        services: names,
-        isCertain: isSure,
-        ...(isSure && uncertain.length > 0 && { uncertain }),
-        causes,
-        periods,
-      },
-    },
-    node,
-    resource: names[0] ?? null,
-    cause: incidents[0]?.causeSeq ?? null,
-    data: { services: names.join(', '), certain: isSure },
+    event: { code: 'service-down', parameters },
+    node: incidents[0]?.node ?? null,
+    resource: services[0] ?? null,
+    cause: cause?.seq ?? null,
+    data: { services: services.join(', '), certain: uncertain.length < services.length },
   };
 }
 
-/** `measured` returns how long clients got no response, or `null` if that was not measured. */
-export function backEntry(
-  incidents: readonly ServiceIncident[],
-  healthBySubject: ReadonlyMap<Subject, ServiceHealth>,
-  measured: (incident: ServiceIncident) => number | null,
-): Entry {
-  const names = subjectsOf(incidents);
-  const running = names.map((name) => healthBySubject.get(name)).filter((health) => health?.is === 'up');
-  const nodes = new Set(running.flatMap(({ node }) => node ?? []));
-  const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
-  const periods = incidents.map((incident) => outagePeriodOf(incident, measured(incident)));
-  const isEstimated = periods.some((period) => period.isEstimated);
+function timesOf(outages: readonly EndedOutage[]) {
+  const periods = outages.map(({ period }) => period);
   const times = periods.flatMap(({ downtimeMs }) => downtimeMs ?? []);
-  const awayMs = times.length < incidents.length ? null : Math.max(0, ...times);
-  const [to = null] = nodes;
+  const downtimeMs = times.length < outages.length ? null : Math.max(0, ...times);
+  return { services: subjectsOf(outages), periods, downtimeMs, isEstimated: periods.some((each) => each.isEstimated) };
+}
+
+/** The recovery alert. If it is the first alert about the outage, it also gives the cause. */
+export function backEntry(state: ClusterState, outages: readonly EndedOutage[], healths: Healths): Entry {
+  const times = timesOf(outages);
+  const running = times.services.map((name) => healths.get(name)).filter((health) => health?.is === 'up');
+  const nodes = [...new Set(running.flatMap(({ node }) => node ?? []))];
+  const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
+  const isFirst = outages.every(({ isAlerted }) => !isAlerted);
+  const cause = causeEventOf(state, outages);
+  const from = outages[0]?.node ?? null;
+  const explanation = {
+    ...(cause && { cause: messageOf(cause) }),
+    ...(!cause && !times.isEstimated && { cause: t`the client probe got no response, although no resource failed` }),
+    ...(from !== null && findNode(state, from)?.condition === 'fenced' && { fenced: from }),
+  };
   return {
     event: {
       code: 'service-back',
-      parameters: {
-        services: names,
-        nodes: [...nodes],
-        downtimeMs: awayMs,
-        isEstimated,
-        periods,
-        ...(stopped.length > 0 && { stopped }),
-      },
+      parameters: { ...times, nodes, ...(stopped.length > 0 && { stopped }), ...(isFirst && explanation) },
     },
-    node: to,
-    resource: names[0] ?? null,
-    cause: incidents[0]?.causeSeq ?? null,
+    node: nodes[0] ?? null,
+    resource: times.services[0] ?? null,
+    cause: cause?.seq ?? null,
     data: {
-      services: names.join(', '),
-      awayMs,
-      estimated: isEstimated,
-      from: incidents[0]?.node ?? null,
-      to,
-      ...recoveryTime(incidents),
+      services: times.services.join(', '),
+      awayMs: times.downtimeMs,
+      estimated: times.isEstimated,
+      first: isFirst,
+      from,
+      to: nodes[0] ?? null,
+      ...recoveryTime(outages),
     },
   };
 }
 
-export function redundancyLostEntry(gaps: readonly RecordedGap[]): Entry {
-  const [first] = gaps;
+/** Records outages that need no alert: planned ones, and those of services that were removed. */
+export const endedEntry = (outages: readonly EndedOutage[]): Entry => ({
+  event: { code: 'outage-ended', parameters: timesOf(outages) },
+  node: null,
+  resource: outages[0]?.subject ?? null,
+  cause: outages[0]?.causeSeq ?? null,
+  data: recoveryTime(outages),
+});
+
+export function problemEntry(incidents: readonly ServiceIncident[], problems: readonly HealthProblem[]): Entry {
+  const texts = problems.map(describeProblem);
   return {
-    event: { code: 'redundancy-lost', parameters: { gaps } },
-    node: first?.node ?? null,
-    resource: first?.resources[0] ?? null,
+    event: { code: 'problems-found', parameters: { subjects: subjectsOf(incidents), texts } },
+    node: incidents[0]?.node ?? null,
+    resource: null,
     cause: null,
-    data: {},
+    data: { subjects: subjectsOf(incidents).join(', ') },
   };
 }
 
-export const redundancyBackEntry = (incident: ServiceIncident): Entry => ({
-  event: { code: 'redundancy-back', parameters: {} },
-  node: null,
+/** `remaining` is the most urgent problem that is still open. */
+export const resolvedEntry = (incidents: readonly ServiceIncident[], remaining: HealthProblem | undefined): Entry => ({
+  event: {
+    code: 'problems-resolved',
+    parameters: {
+      subjects: subjectsOf(incidents),
+      summaries: incidents.flatMap(({ summary }) => summary ?? []),
+      remaining: remaining?.summary ?? null,
+    },
+  },
+  node: incidents[0]?.node ?? null,
   resource: null,
   cause: null,
-  data: recoveryTime([incident]),
+  data: { subjects: subjectsOf(incidents).join(', '), ...recoveryTime(incidents) },
 });

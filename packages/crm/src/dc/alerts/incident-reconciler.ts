@@ -9,21 +9,22 @@ import { placedPrimitives } from '@nyx/config';
 import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { Effects } from '../../effects.ts';
-import { type WitnessReadiness, withoutWitness, witnessReadiness } from '../../health/readiness.ts';
-import { assessServices, OUTAGE, type ServiceHealth, type ServiceView } from '../../health/services.ts';
+import { assessResources, assessServices, type ServiceView } from '../../health/services.ts';
 import { holdersIn, recordsSuccessors, successorsOf, takeoverGap } from '../../health/takeover.ts';
 import type { Environment } from '../../replicated/apply/context.ts';
 import type { IncidentUpdate, Successor } from '../../replicated/messages/alert-messages.ts';
-import { type ConfiguredState, onlineNames, plannedRevision } from '../../replicated/state/cluster-state.ts';
-import { isService, type ServiceIncident, type Subject, WITNESS_SUBJECT } from '../../replicated/state/incidents.ts';
+import { plannedRevision } from '../../replicated/state/cluster-state.ts';
+import { isService, type ServiceIncident } from '../../replicated/state/incidents.ts';
 import { operationsInFlight } from '../../replicated/state/instance-queries.ts';
-import { isUncertainGap, type RecordedGap } from '../../reporting/service-events.ts';
-import { AcknowledgmentReview } from './acknowledgment-review.ts';
-import { backEntry, downEntry, recoveryTime, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
-import { ALERT_GRACE_PERIOD_MS, type IncidentReview, reviewIncidents } from './incidents.ts';
+import type { RecordedGap } from '../../reporting/service-events.ts';
+import { type MeasuringView, reportsOf } from './incident-reports.ts';
+import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
+import { ProbeReview } from './probe-review.ts';
+import { assessProblems, endedAcknowledgments, isInFlux } from './problem-review.ts';
 import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
 
 const REVIEW_TIMER = 'alerts/review';
+const PROBLEMS_TIMER = 'alerts/problems';
 const TAKEOVER_TIMER = 'alerts/takeover';
 /**
  * The pause before each simulation of a node failure, one node at a time. With many resources, it is
@@ -31,13 +32,15 @@ const TAKEOVER_TIMER = 'alerts/takeover';
  */
 const TAKEOVER_PAUSE_MS = 1000;
 const PAUSE_PER_RESOURCE_MS = 10;
+/** A verdict is too expensive for every plan of a failover. It is computed after this many of those pauses. */
+const PAUSES_PER_VERDICT = 5;
 const GRACE_PERIOD_MAX_MS = Math.max(...Object.values(ALERT_GRACE_PERIOD_MS));
 
-export interface IncidentView extends ServiceView {
+export interface IncidentView extends ServiceView, MeasuringView {
   readonly epoch: string;
   readonly nowMs: number;
   readonly schedule: Environment['schedule'];
-  /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
+  /** Computes the problems of this node's verdict. Only alerts and acknowledgments may depend on them. */
   readonly problems: () => readonly HealthProblem[];
 }
 
@@ -51,18 +54,11 @@ interface Round {
   readonly left: readonly string[];
 }
 
-/** The number of downtime measurements to keep. It is more than one incident of a flapping service produces. */
-const DOWNTIMES_MAX = 100;
-
 export class IncidentReconciler {
-  /**
-   * The periods in which clients got no response, as measured by this node whether or not it was the DC. `untilMs` is
-   * wall-clock time.
-   */
-  #downtimes: readonly { readonly service: string; readonly untilMs: number; readonly silentMs: number }[] = [];
   /** Maps the wall-clock timestamps of incidents to this node's own clock. */
   #seen = new Map<number, number>();
-  #acknowledgments = new AcknowledgmentReview();
+  #probes = new ProbeReview();
+  #verdict: 'idle' | 'armed' | 'due' = 'idle';
   #round: Round | null = null;
   #isTakeoverDue = false;
   #isArmed = false;
@@ -75,24 +71,15 @@ export class IncidentReconciler {
 
   reset(effects: Effects): void {
     this.#seen.clear();
-    this.#acknowledgments = new AcknowledgmentReview();
+    this.#probes = new ProbeReview();
+    this.#verdict = 'idle';
     this.#round = null;
     this.#isTakeoverDue = false;
     this.#isArmed = false;
     this.#isInTransit = false;
     this.#isReviewPending = false;
     this.#firstReviewMs = null;
-    for (const id of [REVIEW_TIMER, TAKEOVER_TIMER]) effects.timers.push({ type: 'cancel', id });
-  }
-
-  noteClients({ service, silentMs }: { readonly service: string; readonly silentMs: number }, epochMs: number): void {
-    this.#downtimes = [...this.#downtimes, { service, silentMs, untilMs: epochMs }].slice(-DOWNTIMES_MAX);
-  }
-
-  /** Returns how long clients got no response during an incident, or `null` if this node has not measured it. */
-  #measuredDowntime({ subject, notedMs }: ServiceIncident): number | null {
-    const found = this.#downtimes.filter(({ service, untilMs }) => service === subject && untilMs >= notedMs);
-    return found.length === 0 ? null : found.reduce((sum, { silentMs }) => sum + silentMs, 0);
+    for (const id of [REVIEW_TIMER, PROBLEMS_TIMER, TAKEOVER_TIMER]) effects.timers.push({ type: 'cancel', id });
   }
 
   /** Handles a timer. Returns true if the DC should plan again, which causes the next review. */
@@ -101,7 +88,8 @@ export class IncidentReconciler {
       this.#isTakeoverDue = true;
       this.#isArmed = false;
     }
-    return id === TAKEOVER_TIMER || id === REVIEW_TIMER || id === SHUTDOWN_ALERT_TIMER;
+    if (id === PROBLEMS_TIMER) this.#verdict = 'due';
+    return [TAKEOVER_TIMER, PROBLEMS_TIMER, REVIEW_TIMER, SHUTDOWN_ALERT_TIMER].includes(id);
   }
 
   /** Records that this class's update was delivered. Returns true if a review was skipped in the meantime. */
@@ -112,67 +100,81 @@ export class IncidentReconciler {
     return isReviewPending;
   }
 
-  /** Reviews all services and the redundancy. `model` and `plan` must belong to the current state. */
+  /** Reviews all services and, from time to time, the problems. `model` and `plan` must belong to the current state. */
   reviewServices(view: IncidentView, model: ClusterModel, plan: Schedule, effects: Effects): void {
-    const { state, epochMs, epoch } = view;
-    this.#firstReviewMs ??= view.nowMs;
+    const { state, epochMs, epoch, nowMs } = view;
+    const { alerting } = state;
+    this.#firstReviewMs ??= nowMs;
     this.#isReviewPending = this.#isInTransit;
     if (this.#isInTransit) return;
-    const found = this.#checkTakeover(view, model, plan, effects);
-    const takeoverGaps = found === undefined ? state.alerting.takeoverGaps : found;
-    const healthBySubject = new Map<Subject, ServiceHealth>([
-      ...assessServices(view, model),
-      [null, redundancyOf(takeoverGaps)],
-    ]);
-    const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.alerting.takeoverGaps);
-    if (found !== undefined && this.#round?.beganSettled) this.#acknowledgments.request();
-    // The verdict reads the replicated gaps, so the review waits for their delivery.
-    const endedAcknowledgments = haveGapsChanged ? [] : this.#acknowledgments.review(state, view.problems);
-    this.#isReviewPending = haveGapsChanged && state.alerting.acknowledgments.length > 0;
-    if (this.#acknowledgments.covers(takeoverGaps)) healthBySubject.delete(null);
-    if (view.configuration.witness) healthBySubject.set(WITNESS_SUBJECT, assessWitness(view));
-    this.#forgetAllBut(state.alerting.incidents);
-    const ageOf = (notedMs: number): number => this.#ageOf(notedMs, view);
-    const review = reviewIncidents(state.alerting.incidents, healthBySubject, epochMs, ageOf, {
-      membershipAgeMs: view.nowMs - this.#firstReviewMs,
+    const takeoverGaps = this.#checkTakeover(view, model, plan, effects);
+    const assessments = assessResources(view, model);
+    const { findings: probeFindings, waitsMs } = this.#probes.review(assessments, nowMs);
+    const inputs = {
+      ...(takeoverGaps !== undefined && differs(takeoverGaps, alerting.takeoverGaps) && { takeoverGaps }),
+      ...(differs(probeFindings, alerting.probeFindings) && { probeFindings }),
+    };
+    // The assessment and the verdict read these from the state, so another review follows their delivery.
+    this.#isReviewPending = Object.keys(inputs).length > 0;
+    const isRoundSettled = takeoverGaps !== undefined && this.#round?.beganSettled === true;
+    if (isRoundSettled && alerting.acknowledgments.length > 0) this.#verdict = 'due';
+    const isVerdictDue = this.#verdict === 'due' && !this.#isReviewPending;
+    const problems = isVerdictDue ? problemsOrNull(view) : null;
+    const { healths: ofProblems, alertable } = assessProblems(view, problems);
+    const healths = new Map([...assessServices(view, assessments), ...ofProblems]);
+    this.#forgetAllBut(alerting.incidents);
+    const review = reviewIncidents(alerting.incidents, healths, epochMs, (notedMs) => this.#ageOf(notedMs, view), {
+      membershipAgeMs: nowMs - this.#firstReviewMs,
       isBusy: !state.settled,
       isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
     });
-    if (review.nextReviewMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });
-    else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.nextReviewMs });
-    const { incidents, ended, outagesToReport, recoveriesToReport } = review;
+    const nextMs = Math.min(review.nextReviewMs ?? Infinity, ...waitsMs);
+    effects.timers.push(
+      nextMs === Infinity ? { type: 'cancel', id: REVIEW_TIMER } : { type: 'arm', id: REVIEW_TIMER, delayMs: nextMs },
+    );
+    const { incidents, entries } = reportsOf(view, review, {
+      healths,
+      problems,
+      alertable,
+      problemsNow: () => problems ?? problemsOrNull(view) ?? [],
+    });
+    const isCurrent =
+      this.#round?.beganSettled && this.#round.left.length === 0 && this.#round.revision === plannedRevision(state);
+    const endedIds = problems && isCurrent && !isInFlux(state) ? endedAcknowledgments(state, problems) : [];
     const changes = {
-      ...(haveGapsChanged && { takeoverGaps }),
+      ...inputs,
       ...this.#changedSuccessors(view),
-      ...(endedAcknowledgments.length > 0 && { endedAcknowledgments }),
+      ...(endedIds.length > 0 && { endedAcknowledgments: endedIds }),
     };
-    if (incidents.length + ended.length + Object.keys(changes).length === 0) return;
-    const isOfService = ({ subject }: ServiceIncident): boolean => isService(subject);
-    const entries: IncidentUpdate['entries'] = [];
-    if (outagesToReport.some(isOfService))
-      entries.push(downEntry(outagesToReport.filter(isOfService), healthBySubject));
-    if (recoveriesToReport.some(isOfService))
-      entries.push(
-        backEntry(recoveriesToReport.filter(isOfService), healthBySubject, (each) => this.#measuredDowntime(each)),
-      );
-    if (outagesToReport.some(({ subject }) => subject === null)) entries.push(redundancyLostEntry(takeoverGaps ?? []));
-    entries.push(...recoveriesToReport.filter(({ subject }) => subject === null).map(redundancyBackEntry));
-    entries.push(...witnessEntries(view, review));
+    const hasUpdate = incidents.length + review.ended.length + Object.keys(changes).length > 0;
+    this.#planVerdict(view, isVerdictDue, hasUpdate, effects);
+    if (!hasUpdate) return;
     this.#isInTransit = true;
     effects.send.push({
       type: 'incidents',
       epoch,
       incidents: incidents.map(({ isAlertedOutsidePrimary: _, ...incident }) => incident),
-      ended,
+      ended: review.ended.map(({ subject }) => subject),
       ...changes,
       entries,
     });
   }
 
+  /** Any plan may follow a new problem. The reviews stop once a verdict has left no alert to wait for. */
+  #planVerdict(view: IncidentView, hasVerdict: boolean, hasUpdate: boolean, effects: Effects): void {
+    if (hasVerdict) this.#verdict = 'idle';
+    const isWaiting = view.state.alerting.incidents.some(
+      ({ subject, isAlerted, endedMs }) => !isService(subject) && (!isAlerted || endedMs !== null),
+    );
+    if (this.#verdict !== 'idle' || (hasVerdict && !hasUpdate && !isWaiting)) return;
+    this.#verdict = 'armed';
+    effects.timers.push({ type: 'arm', id: PROBLEMS_TIMER, delayMs: PAUSES_PER_VERDICT * pauseMs(view) });
+  }
+
   #changedSuccessors(view: IncidentView): Pick<IncidentUpdate, 'successors'> {
     if (this.#round?.left.length !== 0 || !recordsSuccessors(view)) return {};
     const { successors } = this.#round;
-    return JSON.stringify(successors) === JSON.stringify(view.state.alerting.successors) ? {} : { successors };
+    return differs(successors, view.state.alerting.successors) ? { successors } : {};
   }
 
   #forgetAllBut(incidents: readonly ServiceIncident[]): void {
@@ -213,8 +215,7 @@ export class IncidentReconciler {
     }
     const isUpToDate = this.#round?.revision === revision && this.#round.left.length === 0;
     if (!isUpToDate && !this.#isArmed) {
-      const pauseMs = placedPrimitives(view.configuration).length * PAUSE_PER_RESOURCE_MS;
-      effects.timers.push({ type: 'arm', id: TAKEOVER_TIMER, delayMs: Math.max(TAKEOVER_PAUSE_MS, pauseMs) });
+      effects.timers.push({ type: 'arm', id: TAKEOVER_TIMER, delayMs: pauseMs(view) });
       this.#isArmed = true;
     }
     return found;
@@ -225,38 +226,16 @@ export class IncidentReconciler {
 const hasStopsLeft = (state: IncidentView['state'], { graph }: Schedule): boolean =>
   [...operationsInFlight(state), ...graph.actions].some(({ kind }) => kind === 'stop');
 
-const redundancyOf = (gaps: readonly RecordedGap[] | null): ServiceHealth => {
-  if (gaps === null) return { is: 'unknown' };
-  const first = gaps.find((gap) => !isUncertainGap(gap));
-  return first ? { ...OUTAGE, node: first.node, cause: null } : { is: 'up', node: null };
-};
+const pauseMs = ({ configuration }: IncidentView): number =>
+  Math.max(TAKEOVER_PAUSE_MS, placedPrimitives(configuration).length * PAUSE_PER_RESOURCE_MS);
 
-/** The loss of the witness is an incident of its own, because with fence devices it causes no takeover gap. */
-const WITNESS_HEALTH: Readonly<Record<WitnessReadiness['state'], ServiceHealth>> = {
-  ready: { is: 'up', node: null },
-  degraded: { is: 'up', node: null },
-  // The terms change at every join. A change that is stuck is reported as a takeover gap.
-  changing: { is: 'unknown' },
-  disarmed: { is: 'stopped' },
-  unusable: { ...OUTAGE, node: null, cause: null },
-};
+const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
 
-/** Returns the health of the witness. The nodes check it only while both are online. */
-function assessWitness(view: ConfiguredState): ServiceHealth {
-  const { arbitration } = view.state;
-  if (!arbitration || onlineNames(view.state).length < 2) return { is: 'stopped' };
-  return WITNESS_HEALTH[witnessReadiness(view, arbitration).state];
-}
-
-/** Returns the events about the witness that are due after a review. */
-function witnessEntries(view: ConfiguredState, review: IncidentReview): IncidentUpdate['entries'] {
-  const { arbitration } = view.state;
-  const isOfWitness = ({ subject }: ServiceIncident): boolean => subject === WITNESS_SUBJECT;
-  const about = { node: null, resource: null, cause: null, data: {} };
-  const ended = review.recoveriesToReport.filter(isOfWitness);
-  if (ended.length > 0)
-    return [{ ...about, data: recoveryTime(ended), event: { code: 'witness-back', parameters: {} } }];
-  if (!arbitration || !review.outagesToReport.some(isOfWitness)) return [];
-  const parameters = { reason: witnessReadiness(view, arbitration).reason, consequence: withoutWitness(arbitration) };
-  return [{ ...about, event: { code: 'witness-lost', parameters } }];
+/** An exception in the core freezes the cluster. A bug in the verdict must not, and a status request logs it. */
+function problemsOrNull({ problems }: IncidentView): readonly HealthProblem[] | null {
+  try {
+    return problems();
+  } catch {
+    return null;
+  }
 }

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ServiceHealth } from '../../health/services.ts';
-import { type ServiceIncident, type Subject, WITNESS_SUBJECT } from '../../replicated/state/incidents.ts';
+import type { ServiceIncident } from '../../replicated/state/incidents.ts';
 import { reviewIncidents } from './incidents.ts';
 
 const there: ServiceHealth = { is: 'up', node: 'alpha' };
@@ -25,7 +25,7 @@ class Watch {
 
   see(healthBySubject: Readonly<Record<string, ServiceHealth>>, forMs: number): void {
     const endMs = this.nowMs + forMs;
-    const all = new Map<Subject, ServiceHealth>(Object.entries(healthBySubject));
+    const all = new Map<string, ServiceHealth>(Object.entries(healthBySubject));
     this.#review(all);
     while (this.#againMs !== null && this.nowMs + this.#againMs <= endMs) {
       this.nowMs += this.#againMs;
@@ -34,9 +34,9 @@ class Watch {
     this.nowMs = endMs;
   }
 
-  #review(healthBySubject: ReadonlyMap<Subject, ServiceHealth>): void {
+  #review(healthBySubject: ReadonlyMap<string, ServiceHealth>): void {
     const review = reviewIncidents(this.#incidents, healthBySubject, this.nowMs, (notedMs) => this.nowMs - notedMs);
-    const changed = new Set([...review.ended, ...review.incidents.map(({ subject }) => subject)]);
+    const changed = new Set([...review.ended, ...review.incidents].map(({ subject }) => subject));
     this.#incidents = [...this.#incidents.filter(({ subject }) => !changed.has(subject)), ...review.incidents];
     this.#againMs = review.nextReviewMs;
     const note = (incidents: readonly ServiceIncident[], word: string): void => {
@@ -131,8 +131,8 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
   [
     'does not report a brief failure of a witness that is then no longer used',
     (watch) => {
-      watch.see({ [WITNESS_SUBJECT]: away() }, SECOND_MS);
-      watch.see({ [WITNESS_SUBJECT]: { is: 'stopped' } }, HOUR_MS);
+      watch.see({ 'problem witness': away() }, SECOND_MS);
+      watch.see({ 'problem witness': { is: 'stopped' } }, HOUR_MS);
     },
     [],
   ],

@@ -1,5 +1,5 @@
 /**
- * Decides when to alert on the beginning and the end of an incident.
+ * Opens and ends incidents, and decides when to alert on their beginning and end.
  *
  * An incident is reported after a grace period, and its end once the service has stayed up for a while. Flapping in
  * between counts as one incident. So a planned move or a restart of Nyx causes no alert, and each outage is reported
@@ -7,7 +7,7 @@
  */
 
 import type { ServiceHealth } from '../../health/services.ts';
-import { isService, type ServiceIncident, type Subject } from '../../replicated/state/incidents.ts';
+import { isService, type ServiceIncident } from '../../replicated/state/incidents.ts';
 
 /** How long an incident must last before it is reported. */
 export const ALERT_GRACE_PERIOD_MS = {
@@ -17,8 +17,8 @@ export const ALERT_GRACE_PERIOD_MS = {
   uncertain: 30_000,
   /** The outage was planned. */
   planned: 60_000,
-  /** Failover is not possible or the witness is unusable, but no service is down because of that. */
-  redundancy: 60_000,
+  /** A problem needs an operator, but no service is down because of it. The DC finds it some seconds after it began. */
+  problem: 55_000,
 } as const;
 /** How long a recovery must last before it is reported. */
 export const STEADY_MS = 10_000;
@@ -29,8 +29,10 @@ const CHAIN_MS = 120_000;
 export interface IncidentReview {
   /** New and changed incidents. */
   readonly incidents: readonly ServiceIncident[];
-  readonly ended: readonly Subject[];
+  /** The incidents that are over, with their `endedMs`. One of `incidents` may have the same subject. */
+  readonly ended: readonly ServiceIncident[];
   readonly outagesToReport: readonly ServiceIncident[];
+  /** Some of `ended`. */
   readonly recoveriesToReport: readonly ServiceIncident[];
   /** The time until the next review is due, or `null` if no timer is needed. */
   readonly nextReviewMs: number | null;
@@ -61,26 +63,37 @@ interface Members {
  */
 export function reviewIncidents(
   known: readonly ServiceIncident[],
-  healthBySubject: ReadonlyMap<Subject, ServiceHealth>,
+  healthBySubject: ReadonlyMap<string, ServiceHealth>,
   epochMs: number,
   ageOf: (notedMs: number) => number,
   members: Members = { membershipAgeMs: Number.POSITIVE_INFINITY, isFinalReview: false, isBusy: false },
 ): IncidentReview {
-  const ended: Subject[] = known.filter(({ subject }) => !healthBySubject.has(subject)).map(({ subject }) => subject);
+  const ended: ServiceIncident[] = known
+    .filter(({ subject }) => !healthBySubject.has(subject))
+    .map((each) => ({ ...each, endedMs: each.endedMs ?? epochMs }));
+  const bySubject = new Map(known.map((incident) => [incident.subject, incident]));
   const open: OpenIncident[] = [];
   for (const [subject, health] of healthBySubject) {
-    const before = known.find((incident) => incident.subject === subject);
-    const incident = updatedIncident(before, subject, health, epochMs);
+    const before = bySubject.get(subject);
+    const isOver = before !== undefined && isSuperseded(before, health);
+    if (isOver) ended.push(endOf(before, health, epochMs));
+    const incident =
+      before && !isOver ? updatedIncident(before, health, epochMs) : newIncident(subject, health, epochMs);
     if (incident !== null) open.push({ incident, ...dueOf(incident, health, ageOf, members) });
-    else if (before) ended.push(subject);
   }
   const isDue = ({ dueMs }: OpenIncident): boolean => dueMs !== null && dueMs <= 0;
-  const isFirst = ({ incident, isOver }: OpenIncident): boolean => !isOver && !incident.isAlerted;
+  const isFirst = ({ incident, isOver }: OpenIncident): boolean =>
+    !isOver && !incident.isAlerted && !incident.isStopped;
   // Services that went down together are reported in one alert.
-  const begins = open.some((each) => isFirst(each) && isDue(each) && isService(each.incident.subject));
-  const begun = open.filter(
-    (each) => isFirst(each) && (isDue(each) || (begins && isService(each.incident.subject) && each.incident.isSudden)),
-  );
+  const due = open.filter((each) => isFirst(each) && isDue(each));
+  const outages = due.map(({ incident }) => incident).filter(({ subject }) => isService(subject));
+  const isWithOthers = ({ subject, isSudden, causeSeq }: ServiceIncident): boolean =>
+    isService(subject) && outages.some((other) => isSudden || (causeSeq !== null && other.causeSeq === causeSeq));
+  const begun = open.filter((each) => due.includes(each) || (isFirst(each) && isWithOthers(each.incident)));
+  // One fault can stop services one after the other. The first alert has told the operator about it.
+  const isTold = ({ causeSeq }: ServiceIncident): boolean =>
+    causeSeq !== null &&
+    known.some((other) => other.isAlerted && other.endedMs === null && other.causeSeq === causeSeq);
   const over = open.filter((each) => each.isOver && isDue(each));
   const isNearEnd = ({ incident, dueMs, isOver }: OpenIncident): boolean =>
     isService(incident.subject) && dueMs !== null && dueMs > 0 && (isOver || incident.isSudden);
@@ -99,8 +112,8 @@ export function reviewIncidents(
   if (awaitsChain) waits.push(STEADY_MS);
   return {
     incidents: rest.map(markReported).filter((incident) => !known.includes(incident)),
-    ended: [...ended, ...settled.map(({ incident }) => incident.subject)],
-    outagesToReport: begun.map(({ incident }) => incident),
+    ended: [...ended, ...settled.map(({ incident }) => incident)],
+    outagesToReport: begun.map(({ incident }) => incident).filter((incident) => !isTold(incident)),
     recoveriesToReport: settled.map(({ incident }) => incident).filter(needsRecoveryAlert),
     nextReviewMs: waits.length === 0 ? null : Math.min(...waits),
   };
@@ -110,69 +123,70 @@ export function reviewIncidents(
 const needsRecoveryAlert = ({ subject, isSudden, isAlerted }: ServiceIncident): boolean =>
   isAlerted || (isSudden && isService(subject));
 
-/** Stopping a failed service does not bring it back for its clients, so the outage lasts until it runs again. */
-const outlastsStop = ({ subject, isAlerted, endedMs, isSudden, isUncertain }: ServiceIncident): boolean =>
-  isAlerted || endedMs !== null || (isService(subject) && isSudden && !isUncertain);
+/** Whether an incident for which no alert is owed ends at once, so that a later outage gets a record of its own. */
+function isSuperseded(before: ServiceIncident, health: ServiceHealth): boolean {
+  const { subject, isAlerted, isSudden, isUncertain, endedMs, node } = before;
+  if (isAlerted || health.is === 'unknown' || health.is === 'up') return false;
+  if (!isService(subject)) return health.is !== 'down';
+  if (endedMs !== null) return !isSudden;
+  if (health.is !== 'maintenance') return health.is === 'stopped' && isUncertain;
+  // An interruption that stayed open would count the whole maintenance window as downtime.
+  const { lastSeenOn = [] } = health;
+  return isSudden ? isUncertain && lastSeenOn.includes(node ?? '') : lastSeenOn.length > 0;
+}
 
-/**
- * Returns the incident updated for the current health, or `null` if there is none. Returns `before` itself if
- * unchanged.
- */
-function updatedIncident(
-  before: ServiceIncident | undefined,
-  subject: Subject,
-  health: ServiceHealth,
-  epochMs: number,
-): ServiceIncident | null {
-  switch (health.is) {
-    case 'maintenance': {
-      const wasOnlyUnreachable = before?.isUncertain && health.lastSeenOn?.includes(before.node ?? '');
-      // A planned interruption that stayed open would count the whole maintenance window as downtime.
-      return before && (before.isAlerted || (before.isSudden && !wasOnlyUnreachable)) ? before : null;
-    }
-    case 'unknown':
-      return before ?? null;
-    case 'stopped':
-      return before && outlastsStop(before) ? before : null;
-    case 'up':
-      if (before === undefined || before.endedMs !== null) return before ?? null;
-      // If the service is up on the same node, that node was only unreachable and there was no outage.
-      return before.isUncertain && before.node === health.node
-        ? { ...before, lastHealthyMs: epochMs, endedMs: epochMs, isSudden: false }
-        : { ...before, endedMs: epochMs };
-    case 'down': {
-      // An unplanned outage shortly after a planned move is a new incident.
-      const wasPlanned = before !== undefined && before.endedMs !== null && !before.isSudden && !before.isAlerted;
-      if (wasPlanned && health.isSudden) return updatedIncident(undefined, subject, health, epochMs);
-      const isSudden = health.isSudden || (before?.isSudden ?? false);
-      const isUncertain = health.isUncertain && (before?.isUncertain ?? true);
-      if (before) {
-        // The loss of a node is detected shortly before its event is logged.
-        const causeSeq = before.causeSeq ?? health.causeSeq;
-        const now = { ...before, endedMs: null, isSudden, isUncertain, causeSeq };
-        const isKnown =
-          before.endedMs === null &&
-          before.isSudden === isSudden &&
-          before.isUncertain === isUncertain &&
-          before.causeSeq === causeSeq;
-        return isKnown ? before : now;
-      }
-      const lastHealthyMs = health.lastUpAgoMs === null ? null : epochMs - health.lastUpAgoMs;
-      const { node, causeSeq } = health;
-      return {
-        subject,
-        lastHealthyMs,
-        notedMs: epochMs,
-        node,
-        causeSeq,
-        isSudden,
-        isUncertain,
-        isAlerted: false,
-        isAlertedOutsidePrimary: false,
-        endedMs: null,
-      };
-    }
-  }
+/** A service that is found where it was, or is stopped in order, has kept running while its node was unreachable. */
+function endOf(before: ServiceIncident, health: ServiceHealth, epochMs: number): ServiceIncident {
+  if (before.endedMs !== null) return before;
+  const hasKeptRunning = before.isUncertain && (health.is !== 'up' || before.node === health.node);
+  return { ...before, endedMs: epochMs, ...(hasKeptRunning && { lastHealthyMs: epochMs, isSudden: false }) };
+}
+
+function newIncident(subject: string, health: ServiceHealth, epochMs: number): ServiceIncident | null {
+  const blank = {
+    subject,
+    notedMs: epochMs,
+    isAlerted: false,
+    isAlertedOutsidePrimary: false,
+    summary: null,
+    endedMs: null,
+  };
+  if (health.is === 'stopped' && health.stop)
+    return {
+      ...blank,
+      ...health.stop,
+      lastHealthyMs: epochMs,
+      node: null,
+      isSudden: false,
+      isUncertain: false,
+      isStopped: true,
+    };
+  if (health.is !== 'down') return null;
+  const { node, causeSeq, isSudden, isUncertain, lastUpAgoMs } = health;
+  const lastHealthyMs = lastUpAgoMs === null ? null : epochMs - lastUpAgoMs;
+  return { ...blank, lastHealthyMs, node, causeSeq, isSudden, isUncertain, isStopped: false };
+}
+
+/** Returns the incident updated for the current health. Returns `before` itself if it is unchanged. */
+function updatedIncident(before: ServiceIncident, health: ServiceHealth, epochMs: number): ServiceIncident {
+  if (health.is === 'unknown') return before;
+  if (health.is === 'up') return endOf(before, health, epochMs);
+  // Stopping a failed service does not bring it back for its clients, so that outage is still alerted.
+  if (health.is !== 'down')
+    return before.isSudden || before.isAlerted || before.isStopped ? before : { ...before, isStopped: true };
+  // A silent probe is only a symptom, and a service may take a while to answer after a planned start.
+  const isFault = health.isSudden && health.cause?.type !== 'unanswered';
+  const changes = {
+    endedMs: null,
+    isSudden: before.isSudden || isFault,
+    isUncertain: health.isUncertain && before.isUncertain,
+    isStopped: false,
+    notedMs: before.isStopped ? epochMs : before.notedMs,
+    // A probe can notice a failure before the monitor, and the loss of a node is detected before its event is logged.
+    causeSeq: before.causeSeq ?? (isFault ? health.causeSeq : null),
+  };
+  const isKnown = Object.entries(changes).every(([key, value]) => Reflect.get(before, key) === value);
+  return isKnown ? before : { ...before, ...changes };
 }
 
 function dueOf(
@@ -184,12 +198,13 @@ function dueOf(
   const { endedMs } = incident;
   if (endedMs !== null && health.is === 'up') return { isOver: true, dueMs: STEADY_MS - ageOf(endedMs) };
   // A stop soon after a recovery must neither erase the outage nor count as part of it.
-  if (endedMs !== null && health.is === 'stopped') return { isOver: true, dueMs: 0 };
+  if (endedMs !== null && health.is === 'stopped' && isService(incident.subject)) return { isOver: true, dueMs: 0 };
+  if (incident.isStopped) return { isOver: false, dueMs: null };
   if (!incident.isAlerted && health.is === 'stopped') return { isOver: false, dueMs: 0 };
   if (incident.isAlerted || health.is !== 'down') return { isOver: false, dueMs: null };
   const { isSudden, subject } = incident;
   if (isFinalReview && isService(subject) && !health.isUncertain) return { isOver: false, dueMs: 0 };
-  const kind = !isService(subject) ? 'redundancy' : health.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
+  const kind = !isService(subject) ? 'problem' : health.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
   const ageMs = ageOf(incident.notedMs);
   return {
     isOver: false,

@@ -4,7 +4,7 @@
  */
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Effects } from '../../effects.ts';
-import { assessServices, type ServiceView } from '../../health/services.ts';
+import { assessResources, assessServices, type ServiceView } from '../../health/services.ts';
 import { isLeaving, isOnline } from '../../replicated/machines/node-machine.ts';
 import type { ClusterState } from '../../replicated/state/cluster-state.ts';
 
@@ -27,7 +27,7 @@ export class ShutdownAlert {
   delaysShutdown(view: ServiceView & { readonly nowMs: number }, model: ClusterModel, effects: Effects): boolean {
     const { state, configuration, nowMs } = view;
     if (configuration.alerts.length === 0 || !areAllMembersLeaving(state)) return false;
-    const hasUnreportedOutage = [...assessServices(view, model)].some(
+    const hasUnreportedOutage = [...assessServices(view, assessResources(view, model))].some(
       ([id, health]) =>
         health.is === 'down' &&
         !health.isUncertain &&

@@ -8,7 +8,7 @@ import { placedPrimitives, topLevelOf } from '@nyx/config';
 import { joinSentences, listed, t } from '@nyx/foundation';
 import type { AlertEffect, Effects } from '../../effects.ts';
 import type { Replica } from '../../replicated/replica.ts';
-import type { ServiceIncident } from '../../replicated/state/incidents.ts';
+import { alertedElsewhere } from '../../replicated/state/incidents.ts';
 import { isoTime } from '../../replicated/state/journal.ts';
 import { isKeptStopped } from '../../replicated/state/overrides.ts';
 import { usesWitness } from '../../replicated/state/witness-terms.ts';
@@ -42,10 +42,17 @@ export class WaitingAlert {
     const services = [...new Set(wanted.map(topLevelOf))];
     if (!replica.isLowestMember || services.length === 0 || absent.length === 0) return;
     // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
-    state.alerting.incidents = services.map((subject): ServiceIncident => {
-      const rest = { lastHealthyMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, endedMs: null };
-      return { subject, ...rest, isUncertain: false, isAlerted: true, isAlertedOutsidePrimary: true };
-    });
+    const known = new Map(state.alerting.incidents.map((incident) => [incident.subject, incident]));
+    for (const subject of services) {
+      const open = known.get(subject)?.endedMs === null ? known.get(subject) : undefined;
+      known.set(subject, {
+        ...alertedElsewhere(subject, epochMs),
+        ...open,
+        isAlerted: true,
+        isAlertedOutsidePrimary: true,
+      });
+    }
+    state.alerting.incidents = [...known.values()];
     const [here, away] = [listed(present), listed(absent)];
     const wait = present.length === 1 ? t`${here} is waiting for ${away}.` : t`${here} are waiting for ${away}.`;
     const text = joinSentences([

@@ -44,12 +44,12 @@ const alertsFor = (...journal: readonly JournalEntry[]): readonly string[] =>
   );
 
 test('sends each recipient only the kinds of events that it subscribes to', () => {
-  expect(alertsFor(entry(1, 'service-down'), entry(2, 'redundancy-lost'), entry(3, 'fencing-delayed'))).toEqual([
+  expect(alertsFor(entry(1, 'service-down'), entry(2, 'problem'), entry(3, 'fencing-delayed'))).toEqual([
     'people 1',
     'people 2',
     'curious 3',
   ]);
-  expect(alertsFor(entry(1, 'service-back'), entry(2, 'redundancy-back'))).toEqual(['people 1', 'people 2']);
+  expect(alertsFor(entry(1, 'service-back'), entry(2, 'problem-resolved'))).toEqual(['people 1', 'people 2']);
 });
 
 test('sends alert agents the results of operations and fencing, and sends no recipient a duplicate', () => {

@@ -1,14 +1,14 @@
 /** Applies the DC's updates to service incidents, and tracks the alerts that have not been delivered yet. */
 
 import type { MessageOf, Summary } from '../messages/messages.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import {
   ALERT_MAX_AGE_MS,
+  alertedElsewhere,
   hasAlert,
   PENDING_ALERTS_MAX,
   type PendingAlert,
   type ServiceIncident,
-  type Subject,
 } from '../state/incidents.ts';
 import { entriesAfter, writeEntry } from '../state/journal.ts';
 import { alertsCausedBy } from './alert-selection.ts';
@@ -24,12 +24,19 @@ export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'in
       isAlertedOutsidePrimary: isFirstAlert ? partitionRole !== 'primary' : (before?.isAlertedOutsidePrimary ?? false),
     };
   });
-  const gone = new Set<Subject>([...update.ended, ...changed.map(({ subject }) => subject)]);
+  const gone = new Set([...update.ended, ...changed.map(({ subject }) => subject)]);
   state.alerting.incidents = [...state.alerting.incidents.filter(({ subject }) => !gone.has(subject)), ...changed];
   if (update.takeoverGaps !== undefined) state.alerting.takeoverGaps = update.takeoverGaps;
   if (update.endedAcknowledgments) endAcknowledgments(context, update.endedAcknowledgments);
   if (update.successors) state.alerting.successors = update.successors;
+  if (update.probeFindings) state.alerting.probeFindings = update.probeFindings;
   for (const { event, ...about } of update.entries) writeEntry(state, writer, { ...about, ...event });
+}
+
+export function applyProbed({ state, sender }: ApplyContext, { answered, silent }: MessageOf<'probed'>): void {
+  state.minorRevisions.alerts += 1;
+  const others = state.alerting.probes.filter(({ node }) => node !== sender && findNode(state, node));
+  state.alerting.probes = [...others, { node: sender, answered, silent }];
 }
 
 /** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */
@@ -57,14 +64,8 @@ export function mergeAlertedIncidents(context: ApplyContext, summaries: readonly
     if (known?.isAlerted) continue;
     const { epochMs } = writer;
     const unknown = {
-      subject,
-      lastHealthyMs: isLive ? epochMs : null,
-      notedMs: epochMs,
-      node: null,
-      causeSeq: null,
-      isSudden: true,
-      isUncertain: false,
-      endedMs: isLive ? epochMs : null,
+      ...alertedElsewhere(subject, epochMs),
+      ...(isLive && { lastHealthyMs: epochMs, endedMs: epochMs }),
     };
     state.alerting.incidents = [
       ...state.alerting.incidents.filter((incident) => incident !== known),

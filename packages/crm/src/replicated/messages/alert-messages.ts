@@ -16,28 +16,48 @@ import {
   Text,
 } from '../../schema-parts.ts';
 
-/** An incident: a service that should run does not, or no node could take over. */
+/** An incident: the outage of a service, or a problem that needs an operator. */
 export const INCIDENT = {
-  subject: Nullable(Name),
+  subject: Name,
   /**
    * When the subject was last known to be healthy, by the wall clock of the node that recorded the incident. `null` if
    * unknown.
    */
   lastHealthyMs: NumOrNull,
-  /** When the incident was recorded, by the same clock. */
+  /** When the grace period of its alert began, by the same clock. */
   notedMs: Num,
   /** Where the service ran. */
   node: Nullable(Name),
-  /** The event log entry of the cause. */
+  /** The event log entry of the first fault or command. It is set once, when it is first known. */
   causeSeq: Nullable(Count),
   /** The incident was unplanned: no operator requested it. */
   isSudden: Flag,
   /** The only evidence is that the service's node is unreachable. The service may still be running there. */
   isUncertain: Flag,
+  /** The service is stopped on purpose, which is an outage but causes no alert. */
+  isStopped: Flag,
   isAlerted: Flag,
+  /** The summary of the problem for which an alert has asked an operator to act. */
+  summary: Nullable(Text),
   /** When the incident ended, or `null` while it lasts. */
   endedMs: NumOrNull,
 };
+
+/**
+ * How client probes contradict the state of a service's resources. `unanswered`: they run, but no node gets a response.
+ * `partly-answered`: only some nodes get none. `served`: not all of them run, but every node gets responses.
+ */
+const ProbeFinding = OneOf('unanswered', 'partly-answered', 'served');
+export type ProbeFinding = Static<typeof ProbeFinding>;
+
+export const ConfirmedFinding = ReadonlyFields({ service: Name, finding: ProbeFinding });
+export type ConfirmedFinding = Static<typeof ConfirmedFinding>;
+
+/** The services whose client probes get responses on one node, and those whose probes do not. */
+export const PROBE_RESULTS = { answered: ReadonlyList(Name), silent: ReadonlyList(Name) };
+
+/** Replaces the sender's probe results. */
+export const Probed = Type.Object({ type: Type.Literal('probed'), ...PROBE_RESULTS });
 
 /** The node `to` would take over a top-level resource if the node `from` failed. */
 export const Successor = ReadonlyFields({ resource: Text, from: Text, to: Text });
@@ -54,6 +74,8 @@ export const IncidentUpdate = Type.Object({
   takeoverGaps: Type.Optional(Nullable(ReadonlyList(RecordedGap))),
   /** Absent if unchanged. */
   successors: Type.Optional(ReadonlyList(Successor)),
+  /** Absent if unchanged. */
+  probeFindings: Type.Optional(ReadonlyList(ConfirmedFinding)),
   /** The ids of the acknowledged problems that have ended. Absent if there are none. */
   endedAcknowledgments: Type.Optional(ReadonlyList(Name)),
   /** The events to log, which cause the alerts. */
@@ -64,10 +86,10 @@ export const IncidentUpdate = Type.Object({
           code: OneOf(
             'service-down',
             'service-back',
-            'redundancy-lost',
-            'redundancy-back',
-            'witness-lost',
-            'witness-back',
+            'outage-began',
+            'outage-ended',
+            'problems-found',
+            'problems-resolved',
           ),
           parameters: Type.Record(Type.String(), Type.Unknown()),
         }),

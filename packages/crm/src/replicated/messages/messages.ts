@@ -25,7 +25,7 @@ import {
   Texts,
 } from '../../schema-parts.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
-import { AlertsDelivered, IncidentUpdate } from './alert-messages.ts';
+import { AlertsDelivered, IncidentUpdate, Probed } from './alert-messages.ts';
 import { Contact, DeviceChecked, DeviceTested, Fencing, HolderSeen, PowerChecked } from './fencing-messages.ts';
 import { WitnessMessage } from './witness-messages.ts';
 
@@ -147,7 +147,7 @@ export const Summary = Type.Object({
    * The subjects of incidents that were alerted outside the primary partition. Other members may not know of those
    * alerts.
    */
-  alertedOutsidePrimary: Type.Array(Nullable(Name)),
+  alertedOutsidePrimary: Type.Array(Name),
   /** The open post-notifications that concern its node. Another partition may not know of them. */
   notifications: Type.Array(OpenNotifications),
   /** Identifies the current boot of its host. */
@@ -519,6 +519,7 @@ export const MESSAGE_SCHEMAS = {
   dampened: Dampened,
   incidents: IncidentUpdate,
   'alerts-delivered': AlertsDelivered,
+  probed: Probed,
 } as const;
 
 export type MessageType = keyof typeof MESSAGE_SCHEMAS;

@@ -29,7 +29,7 @@ import {
 import { AccessRecord } from '../machines/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
 import { Described, ReplicatedCopy } from '../messages/agent-messages.ts';
-import { Successor } from '../messages/alert-messages.ts';
+import { ConfirmedFinding, PROBE_RESULTS, Successor } from '../messages/alert-messages.ts';
 import {
   BlockedResource,
   BootstrapRecord,
@@ -277,6 +277,8 @@ const Transition = Type.Object({
   announcedTriggerSeq: NumOrNull,
   /** The event log entry of the last announced plan, while its work is in progress. */
   transitionSeq: NumOrNull,
+  /** The top-level resources that are being started, stopped or moved, with the event that caused that. See `causes.ts`. */
+  changes: Informational(Type.Array(ReadonlyFields({ service: Text, causeSeq: NumOrNull, wasRunning: Flag }))),
   /** The progress of clone notifications. */
   notifications: Type.Array(NotificationProgress),
   moves: Type.Array(MoveRequest),
@@ -296,8 +298,11 @@ type Transition = Static<typeof Transition>;
 /** The incidents and alerts, which a new DC continues with. Plans ignore them. */
 const AlertingState = Informational(
   Type.Object({
-    /** The service incidents for which alerts have been or will be sent; see `alerts/`. */
+    /** The current outages, and the problems for which alerts have been or will be sent; see `alerts/`. */
     incidents: ReadonlyList(ServiceIncident),
+    /** The latest results of each node's client probes. */
+    probes: ReadonlyList(ReadonlyFields({ node: Text, ...PROBE_RESULTS })),
+    probeFindings: ReadonlyList(ConfirmedFinding),
     /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
     takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
     /** Computed with the gaps, for more than two nodes. */
@@ -366,6 +371,7 @@ export const noTransition = (): Transition => ({
   triggerSeq: null,
   announcedTriggerSeq: null,
   transitionSeq: null,
+  changes: [],
   notifications: [],
   moves: [],
   restarts: [],
@@ -401,6 +407,8 @@ export function emptyState(): ClusterState {
     transition: noTransition(),
     alerting: {
       incidents: [],
+      probes: [],
+      probeFindings: [],
       takeoverGaps: null,
       successors: [],
       acknowledgments: [],

@@ -9,11 +9,15 @@ import type { OutagePeriod } from '../../reporting/service-events.ts';
 import { Count, Flag, Num, ReadonlyFields, Text } from '../../schema-parts.ts';
 import { INCIDENT } from '../messages/alert-messages.ts';
 
-/** The subject of an incident: the id of a top-level resource, `WITNESS_SUBJECT`, or `null` for failover readiness. */
-export type Subject = string | null;
-/** No resource has this id, because it contains a space. */
-export const WITNESS_SUBJECT = 'the witness';
-export const isService = (subject: Subject): boolean => subject !== null && subject !== WITNESS_SUBJECT;
+/** The subject of an outage is the id of a top-level resource. That of a problem contains a space, which no id does. */
+export const problemSubject = (name: string, nodes: readonly string[]): string =>
+  ['problem', name, ...nodes.slice(0, SUBJECT_NODES_MAX)].join(' ');
+export const nodesOfSubject = (subject: string): readonly string[] => subject.split(' ').slice(2);
+export const isService = (subject: string): boolean => !subject.includes(' ');
+const SUBJECT_NODES_MAX = 2;
+
+/** A planned interruption that is shorter than this is not kept in the history. */
+const PLANNED_OUTAGE_MIN_MS = 1000;
 
 export const ServiceIncident = ReadonlyFields({
   ...INCIDENT,
@@ -32,7 +36,32 @@ export function outagePeriodOf(incident: ServiceIncident, measuredMs: number | n
     measuredMs ?? (lastHealthyMs === null || endMs === null ? null : Math.max(0, endMs - lastHealthyMs));
   const startMs =
     measuredMs === null || endMs === null ? (lastHealthyMs ?? notedMs) : Math.min(notedMs, endMs - measuredMs);
-  return { service: subject ?? '', causeSeq, startMs, endMs, downtimeMs, isEstimated: measuredMs === null };
+  return { service: subject, causeSeq, startMs, endMs, downtimeMs, isEstimated: measuredMs === null };
+}
+
+/** An incident that members outside the primary partition have reported, and whose details are unknown. */
+export const alertedElsewhere = (subject: string, epochMs: number): ServiceIncident => ({
+  subject,
+  lastHealthyMs: null,
+  notedMs: epochMs,
+  node: null,
+  causeSeq: null,
+  isSudden: true,
+  isUncertain: false,
+  isStopped: false,
+  isAlerted: true,
+  isAlertedOutsidePrimary: true,
+  summary: null,
+  endedMs: null,
+});
+
+/** Whether clients lost a service. They did not if it turns out to have kept running, or is starting for the first time. */
+export function isOutage(
+  { subject, isSudden, isAlerted, lastHealthyMs }: ServiceIncident,
+  period: OutagePeriod,
+): boolean {
+  if (!isService(subject) || period.downtimeMs === 0) return false;
+  return isSudden || isAlerted || (lastHealthyMs !== null && (period.downtimeMs ?? Infinity) >= PLANNED_OUTAGE_MIN_MS);
 }
 
 /** An event log entry for which an alert still has to be delivered. */

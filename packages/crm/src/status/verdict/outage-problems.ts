@@ -1,6 +1,6 @@
 /** The problems of resources that are down or could not fail over. Each is added to the problem that causes it, if any. */
 
-import type { NextStep } from '@nyx/contract';
+import type { HealthState, NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
 import { listed, t } from '@nyx/foundation';
 import type { ResourceAssessment } from '../../health/services.ts';
@@ -27,14 +27,36 @@ export function outageCondition({ health, isPlanned }: ResourceAssessment): Stat
   return isPlanned ? 'starting' : 'down';
 }
 
+const OUTAGE_STATES: Readonly<Partial<Record<StatedCondition, HealthState>>> = {
+  down: 'down',
+  starting: 'down',
+  served: 'degraded',
+};
+
+/** Reports the running services whose client probe fails on some nodes. */
+const probeProblems = ({ assessments }: HealthFacts): readonly ProblemDraft[] =>
+  [...assessments].flatMap(([id, { probe }]) => {
+    if (probe?.finding !== 'partly-answered' || !probe.isConfirmed) return [];
+    const nodes = listed(probe.silentOn);
+    return {
+      kind: 'probe',
+      identity: [id],
+      summary: t`${id} does not answer the client probe from ${nodes}.`,
+      causes: [t`It answers the other nodes, so some clients may be affected.`],
+      nextStep: nextStepOf(t`Check the route and the firewall between ${nodes} and the address of ${id}.`),
+      services: [id],
+      nodes: probe.silentOn,
+    };
+  });
+
 /** Returns the problems together with the outages. */
 export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
   const outages = [...facts.assessments].flatMap(([id, assessment]) => {
-    const condition = outageCondition(assessment);
+    const { health, fault, isCritical, isPlanned } = assessment;
+    const condition = fault && !isPlanned ? 'served' : outageCondition(assessment);
     if (condition === null) return [];
-    const { health, isCritical } = assessment;
-    const cause = health.is === 'down' ? health.cause : null;
-    const state = condition === 'down' || condition === 'starting' ? ('down' as const) : ('unknown' as const);
+    const cause = health.is === 'down' ? health.cause : (fault?.cause ?? null);
+    const state = OUTAGE_STATES[condition] ?? 'unknown';
     return [{ id, condition, cause, state, isCritical }];
   });
   const blocking = problems.filter(({ kind }) => kind === 'quorum' || kind === 'fencing' || kind === 'node');
@@ -54,7 +76,9 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
     // The headline names the services, but not the resources that only support them.
     const isInHeadline = includesAll(services, idsOf(caused));
     const causes = [...(problem.causes ?? []), ...frozen, ...(isInHeadline ? [] : effects)];
-    return { ...problem, state: worstState(caused), severity: 'critical', services, causes };
+    // A service that still answers is not down, but nothing recovers it until the problem is solved.
+    const state = worstState([...caused, { state: 'no-redundancy' }]);
+    return { ...problem, state, severity: 'critical', services, causes };
   });
   const byCause = Map.groupBy(blocked.get(undefined) ?? [], ({ id: _, ...rest }) => JSON.stringify(rest));
   const own = [...byCause.values()].flatMap((all) =>
@@ -74,7 +98,7 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
       };
     }),
   );
-  return [...extended, ...own];
+  return [...extended, ...own, ...probeProblems(facts)];
 }
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
@@ -100,6 +124,8 @@ function awaitedNode(cause: OutageCause): string | null {
 function outageStep({ status }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
   if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
+  if (cause?.type === 'unanswered' && status.settled)
+    return nextStepOf(t`Check the service and its probe address. To restart it, run: nyxctl restart ${resource}`);
   if (cause?.type === 'restarting')
     return nextStepOf(t`If it does not finish, check on ${cause.node}: systemctl list-jobs`);
   if (!status.settled) return null;

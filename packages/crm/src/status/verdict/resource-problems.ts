@@ -120,6 +120,7 @@ function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly 
   const assessment = assessments.get(group ?? id);
   if (!status.settled || status.fencing.pending.length > 0 || state === 'maintenance') return [];
   if (assessment?.health.is !== 'up' && assessment?.health.is !== 'stopped') return [];
+  if (assessment.fault) return [];
   const isStopped = assessment.stopped.has(id);
   // A failed instance of a clone, and a failure that is ignored, are among the remembered failures.
   if (isStopped ? activeOn.length === 0 : state === 'started' || state === 'failed') return [];
@@ -144,9 +145,10 @@ function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly 
 
 function failureProblems({ status, failures, assessments, servicesWith }: HealthFacts): readonly ProblemDraft[] {
   const inOutages = new Set(
-    [...assessments.values()].map(
-      ({ health }) => health.is === 'down' && health.cause?.type === 'failed' && health.cause.resource,
-    ),
+    [...assessments.values()].map(({ health, fault }) => {
+      const cause = health.is === 'down' ? health.cause : fault?.cause;
+      return cause?.type === 'failed' && cause.resource;
+    }),
   );
   const latest = new Map(failures.map((failure) => [`${withoutNumber(failure.resource)} ${failure.node}`, failure]));
   return status.resources.flatMap(({ id, failCounts }) =>

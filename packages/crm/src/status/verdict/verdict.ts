@@ -93,7 +93,7 @@ function serviceStatus(
   const lacksDependency = missing.length > 0 && (availability === 'down' || availability === 'unknown');
   const cause = joinSentences([lacksDependency ? t`It depends on ${listed(missing)}.` : null, serviceCause(first)]);
   const floating = [...resources, ...dependencies].flatMap((each) => addresses.get(each) ?? []);
-  const canFailOver = isRunning && status.settled && !problems.some(lacksRedundancy);
+  const canFailOver = isRunning && !assessment?.fault && status.settled && !problems.some(lacksRedundancy);
   return {
     id,
     state: isRunning ? whileRunning : availability,

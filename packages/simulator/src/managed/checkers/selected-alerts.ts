@@ -12,7 +12,7 @@ import type { ManagedChecker } from './checker.ts';
  */
 const REQUIRED_KINDS: Readonly<Record<string, readonly string[]>> = {
   service: ['service-down', 'service-back'],
-  redundancy: ['redundancy-lost', 'redundancy-back', 'witness-lost', 'witness-back', 'witness-record'],
+  redundancy: ['problem', 'problem-resolved', 'witness-record'],
   failover: [],
   fencing: ['fencing-succeeded', 'fencing-failed'],
   failure: ['failure'],

@@ -19,12 +19,14 @@ interface Reading {
   readonly seq: number;
 }
 
+const isProblem = (subject: string): boolean => subject.startsWith('problem ');
+
 export class AlertsAreTrue implements ManagedChecker {
   readonly property = 'alerts are true and sent once';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #read = new Map<string, Reading>();
-  /** The last alert about each service, and about redundancy. */
+  /** The last alert about each service and problem. */
   readonly #last = new Map<string, Reading>();
   readonly #recoveryLoggedMs = new Map<string, number>();
   /** The committed configurations, by the sequence number of their event. */
@@ -48,7 +50,8 @@ export class AlertsAreTrue implements ManagedChecker {
     const committed = effects.journal.findLast(({ kind }) => kind === 'configuration');
     if (committed && host.manager) this.#documents.set(committed.seq, host.manager.core.state.committed.document);
     for (const { kind } of effects.journal)
-      if (kind.endsWith('-back')) this.#recoveryLoggedMs.set(kind, this.#cluster.queue.nowMs);
+      if (kind === 'service-back' || kind === 'problem-resolved')
+        this.#recoveryLoggedMs.set(kind, this.#cluster.queue.nowMs);
     if (input.type === 'group') this.#changedMs = this.#cluster.queue.nowMs;
     if (input.type !== 'operation-ended' && input.type !== 'recurring-report') return;
     for (const resource of host.agents?.active ?? []) {
@@ -67,9 +70,7 @@ export class AlertsAreTrue implements ManagedChecker {
     if (managers.length === 0) this.#last.clear();
     for (const [subject, { from }] of this.#last) {
       const isKnown = managers.some(({ core }) =>
-        core.state.alerting.incidents.some(
-          (incident) => incident.isAlerted && (incident.subject ?? 'redundancy') === subject,
-        ),
+        core.state.alerting.incidents.some((incident) => incident.isAlerted && incident.subject === subject),
       );
       if (from?.isOver !== false && !isKnown) this.#last.delete(subject);
     }
@@ -89,14 +90,14 @@ export class AlertsAreTrue implements ManagedChecker {
     const isOfCopies = payload.event === 'multiply-active';
     if (isOfCopies && !this.#twice.has(payload.resource ?? ''))
       throw new Violation(this.property, `${host.name} sent a false alert: ${payload.text}`);
-    if (before || alert === PAGER || isOfCopies || /^(launch|witness)-/.test(payload.event)) return;
-    const services = typeof payload.data.services === 'string' ? payload.data.services.split(', ') : ['redundancy'];
-    for (const service of services) this.#last.set(service, reading);
+    if (before || alert === PAGER || isOfCopies || payload.event === 'witness-record') return;
+    const subjects = payload.data.services ?? payload.data.subjects;
+    for (const subject of typeof subjects === 'string' ? subjects.split(', ') : []) this.#last.set(subject, reading);
   }
 
   /** True if the run ends so soon after the recovery was logged that its alert cannot have arrived. */
   #isOnItsWay(subject: string): boolean {
-    const loggedMs = this.#recoveryLoggedMs.get(subject === 'redundancy' ? 'redundancy-back' : 'service-back');
+    const loggedMs = this.#recoveryLoggedMs.get(isProblem(subject) ? 'problem-resolved' : 'service-back');
     return loggedMs !== undefined && this.#cluster.queue.nowMs - loggedMs <= ON_ITS_WAY_MS;
   }
 
@@ -108,14 +109,12 @@ export class AlertsAreTrue implements ManagedChecker {
       const wasRemoved = [...since, state?.committed.document ?? ''].some(
         (document) => !document.includes(`${subject}:`),
       );
-      if (subject !== 'redundancy' && wasRemoved) continue;
-      // An acknowledgment closes the incident of lost redundancy without a recovery alert.
-      if (subject === 'redundancy' && this.#cluster.requests.some(({ command }) => command.type === 'acknowledge'))
-        continue;
-      const hasOpenIncident =
-        state?.alerting.incidents.some((incident) => (incident.subject ?? 'redundancy') === subject) ?? false;
+      if (!isProblem(subject) && wasRemoved) continue;
+      // An acknowledgment closes the incident of a problem without a recovery alert.
+      if (isProblem(subject) && this.#cluster.requests.some(({ command }) => command.type === 'acknowledge')) continue;
+      const hasOpenIncident = state?.alerting.incidents.some((incident) => incident.subject === subject) ?? false;
       this.evaluations++;
-      if ((event === 'service-down' || event === 'redundancy-lost') && !hasOpenIncident && !this.#isOnItsWay(subject))
+      if ((event === 'service-down' || event === 'problem') && !hasOpenIncident && !this.#isOnItsWay(subject))
         throw new Violation(
           this.property,
           `the last alert about ${subject} was ${event}, and no recovery alert is pending`,

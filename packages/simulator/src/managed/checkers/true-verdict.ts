@@ -122,6 +122,8 @@ function* runningServicesAreReported(sample: Sample) {
   )
     return;
   if (history.impaired.size > 0 || status.replicas.some(({ frozen }) => frozen)) return;
+  // A hung service runs, but is rightly reported as down. The scenario `clients` checks that.
+  if (cluster.hosts.every((each) => !each.answers || history.silent.has(each))) return;
   const isConfirmed = (placed: PlacedPrimitive): boolean => {
     const all = cluster.hosts.map((place) => ({ place, ...history.instance(place, placed.primitive.id) }));
     return (

@@ -38,6 +38,8 @@ export class WorldHistory implements ManagedChecker {
   busyMs = 0;
   /** The hosts that have been told that their clients cannot reach them. */
   readonly impaired = new Set<ManagedHost>();
+  /** The hosts whose client probe gets no response. */
+  readonly silent = new Set<ManagedHost>();
   /** When all managers last knew that a node, and that its second link, worked. By node name. */
   readonly workedMs = { node: new Map<string, number>(), link: new Map<string, number>() };
   readonly #cluster: ManagedCluster;
@@ -102,6 +104,8 @@ export class WorldHistory implements ManagedChecker {
   onStep(host: ManagedHost, input: InputBody): void {
     if (input.type === 'group' || input.type === 'silence') this.#disturbedMs = this.#nowMs;
     else if (input.type === 'network-failure') this.impaired.add(host);
+    else if (input.type === 'client-probe' && input.isAnswered) this.silent.delete(host);
+    else if (input.type === 'client-probe') this.silent.add(host);
     else if (input.type === 'recurring-report') this.#noteResult(host, input, input);
     else if (input.type === 'operation-ended') {
       const operation = this.#operations.get(input.operationId);

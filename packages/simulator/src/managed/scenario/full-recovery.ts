@@ -165,7 +165,7 @@ export function describeIncompleteRecovery(
       ? cluster.hosts.some(({ agents }) => agents?.promoted.has(DATA))
       : (subject === SERVICE ? SERVICE_MEMBERS : [subject]).every(isFound);
   const staleAlert = state.alerting.incidents.find(
-    ({ subject, isAlerted }) => subject !== null && isAlerted && isThere(subject),
+    ({ subject, isAlerted }) => !subject.includes(' ') && isAlerted && isThere(subject),
   );
   if (staleAlert) return `the last alert reported ${staleAlert.subject} as down, but it is running`;
   if (!terms.resources.includes(DATA) || terms.unmanaged.includes(DATA)) return null;

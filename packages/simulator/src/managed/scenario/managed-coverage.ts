@@ -12,7 +12,7 @@ import { MANAGED_FAULTS } from './managed-scenario.ts';
 const JOURNAL_KINDS = [
   ...['node-joined', 'node-lost', 'node-left', 'quorum', 'dc', 'fencing-delayed', 'fencing-started'],
   ...['fencing-succeeded', 'fencing-failed', 'failure', 'failover', 'operation-failed', 'settled', 'configuration'],
-  ...['service-down', 'service-back', 'redundancy-lost', 'redundancy-back'],
+  ...['service-down', 'service-back', 'problem', 'problem-resolved'],
 ];
 
 /** Coverage counters that must be nonzero after 1,000 seeds or more. */

@@ -470,6 +470,24 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     hasRecoveries: true,
   }),
   restarts: withRestarts,
+  // A scenario in which a client watches the service through one fault or command after another.
+  clients: (drawn, random) => ({
+    ...withFaults()(drawn),
+    terms: {
+      ...drawn.terms,
+      fencing: 'devices',
+      stickiness: 100,
+      hasClientProbe: true,
+      ...(drawn.nodeCount === 2 && random.chance(0.4) && { witness: WITNESS }),
+    },
+    agentMs: random.pick([
+      [5, 60],
+      [200, 1200],
+    ] as const),
+    failProbability: 0,
+    hangProbability: 0,
+    faultPhaseMs: 120_000,
+  }),
   settings: withSettings,
   shapes: withShape,
   verdicts: withVerdicts,

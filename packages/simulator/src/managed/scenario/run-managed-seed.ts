@@ -18,6 +18,7 @@ import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
 import { acknowledgingOperators } from './acknowledging-operators.ts';
 import { RingReloads } from './changing-votes.ts';
+import { ClientFaults } from './client-faults.ts';
 import { describeIncompleteRecovery } from './full-recovery.ts';
 import { InterruptedFailovers } from './interrupted-failovers.ts';
 import { injectLaunchFaults } from './launch-faults.ts';
@@ -120,7 +121,11 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const faults: ManagedFault[] = [];
   const say = (words: string): void => onTrace?.(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`);
   const cluster: ManagedCluster = new ManagedCluster(worldOf(scenario), behavior, random.stream('world'), say);
-  const isScripted = scenario.hasProcedures || scenario.hasSingleFailures || scenario.interruptsFailovers;
+  const isScripted =
+    scenario.hasProcedures ||
+    scenario.hasSingleFailures ||
+    scenario.interruptsFailovers ||
+    scenario.terms.hasClientProbe;
   for (const { requester, kind } of scenario.unreachableDevices ?? [])
     cluster.devices.disconnect(requester, null, kind);
   if (scenario.hasProcedures) shareStateDisks(cluster);
@@ -203,6 +208,7 @@ function runPhases(
   if (scenario.hasProcedures)
     new Procedures(cluster, operators, random.stream('procedures'), () => nemesis.strikeNow()).perform(faultsEndMs);
   else if (scenario.hasSingleFailures) new SingleFailures(cluster, random.stream('failures')).perform(faultsEndMs);
+  else if (scenario.terms.hasClientProbe) new ClientFaults(cluster, random.stream('clients')).perform(faultsEndMs);
   else if (scenario.interruptsFailovers) {
     const failovers = new InterruptedFailovers(cluster, operators, random.stream('restarts'), () =>
       nemesis.strikeNow(),

@@ -47,6 +47,7 @@ export interface DocumentTerms {
   /** The `events` of a second alert recipient. */
   readonly alertEvents?: readonly string[];
   readonly hasSpareLink?: boolean;
+  readonly hasClientProbe?: boolean;
   readonly resources: readonly string[];
   /** Generated resources and constraints, in addition to `resources`. */
   readonly shape?: Shape;
@@ -79,6 +80,7 @@ export interface DocumentTerms {
 export const SHARED_DISK = 'fence_disk';
 
 export const SERVICE = 'service';
+export const SERVICE_ADDRESS = 'http://10.1.0.200/';
 /** The members of the service group, in start order. */
 export const SERVICE_MEMBERS: readonly string[] = ['disk', 'address', 'web'];
 /** A promotable clone that runs on every node and is promoted on the node that runs the service. */
@@ -270,6 +272,7 @@ export function documentOf(terms: DocumentTerms): string {
     ...(terms.witness ? [witnessSection(terms.witness)] : []),
     ...(fencing === 'none' ? [] : fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
     `alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" }${secondRecipient(terms)} }`,
+    ...(terms.hasClientProbe ? [`clients: { ${SERVICE}: "${SERVICE_ADDRESS}" }`] : []),
     'resources:',
     ...(members.length > 0 ? [`  ${SERVICE}:`, '    group:'] : []),
     ...members.map((resource) => `      ${resourceLine(terms, resource)}`),

@@ -2,6 +2,7 @@
 
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { Dispatch, MessageOf } from '../../messages/messages.ts';
+import { noteDecided } from '../../state/causes.ts';
 import { noTransition, plannedRevision, versionOf } from '../../state/cluster-state.ts';
 import { clearFailures, instanceRecord, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
@@ -31,11 +32,15 @@ export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
 }
 
 /** Writes the `transition-started` event, if there is a new one. Returns the event that causes the operations. */
-function announce({ state, writer }: ApplyContext, { announce: plan, because }: Dispatch): number | null {
+function announce(
+  { state, writer, configuration }: ApplyContext,
+  { announce: plan, because }: Dispatch,
+): number | null {
   const { transition } = state;
   if (plan === null) return transition.transitionSeq ?? transition.triggerSeq;
   if (because !== null)
     writeTrigger(state, writer, { code: 'attributes-changed', parameters: because, cause: transition.triggerSeq });
+  if (configuration) noteDecided(state, configuration, plan);
   const cause = transition.triggerSeq;
   transition.announcedTriggerSeq = cause;
   transition.transitionSeq = writeEntry(state, writer, { code: 'transition-started', parameters: plan, cause });

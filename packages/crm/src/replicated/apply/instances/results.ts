@@ -7,6 +7,7 @@ import type { ResultParameters } from '../../../reporting/resource-events.ts';
 import { isLeaving } from '../../machines/node-machine.ts';
 import type { Report, Result } from '../../messages/messages.ts';
 import { noteNotified } from '../../rules/post-notifications.ts';
+import { noteArrival } from '../../state/causes.ts';
 import { findNode } from '../../state/cluster-state.ts';
 import {
   findInstance,
@@ -34,6 +35,9 @@ import {
   recordEnd,
 } from './operations.ts';
 
+/** The fault or command that caused a start, promotion or move. */
+type Origin = { readonly originSeq?: number | null };
+
 /** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
 export function applyResult(context: ApplyContext, result: Result): void {
   const { state } = context;
@@ -57,12 +61,15 @@ export function applyResult(context: ApplyContext, result: Result): void {
   recordEnd(context, instance, ended, isCanceled ? 'none' : blameFor(context, instance));
   updateStartParameters(context, instance, operation, meaning !== 'failed');
   const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
-  const seq = writeEnd(context, operation, ended, result, multiple);
+  const hasArrived =
+    meaning === 'expected' && (STARTING_KINDS.includes(operation.kind) || operation.kind === 'promote');
+  const origin = hasArrived ? { originSeq: noteArrival(state, context.configuration, operation) } : {};
+  const seq = writeEnd(context, operation, ended, result, multiple, origin);
   if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }), seq);
   if (operation.kind !== 'stop') noteSupervision(instance, result);
   if (isCanceled) return;
   if (meaning === 'failed') writeFailure(context, ended, seq, null);
-  else if (multiple === null) noteLocation(context, instance, operation, seq);
+  else if (multiple === null) noteLocation(context, instance, operation, seq, origin);
   else trigger(state, seq);
   if (meaning !== 'expected') return;
   const reception = receptionOf(context, operation);
@@ -170,6 +177,7 @@ function writeEnd(
   ended: Ended,
   result: Result,
   multiple: MultipleActive | null,
+  origin: Origin = {},
 ): number {
   const failed = judgeResult(ended) === 'failed';
   return writeEntry(state, writer, {
@@ -183,6 +191,7 @@ function writeEnd(
       exitCode: result.exitCode,
       expectedExitCode: operation.expectedExitCode,
       durationMs: result.durationMs,
+      ...origin,
       ...(multiple === null || failed ? {} : { alsoOn: multiple.alsoOn.join(', ') }),
     },
   });
@@ -229,6 +238,7 @@ function noteLocation(
   instance: Instance,
   { kind }: OperationInFlight,
   seq: number,
+  origin: Origin,
 ): void {
   const { resource, node } = instance;
   if (kind === 'stop') {
@@ -246,7 +256,7 @@ function noteLocation(
       node,
       resource,
       cause: seq,
-      data: { from: before, to: node },
+      data: { from: before, to: node, ...origin },
     });
   };
   if (mayRun(instance)) note(state.lastNode, STARTING_KINDS.includes(kind) && places?.running === 1, 'running');

@@ -1,0 +1,111 @@
+/** Decides which events a review of the incidents leads to, and which of the verdict's problems each alert names. */
+
+import { serviceLayout } from '@nyx/config';
+import type { HealthProblem } from '@nyx/contract';
+import { PROBE_GAP_MS } from '../../health/client-probes.ts';
+import type { ServiceHealth } from '../../health/services.ts';
+import type { IncidentUpdate } from '../../replicated/messages/alert-messages.ts';
+import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
+import { isOutage, isService, outagePeriodOf, type ServiceIncident } from '../../replicated/state/incidents.ts';
+import {
+  backEntry,
+  beganEntry,
+  downEntry,
+  type EndedOutage,
+  endedEntry,
+  problemEntry,
+  resolvedEntry,
+} from './incident-events.ts';
+import type { IncidentReview } from './incidents.ts';
+import { problemBehind } from './problem-review.ts';
+
+export interface MeasuringView extends ConfiguredState {
+  /** Returns for how long this node's probe got no response since a wall-clock time, or `null` if that is not known. */
+  readonly silenceSince: (service: string, sinceMs: number) => number | null;
+}
+
+interface Facts {
+  readonly healths: ReadonlyMap<string, ServiceHealth>;
+  /** `null` if the verdict was not due in this review. */
+  readonly problems: readonly HealthProblem[] | null;
+  readonly problemsNow: () => readonly HealthProblem[];
+  /** The problems that need an alert of their own, by subject. */
+  readonly alertable: ReadonlyMap<string, HealthProblem>;
+}
+
+type Entries = IncidentUpdate['entries'];
+
+/** The causes of an outage for which no other event is logged. */
+const UNLOGGED_CAUSES: readonly string[] = ['unanswered', 'restarting', 'replica-frozen'];
+
+const isOfService = ({ subject }: ServiceIncident): boolean => isService(subject);
+
+/** Returns the events for a review, and its changed incidents with the problems that their alerts have named. */
+export function reportsOf(view: MeasuringView, review: IncidentReview, facts: Facts) {
+  const { healths, problems, alertable } = facts;
+  const incidents = new Map(review.incidents.map((incident) => [incident.subject, incident]));
+  const noteAsked = (incident: ServiceIncident, problem: HealthProblem | undefined): void => {
+    const current = incidents.get(incident.subject) ?? incident;
+    if (problem?.nextStep) incidents.set(incident.subject, { ...current, summary: problem.summary });
+  };
+  const entries = [...beginnings(view, review, healths), ...endings(view, review, healths)];
+  // A second alert is sent only if the first said that Nyx was handling the outage, and an operator must act now.
+  const isEscalated = ({ subject, isAlerted, summary }: ServiceIncident): boolean =>
+    isAlerted &&
+    summary === null &&
+    healths.get(subject)?.is === 'down' &&
+    problemBehind(problems ?? [], [subject])?.nextStep != null;
+  const down = [...review.outagesToReport, ...view.state.alerting.incidents.filter(isEscalated)].filter(isOfService);
+  if (down.length > 0) {
+    const subjects = new Set(down.map(({ subject }) => subject));
+    const services = serviceLayout(view.configuration).services.flatMap(({ id, parts }) =>
+      parts.some((part) => subjects.has(part)) ? id : [],
+    );
+    const problem = problemBehind(facts.problemsNow(), services);
+    for (const incident of down) noteAsked(incident, problem);
+    entries.push(downEntry(view.state, down, healths, problem));
+  }
+  const found = review.outagesToReport.filter((each) => !isOfService(each));
+  const named = found.flatMap(({ subject }) => alertable.get(subject) ?? []);
+  for (const incident of found) noteAsked(incident, alertable.get(incident.subject));
+  if (found.length > 0) entries.push(problemEntry(found, named));
+  const resolved = review.recoveriesToReport.filter((each) => !isOfService(each));
+  const remaining = problems?.find(({ acknowledgment, nextStep }) => acknowledgment === null && nextStep !== null);
+  if (resolved.length > 0) entries.push(resolvedEntry(resolved, remaining));
+  return { incidents: [...incidents.values()], entries };
+}
+
+function beginnings({ state }: ConfiguredState, review: IncidentReview, healths: Facts['healths']): Entries {
+  const open = new Set(state.alerting.incidents.flatMap(({ subject, endedMs }) => (endedMs === null ? subject : [])));
+  return review.incidents.flatMap((incident) => {
+    const health = healths.get(incident.subject);
+    const cause = !open.has(incident.subject) && incident.causeSeq === null && health?.is === 'down' && health.cause;
+    return cause && UNLOGGED_CAUSES.includes(cause.type) ? [beganEntry(incident, cause)] : [];
+  });
+}
+
+function endings(view: MeasuringView, review: IncidentReview, healths: Facts['healths']): Entries {
+  const { alerted = [], silent = [] } = Object.groupBy(review.ended.filter(isOfService), (incident) =>
+    review.recoveriesToReport.includes(incident) ? 'alerted' : 'silent',
+  );
+  const back = alerted
+    .map((each) => measured(view, each))
+    .filter((each) => each.isAlerted || isOutage(each, each.period));
+  const ended = silent.map((each) => measured(view, each)).filter((each) => isOutage(each, each.period));
+  return [
+    ...(back.length > 0 ? [backEntry(view.state, back, healths)] : []),
+    ...(ended.length > 0 ? [endedEntry(ended)] : []),
+  ];
+}
+
+/** Completes an outage that has ended with the downtime that this node's probe measured, if it did. */
+function measured(view: MeasuringView, incident: ServiceIncident): EndedOutage {
+  const { subject, notedMs, lastHealthyMs } = incident;
+  const endedMs = incident.endedMs ?? notedMs;
+  const silentMs = view.silenceSince(subject, Math.min(notedMs, lastHealthyMs ?? notedMs));
+  const mayHaveMissed = silentMs === 0 && endedMs - notedMs < 2 * PROBE_GAP_MS;
+  if (!mayHaveMissed) return { ...incident, period: outagePeriodOf(incident, silentMs) };
+  // The estimate reaches back to the last monitor, but the probe would have noticed a longer gap.
+  const latestMs = lastHealthyMs === null ? null : Math.max(lastHealthyMs, endedMs - PROBE_GAP_MS + 1);
+  return { ...incident, period: outagePeriodOf({ ...incident, lastHealthyMs: latestMs }) };
+}

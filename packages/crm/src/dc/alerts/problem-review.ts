@@ -1,0 +1,80 @@
+/** On the DC, compares the verdict's problems with the alerts about them and with their acknowledgments (decision 0078). */
+
+import type { HealthProblem } from '@nyx/contract';
+import { kindOfProblem } from '@nyx/contract/problems';
+import type { NyxErrorCode } from '@nyx/foundation';
+import { OUTAGE, type ServiceHealth } from '../../health/services.ts';
+import { type ClusterState, type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
+import { isService, nodesOfSubject, problemSubject } from '../../replicated/state/incidents.ts';
+import { isRestartedByHost } from '../../replicated/state/instance-queries.ts';
+
+/** A restart of a manager or of a resource hides some problems for a moment, although their causes last. */
+export const isInFlux = ({ settled, nodes, instances }: ClusterState): boolean =>
+  !settled ||
+  instances.some(isRestartedByHost) ||
+  nodes.some(({ condition }) => ['joining', 'manager-gone', 'pending', 'leaving'].includes(condition));
+
+/** Returns the ids of the acknowledgments whose problems have ended. */
+export function endedAcknowledgments(state: ClusterState, problems: readonly HealthProblem[]): readonly string[] {
+  const current = new Set(problems.flatMap(({ id, acknowledgment }) => (acknowledgment ? id : [])));
+  return state.alerting.acknowledgments.map(({ id }) => id).filter((id) => !current.has(id));
+}
+
+/** Unlike the id of a problem, its subject stays the same while the fault develops, as from a lost node to a fenced one. */
+export function subjectOf(problem: HealthProblem): string {
+  const { code, failure, nodes } = problem;
+  const kind = kindOfProblem(problem);
+  if (kind === 'node' || kind === 'fencing' || kind === 'standby') return problemSubject('node', nodes);
+  // These name other nodes whenever a service moves or another node is lost.
+  if (kind === 'failover' || kind === 'quorum') return problemSubject(kind, []);
+  return problemSubject(`${kind}:${code ?? failure?.resource ?? ''}`, nodes);
+}
+
+const isOutage = ({ state }: HealthProblem): boolean => state === 'down' || state === 'unknown';
+
+/** Returns the most urgent problem that keeps one of the services down. */
+export const problemBehind = (problems: readonly HealthProblem[], services: readonly string[]) =>
+  problems.find((problem) => isOutage(problem) && problem.services.some((id) => services.includes(id)));
+
+/** Whether an operator must act on the problem, and learns that from no other alert. */
+function needsAlert({ alerting }: ClusterState, problem: HealthProblem): boolean {
+  const kind = kindOfProblem(problem);
+  if (problem.nextStep === null || problem.code === ('NYX_CLUSTER_MULTIPLY_ACTIVE' satisfies NyxErrorCode))
+    return false;
+  if (isOutage(problem))
+    return !alerting.incidents.some(({ subject, isStopped }) => problem.services.includes(subject) && !isStopped);
+  // An operator has chosen these states, and Nyx has recovered from a remembered failure.
+  if (kind === 'stop' || kind === 'maintenance' || kind === 'unfenced') return false;
+  return (kind !== 'standby' && kind !== 'failure') || problem.state === 'no-redundancy';
+}
+
+/** The verdict omits the problems that another one covers, such as the failed link of a node that is lost. */
+function mayBeHidden({ state, configuration }: ConfiguredState, subject: string): boolean {
+  const named = nodesOfSubject(subject);
+  const absent = configuration.nodes.filter(({ name }) => !isNodeOnline(state, name));
+  return absent.some(({ name }) => named.includes(name) || (named.length === 0 && !subject.endsWith(' quorum')));
+}
+
+/**
+ * Returns the health of each problem that is or may become an incident, by subject. An acknowledged problem is omitted,
+ * which ends its incident without an alert. `problems` is `null` if the verdict was not computed.
+ */
+export function assessProblems(view: ConfiguredState, problems: readonly HealthProblem[] | null) {
+  const { state } = view;
+  const healths = new Map<string, ServiceHealth>();
+  const isVisible = problems?.every((each) => kindOfProblem(each) !== 'quorum') && !isInFlux(state);
+  for (const { subject, isAlerted } of state.alerting.incidents) {
+    if (isService(subject)) continue;
+    const hasEnded = isVisible && !(isAlerted && mayBeHidden(view, subject));
+    healths.set(subject, hasEnded ? { is: 'up', node: null } : { is: 'unknown' });
+  }
+  const alertable = new Map<string, HealthProblem>();
+  for (const [subject, all] of Map.groupBy(problems ?? [], subjectOf)) {
+    const open = all.filter(({ acknowledgment }) => acknowledgment === null);
+    const problem = open.find((each) => needsAlert(state, each));
+    if (problem) alertable.set(subject, problem);
+    if (open.length === 0) healths.delete(subject);
+    else healths.set(subject, problem ? { ...OUTAGE, node: problem.nodes[0] ?? null, cause: null } : { is: 'stopped' });
+  }
+  return { healths, alertable };
+}

@@ -1,0 +1,35 @@
+/** Compares the state of a service's resources with the results of its client probe on the online nodes. */
+
+import type { ProbeFinding } from '../replicated/messages/alert-messages.ts';
+import { type ClusterState, isNodeOnline } from '../replicated/state/cluster-state.ts';
+
+/** A probe counts as silent after this long without a response. It can miss a shorter interruption. */
+export const PROBE_GAP_MS = 1000;
+
+/**
+ * How long each finding must last before it counts. A service needs a moment to answer after its start, and a probe needs
+ * a moment to notice a failure.
+ */
+export const FINDING_DELAY_MS: Readonly<Record<ProbeFinding, number>> = {
+  unanswered: 5000,
+  'partly-answered': 5000,
+  served: 2500,
+};
+
+export interface ProbeComparison {
+  readonly finding: ProbeFinding;
+  /** The DC has seen the finding last for its delay. */
+  readonly isConfirmed: boolean;
+  readonly silentOn: readonly string[];
+}
+
+/** Returns how the probes contradict the resources, which are all running or not, or `null` if they do not. */
+export function compareProbes(state: ClusterState, service: string, isRunning: boolean): ProbeComparison | null {
+  const reports = state.alerting.probes.filter(({ node }) => isNodeOnline(state, node));
+  const silentOn = reports.filter(({ silent }) => silent.includes(service)).map(({ node }) => node);
+  const isAnswered = reports.some(({ answered }) => answered.includes(service));
+  if (isRunning ? silentOn.length === 0 : !isAnswered || silentOn.length > 0) return null;
+  const finding = !isRunning ? 'served' : isAnswered ? 'partly-answered' : 'unanswered';
+  const isConfirmed = state.alerting.probeFindings.some((each) => each.service === service && each.finding === finding);
+  return { finding, isConfirmed, silentOn };
+}

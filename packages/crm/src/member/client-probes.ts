@@ -1,0 +1,68 @@
+/** Keeps the results of this node's client probes: reports them to the other members, and measures outages with them. */
+
+import type { Effects, InputOf } from '../effects.ts';
+import type { Replica } from '../replicated/replica.ts';
+
+/** More than one incident of a flapping service produces. */
+const GAPS_MAX = 100;
+
+interface Probe {
+  readonly address: string;
+  isAnswered: boolean;
+  /** The wall-clock time of the first response. Earlier outages were not measured. */
+  firstAnswerMs: number | null;
+  gaps: readonly { readonly untilMs: number; readonly silentMs: number }[];
+}
+
+export class ClientProbes {
+  readonly #self: string;
+  readonly #replica: Replica;
+  readonly #probes = new Map<string, Probe>();
+  #sent = '';
+
+  constructor(self: string, replica: Replica) {
+    this.#self = self;
+    this.#replica = replica;
+  }
+
+  take({ service, address, isAnswered, silentMs }: InputOf<'client-probe'>, epochMs: number): void {
+    const known = this.#probes.get(service);
+    const probe = known?.address === address ? known : { address, isAnswered, firstAnswerMs: null, gaps: [] };
+    this.#probes.set(service, probe);
+    probe.isAnswered = isAnswered;
+    if (!isAnswered) return;
+    if (probe.firstAnswerMs === null) probe.firstAnswerMs = epochMs;
+    else probe.gaps = [...probe.gaps, { untilMs: epochMs, silentMs }].slice(-GAPS_MAX);
+  }
+
+  /**
+   * Returns the total length of the gaps in the service's responses that ended after the wall-clock time `sinceMs`.
+   * Returns `null` if this node has not had responses both before that time and now.
+   */
+  silenceSince(service: string, sinceMs: number): number | null {
+    const probe = this.#current(service);
+    if (!probe?.isAnswered || probe.firstAnswerMs === null || probe.firstAnswerMs > sinceMs) return null;
+    return probe.gaps.reduce((sum, { untilMs, silentMs }) => sum + (untilMs >= sinceMs ? silentMs : 0), 0);
+  }
+
+  /** Corrects this node's recorded results after every step. A report that is in transit is not repeated in its epoch. */
+  follow(effects: Effects): void {
+    const { inSync, state, epoch } = this.#replica;
+    if (!inSync || (this.#probes.size === 0 && state.alerting.probes.length === 0)) return;
+    const having = (isAnswered: boolean): string[] =>
+      [...this.#probes.keys()].filter((service) => this.#current(service)?.isAnswered === isAnswered);
+    const [answered, silent] = [having(true), having(false)];
+    const recorded = state.alerting.probes.find(({ node }) => node === this.#self) ?? { answered: [], silent: [] };
+    const isRecorded = `${recorded.answered} ${recorded.silent}` === `${answered} ${silent}`;
+    const report = isRecorded ? '' : `${epoch} ${answered} ${silent}`;
+    if (report !== '' && report !== this.#sent) effects.send.push({ type: 'probed', answered, silent });
+    this.#sent = report;
+  }
+
+  /** The result of an address that is no longer configured says nothing about the service. */
+  #current(service: string): Probe | undefined {
+    const probe = this.#probes.get(service);
+    const configured = this.#replica.configuration?.clients.find((each) => each.service === service);
+    return probe?.address === configured?.address ? probe : undefined;
+  }
+}

@@ -1,0 +1,100 @@
+/**
+ * Determines the fault or command that explains an outage or a move.
+ *
+ * The trigger of the latest plan is not enough: one failover takes many plans, and each promotion score, fencing result
+ * or cleanup on the way triggers one.
+ */
+
+import { type ClusterConfiguration, primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
+import type { StoredEntry } from '../../reporting/catalog.ts';
+import type { PlanAnnouncement } from '../../reporting/plan-events.ts';
+import type { ClusterState } from './cluster-state.ts';
+import type { OperationInFlight } from './instance.ts';
+import { entriesAfter } from './journal.ts';
+
+/** The events that only follow from others. */
+const CONSEQUENCES: readonly string[] = [
+  'attribute',
+  'transition-started',
+  'dc',
+  'fencing-started',
+  'fencing-succeeded',
+];
+
+export const findEntry = ({ journal }: ClusterState, seq: number | null): StoredEntry | undefined =>
+  seq === null ? undefined : journal.findLast((entry) => entry.seq === seq);
+
+/** Whether no operator asked for what the event reports. */
+export const isFault = ({ kind, code, data }: StoredEntry): boolean =>
+  kind === 'failure' ||
+  code === 'network-failed' ||
+  data.quorate === false ||
+  (kind === 'node-lost' && data.managerOnly !== true && data.awaited !== true);
+
+/** Returns the fault or command that led to the event `seq`, which may be that event itself. */
+export function originOf(state: ClusterState, seq: number | null): number | null {
+  const entry = findEntry(state, seq);
+  if (!entry) return seq;
+  if (entry.kind === 'node-lost') return originOf(state, fencingBefore(state, entry)?.seq ?? null) ?? seq;
+  const isConsequence = CONSEQUENCES.includes(entry.kind) || entry.code === 'restart-continued';
+  return isConsequence && findEntry(state, entry.cause) ? originOf(state, entry.cause) : seq;
+}
+
+/** A node that Nyx powers off stops responding before the fence agent has returned. */
+function fencingBefore({ journal }: ClusterState, loss: StoredEntry): StoredEntry | undefined {
+  const last = journal.findLast(
+    ({ seq, node, kind }) =>
+      seq < loss.seq && node === loss.node && (kind === 'node-joined' || kind.startsWith('fencing-')),
+  );
+  return last?.kind === 'fencing-started' || last?.kind === 'fencing-succeeded' ? last : undefined;
+}
+
+const serviceOf = (configuration: ClusterConfiguration, resource: string | null): string | null => {
+  const placed = resource === null ? undefined : primitiveOf(configuration, resource);
+  return placed ? topLevelOf(placed) : resource;
+};
+
+/** Records the cause for each top-level resource that a new plan changes, unless its change has begun earlier. */
+export function noteDecided(state: ClusterState, configuration: ClusterConfiguration, plan: PlanAnnouncement): void {
+  const { transition } = state;
+  const known = new Set<string | null>([null, ...transition.changes.map(({ service }) => service)]);
+  // Several faults can arrive between two plans, and only the last is the trigger.
+  const faults = entriesAfter(state, transition.announcedTriggerSeq ?? lastSettledSeq(state)).filter(isFault);
+  const origin = originOf(state, transition.triggerSeq);
+  for (const [service, steps] of Map.groupBy(plan.steps, ({ resource }) => serviceOf(configuration, resource))) {
+    if (service === null || known.has(service)) continue;
+    const own = faults.find(({ resource, node }) =>
+      resource === null ? steps.some(({ from }) => from === node) : serviceOf(configuration, resource) === service,
+    );
+    const wasRunning = steps.some(({ from, action }) => from !== null && !['start', 'promote'].includes(action));
+    transition.changes.push({ service, causeSeq: own ? originOf(state, own.seq) : origin, wasRunning });
+  }
+}
+
+const lastSettledSeq = ({ journal }: ClusterState): number =>
+  journal.findLast(({ kind }) => kind === 'settled')?.seq ?? 0;
+
+/**
+ * Returns the cause of a start or promotion of `resource` that has just succeeded. The change of its top-level resource
+ * ends with the last member, so that a later one gets its own cause.
+ */
+export function noteArrival(
+  state: ClusterState,
+  configuration: ClusterConfiguration | null,
+  { resource, kind }: Pick<OperationInFlight, 'resource' | 'kind'>,
+): number | null {
+  if (!configuration) return null;
+  const { transition, alerting } = state;
+  const service = serviceOf(configuration, resource);
+  const change = transition.changes.find((each) => each.service === service);
+  const last = serviceLayout(configuration)
+    .members.get(service ?? '')
+    ?.at(-1);
+  if (last?.primitive.id === withoutNumber(resource) && (kind === 'promote') === (last.clone?.promotion != null))
+    transition.changes = transition.changes.filter((each) => each !== change);
+  // An outage outlasts the transition, for example until an operator has repaired the resource and cleared its failures.
+  const outage = alerting.incidents.find(
+    ({ subject, isSudden, endedMs }) => subject === service && isSudden && !endedMs,
+  );
+  return outage?.causeSeq ?? change?.causeSeq ?? null;
+}
