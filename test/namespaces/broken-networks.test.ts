@@ -3,7 +3,7 @@ import { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
-import { NETWORKS } from '../../tools/lab/topology.ts';
+import { CLIENT_NAME, NETWORKS, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
@@ -35,6 +35,37 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node has a network failur
     await outputOf(session, active, 'nyxctl', 'move', 'nyx-service', active);
     await runsOn(active);
     await session.untilServing();
+  });
+
+  it('warns on every node while a host outside the cluster has the floating address, and moves nothing', async () => {
+    const session = cluster();
+    const active = await session.activeNode();
+    const other = otherThan(session, active);
+    const change = (host: string, action: string) =>
+      outputOf(session, host, 'ip', 'address', action, `${SERVICE_ADDRESS}/32`, 'dev', 'lo');
+    const conflicts = async () =>
+      (await session.statuses()).map(({ verdict }) =>
+        verdict.problems.filter(({ code }) => code === 'NYX_CLUSTER_ADDRESS_CONFLICT').map(({ summary }) => summary),
+      );
+    const untilAllShow = (count: number) =>
+      waitFor(`${count} address conflicts on every node`, DEADLINE_MS, async () => {
+        const shown = await conflicts();
+        return shown.length === session.nodes.length && shown.every(({ length }) => length === count);
+      });
+    const placement = async () => (await session.statuses())[0]?.resources.map(({ node, since }) => ({ node, since }));
+    const before = await placement();
+    // The peer answers throughout, as a fabric-fenced node would. If it counted, the warning would never end.
+    await change(other, 'add');
+    await change(CLIENT_NAME, 'add');
+    await untilAllShow(1);
+    const summary = `Another host (02:00:c0:a8:02:00) uses the floating address ${SERVICE_ADDRESS}, so clients may not reach ${active}.`;
+    expect(await conflicts()).toEqual([[summary], [summary]]);
+    const doctor = await session.lab.exec(other, ['nyxctl', 'doctor', '--json']);
+    expect(JSON.parse(doctor.stdout).findings).toContainEqual(expect.objectContaining({ kind: 'address-conflict' }));
+    await change(CLIENT_NAME, 'delete');
+    await untilAllShow(0);
+    await change(other, 'delete');
+    expect(await placement()).toEqual(before);
   });
 
   it('fails over when the active node loses all its networks', async () => {

@@ -15,7 +15,7 @@ import type { KernelAnswer, LocalNetworkFailure, ProbeChange } from './ports.ts'
 import type { ConsequenceOf, Environment } from './replicated/apply/context.ts';
 import type { TimerEffect } from './replicated/machines/machine.ts';
 import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
-import type { AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
+import type { AddressConflict, AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
 import type { ArmedWatchdog } from './replicated/messages/witness-messages.ts';
 import type { Membership } from './replicated/replica.ts';
 import type { ClusterState } from './replicated/state/cluster-state.ts';
@@ -164,6 +164,8 @@ export type InputBody =
     }
   /** This node has detected a local network failure, or (with null) the failure has ended. */
   | { readonly type: 'network-failure'; readonly failure: LocalNetworkFailure | null }
+  /** The conflicts of this node's floating addresses have changed. */
+  | { readonly type: 'address-conflicts'; readonly conflicts: readonly AddressConflict[] }
   /** An alert was delivered to its recipient. */
   | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
   /** Describes the alerts that this node could not deliver. `null` once all have been delivered. */

@@ -13,3 +13,4 @@ export type {
   AgentRecommendations,
   ReplicatedCopy,
 } from './replicated/messages/agent-messages.ts';
+export type { AddressConflict } from './replicated/messages/messages.ts';

@@ -168,6 +168,8 @@ export class ManagerCore {
         return this.#reports.noteConditions({ fileDigest: input.digest }, this.#effects);
       case 'network-failure':
         return this.#reports.noteNetwork(input, this.#effects);
+      case 'address-conflicts':
+        return this.#reports.noteConditions({ addressConflicts: [...input.conflicts] }, this.#effects);
       case 'alert-error':
         return this.#reports.noteConditions({ alertError: input.reason }, this.#effects);
       case 'copies':

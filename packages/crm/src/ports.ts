@@ -10,6 +10,7 @@ import type { AgentExecutor, AlertSender, FenceExecutor } from '@nyx/agents/cont
 import type { FloatingAddress, ServiceAddress, WitnessLocation } from '@nyx/config';
 import type { ReplicatedVolume } from '@nyx/contract';
 import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
+import type { AddressConflict } from './replicated/messages/messages.ts';
 
 /** Runs resource agents on this node. Actions are serial for one resource and parallel across resources. */
 export type OperationExecutorPort = Omit<AgentExecutor, 'close'>;
@@ -94,6 +95,11 @@ export interface NetworkEvidencePort {
   impairment(): Promise<LocalNetworkFailure | null>;
   /** Calls `listener` whenever the result of {@link impairment} changes. Returns a function that unsubscribes. */
   onImpairment(listener: (failure: LocalNetworkFailure | null) => void): () => void;
+  /**
+   * Starts looking for other hosts that use a floating IPv4 address of this node. Calls `listener` with all conflicts
+   * whenever they change, some seconds after the change.
+   */
+  watchConflicts(listener: (conflicts: readonly AddressConflict[]) => void): void;
   /** Probes a peer's kernel at these addresses. Resolves within 500 ms, typically 50 ms, and never rejects. */
   kernelAnswer(addresses: readonly string[]): Promise<KernelAnswer>;
   /**

@@ -43,6 +43,7 @@ export function startDoctor({ ring, manager, agents, options, local, log }: Doct
     unmeasuredDevices: () =>
       manager.status().fencing.devices.flatMap(({ id, lastOffMs }) => (lastOffMs === null ? [id] : [])),
     witnessNodes: () => manager.status().witness?.nodes,
+    warnings: () => manager.status().warnings,
     events: () => manager.eventsAfter(0),
     wallClock,
     log,

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { readConfiguration } from '@nyx/config';
-import { translated } from '@nyx/foundation';
+import { t, translated } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { describe, expect, it, test } from 'vitest';
 import type { HostFacts } from '../src/core/facts.ts';
@@ -83,6 +83,7 @@ interface Cluster {
   silent: Examined['silent'];
   lastFailoverTest: Examined['lastFailoverTest'];
   unmeasuredDevices: string[];
+  warnings: NonNullable<Examined['warnings']>;
 }
 
 function examined(change: (cluster: Cluster) => void): Examined {
@@ -93,6 +94,7 @@ function examined(change: (cluster: Cluster) => void): Examined {
     document: DOCUMENT,
     silent: [],
     unmeasuredDevices: [],
+    warnings: [],
     lastFailoverTest: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', downtimeMs: 3400, rejoined: true },
   };
   change(cluster);
@@ -109,6 +111,7 @@ function examined(change: (cluster: Cluster) => void): Examined {
     silent,
     lastFailoverTest,
     unmeasuredDevices,
+    warnings: cluster.warnings,
     events,
   };
 }
@@ -201,6 +204,15 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'link-dead': ({ alpha, beta }) => {
     of(alpha.ring?.links ?? null, 1).isUp = false;
     for (const { peers } of [alpha, beta]) Object.assign(of(peers, 1), { answers: false, longestPacket: null });
+  },
+  'address-conflict': (cluster) => {
+    const [mac, address] = ['02:00:c0:a8:02:00', '192.168.2.235'];
+    const message = t`another host (${mac}) uses the floating address ${address}, so clients may not reach ${'alpha'}`;
+    const remedy = t`Find the host with the MAC address ${mac} on the network of ${'enp2s0'}, and remove ${address} from it.`;
+    cluster.warnings = [
+      { code: 'NYX_CLUSTER_ADDRESS_CONFLICT', message, remedy },
+      { code: 'NYX_CLUSTER_UNFENCED', message: 'fencing is disabled', remedy: 'Add a fence device.' },
+    ];
   },
   'multicast-unused': ({ alpha }) => {
     of(alpha.ring?.links ?? null, 1).multicast = { group: '239.192.0.1', state: 'failed' };

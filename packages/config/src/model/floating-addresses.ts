@@ -8,6 +8,8 @@ const ADDRESS_AGENTS: readonly string[] = ['ocf:heartbeat:IPaddr2', 'ocf:heartbe
 export interface FloatingAddress {
   readonly address: string;
   readonly interfaceName: string | null;
+  /** True if the resource belongs to a clone, so that several nodes may have the address. */
+  readonly isCloned: boolean;
 }
 
 /** Returns the addresses in configuration order. A label (`eth0:web`) is stripped from the interface name. */
@@ -15,10 +17,10 @@ export const floatingAddresses = (
   configuration: ClusterConfiguration,
   resources: readonly string[] | 'all' = 'all',
 ): readonly (FloatingAddress & { readonly resource: string })[] =>
-  placedPrimitives(configuration).flatMap(({ primitive: { id, agent, parameters } }) => {
+  placedPrimitives(configuration).flatMap(({ primitive: { id, agent, parameters }, clone }) => {
     const { ip, nic } = parameters;
     if (resources !== 'all' && !resources.includes(id)) return [];
     if (!ADDRESS_AGENTS.includes(agent) || typeof ip !== 'string') return [];
     const [interfaceName = ''] = typeof nic === 'string' ? nic.split(':', 1) : [];
-    return [{ resource: id, address: ip, interfaceName: interfaceName || null }];
+    return [{ resource: id, address: ip, interfaceName: interfaceName || null, isCloned: clone !== null }];
   });

@@ -225,6 +225,7 @@ class Manager implements RunningManager {
   async begin(): Promise<void> {
     // The sweep comes first, because a leftover fence agent can switch a node's power at any moment.
     void this.#sweep();
+    this.#options.network.watchConflicts((conflicts) => this.#feed({ type: 'address-conflicts', conflicts }));
     const { ended } = await this.#session.begin();
     void ended.then((error) => this.#finish({ kind: 'ring-lost', reason: error.message }));
   }

@@ -12,11 +12,12 @@ import { ClientReach } from './client-reach.ts';
 import type { DiskHandler } from './disk-handler.ts';
 import type { RingWatch } from './ring-watch.ts';
 
-type Conditions = Required<Pick<Observed, 'networkFailure' | 'alertError' | 'copies'>> & Pick<Observed, 'fileDigest'>;
+type Conditions = Required<Pick<Observed, 'networkFailure' | 'alertError' | 'addressConflicts' | 'copies'>> &
+  Pick<Observed, 'fileDigest'>;
 
 export class MemberReports {
   /** This node's own problems and files. `fileDigest` is present once the file was written since the manager started. */
-  readonly conditions: Conditions = { networkFailure: null, alertError: null, copies: [] };
+  readonly conditions: Conditions = { networkFailure: null, alertError: null, addressConflicts: [], copies: [] };
   readonly reach: ClientReach;
   readonly probes: ClientProbes;
   /** The conditions that have changed while this member was not in sync. */
@@ -110,9 +111,9 @@ export class MemberReports {
   #reportCaughtUp(revision: number, diskError: string | null, effects: Effects): void {
     if (!this.#replica.mustCatchUp) return;
     effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, diskError });
-    const { copies, ...problems } = { disk: this.#disk.diskError, ...this.conditions };
-    if (copies.length > 0 || Object.values(problems).some((reason) => reason !== null))
-      this.observe({ ...problems, copies }, effects);
+    const conditions = { disk: this.#disk.diskError, ...this.conditions };
+    if (Object.values(conditions).some((value) => (Array.isArray(value) ? value.length > 0 : value !== null)))
+      this.observe(conditions, effects);
     const { savedDivergence } = this.#disk;
     if (savedDivergence) effects.send.push({ type: 'diverged', ...savedDivergence });
     this.#disk.savedDivergence = null;

@@ -36,6 +36,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...waitWarnings(input),
     ...asLocal(diskWarnings(input)),
     ...networkWarnings(input),
+    ...conflictWarnings(input),
     ...alertWarnings(input),
     ...fencingWarnings(input),
     ...missingDeviceWarnings(input),
@@ -114,6 +115,19 @@ const networkWarnings = ({ state, self, ownNetworkFailure }: StatusInput): Warni
       node.name === self.name ? ownNetworkFailure : isOnline(node) ? (node.networkFailure?.reason ?? null) : null;
     return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', t`${node.name} has a network failure: ${reason}`)] : [];
   });
+
+/** The identity omits the node, so that the problem and its acknowledgment last when the address moves. */
+function conflictWarnings({ state }: StatusInput): DetailedWarning[] {
+  const byAddress = new Map<string, DetailedWarning>();
+  for (const { name, addressConflicts } of state.nodes.filter(isOnline))
+    for (const { address, hardwareAddress, interfaceName } of addressConflicts) {
+      const message = t`another host (${hardwareAddress}) uses the floating address ${address}, so clients may not reach ${name}`;
+      const remedy = t`Find the host with the MAC address ${hardwareAddress} on the network of ${interfaceName}, and remove ${address} from it.`;
+      const problem = { identity: [address, hardwareAddress] };
+      byAddress.set(address, { ...warning('NYX_CLUSTER_ADDRESS_CONFLICT', message, remedy), problem });
+    }
+  return [...byAddress.values()];
+}
 
 const alertWarnings = ({ state }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) =>

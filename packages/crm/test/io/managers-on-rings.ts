@@ -206,6 +206,7 @@ export class ManagerBed {
         watch: () => {},
         impairment: () => Promise.resolve(null),
         onImpairment: () => () => {},
+        watchConflicts: () => {},
         kernelAnswer: () => Promise.resolve('unknown'),
         answersOf: () => Promise.resolve(null),
       },

@@ -4,10 +4,17 @@
  * Checks run every second and also on demand, because the result matters most at the moment when a peer is lost.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { KernelAnswer, LocalNetworkFailure, NetworkEvidencePort, WatchedAddresses } from '@nyx/crm';
+import type {
+  AddressConflict,
+  KernelAnswer,
+  LocalNetworkFailure,
+  NetworkEvidencePort,
+  WatchedAddresses,
+} from '@nyx/crm';
 import { type Log, type MonotonicClock, t } from '@nyx/foundation';
 import { openArpSocket } from '../kernel/arp-socket.ts';
 import { ArpProber } from './arp-prober.ts';
+import { ConflictWatch } from './conflict-watch.ts';
 import { probeHost } from './host-answers.ts';
 import { KernelProber } from './kernel-prober.ts';
 import {
@@ -100,6 +107,12 @@ export class NetworkEvidence implements NetworkEvidencePort {
   onImpairment(listener: (failure: LocalNetworkFailure | null) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  watchConflicts(listener: (conflicts: readonly AddressConflict[]) => void): void {
+    void openArpSocket().then((socket) =>
+      socket.isAvailable ? new ConflictWatch(socket.port).run(() => this.#watched, listener) : undefined,
+    );
   }
 
   kernelAnswer(addresses: readonly string[]): Promise<KernelAnswer> {

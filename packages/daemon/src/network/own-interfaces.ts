@@ -1,5 +1,5 @@
 /** Reads this host's network interfaces and ARP table from `/sys` and `/proc`. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { BlockList, isIPv4 } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { t } from '@nyx/foundation';
@@ -43,6 +43,16 @@ export function ownInterfaces(): readonly OwnInterface[] {
     return [{ name, index, hardwareAddress: first.mac, addresses }];
   });
 }
+
+/** Returns the IPv4 addresses of an interface, including those with a label (`eth0:web`). */
+export const addressesOn = (name: string): readonly string[] =>
+  Object.entries(networkInterfaces()).flatMap(([label, entries = []]) =>
+    label.split(':', 1)[0] === name ? entries.map(({ address }) => address).filter(isIPv4) : [],
+  );
+
+/** Returns the MAC addresses of all interfaces, including those without an IP address. */
+export const ownHardwareAddresses = (): readonly string[] =>
+  readdirSync('/sys/class/net').flatMap((name) => contents(device(name, 'address')) ?? []);
 
 export type InterfaceFault = 'down' | 'no-carrier' | 'gone';
 

@@ -1,7 +1,7 @@
 /** Defines a kind of finding: how it is detected in the host facts, its message, and the commands that fix it. */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { FailoverTestResult, HostFinding, WitnessStatus } from '@nyx/contract';
+import type { FailoverTestResult, HostFinding, Warning, WitnessStatus } from '@nyx/contract';
 import type { HostFacts } from './facts.ts';
 import type { OperationEvent } from './stop-time.ts';
 
@@ -36,6 +36,8 @@ export interface Examined {
   readonly unmeasuredDevices: readonly string[];
   /** Undefined if the cluster has no witness or is not running. */
   readonly witnessNodes?: WitnessStatus['nodes'] | undefined;
+  /** The warnings of the status. Undefined if the cluster is not running. */
+  readonly warnings?: readonly Warning[] | undefined;
   /** The event log. Undefined if the cluster is not running. */
   readonly events?: readonly OperationEvent[] | undefined;
 }

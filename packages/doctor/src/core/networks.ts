@@ -1,7 +1,7 @@
 /** Findings about the network links between the hosts. */
 
 import { isInNetwork, isListenAddress, parseNetwork } from '@nyx/config';
-import { listed, t } from '@nyx/foundation';
+import { listed, type NyxErrorCode, t } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
 import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
 import { pairs } from './finding-kind.ts';
@@ -87,6 +87,15 @@ const linkDead: FindingKind = {
         remedy: t`Check the link's cables and switches.`,
         commands: [],
       })),
+};
+
+const addressConflict: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look: ({ warnings = [] }) =>
+    warnings
+      .filter(({ code }) => code === ('NYX_CLUSTER_ADDRESS_CONFLICT' satisfies NyxErrorCode))
+      .map(({ message, remedy }) => ({ nodes: [], message, remedy, commands: [] })),
 };
 
 const multicastUnused: FindingKind = {
@@ -289,6 +298,7 @@ export const NETWORKS = {
   'interface-down': interfaceDown,
   'heartbeats-filtered': heartbeatsFiltered,
   'link-dead': linkDead,
+  'address-conflict': addressConflict,
   'multicast-unused': multicastUnused,
   'long-packets-lost': longPacketsLost,
   'api-unreachable': apiUnreachable,

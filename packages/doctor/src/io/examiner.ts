@@ -8,7 +8,15 @@
  */
 
 import { type ClusterConfiguration, readConfiguration } from '@nyx/config';
-import type { DeviceTest, Doctor, Examination, FailoverTestResult, TestReport, WitnessStatus } from '@nyx/contract';
+import type {
+  DeviceTest,
+  Doctor,
+  Examination,
+  FailoverTestResult,
+  TestReport,
+  Warning,
+  WitnessStatus,
+} from '@nyx/contract';
 import type { Log, WallClock } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupHandle, RingClient } from '@nyx/membership/client';
@@ -43,6 +51,7 @@ export interface ExaminerOptions {
   readonly lastFailoverTest: () => FailoverTestResult | null;
   readonly unmeasuredDevices: () => readonly string[];
   readonly witnessNodes?: () => WitnessStatus['nodes'] | undefined;
+  readonly warnings?: () => readonly Warning[];
   readonly events?: () => readonly OperationEvent[];
   readonly wallClock: WallClock;
   readonly log: Log;
@@ -128,7 +137,8 @@ export class Examiner implements Doctor {
   }
 
   async #examine(): Promise<Examination> {
-    const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, events, wallClock, look } = this.#options;
+    const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, warnings, events, wallClock, look } =
+      this.#options;
     const hosts = await this.#hosts();
     const configuration = this.configuration();
     const status = await within(ring.status(), RING_LIMIT_MS);
@@ -147,6 +157,7 @@ export class Examiner implements Doctor {
         lastFailoverTest: lastFailoverTest(),
         unmeasuredDevices: unmeasuredDevices(),
         witnessNodes: witnessNodes?.(),
+        warnings: warnings?.(),
         events: configuration?.witness && events?.(),
       }),
     };

@@ -256,6 +256,10 @@ export const CLUSTER_ERRORS = {
     remedy:
       "Check the node's interfaces, cables and switch ports. Meanwhile, services move to a node that clients can reach, if there is one.",
   },
+  NYX_CLUSTER_ADDRESS_CONFLICT: {
+    meaning: 'Another host uses a floating address, so clients may reach that host instead of the service.',
+    remedy: 'Remove the address from the other host, or give the service an unused address.',
+  },
   NYX_CLUSTER_FILES_DISAGREE: {
     meaning: 'The cluster cannot be created, because its nodes have different configuration files.',
     remedy: 'Use the same configuration file on every node.',

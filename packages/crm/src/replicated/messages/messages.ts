@@ -387,6 +387,14 @@ export const Unfencing = Type.Object({
 });
 export type Unfencing = Static<typeof Unfencing>;
 
+/** Another host, with this MAC address, answers for a floating address that a node has on this interface. */
+export const AddressConflict = ReadonlyFields({
+  address: Type.String(),
+  hardwareAddress: Type.String(),
+  interfaceName: Type.String(),
+});
+export type AddressConflict = Static<typeof AddressConflict>;
+
 /** The sender's observations of its ring and its own node. An optional field is absent if it has not changed. */
 export const Observed = Type.Object({
   type: Type.Literal('observed'),
@@ -408,6 +416,8 @@ export const Observed = Type.Object({
   networkFailure: Type.Optional(Nullable(Type.String())),
   /** Describes the alerts that the sender could not deliver, or null if it has delivered all. */
   alertError: Type.Optional(Nullable(Type.String())),
+  /** All conflicts of the floating addresses that the sender has. */
+  addressConflicts: Type.Optional(Type.Array(AddressConflict)),
   /** The state of the sender's replicated disks. */
   copies: Type.Optional(Type.Array(ReplicatedCopy)),
   /** The votes that the sender's ring expects, or null if the configuration has at least as many. */

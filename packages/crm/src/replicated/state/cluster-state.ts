@@ -31,6 +31,7 @@ import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
 import { Described, ReplicatedCopy } from '../messages/agent-messages.ts';
 import { ConfirmedFinding, PROBE_RESULTS, Successor } from '../messages/alert-messages.ts';
 import {
+  AddressConflict,
   BlockedResource,
   BootstrapRecord,
   ComponentRecord,
@@ -134,6 +135,8 @@ export const NodeRecord = Type.Object({
   networkFailure: Nullable(ReadonlyFields({ reason: Text, sinceMs: Num })),
   /** The alerts that the node could not deliver, as it reported. */
   alertError: TextOrNull,
+  /** The conflicts of its floating addresses, as it reported. Only the status reads them. */
+  addressConflicts: ReadonlyList(AddressConflict),
   /** The votes that its ring expects, if the configuration has fewer. The ring reads the nodes from the local file. */
   ringVotes: NumOrNull,
   /** The last reported state of its replicated volumes. */

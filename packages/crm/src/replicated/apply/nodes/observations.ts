@@ -35,6 +35,7 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (node && observed.disk !== undefined) node.diskError = observed.disk;
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
   if (node && observed.alertError !== undefined) node.alertError = observed.alertError;
+  if (node && observed.addressConflicts !== undefined) node.addressConflicts = observed.addressConflicts;
   if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
   if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
   const { fileDigest } = observed;

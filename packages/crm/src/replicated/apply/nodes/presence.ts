@@ -41,6 +41,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     diskError: null,
     networkFailure: null,
     alertError: null,
+    addressConflicts: [],
     ringVotes: null,
     replicas: [],
     file: null,

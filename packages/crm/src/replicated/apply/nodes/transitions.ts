@@ -39,7 +39,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
   switch (condition) {
     case 'joining':
       // The node reports these again once it has caught up.
-      update(node, { diskError: null, networkFailure: null, alertError: null });
+      update(node, { diskError: null, networkFailure: null, alertError: null, addressConflicts: [] });
       sendAccessEvent(node, 'UNFENCING_ABANDONED');
       return endFencingOfMember(state, name);
     case 'online':
