@@ -356,8 +356,7 @@ class Manager implements RunningManager {
   isServing(check: ServiceCheck): boolean {
     const { state, configuration, quorate } = this.#core;
     if (this.#over || !configuration || !quorate || !this.#session.isCurrent) return false;
-    const { settings, clock } = this.#options;
-    return this.#services.isRunning({ state, configuration, self: settings.self }, check, clock.nowMs());
+    return this.#services.isRunning({ state, configuration, self: this.#self.by }, check, this.#options.clock.nowMs());
   }
 
   monitoring(): MonitoringView {

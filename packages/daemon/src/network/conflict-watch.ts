@@ -34,7 +34,12 @@ export class ConflictWatch {
     for (let reported: readonly AddressConflict[] = []; ; ) {
       await pause(CHECK_INTERVAL_MS, null, { ref: false });
       const found: AddressConflict[] = [];
-      for (const on of ownInterfaces()) found.push(...(await this.#check(on, watched())));
+      try {
+        for (const on of ownInterfaces()) found.push(...(await this.#check(on, watched())));
+      } catch {
+        // The interfaces cannot be read while the process has no free file descriptor. That must not end the manager.
+        continue;
+      }
       const conflicts = this.#confirm(found);
       if (!isDeepStrictEqual(conflicts, reported)) listener(conflicts);
       reported = conflicts;
