@@ -58,10 +58,10 @@ exit $status
 `;
 
 /**
- * Prints the failure events of the `worker` resource. Skips the "No failover is possible" warning, which a one-node
+ * Prints the failure events of the `worker` resource. Skips the warning about failover, which a one-node
  * cluster reports even when healthy.
  */
-const WORKER_FAILURES = "nyxctl events | grep worker | grep -iP 'fail(?!over)'";
+const WORKER_FAILURES = "nyxctl events | grep worker | grep -iP 'fail(?!over|s now)'";
 
 const reason = skipReasonForSystemd();
 if (reason !== null) process.stderr.write(`the tests of systemd are skipped: ${reason}\n`);
