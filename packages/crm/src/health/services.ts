@@ -440,9 +440,11 @@ function wasLostWithNode(
   return last?.kind !== 'operation-finished' || last.data.operation !== 'stop';
 }
 
-/** Returns how long a node had been unreachable when it was declared lost. */
-function silenceOf({ journal }: ClusterState, { conditionSeq }: NodeRecord): number | null {
-  const silentMs = journal.findLast(({ seq }) => seq === conditionSeq)?.data.silentMs;
+/** Returns how long a node had been unreachable when it was declared lost. The result of fencing can come before that. */
+function silenceOf({ journal }: ClusterState, { name, conditionSeq }: NodeRecord): number | null {
+  const last = journal.findLast(({ node, kind }) => node === name && (kind === 'node-lost' || kind === 'node-joined'));
+  const fencing = journal.findLast(({ seq }) => seq === conditionSeq);
+  const silentMs = last?.kind === 'node-lost' ? last.data.silentMs : fencing?.data.agentMs;
   return typeof silentMs === 'number' ? silentMs : null;
 }
 

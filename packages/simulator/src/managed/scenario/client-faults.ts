@@ -153,7 +153,6 @@ export class ClientFaults implements ManagedChecker {
     const ask = (command: ClusterCommand): void => void cluster.ask(this.#observer(), command);
     cluster.addChecker(this);
     do {
-      for (const host of cluster.hosts) cluster.boot(host);
       const holder = this.#rest(() => describeUnsettled(cluster));
       const idle = random.pick(cluster.hosts.filter((host) => host !== holder));
       const [name, fault] = random.pick(Object.entries(FAULTS));
@@ -165,6 +164,7 @@ export class ClientFaults implements ManagedChecker {
       const wrong = this.#judge(fault, known, clients.unservedMs - unservedMs);
       this.evaluations++;
       if (wrong) throw new Violation(this.property, `after the fault "${name}", ${wrong}`);
+      for (const host of cluster.hosts) cluster.boot(host);
       ask({ type: 'unstandby', nodes: cluster.hosts.map((host) => host.name) });
     } while (cluster.queue.nowMs < untilMs);
   }

@@ -216,14 +216,12 @@ function applyFoundOff(context: ApplyContext, step: Fencing, operation: FencingO
   const { state, writer } = context;
   const node = findNode(state, step.target);
   if (node?.condition !== 'lost' || node.incarnation !== step.incarnation) return;
-  // Copy the time since the last response, so that the start of the outage can be computed from this event too.
-  const { silentMs = null } = state.journal.findLast((entry) => entry.seq === node.conditionSeq)?.data ?? {};
   const seq = writeTrigger(state, writer, {
     code: 'found-powered-off',
     parameters: { target: step.target, device: step.device },
     node: step.target,
     cause: operation?.causeSeq ?? node.conditionSeq,
-    data: { ...resultData(step), silentMs },
+    data: resultData(step),
   });
   markIncarnationFenced(context, node, step, seq);
 }
