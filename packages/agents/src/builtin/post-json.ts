@@ -5,6 +5,7 @@
  */
 
 import { t } from '@nyx/foundation';
+import { requestFor, statusOf } from '@nyx/foundation/http';
 import type { Delivery } from '../contract.ts';
 
 /** True if `webhook` is an http or https URL. */
@@ -15,9 +16,9 @@ export function isWebhookAddress(webhook: string): boolean {
 
 function failureReason(error: unknown): string {
   if (!(error instanceof Error)) return t`the request could not be sent`;
-  if (error.name === 'TimeoutError') return t`the server did not answer in time`;
+  if (error.cause instanceof Error && error.cause.name === 'TimeoutError') return t`the server did not answer in time`;
   if (error.name === 'AbortError') return t`the request was canceled`;
-  const { code } = (error.cause ?? error) as { code?: unknown };
+  const { code } = error as { code?: unknown };
   return typeof code === 'string' ? t`the server cannot be reached (${code})` : t`the server cannot be reached`;
 }
 
@@ -34,18 +35,16 @@ export async function postJson(
   if (!isWebhookAddress(webhook)) return { delivered: false, reason: t`the webhook is not an http or https URL` };
   const timeout = AbortSignal.timeout(timeoutMs);
   try {
-    const response = await fetch(webhook, {
+    // A redirect counts as a failure, because following it could send the message to any other server.
+    const request = requestFor(new URL(webhook), {
       method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(body),
-      // Do not follow redirects, which could send the message to any other server.
-      redirect: 'manual',
+      headers: { 'content-type': 'application/json', 'user-agent': 'nyx', connection: 'close' },
       signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
     });
-    await response.body?.cancel();
-    return response.ok
+    const status = await statusOf(request, JSON.stringify(body));
+    return status >= 200 && status < 300
       ? { delivered: true }
-      : { delivered: false, reason: t`the server answered with status ${response.status}` };
+      : { delivered: false, reason: t`the server answered with status ${status}` };
   } catch (error) {
     return { delivered: false, reason: failureReason(error) };
   }

@@ -8,6 +8,7 @@ import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { connect as connectPlain, isIP, type Socket } from 'node:net';
 import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { readBoundedBody, responseTo } from '@nyx/foundation/http';
 import { CALLER_HEADER } from '../http/messages.ts';
 import { request as sendRequest } from '../http/node-http.ts';
 import type { Problem } from '../http/schemas.ts';
@@ -155,47 +156,36 @@ async function exchange(
   endpoint: Endpoint,
   method: string,
   target: string,
-  headers: Readonly<Record<string, string>>,
   payload: Buffer | null,
   signal: AbortSignal,
+  isStream = false,
 ): Promise<IncomingMessage> {
   const socket = await connect(endpoint, signal);
-  return new Promise((resolve, reject) => {
-    const request = sendRequest(
-      {
-        createConnection: () => socket,
-        method,
-        path: target,
-        headers: {
-          host: 'socketPath' in endpoint ? 'localhost' : new URL(endpoint.url).host,
-          connection: 'close',
-          ...headers,
-          ...identification(endpoint),
-          ...(payload === null ? {} : { 'content-type': 'application/json', 'content-length': String(payload.length) }),
-        },
-      },
-      resolve,
-    );
-    request.once('error', (cause) => reject(unreachable(endpoint, cause)));
-    request.end(payload ?? undefined);
+  const request = sendRequest({
+    createConnection: () => socket,
+    method,
+    path: target,
+    headers: {
+      host: 'socketPath' in endpoint ? 'localhost' : new URL(endpoint.url).host,
+      connection: 'close',
+      accept: isStream ? 'text/event-stream' : 'application/json',
+      ...identification(endpoint),
+      ...(payload === null ? {} : { 'content-type': 'application/json', 'content-length': String(payload.length) }),
+    },
+  });
+  const bytesMax = isStream ? Number.POSITIVE_INFINITY : ANSWER_BYTES_MAX;
+  return responseTo(request, bytesMax, payload ?? undefined).catch((cause) => {
+    throw unreachable(endpoint, cause);
   });
 }
 
 async function readBody(endpoint: Endpoint, answer: IncomingMessage): Promise<string> {
-  const parts: Buffer[] = [];
-  let size = 0;
-  try {
-    for await (const part of answer as AsyncIterable<Buffer>) {
-      size += part.length;
-      if (size > ANSWER_BYTES_MAX) {
-        throw new NyxError('NYX_API_UNEXPECTED_ANSWER', `The response from ${whereIs(endpoint)} exceeds 16 MiB.`);
-      }
-      parts.push(part);
-    }
-  } catch (cause) {
+  const text = await readBoundedBody(answer, ANSWER_BYTES_MAX).catch((cause) => {
     throw unreachable(endpoint, cause);
-  }
-  return Buffer.concat(parts).toString('utf8');
+  });
+  if (text !== null) return text;
+  answer.destroy();
+  throw new NyxError('NYX_API_UNEXPECTED_ANSWER', `The response from ${whereIs(endpoint)} exceeds 16 MiB.`);
 }
 
 /**
@@ -253,9 +243,8 @@ export function createTransport(endpoint: Endpoint): Transport {
       const limit = timeLimit(endpoint, options.timeoutMs ?? REQUEST_TIMEOUT_MS);
       try {
         const payload = options.body === undefined ? null : Buffer.from(JSON.stringify(options.body));
-        const headers = { accept: 'application/json' };
         const target = targetOf(path, options.query ?? {});
-        const answer = await exchange(endpoint, method, target, headers, payload, limit.signal);
+        const answer = await exchange(endpoint, method, target, payload, limit.signal);
         const text = await readBody(endpoint, answer);
         if (!isSuccess(answer)) throw errorOfProblem(endpoint, answer.statusCode ?? 0, text);
         if (text === '') return null;
@@ -274,8 +263,7 @@ export function createTransport(endpoint: Endpoint): Transport {
       const limit = timeLimit(endpoint, REQUEST_TIMEOUT_MS);
       const either = signal === undefined ? limit.signal : AbortSignal.any([limit.signal, signal]);
       try {
-        const headers = { accept: 'text/event-stream' };
-        const answer = await exchange(endpoint, 'GET', targetOf(path, query), headers, null, either);
+        const answer = await exchange(endpoint, 'GET', targetOf(path, query), null, either, true);
         if (isSuccess(answer)) return answer;
         throw errorOfProblem(endpoint, answer.statusCode ?? 0, await readBody(endpoint, answer));
       } finally {

@@ -3,11 +3,8 @@
  *
  * Each request uses a new connection and does not wait for earlier requests, because a connection to a dead host hangs.
  */
-import { request as httpsRequest } from 'node:https';
 import { connect } from 'node:net';
-
-// An `import` of `node:http` reads every export, and one of them loads a second HTTP client that Nyx does not use.
-const { request: httpRequest } = process.getBuiltinModule('node:http');
+import { requestFor, statusOf } from '../http/index.ts';
 
 const ANSWER_WITHIN_MS = 2000;
 
@@ -42,18 +39,14 @@ const takesConnection = (host: string, port: number): Promise<boolean> =>
     socket.once('error', () => end(false));
   });
 
-const answersPage = (url: URL): Promise<boolean> =>
-  new Promise((resolve) => {
-    const signal = AbortSignal.timeout(ANSWER_WITHIN_MS);
-    // The certificate is not verified, because this only checks whether the service responds.
-    const options = { agent: false, signal, rejectUnauthorized: false } as const;
-    const asked = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, options, (answer) => {
-      answer.resume();
-      resolve((answer.statusCode ?? 500) < 500);
-    });
-    asked.once('error', () => resolve(false));
-    asked.end();
-  });
+function answersPage(url: URL): Promise<boolean> {
+  // The certificate is not verified, because this only checks whether the service responds.
+  const options = { agent: false, signal: AbortSignal.timeout(ANSWER_WITHIN_MS), rejectUnauthorized: false } as const;
+  return statusOf(requestFor(url, options)).then(
+    (status) => status < 500,
+    () => false,
+  );
+}
 
 export interface ServiceWatch {
   /** Resolves when a request sent after this call succeeds. */

@@ -1,8 +1,8 @@
 /** Sends HTTP requests to one store over persistent connections. Redirects are never followed. */
-import { Agent, type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http';
+import { Agent, type OutgoingHttpHeaders, request } from 'node:http';
 import { Socket } from 'node:net';
 import { NyxError, t } from '@nyx/foundation';
-import { readBoundedBody } from '../bounded-body.ts';
+import { readBoundedBody, responseTo } from '@nyx/foundation/http';
 import { connectToStore } from './connect.ts';
 import type { StoreLocation } from './store.ts';
 
@@ -84,9 +84,7 @@ export class StoreConnections {
     const abort = (): void => void outgoing.destroy();
     signal.addEventListener('abort', abort);
     try {
-      const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        outgoing.on('response', resolve).on('error', reject).end(body);
-      });
+      const response = await responseTo(outgoing, RESPONSE_BYTES_MAX, body);
       const text = await readBoundedBody(response, RESPONSE_BYTES_MAX);
       if (text !== null) return { status: response.statusCode ?? 0, etag: response.headers.etag, body: text };
       abort();

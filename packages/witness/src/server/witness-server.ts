@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import type { Log } from '@nyx/foundation';
 import { PipeliningGuard } from '@nyx/foundation/connections';
-import { readBoundedBody } from '../bounded-body.ts';
+import { readBoundedBody } from '@nyx/foundation/http';
 import type { VersionedText } from '../client/store.ts';
 import { type Connection, createAdmittingServer } from './admission.ts';
 import { ClusterRecords } from './cluster-records.ts';
