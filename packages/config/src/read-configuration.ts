@@ -9,6 +9,7 @@ import { checkAlerts, checkClients } from './checks/alerts.ts';
 import type { CheckContext } from './checks/check-context.ts';
 import { checkConstraints } from './checks/constraints.ts';
 import { checkDeviceDefects, checkFencing } from './checks/fencing.ts';
+import { checkFloatingAddresses } from './checks/floating-addresses.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
 import { localNeeds } from './checks/local-node.ts';
@@ -61,7 +62,7 @@ export function readConfiguration(
 
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
- * reports unsafe fence devices, unsafe `requires` values and redacted values. A committed
+ * reports unsafe fence devices, unsafe `requires` values, invalid floating addresses and redacted values. A committed
  * configuration is never read this way, because a cluster must keep a configuration that an earlier release accepted.
  */
 export function readNewConfiguration(
@@ -69,7 +70,14 @@ export function readNewConfiguration(
   origin: string,
   surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
-  const checks = [checkPlaceholders, checkDeviceDefects, ...CHECKS, checkRequirements, checkOnThisHost];
+  const checks = [
+    checkPlaceholders,
+    checkDeviceDefects,
+    ...CHECKS,
+    checkFloatingAddresses,
+    checkRequirements,
+    checkOnThisHost,
+  ];
   return readWith(checks, document, origin, surroundings);
 }
 

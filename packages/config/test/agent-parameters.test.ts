@@ -7,6 +7,7 @@ const [AGENT, MISSING] = ['ocf:site:Disk', '{ agent: ocf:site:Missing }'];
 const plain = { type: 'string', required: false, options: [] } as const;
 const parameters = [
   { ...plain, name: 'device', required: true },
+  { ...plain, name: 'priority' },
   { ...plain, name: 'mode', required: true, defaultValue: 'rw' },
   { ...plain, name: 'count', type: 'integer', defaultValue: '5' },
   { ...plain, name: 'dampen', type: 'integer', defaultValue: '5s' },
@@ -17,6 +18,7 @@ const agents = {
   fenceAgents: [],
   descriptions: new Map([
     [AGENT, { parameters: [...parameters] }],
+    ['systemd:store@a', { parameters: [] }],
     ['systemd:enabled', { parameters: [], disableCommand: 'systemctl disable enabled' }],
   ]),
 };
@@ -42,12 +44,42 @@ test.each([
   ['parameters: { device: a, dampen: 1s, force: safe, trace_ra: 1, count: "" }', ''],
   ['parameters: { device: a, count: 1s }', 'warning PARAMETER_VALUE'],
   ['parameters: { device: a, force: kill }', 'warning PARAMETER_VALUE'],
-  ['parameters: { device: a, clone-max: 2 }', 'warning UNKNOWN_PARAMETER'],
+  [
+    'parameters: { device: a, timeout: 2, role: a, failover_timeout: 2 }',
+    Array(3).fill('warning UNKNOWN_PARAMETER').join(', '),
+  ],
+  ['parameters: { device: a, priority: 1 }', ''],
+  ['parameters: { device: a, prioritu: 1 }', 'warning UNKNOWN_PARAMETER'],
   ['parameters: { devise: a }', 'error MISSING_PARAMETER, warning UNKNOWN_PARAMETER'],
   ['parameters-on: { big: { device: a } }', 'warning MISSING_PARAMETER'],
   ['parameters-on: { big: { device: a }, nyx-primary: { device: b } }', ''],
 ])('`%s` is reported as "%s"', (settings, expected) => {
   expect(problemsOf(`disk: { agent: ${AGENT}, ${settings} }`)).toBe(expected);
+});
+
+test.each([
+  ['stickiness', 'stickiness'],
+  ['stickyness', 'stickiness'],
+  ['resource-stickiness', 'stickiness'],
+  ['resource_stickyness', 'stickiness'],
+  ['migration_threshold', 'migration-threshold'],
+  ['allow-migrate', 'live-migration'],
+  ['clone-max', 'clone.instances'],
+  ['operation.start.timeout', 'operations.start.timeout'],
+])('the undeclared parameter `%s` is refused, and `%s` is named instead', (name, setting) => {
+  const refusal = { errors: [{ severity: 'error', remedy: expect.stringContaining(`Set \`${setting}\` instead`) }] };
+  expect(read(`disk: { agent: ${AGENT}, parameters: { device: a, ${name}: 1 } }`)).toMatchObject(refusal);
+  expect(read(`unit: { agent: systemd:store@a, parameters-on: { big: { ${name}: 1 } } }`)).toMatchObject(refusal);
+});
+
+test('a clone option of a promotable clone, and a Pacemaker setting of a fence device, are named with their Nyx keys', () => {
+  const document = `cluster: nyx
+nodes: { nyx-primary: { id: 1, links: [12.0.1.1] } }
+fencing: { bmc: { agent: fence_ipmilan, targets: [nyx-primary], parameters: { ip: a, pcmk_delay_base: 5s } } }
+resources: { data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: a, notify: "true" } } } }`;
+  const result = readNewConfiguration(document, 'nyx.yaml', KNOWN_HOST);
+  const remedies = result.ok ? [] : result.errors.map(({ remedy }) => remedy).join();
+  expect(remedies).toMatch(/Set `delay` instead.*Set `promotable.notify` instead/);
 });
 
 const ban = (id: string, nodes = 'nyx-primary'): string => `{ locate: ${id}, avoid: ${nodes}, score: must }`;

@@ -28,7 +28,7 @@ export {
 } from './identifiers.ts';
 export { inEnglish, joinSentences, type MessageLanguage, selectedLanguage, t, translated } from './language/message.ts';
 export { joinClauses, listed, listedInFull, withPeriod } from './listed.ts';
-export { nearestWord } from './nearest.ts';
+export { misspelledWord, nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable, shellWord } from './printable.ts';
 export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';

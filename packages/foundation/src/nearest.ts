@@ -40,7 +40,7 @@ const editDistance = (left: string, right: string, max: number): number => {
  */
 export function nearestWord(word: string, known: Iterable<string>): string | null {
   const words = [...known];
-  return misspelt(word, words) ?? abbreviated(word, words);
+  return misspelledWord(word, words, EDIT_DISTANCE_MAX) ?? abbreviated(word, words);
 }
 
 /** The minimum length of an abbreviation. Shorter strings match too many words. */
@@ -51,8 +51,9 @@ function abbreviated(word: string, known: readonly string[]): string | null {
   return word.length < PART_MIN || others.length > 0 ? null : (only ?? null);
 }
 
-function misspelt(word: string, known: readonly string[]): string | null {
-  const distanceMax = Math.min(EDIT_DISTANCE_MAX, Math.max(1, Math.floor(word.length / 3)));
+/** Like {@link nearestWord}, but allows at most `editsMax` edits, and no abbreviation. */
+export function misspelledWord(word: string, known: readonly string[], editsMax: number): string | null {
+  const distanceMax = Math.min(editsMax, Math.max(1, Math.floor(word.length / 3)));
   const lowered = word.toLowerCase();
   let best: string | null = null;
   let bestDistance = distanceMax + 1;

@@ -1,6 +1,6 @@
 /**
  * Compares agent parameters with the agent's metadata. Agents read parameters and accept values that they do not
- * declare, so only a missing required parameter is an error.
+ * declare, so the only errors are a missing required parameter, and an undeclared one that resembles a Nyx setting.
  */
 import { nearestWord, t } from '@nyx/foundation';
 import type { Path } from '../document/places.ts';
@@ -8,6 +8,7 @@ import { quoted } from '../document/text-forms.ts';
 import type { AgentDescription } from '../document/validation-environment.ts';
 import { type CheckContext, pathName } from './check-context.ts';
 import type { AgentUse } from './found-resources.ts';
+import { settingMeant } from './mistaken-settings.ts';
 
 type Parameter = AgentDescription['parameters'][number];
 
@@ -44,12 +45,13 @@ export function checkAgentParameters(context: CheckContext, use: AgentUse, { par
 
 /** Checks one mapping of parameters, and returns the declared names that it sets. */
 function checkValues(
-  { places, problems }: CheckContext,
-  { kind, agent }: AgentUse,
+  { document, places, problems }: CheckContext,
+  use: AgentUse,
   declared: readonly Parameter[],
   parent: Path,
   values: Readonly<Record<string, unknown>> = {},
 ): readonly string[] {
+  const { kind, agent } = use;
   // Fence agents treat `-` and `_` as equal.
   const normalize = (name: string): string => (kind === 'fence' ? name.replaceAll('-', '_') : name);
   const known = new Map(declared.map((parameter) => [normalize(parameter.name), parameter]));
@@ -58,6 +60,15 @@ function checkValues(
     const parameter = known.get(normalize(name));
     if (!parameter) {
       if (agent.startsWith('ocf:') && LIBRARY_PARAMETERS.includes(name)) return [];
+      const setting = CALL_PARAMETERS.includes(name) ? null : settingMeant(document, use, name, [...known.keys()]);
+      if (setting !== null) {
+        problems.report(places.key(path), {
+          code: 'NYX_CONFIG_UNKNOWN_PARAMETER',
+          message: t`the agent ${quoted(agent)} declares no parameter ${quoted(name)}, and the Nyx setting is named ${quoted(setting)}`,
+          remedy: t`Set ${quoted(setting)} instead. In the configuration file, it does not belong under \`parameters\`.`,
+        });
+        return [];
+      }
       const near = nearestWord(name, known.keys());
       problems.report(places.key(path), {
         severity: 'warning',

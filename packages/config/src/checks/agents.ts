@@ -36,7 +36,21 @@ export function checkAgents(context: CheckContext, needs: LocalNeeds): void {
     if (!isNeeded) continue;
     checkUnit(context, use, description);
     checkPrograms(context, use, description);
+    checkRejection(context, use, agents);
   }
+}
+
+function checkRejection({ places, problems }: CheckContext, { path, agent }: AgentUse, known: KnownAgents): void {
+  const [section, top, key, member] = path;
+  const id = String(key === 'group' ? member : top);
+  const reason = section === 'resources' ? known.rejections?.get(id) : undefined;
+  if (reason === undefined) return;
+  problems.report(places.key(path), {
+    severity: 'warning',
+    code: 'NYX_CONFIG_AGENT_REJECTS',
+    message: t`the agent ${quoted(agent)} rejects the parameters of ${id} on this node: ${reason}`,
+    remedy: t`Correct the parameters, because a failed start can move the whole service. Ignore this if the agent only misses something that is absent until the resource starts, such as a file on a replicated disk.`,
+  });
 }
 
 /** Warns about a service that is enabled at boot, because it would start even while it runs on another node. */

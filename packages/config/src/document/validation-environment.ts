@@ -55,6 +55,8 @@ export interface KnownAgents {
   readonly descriptions: ReadonlyMap<string, AgentDescription>;
   /** The commands that install missing agents on this host, for the agents whose package is known. */
   readonly installCommands?: ReadonlyMap<string, string>;
+  /** The reasons of the agents whose `validate-all` action has rejected the parameters, by resource ID. */
+  readonly rejections?: ReadonlyMap<string, string>;
 }
 
 /** File information for validation. `kind` is `other` for anything but a regular file. */

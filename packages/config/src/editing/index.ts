@@ -1,5 +1,6 @@
 export { applyEntryChange } from './apply-change.ts';
 export { originOfChange } from './change-words.ts';
+export { type ChangedPrimitive, changedPrimitives } from './changed-parameters.ts';
 export { constraintWords } from './constraint-syntax.ts';
 export {
   constraintsAbout,

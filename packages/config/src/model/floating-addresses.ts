@@ -2,7 +2,7 @@
 import type { ClusterConfiguration } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
 
-const ADDRESS_AGENTS: readonly string[] = ['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr'];
+export const ADDRESS_AGENTS: readonly string[] = ['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr'];
 
 /** A floating IP address, and the interface configured for it, if any. */
 export interface FloatingAddress {

@@ -405,6 +405,7 @@ class Manager implements RunningManager {
   readonly #queries = configurationQueries({
     ask: (...query) => this.#queryWorker.ask(...query),
     agentsOf: (names) => this.#options.agentsOf?.(names),
+    ports: () => this.#options,
     revisions: () => this.#revisions(),
     version: () => this.configurationDocument().version,
     basis: () => this.#core.dryRunBasis(),

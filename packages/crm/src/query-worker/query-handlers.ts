@@ -14,6 +14,7 @@ import {
   type ValidationEnvironment,
 } from '@nyx/config';
 import {
+  changedPrimitives,
   constraintsAbout,
   constraintWords,
   type DraftSource,
@@ -62,6 +63,17 @@ function planOf(basis: DryRunBasis, change: ConfigurationChange, check: Configur
   return { ...answer, refusal: { code, message, remedy } };
 }
 
+/** Returns the primitives that `document` adds or changes on this node, or `null` if it removes the node. */
+function changedHere({ state, sender }: DryRunBasis, document: string) {
+  const [before, after] = [readDocument(state.committed.document, ''), readDocument(document, '')];
+  if (!before.ok || !after.ok) return null;
+  const { nodes } = after.configuration;
+  const node = nodes.find(({ name }) => name === sender);
+  if (!node) return null;
+  const primitives = changedPrimitives(before.configuration, after.configuration, sender);
+  return { node: { name: node.name, id: node.id }, nodeCount: nodes.length, primitives };
+}
+
 function planCommand(basis: DryRunBasis, command: PlannedCommand, by: string): CommandPlan {
   const { refusal, consequences } = dryRunCommand(basis, cachingEnvironment(), command, { by, reason: '' });
   if (refusal !== null) throw new NyxError(refusal.code, refusal.message, refusal);
@@ -103,6 +115,7 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
     },
     plan: (basis: DryRunBasis, change: ConfigurationChange, agents: KnownAgents | null) =>
       planOf(basis, change, check(change.document, change.origin, agents, 'host')),
+    changedHere,
     planCommand,
     editableEntries,
     entryDifferences,

@@ -79,12 +79,12 @@ export const CONFIG_ERRORS = {
     remedy: 'Give each node a unique id, and never reuse the id of a removed node.',
   },
   NYX_CONFIG_ADDRESS: {
-    meaning: 'A link address is not a valid host IP address.',
-    remedy: "Use the node's IPv4 or IPv6 address on that network.",
+    meaning: 'A link address or a floating address is not a valid host IP address.',
+    remedy: 'Write a valid IPv4 or IPv6 address, and a prefix length that fits it.',
   },
   NYX_CONFIG_DUPLICATE_ADDRESS: {
-    meaning: 'The same link address appears twice in the node list.',
-    remedy: 'Use a unique address for each link of each node.',
+    meaning: 'A link address appears twice in the node list, or is also a floating address.',
+    remedy: 'Use a unique address for each link and each floating address.',
   },
   NYX_CONFIG_UNEQUAL_LINKS: {
     meaning: 'The nodes do not have the same number of links.',
@@ -224,6 +224,10 @@ export const CONFIG_ERRORS = {
       'A constraint makes a resource avoid a node with a finite score. This can act as a ban: if the total score on that node is negative, the resource does not start there, even if no other node is left.',
     remedy:
       'Make the resource prefer the other nodes instead, or write `score: must` if it must never run on the avoided node.',
+  },
+  NYX_CONFIG_AGENT_REJECTS: {
+    meaning: "The agent's validate-all action rejects the parameters of a resource.",
+    remedy: 'Correct the parameters, unless the agent only misses something that the resource gets when it starts.',
   },
   NYX_CONFIG_PARAMETER_VALUE: {
     meaning: 'A parameter value does not have the type that the agent expects.',

@@ -1,0 +1,104 @@
+/**
+ * Runs the `validate-all` action of resource agents for the preview of a change. The result is only advice: an agent
+ * sees this node as it is now, where the resource's disk may not be mounted.
+ */
+import { randomUUID } from 'node:crypto';
+import type { CloneContext, OperationRequest } from '@nyx/agents/contract';
+import type { KnownAgents } from '@nyx/config';
+import type { ChangedPrimitive } from '@nyx/config/editing';
+import { t } from '@nyx/foundation';
+import { clip, type ResourceAgentPorts, resolveSecrets } from './resource-agent-work.ts';
+
+const RESOURCES_MAX = 20;
+/** How long a preview waits for all agents together. */
+const LIMIT_MS = 5000;
+/** How many agents run at once, for all previews together. */
+const QUEUES = 2;
+/** OCF 1.1: at this level, `validate-all` also checks the host. */
+const CHECK_LEVEL = 10;
+const OCF_UNIMPLEMENTED = 3;
+
+export interface ValidationPorts extends Pick<ResourceAgentPorts, 'resolveSecret'> {
+  readonly executor: Pick<ResourceAgentPorts['executor'], 'execute' | 'cancel'>;
+}
+
+/** The changed primitives of a configuration with `nodeCount` nodes, as seen on `node`. */
+export interface ValidationWork {
+  readonly node: OperationRequest['node'];
+  readonly nodeCount: number;
+  readonly primitives: readonly ChangedPrimitive[];
+}
+
+/** Agents of promotable resources reject settings that do not describe such a clone. */
+function cloneContext(
+  clone: NonNullable<ChangedPrimitive['clone']>,
+  nodeCount: number,
+  canNotify: boolean,
+): CloneContext {
+  return {
+    instance: 0,
+    max: clone.instances ?? nodeCount,
+    nodeMax: clone.perNode,
+    globallyUnique: clone.unique,
+    notify: clone.notify ?? canNotify,
+    promotable: clone.promotion !== null,
+    promotedMax: clone.promotion?.maximum ?? 0,
+    promotedNodeMax: clone.promotion?.perNode ?? 0,
+  };
+}
+
+async function parametersOf(ports: ValidationPorts, { parameters }: ChangedPrimitive) {
+  const [plain, secrets]: [Record<string, string>, Record<string, string>] = [{}, {}];
+  for (const [name, value] of Object.entries(parameters)) {
+    if (typeof value === 'string') plain[name] = value;
+    else secrets[name] = value.secret;
+  }
+  return {
+    parameters: { ...plain, ...(await resolveSecrets(ports, secrets)) },
+    secretParameters: Object.keys(secrets),
+  };
+}
+
+/**
+ * Returns the reasons of the agents that reject their parameters, by resource ID, with secrets redacted. Asks about at most
+ * 20 resources, resolves within `limitMs`, and never rejects. An agent that lacks the action, hangs or cannot be run has no
+ * entry, and neither has a resource whose secret is not stored yet.
+ */
+export async function agentRejections(
+  ports: ValidationPorts,
+  { descriptions }: Pick<KnownAgents, 'descriptions'>,
+  { node, nodeCount, primitives }: ValidationWork,
+  limitMs = LIMIT_MS,
+): Promise<ReadonlyMap<string, string>> {
+  const has = (agent: string, action: string): boolean =>
+    descriptions.get(agent)?.actions?.some(({ name }) => name === action) ?? false;
+  const rejections = new Map<string, string>();
+  const deadline = AbortSignal.timeout(limitMs);
+  const validate = async (primitive: ChangedPrimitive, index: number): Promise<void> => {
+    const { id, agent, clone } = primitive;
+    const operationId = `preview-${randomUUID()}`;
+    const parameters = await parametersOf(ports, primitive);
+    if (deadline.aborted) return;
+    deadline.addEventListener('abort', () => ports.executor.cancel(operationId));
+    const { status, exitCode, exitReason } = await ports.executor.execute({
+      operationId,
+      // The executor runs one action at a time for each resource. Under the resource's own name, the validation would
+      // interrupt its monitor and delay its stop. No resource ID contains a plus sign.
+      resource: `preview+${index % QUEUES}`,
+      agent,
+      action: 'validate-all',
+      intervalMs: 0,
+      timeoutMs: limitMs,
+      checkLevel: CHECK_LEVEL,
+      ...parameters,
+      node,
+      ...(clone && { clone: cloneContext(clone, nodeCount, has(agent, 'notify')) }),
+    });
+    if (status === 'done' && exitCode !== 0 && exitCode !== OCF_UNIMPLEMENTED)
+      rejections.set(id, clip(exitReason) || t`exit code ${exitCode}`);
+  };
+  const asked = primitives.filter(({ agent }) => has(agent, 'validate-all')).slice(0, RESOURCES_MAX);
+  const expired = new Promise((resolve) => deadline.addEventListener('abort', resolve));
+  await Promise.race([Promise.allSettled(asked.map(validate)), expired]);
+  return new Map(rejections);
+}
