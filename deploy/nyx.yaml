@@ -43,14 +43,19 @@ resources:
         agent: ocf:heartbeat:IPaddr2
         parameters: { ip: 192.168.2.235, cidr_netmask: "24", nic: enp2s0 }
         operations: { monitor: [{ interval: 10s }] }
+      # The monitor requests a page, so a hung nginx is restarted. Install curl for it.
       res_nginx:
         agent: ocf:heartbeat:nginx
-        parameters: { configfile: /etc/nginx/nginx.conf }
-        operations: { monitor: [{ interval: 10s }] }
+        parameters: { configfile: /etc/nginx/nginx.conf, status10url: "http://127.0.0.1/", status10regex: . }
+        operations: { monitor: [{ interval: 10s, timeout: 10s, check-level: 10 }] }
       # The service starts even if the chat server is unreachable.
       res_mattermost:
         agent: ocf:nyx:Mattermost
         parameters: { webhook: { secret: mattermost } }
+
+# Each node requests this URL as a client would. The status and the alerts use the result.
+clients:
+  nyx-service: http://192.168.2.235/
 
 # Stickiness keeps the service where it is when the other node comes back.
 defaults: { stickiness: 100, migration-threshold: 3 }

@@ -10,7 +10,7 @@ const SHARES = {
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
   replacing: /^nyxctl (invite --replace |fence set power-beta )/,
   'getting-started':
-    /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site)/,
+    /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
   joining: /^nyxctl (setup|join|remove|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,
   databases: /^nyxctl (cleanup postgresql|(un)?standby "\$\(hostname)/,

@@ -53,7 +53,12 @@ async function show(options: DemoOptions): Promise<number> {
   try {
     stage.title('starting two nodes and a client');
     stage.command('pnpm lab up');
-    const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true });
+    const session = await ClusterSession.begin(directory, {
+      nodes: 2,
+      fencingTakesSeconds: 0,
+      probes: true,
+      owned: true,
+    });
     stage.show(session);
     for (const sentence of (await session.lab.status()).missing) stage.event(`not available in this lab: ${sentence}`);
     const figures = await runScenario(session, stage);

@@ -13,6 +13,8 @@ export interface ClusterOptions {
   readonly timing?: TimingProfile;
   /** If true, the resources use the OCF scripts even where Nyx has a built-in agent. */
   readonly scripts?: boolean;
+  /** If true, the service has a client probe, and the monitor of nginx requests a page. */
+  readonly probes?: boolean;
   /** The number of PDUs that form a second fencing level. */
   readonly pdus?: 0 | 1 | 2;
 }
@@ -70,11 +72,19 @@ export function clusterConfiguration(options: ClusterOptions): string {
     '      res_nginx:',
     '        agent: ocf:heartbeat:nginx',
     ...scripts,
-    '        parameters: { configfile: /etc/nyx-lab/nginx.conf }',
-    '        operations: { monitor: [{ interval: 1s }] }',
+    ...(options.probes
+      ? [
+          '        parameters: { configfile: /etc/nyx-lab/nginx.conf, status10url: "http://127.0.0.1/", status10regex: . }',
+          '        operations: { monitor: [{ interval: 1s, timeout: 10s, check-level: 10 }] }',
+        ]
+      : [
+          '        parameters: { configfile: /etc/nyx-lab/nginx.conf }',
+          '        operations: { monitor: [{ interval: 1s }] }',
+        ]),
     '      res_mattermost:',
     '        agent: ocf:nyx:Mattermost',
     '        parameters: { webhook: { secret: mattermost } }',
+    ...(options.probes ? [`clients: { nyx-service: "http://${SERVICE_ADDRESS}/" }`] : []),
     'defaults: { stickiness: 100, migration-threshold: 3 }',
     '',
   ].join('\n');

@@ -45,6 +45,20 @@ describe('editing the configuration', () => {
     expect(bed.service.commands).toMatchObject([{ document: expect.not.stringContaining('shop') }]);
   });
 
+  it.each(['shop', 'web'])('sets, changes and removes the client probe of a group through %s', async (id) => {
+    for (const [words, clients] of [
+      [['set', id, 'clients=http://10.0.0.9/'], [{ service: 'shop', address: 'http://10.0.0.9/' }]],
+      [['set', id, 'clients=tcp://[fd00::9]:80'], [{ service: 'shop', address: 'tcp://[fd00::9]:80' }]],
+      [['unset', id, 'clients'], []],
+    ] as const) {
+      expect(await bed.ask('resource', ...words, '--yes')).toMatchObject({ code: 0 });
+      const command = bed.service.commands.at(-1);
+      const document = command?.type === 'configure' ? command.document : '';
+      expect(readConfiguration(document, 'nyx.yaml')).toMatchObject({ configuration: { clients } });
+      bed.service.documents = bed.service.documents.map((version) => ({ ...version, document }));
+    }
+  });
+
   it.each<[string, readonly string[]]>([
     [
       'resource set web port=8080',

@@ -110,6 +110,7 @@ export {
   withoutNumber,
 } from './model/instances.ts';
 export { isInNetwork, isMulticastGroup, parseAddress, parseNetwork } from './model/ip-address.ts';
+export { LIMITS } from './model/limits.ts';
 export { isHostName, linkNames, withLinkAddresses } from './model/link-names.ts';
 export { isListenAddress, listenAddresses } from './model/listen-addresses.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './model/local-differences.ts';

@@ -132,6 +132,7 @@ const withWitness =
       `witness: { backend: etcd, url: "https://witness:2379", watchdog: {} }
 resources:
   address: { agent: "ocf:heartbeat:IPaddr2", parameters: { ip: 192.168.2.100 } }
+clients: { address: "tcp://192.168.2.100:80" }
 `,
     );
     const witness = {
@@ -269,6 +270,17 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'fencing-unmeasured': (cluster) => {
     cluster.unmeasuredDevices = ['power-beta'];
+  },
+  'service-unprobed': (cluster) => {
+    const address = (ip: string) => `{ agent: "ocf:heartbeat:IPaddr2", parameters: { ip: "${ip}" } }`;
+    cluster.document += `resources:
+  site: { group: { address: ${address('fd00::9')}, page: { agent: "ocf:heartbeat:nginx" } } }
+  probed: ${address('192.168.2.8')}
+  job: { agent: "systemd:job" }
+  mail-address: ${address('192.168.2.9')}
+  mail: { agent: "systemd:postfix" }
+constraints: [{ order: [probed, job] }, { colocate: mail, with: mail-address }]
+clients: { probed: "tcp://192.168.2.8:80" }`;
   },
   'failover-untested': (cluster) => {
     cluster.lastFailoverTest = null;

@@ -34,6 +34,8 @@ export interface HostPrograms {
 /** One invocation of a built-in agent. */
 export interface BuiltinCall {
   readonly action: string;
+  /** `OCF_CHECK_LEVEL` of a monitor. */
+  readonly checkLevel?: number | undefined;
   /** The name of the resource instance. */
   readonly resource: string;
   readonly nodeName: string;

@@ -5,6 +5,8 @@
  * It handles only configurations that consist of small regular files on a responsive file system.
  */
 import { basename, dirname, isAbsolute, join, matchesGlob, resolve } from 'node:path';
+import { errorMessage } from '@nyx/foundation';
+import { requestFor, statusOf } from '@nyx/foundation/http';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { canonicalPath, listDirectory, readProcessStrings, readSmallFile } from '../host/host-files.ts';
 import { readKernelFile, readKernelLink } from '../host/kernel-files.ts';
@@ -165,6 +167,8 @@ async function terminate(pid: number, { signal, timeoutMs }: BuiltinCall): Promi
   ] as const) {
     try {
       process.kill(pid, name);
+      // A process that was suspended with SIGSTOP handles SIGTERM only after it continues.
+      process.kill(pid, 'SIGCONT');
     } catch {
       // The process has already exited.
     }
@@ -187,12 +191,23 @@ async function stop(file: string, pidFile: string | null, call: BuiltinCall): Pr
   return SUCCESS;
 }
 
+/** Any response shows that nginx does not hang. Unlike the script, this neither reads the body nor follows a redirect. */
+async function requestPage({ parameters, signal }: BuiltinCall): Promise<BuiltinAnswer> {
+  try {
+    await statusOf(requestFor(new URL(parameters.status10url ?? ''), { agent: false, signal }));
+    return SUCCESS;
+  } catch (error) {
+    return ocfAnswer(OCF_EXIT.genericError, `nginx runs, but does not respond at status10url: ${errorMessage(error)}`);
+  }
+}
+
 export const nginxAgent: BuiltinAgent = {
   async run(call) {
     const file = configurationOf(call);
     const pidFile = await pidFileOf(file);
     if (call.action === 'start') return start(file, pidFile, call);
     if (call.action === 'stop') return stop(file, pidFile, call);
-    return pidFile !== null && (await isRunning(pidFile, call)) ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
+    if (pidFile === null || !(await isRunning(pidFile, call))) return ocfAnswer(OCF_EXIT.notRunning);
+    return call.checkLevel ? requestPage(call) : SUCCESS;
   },
 };

@@ -80,8 +80,18 @@ test('returns null for an agent that has only one implementation', () => {
   expect(implementationOf({ agent: 'ocf:heartbeat:Dummy', resource: 'res', parameters: {} }, '4.12')).toBeNull();
 });
 
-test('start, stop and basic monitors are built in; deep monitors and validate-all use the script', () => {
-  expect(['start', 'stop', 'monitor'].map((action) => requiresScript({ action }))).toEqual([false, false, false]);
-  expect(requiresScript({ action: 'monitor', checkLevel: 10 })).toBe(true);
-  expect(requiresScript({ action: 'validate-all' })).toBe(true);
+const PAGE = { status10url: 'http://127.0.0.1:8080/', status10regex: '.' };
+
+test.each([
+  ['start', 0, {}, false],
+  ['stop', 0, {}, false],
+  ['monitor', 0, {}, false],
+  ['monitor', 10, PAGE, false],
+  ['monitor', 10, {}, true],
+  ['monitor', 10, { ...PAGE, status10regex: 'Welcome' }, true],
+  ['monitor', 10, { ...PAGE, status10url: 'http://127.0.0.1.example.org/' }, true],
+  ['monitor', 20, PAGE, true],
+  ['validate-all', 10, PAGE, true],
+])('%s of nginx at level %i with %j requires the script: %s', (action, checkLevel, parameters, expected) => {
+  expect(requiresScript({ agent: 'ocf:heartbeat:nginx', action, checkLevel, parameters })).toBe(expected);
 });

@@ -114,8 +114,8 @@ const WEB_SERVER: Coverage = {
   parameters: {
     configfile: path,
     httpd: matches(/^\/usr\/sbin\/nginx$/),
-    // The built-in agent accepts any value for these parameters. They affect only monitors with a check level above 0,
-    // which always use the OCF script.
+    // The built-in agent accepts any value for these parameters. They affect only monitors with a check level above 0;
+    // see `requiresScript`.
     ...Object.fromEntries(
       [
         'port',
@@ -169,12 +169,21 @@ export function implementationOf(request: ImplementationRequest, script: ScriptS
   return beyond ? because(beyond[0]) : { runs: 'built-in' };
 }
 
+/** True for a monitor of nginx that asks only whether a local page has any content. */
+const isPageCheck = ({ agent, checkLevel, parameters }: ActionRequest): boolean =>
+  agent === 'ocf:heartbeat:nginx' &&
+  checkLevel === 10 &&
+  parameters.status10regex === '.' &&
+  /^http:\/\/127\.0\.0\.1(?::\d+)?\//.test(parameters.status10url ?? '');
+
+type ActionRequest = Pick<OperationRequest, 'agent' | 'action' | 'checkLevel' | 'parameters'>;
+
 /**
- * True if the OCF script must run this action even though the resource uses the built-in agent. This applies to deep
- * monitors and to all actions other than start, stop and monitor, which are not time-critical.
+ * True if the OCF script must run this action even though the resource uses the built-in agent. This applies to all
+ * actions other than start, stop and monitor, which are not time-critical, and to deep monitors except the page check.
  */
-export const requiresScript = ({ action, checkLevel = 0 }: Pick<OperationRequest, 'action' | 'checkLevel'>): boolean =>
-  !BUILT_IN_ACTIONS.has(action) || checkLevel > 0;
+export const requiresScript = (request: ActionRequest): boolean =>
+  !BUILT_IN_ACTIONS.has(request.action) || ((request.checkLevel ?? 0) > 0 && !isPageCheck(request));
 
 /**
  * Returns the parameters for the OCF script when the built-in agent falls back to it.

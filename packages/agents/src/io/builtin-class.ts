@@ -73,6 +73,7 @@ export class BuiltinAgentClass implements ResourceAgentClass {
     const timer = setTimeout(() => stop('timed-out'), request.timeoutMs);
     const call = {
       action: request.action,
+      checkLevel: request.checkLevel,
       resource: ocfInstanceName(request),
       nodeName: request.node.name,
       parameters: request.parameters,

@@ -76,7 +76,8 @@ const adding =
 
 const MANY = 1000;
 const KEYS: Readonly<Record<Noun, string>> = {
-  resource: 'stickiness or operations.start.timeout; any other KEY is an agent parameter',
+  resource:
+    'stickiness, operations.start.timeout or clients (the URL of the client probe); any other KEY is an agent parameter',
   fence: 'targets, delay or with; any other KEY is an agent parameter',
   alert: 'events or timeout; any other KEY is a parameter of the alert agent',
   node: 'votes, attributes.NAME or capacity.NAME',

@@ -5,7 +5,7 @@ import { shellWord } from '@nyx/foundation';
 import { formatConstraint, parseConstraint } from './constraint-syntax.ts';
 import { type Noun, plainEntry } from './document-entries.ts';
 
-/** Keys whose values may be sensitive: agent parameters, alert recipients, and webhook URLs, which grant access. */
+/** Keys whose values may be sensitive: agent parameters, alert recipients, and URLs, which can grant access. */
 const SENSITIVE_KEYS: readonly string[] = [
   'parameters',
   'parameters-on',
@@ -13,6 +13,7 @@ const SENSITIVE_KEYS: readonly string[] = [
   'group',
   'webhook',
   'recipients',
+  'clients',
 ];
 
 const isSetting = (noun: Noun, key: string): boolean =>

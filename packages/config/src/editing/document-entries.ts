@@ -49,7 +49,7 @@ const ABOUT_COPIES: readonly string[] = ['clone', 'promotable', 'primitive', 'gr
 /** Describes a configuration entry that has its settings and its agent in the same mapping, at the path `own`. */
 export function plainEntry(noun: Noun, own: DocumentPath): DocumentEntry {
   const settings = {
-    resource: [...SETTINGS.resource, 'template', ...ABOUT_COPIES],
+    resource: [...SETTINGS.resource, 'template', 'clients', ...ABOUT_COPIES],
     fence: SETTINGS.fenceDevice,
     alert: SETTINGS.alert,
     node: null,
@@ -109,6 +109,8 @@ export function settingPath(
   const isParameter = settings !== null && !settings.includes(first);
   if (when !== null) return isParameter ? [...agent, 'parameters-on', when, key] : [...own, 'when', when, key];
   if (isParameter) return [...agent, 'parameters', key];
+  // A client probe belongs to the top-level resource, also if a member of a group is named.
+  if (key === 'clients' && own[0] === 'resources') return ['clients', ...own.slice(1, 2)];
   const owner = ABOUT_AGENT.includes(first) ? agent : own;
   return NAMED_VALUES.includes(first) && rest.length > 0
     ? [...owner, first, rest.join('.')]

@@ -4,7 +4,16 @@
  */
 
 import { exposingIpmiParameters } from '@nyx/agents/contract';
-import { deviceDefects, drbdHandlerRemedy, powerLevels, writeSecret } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  deviceDefects,
+  drbdHandlerRemedy,
+  floatingAddresses,
+  LIMITS,
+  powerLevels,
+  serviceLayout,
+  writeSecret,
+} from '@nyx/config';
 import { describeDuration, joinSentences, listed, listedInFull, t } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
@@ -228,6 +237,39 @@ const diskNearlyFull: FindingKind = {
     ),
 };
 
+/** Returns the services without a client probe that have a floating address, themselves or in a supporting resource. */
+function unprobedServices(configuration: ClusterConfiguration) {
+  const { services, members } = serviceLayout(configuration);
+  const probed = new Set(configuration.clients.map(({ service }) => service));
+  const serviceIds = new Set(services.map(({ id }) => id));
+  return services.flatMap(({ id, parts }) => {
+    const own = parts.filter((part) => part === id || !serviceIds.has(part));
+    const resources = own.flatMap((part) => members.get(part) ?? []).map(({ primitive }) => primitive.id);
+    const [first] = floatingAddresses(configuration, resources);
+    return first && !probed.has(id) ? [{ id, address: first.address }] : [];
+  });
+}
+
+const serviceUnprobed: FindingKind = {
+  severity: 'hint',
+  commands: 'none',
+  look({ configuration }) {
+    const services =
+      configuration && configuration.clients.length < LIMITS.clients ? unprobedServices(configuration) : [];
+    const [first] = services;
+    if (!first) return [];
+    const host = first.address.includes(':') ? `[${first.address}]` : first.address;
+    return [
+      {
+        nodes: [],
+        message: t`no client probe checks the floating address of ${listed(services.map(({ id }) => id))}, so the status does not show whether clients get a response`,
+        remedy: t`Add a probe with an HTTP URL or tcp://ADDRESS:PORT, for example: nyxctl resource set ${first.id} clients=http://${host}/`,
+        commands: [],
+      },
+    ];
+  },
+};
+
 const failoverUntested: FindingKind = {
   severity: 'hint',
   commands: 'none',
@@ -293,6 +335,7 @@ export const FAILOVER_READINESS = {
   'fencing-slow': fencingSlow,
   'bmc-password-exposed': bmcPasswordExposed,
   'watchdog-unused': watchdogUnused,
+  'service-unprobed': serviceUnprobed,
   'failover-untested': failoverUntested,
   'fencing-unmeasured': fencingUnmeasured,
 } as const satisfies Readonly<Record<string, FindingKind>>;
