@@ -78,3 +78,7 @@ test.each([
   expect(await serviceResponds(url)).toBe(responds);
   await closed;
 });
+
+test('a client probe fails without an exception if the password in its URL cannot be decoded', async () => {
+  expect(await serviceResponds(new URL('http://user:100%@127.0.0.1:9/'))).toBe(false);
+});

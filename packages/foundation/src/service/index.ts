@@ -39,13 +39,14 @@ const takesConnection = (host: string, port: number): Promise<boolean> =>
     socket.once('error', () => end(false));
   });
 
-function answersPage(url: URL): Promise<boolean> {
+async function answersPage(url: URL): Promise<boolean> {
   // The certificate is not verified, because this only checks whether the service responds.
   const options = { agent: false, signal: AbortSignal.timeout(ANSWER_WITHIN_MS), rejectUnauthorized: false } as const;
-  return statusOf(requestFor(url, options)).then(
-    (status) => status < 500,
-    () => false,
-  );
+  try {
+    return (await statusOf(requestFor(url, options))) < 500;
+  } catch {
+    return false;
+  }
 }
 
 export interface ServiceWatch {
