@@ -95,7 +95,7 @@ export {
   Warning,
   WitnessStatus,
 } from './status-view.ts';
-export { hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
+export { describeRole, hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
 export {
   ClusterVerdict,
   Countdown,

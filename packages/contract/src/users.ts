@@ -2,6 +2,7 @@
  * Cluster users, who can sign in on any node with the same password. They are not operating system accounts, and are
  * not part of the configuration file.
  */
+import { t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 
 export const UserRole = Type.Union([
@@ -15,6 +16,10 @@ export type UserRole = Static<typeof UserRole>;
 
 /** From the fewest permissions to the most. */
 export const ROLES: readonly UserRole[] = ['viewer', 'operator', 'administrator'];
+
+/** Names a role in a message. A role of a later release keeps its name. */
+export const describeRole = (role: string): string =>
+  ({ viewer: t`viewer`, operator: t`operator`, administrator: t`administrator` })[role] ?? role;
 
 /** True if `actual` has every permission of `needed`. A caller without a role has none. */
 export const hasRole = (actual: UserRole | null | undefined, needed: UserRole): boolean =>

@@ -5,7 +5,7 @@
  * that runs, read a secret, or override fencing and quorum. Every other route needs an administrator.
  */
 
-import { hasRole, type UserRole } from '@nyx/contract';
+import { describeRole, hasRole, type UserRole } from '@nyx/contract';
 import { assert, NyxError, t } from '@nyx/foundation';
 import { describePrincipal, type Principal } from './principal.ts';
 import { PUBLIC_ROUTES } from './public-routes.ts';
@@ -140,7 +140,7 @@ export function authorize(principal: Principal, access: Access): void {
   if (hasRole(role, needed)) return;
   throw new NyxError(
     'NYX_API_FORBIDDEN',
-    t`This request needs the role ${needed}, but ${describePrincipal(principal)} has the role ${role ?? 'peer'}.`,
+    t`This request needs the role ${describeRole(needed)}, but ${describePrincipal(principal)} has the role ${describeRole(role ?? 'peer')}.`,
     { data: { needed } },
   );
 }

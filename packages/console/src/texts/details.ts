@@ -37,7 +37,7 @@ const japanese: typeof english = {
   operations: '最近の操作',
   output: 'エージェントの出力',
   needsOperator: 'エージェントの出力を表示するには、オペレーターのロールが必要です。',
-  missing: (nodes) => `${nodes.join('、')} から応答がありません。`,
+  missing: (nodes) => `${nodes.join(', ')} から応答がありません。`,
   none: 'ありません。',
 };
 

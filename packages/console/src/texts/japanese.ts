@@ -2,8 +2,9 @@
 import type { Act } from '../model/acts.ts';
 import type { Wording } from './english.ts';
 
+/** The messages of the API separate names in the same way. */
 const list = (names: readonly string[]): string =>
-  names.slice(0, 3).join('、') + (names.length > 3 ? ` ほか ${names.length - 3} 件` : '');
+  names.slice(0, 3).join(', ') + (names.length > 3 ? ` ほか ${names.length - 3} 件` : '');
 
 export const japanese: Wording = {
   screens: {
@@ -95,7 +96,7 @@ export const japanese: Wording = {
   resourceStates: {
     started: '稼働中',
     stopped: '停止',
-    starting: '起動中',
+    starting: '起動処理中',
     stopping: '停止処理中',
     failed: '故障',
     blocked: '起動不可',
@@ -113,7 +114,7 @@ export const japanese: Wording = {
     fencingFailed: 'フェンシングに失敗しました',
     power: (devices) => `フェンスデバイス: ${list(devices)}`,
     powerBroken: (devices) => `${list(devices)} が動作していません`,
-    powerUnknown: (devices) => `${list(devices)} は未確認です`,
+    powerUnknown: (devices) => `${list(devices)} は未点検です`,
     watchdog: (time) => `ウォッチドッグで ${time} 後にフェンシング`,
     watchdogAwaited: 'ウォッチドッグの満了待ち',
     watchdogIdle: 'ウォッチドッグは停止中',
@@ -160,13 +161,13 @@ export const japanese: Wording = {
       restart: '再起動',
       stop: '停止',
       start: '起動',
-      cleanup: '故障の記録を消去',
+      cleanup: '故障履歴をクリア',
       'start-maintenance': 'メンテナンスを開始',
       'end-maintenance': 'メンテナンスを終了',
       acknowledge: '確認済みにする',
       unacknowledge: '確認済みを取り消す',
       fence: 'フェンシング',
-      'confirm-off': '電源断を確認',
+      'confirm-off': '電源断済みとして続行',
     })[name],
   steps: { recover: 'フェイルオーバーを再開…', 'test-fencing': 'フェンスデバイスを確認', explain: '詳細を表示' },
   ask: {
@@ -179,7 +180,7 @@ export const japanese: Wording = {
         restart: `${target} を再起動しますか？`,
         stop: `${target} を停止しますか？`,
         start: `${target} を起動しますか？`,
-        cleanup: `${subject} の故障の記録を消去しますか？`,
+        cleanup: `${subject} の故障履歴をクリアしますか？`,
         'start-maintenance': `${subject} のメンテナンスを開始しますか？`,
         'end-maintenance': `${subject} のメンテナンスを終了しますか？`,
         acknowledge: 'この警告を確認済みにしますか？',
@@ -271,7 +272,7 @@ export const japanese: Wording = {
     noDevices: 'フェンスデバイスが設定されていません。',
     targets: (nodes) => `対象: ${list(nodes)}`,
     lastOff: (time) => `電源断まで最長 ${time}`,
-    deviceStates: { working: '動作中', failing: '動作していません', unknown: '未確認' },
+    deviceStates: { working: '正常', failing: '動作していません', unknown: '未点検' },
     testNow: '今すぐテスト',
     testing: '実行中…',
     alerts: '通知',
@@ -282,9 +283,9 @@ export const japanese: Wording = {
     examined: '各ホストの名前、時刻、ポート、プログラム、シークレット、ディスク',
     examine: '検査する',
     sound: '異常はありません。',
-    stalls: 'このノードの停滞',
-    noStalls: '停滞はありません。',
-    ago: (time) => `${time} 前`,
+    stalls: 'このノードの処理遅延',
+    noStalls: '処理遅延はありません。',
+    ago: (time) => `${time}前`,
     attributes: 'ノード属性',
     users: 'ユーザー',
     tokens: 'API トークン',

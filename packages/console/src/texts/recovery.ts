@@ -29,18 +29,18 @@ const japanese: typeof english = {
   lastState: '最後の状態',
   responding: '応答',
   responds: (how) => `あり: ${how}`,
-  noResponse: (addresses) => (addresses.length === 0 ? 'なし' : `なし（確認先: ${addresses.join('、')}）`),
+  noResponse: (addresses) => (addresses.length === 0 ? 'なし' : `なし（確認先: ${addresses.join(', ')}）`),
   mayRun: '稼働の可能性',
   nothing: 'なし',
   more: '最後に確認された配置と保存された状態',
   disk: (version, members, until) =>
-    `設定バージョン ${version}。最後のイベント: ${until}。最後のメンバー: ${members.join('、')}。`,
+    `設定バージョン ${version}。最後のイベント: ${until}。最後のメンバー: ${members.join(', ')}。`,
   safe: '安全な方法: フェンシングを修復するか、ノードを復帰させる',
   safeDetail: 'ノードのフェンシングまたは再参加が完了すると、クラスタは自動的に処理を続行します。',
   test: (device) => `${device} をテスト`,
   fence: (node) => `${node} を今すぐフェンシング`,
-  lastResort: '最終手段: ホストの電源を手動で切り、電源断を確認する',
-  needsAdministrator: 'フェンシングと電源断の確認は、管理者のみ実行できます。',
+  lastResort: '最終手段: ホストの電源を手動で切り、電源断済みとして続行する',
+  needsAdministrator: 'フェンシングと電源断の申告は、管理者のみ実行できます。',
 };
 
 export const recoveryTexts = () => (language.value === 'ja' ? japanese : english);

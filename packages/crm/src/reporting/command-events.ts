@@ -1,8 +1,8 @@
 /** The summaries of accepted commands. A summary is both the reply to the client and, with its requester, an event. */
 
-import type { JournalKind, Requester, TicketState } from '@nyx/contract';
+import { describeRole, type JournalKind, type Requester, type TicketState } from '@nyx/contract';
 import { describeDuration, durationInWords, joinClauses, listed, listedInFull, t } from '@nyx/foundation';
-import { describeRequester, type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
+import { type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
 /** The parameters that the event of a command has in addition to those of its summary. */
 export interface Attribution {
@@ -18,11 +18,15 @@ function command<Parameters = unknown>(
 ): Template<Parameters & Attribution> {
   return event(kind, (parameters: Parameters & Attribution) => {
     const { requester, version } = parameters;
-    if (requester === undefined) return text(parameters);
-    return version === undefined
-      ? t`${text(parameters)} (by ${describeRequester(requester)})`
-      : t`${text(parameters)} (version ${version}, by ${describeRequester(requester)})`;
+    return requester === undefined ? text(parameters) : withRequester(text(parameters), requester, version);
   });
+}
+
+function withRequester(summary: string, { by, reason }: Requester, version?: number): string {
+  if (version === undefined) return reason === '' ? t`${summary} (by ${by})` : t`${summary} (by ${by}: ${reason})`;
+  return reason === ''
+    ? t`${summary} (version ${version}, by ${by})`
+    : t`${summary} (version ${version}, by ${by}: ${reason})`;
 }
 
 const TICKET_STATES: Readonly<Record<TicketState, (ticket: string) => string>> = {
@@ -163,18 +167,18 @@ export const COMMAND_EVENTS = {
   ),
 
   'user-created': command<{ name: string; role: string }>(
-    ({ name, role }) => t`user ${name} was created with the role ${role}`,
+    ({ name, role }) => t`user ${name} was created with the role ${describeRole(role)}`,
   ),
   'user-updated': command<{ name: string; role: string }>(
-    ({ name, role }) => t`user ${name} has a new password and the role ${role}`,
+    ({ name, role }) => t`user ${name} has a new password and the role ${describeRole(role)}`,
   ),
   'user-deleted': command<{ name: string }>(({ name }) => t`user ${name} was deleted`),
   'user-signed-out': command<{ name: string }>(({ name }) => t`user ${name} was signed out of all sessions`),
   'user-role-changed': command<{ name: string; role: string }>(
-    ({ name, role }) => t`user ${name} now has the role ${role}`,
+    ({ name, role }) => t`user ${name} now has the role ${describeRole(role)}`,
   ),
   'token-created': command<{ name: string; user: string; role: string }>(
-    ({ name, user, role }) => t`token ${name} was created for ${user} with the role ${role}`,
+    ({ name, user, role }) => t`token ${name} was created for ${user} with the role ${describeRole(role)}`,
   ),
   'token-revoked': command<{ name: string }>(({ name }) => t`token ${name} was revoked`),
   'invitation-created': command<{ id: string }>(({ id }) => t`invitation ${id} was created`),
@@ -196,6 +200,9 @@ export const PENDING_CHANGE_EVENTS = {
   'change-awaits-fencing': event<{ node: string | null; change: CommandSummary; requester: Requester }>(
     'command',
     ({ node, change, requester }) =>
-      t`${node ?? t`a lost node`} must be fenced before this change applies: ${COMMAND_EVENTS[change.code].text(change.parameters as never)} (by ${describeRequester(requester)})`,
+      withRequester(
+        t`${node ?? t`a lost node`} must be fenced before this change applies: ${COMMAND_EVENTS[change.code].text(change.parameters as never)}`,
+        requester,
+      ),
   ),
 };

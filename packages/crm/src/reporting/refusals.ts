@@ -4,6 +4,7 @@
  * Unlike an event, a refusal is neither replicated nor stored, so it is rendered as soon as it is made.
  */
 
+import { describeRole } from '@nyx/contract';
 import { listed, listedInFull, type NyxErrorCode, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import type { Names, With } from './template.ts';
@@ -92,7 +93,7 @@ const REFUSALS = {
   // Tokens and invitations
   'role-above-owner': ({ user, role, ownerRole }: With<'user' | 'role' | 'ownerRole'>) => ({
     code: 'NYX_API_FORBIDDEN',
-    message: t`a token of ${user} cannot have the role ${role}, because ${user} has the role ${ownerRole}`,
+    message: t`a token of ${user} cannot have the role ${describeRole(role)}, because ${user} has the role ${describeRole(ownerRole)}`,
     remedy: t`Choose a lower role with --role, or another owner with --user.`,
   }),
   'token-exists': ({ name }: With<'name'>) => ({

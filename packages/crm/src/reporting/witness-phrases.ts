@@ -1,5 +1,5 @@
 /** The phrases about the witness. */
-import { formatDuration, listed, t } from '@nyx/foundation';
+import { durationInWords, listed, t } from '@nyx/foundation';
 import { mayBeOn, mayStillBeOn } from './resource-phrases.ts';
 import type { Names, With } from './template.ts';
 
@@ -16,7 +16,7 @@ export const WITNESS_PHRASES = {
   'disk-outdated': () =>
     t`the witness shows that the state on this node's disk is outdated, for example because the disk was restored from a backup`,
   'witness-slow': ({ timeoutMs }: { timeoutMs: number }) =>
-    t`a read and a write did not succeed within ${formatDuration(timeoutMs)}, the time that a node has for a win`,
+    t`a read and a write did not succeed within ${durationInWords(timeoutMs)}, the time that a node has for a win`,
   'witness-late': () => t`the witness has not answered in time`,
   'peer-has-casting-vote': ({ peer }: With<'peer'>) => t`${peer} has the casting vote and may have newer data`,
   'terms-changing': () => t`the nodes lost contact while they were changing how a partition is decided`,
