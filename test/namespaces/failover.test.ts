@@ -68,4 +68,27 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
     expect(kinds).not.toContain('fencing-started');
     await session.bringBack(active);
   });
+
+  it('renders the history of these faults for each reader, and quotes an operator unchanged', async () => {
+    const session = cluster();
+    const active = await session.activeNode();
+    const other = otherThan(session, active);
+    const shell = (line: string): Promise<string> => outputOf(session, active, 'sh', '-c', line);
+    const read = (language: string, paths: string): Promise<string> =>
+      shell(
+        `curl -sS -H 'accept-language: ${language}' --unix-socket /run/nyx/api.sock 'http://nyx/api/v1/{${paths}}'`,
+      );
+    await shell(`nyxctl standby ${other} --reason 'fence repair'`);
+    const paths = 'status,events?after=0,incidents,outages,ring,resources/unknown';
+    const [english, japanese] = [await read('en', paths), await read('ja', paths)];
+    expect(english).toContain(': fence repair)');
+    expect(japanese).toContain('理由: fence repair)');
+    // The ring process wrote the first text, and the second is an error's general remedy.
+    expect(JSON.parse(await read('ja', 'status')).quorum.reason).toMatch(/クォーラム/);
+    expect(JSON.parse(await read('ja', 'unknown')).remedy).toMatch(/[ぁ-ん]/);
+    const written = await shell('nyxctl ring; cat /var/lib/nyx/log/* /var/lib/nyx/api/audit/*');
+    expect(written).toContain('fence repair');
+    expect(`${english}${japanese}${written}`.match(/.{0,80}\p{Noncharacter_Code_Point}.{0,80}/gu)).toBeNull();
+    await shell('nyxctl unstandby --all');
+  });
 });

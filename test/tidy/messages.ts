@@ -15,14 +15,11 @@ export interface MarkedMessage {
   readonly isInFunction: boolean;
 }
 
-/** The remedies of the error catalog are constants, which `translated` looks up. Only a terminal shows the omitted ones. */
+/** The remedies of the error catalog are constants, which `defaultRemedy` makes messages. Only a terminal shows the omitted ones. */
 const defaultRemedies = (): readonly MarkedMessage[] =>
   Object.entries(ERROR_CATALOGUE)
     .filter(([code]) => !/^NYX_(CLI|LAB)_/.test(code))
     .map(([code, { remedy }]) => ({ key: remedy, place: code, isInFunction: true }));
-
-/** The origins of a configuration change that clients send, and that events quote. */
-const ORIGINS = ['the console', 'the request'].map((key) => ({ key, place: 'origin', isInFunction: true }));
 
 /** Returns every use of the tag in product code, in source order, followed by the default remedies of errors. */
 export function markedMessages(): readonly MarkedMessage[] {
@@ -42,5 +39,5 @@ export function markedMessages(): readonly MarkedMessage[] {
       });
     });
   }
-  return [...found, ...defaultRemedies(), ...ORIGINS];
+  return [...found, ...defaultRemedies()];
 }

@@ -1,8 +1,9 @@
 import { chmodSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { keepMessagesAsData, t } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { AlertAddress, AlertPayload, Delivery } from '../src/index.ts';
 import { AgentBed } from './agent-bed.ts';
 
@@ -106,7 +107,11 @@ test("sends mail through the host's sendmail and reports its errors", async () =
 });
 
 test("writes the text, title and subject in the recipient's language, in a mail that is safe for 7-bit relays", async () => {
-  const payload = { ...PAYLOAD, text: 'fencing of nyx-primary using power-primary failed: Unable to connect' };
+  onTestFinished(keepMessagesAsData());
+  const payload = {
+    ...PAYLOAD,
+    text: t`fencing of ${'nyx-primary'} using ${'power-primary'} failed: ${'Unable to connect'}`,
+  };
   const text = 'power-primary による nyx-primary のフェンシングに失敗しました: Unable to connect';
   const { alerts } = bed.agents({ mailProgram: bed.path('sendmail') });
   const sendJapanese = (address: AlertAddress) =>

@@ -6,8 +6,7 @@
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import * as contract from '@nyx/contract';
-import { joinSentences, type Log, NyxError, nearestWord, t } from '@nyx/foundation';
-import { translatedResponse } from '@nyx/foundation/language';
+import { joinSentences, type Log, NyxError, nearestWord, t, translatedResponse } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { auditRequests } from './audit/audit-requests.ts';
 import { forReader } from './http/language.ts';
@@ -234,17 +233,10 @@ function throttleRemoteRequests(app: FastifyInstance): void {
   });
 }
 
-/**
- * Translates the English messages of each response. Parsing a crafted text can take 100 ms of the manager's thread, so a
- * response that quotes the request is translated only for operators and administrators.
- */
+/** Renders the messages of each response for its reader. */
 function translateResponses(app: FastifyInstance): void {
   app.addHook('preSerialization', (request, reply, response, done) => {
     reply.header('vary', 'accept-language');
-    const quotesRequest =
-      [400, 404, 405, 415].includes(reply.statusCode) ||
-      request.routeOptions.schema?.operationId === 'checkConfiguration';
-    if (quotesRequest && !contract.hasRole(request.principal?.role ?? null, 'operator')) return done(null, response);
     done(
       null,
       forReader(request, () => translatedResponse(response)),

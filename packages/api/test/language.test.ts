@@ -1,14 +1,16 @@
 /** Tests that each request gets its own language. */
 import { get, type IncomingMessage } from 'node:http';
-import { t } from '@nyx/foundation';
+import { keepMessagesAsData, t } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import type { FastifyRequest } from 'fastify';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { CLIENT_ADDRESS_HEADER } from '../src/access/client-address.ts';
 import { languageOf } from '../src/http/language.ts';
 import { visibleText } from '../src/server/redaction.ts';
 import { apiBed, localApi } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
+
+beforeEach(keepMessagesAsData);
 
 it.each([
   ['', 'en'],
@@ -60,8 +62,8 @@ it('streams one change to two readers in their own languages', async () => {
       received[language] += text;
     });
   }
-  bed.service.append('node-joined', 'alpha joined the cluster');
-  bed.service.show({ manager: { ...bed.service.status().manager, reason: 'alpha is the DC' } });
+  bed.service.append('node-joined', t`${'alpha'} joined the cluster`);
+  bed.service.show({ manager: { ...bed.service.status().manager, reason: t`${'alpha'} is the DC` } });
   await expect
     .poll(() => received, { timeout: 20_000 })
     .toEqual({
@@ -81,7 +83,7 @@ it('hides the digest of a configuration from a viewer in Japanese too', () => {
   expect(visibleText(viewer, text)).not.toContain(digest);
 });
 
-it('translates a failed sign-in, but does not parse text that an anonymous client has chosen', async () => {
+it('translates the errors of an anonymous client, and quotes its text unchanged', async () => {
   const app = await localApi(new ScriptedCluster());
   onTestFinished(() => app.close());
   const signIn = async (payload: object) =>
@@ -94,7 +96,7 @@ it('translates a failed sign-in, but does not parse text that an anonymous clien
       })
     ).json().detail;
   expect(await signIn({ code: 'wrong' })).toContain('サインインコード');
-  expect(await signIn({ 'a and b': 1 })).toContain('has an unknown key');
+  expect(await signIn({ 'a and b': 1 })).toMatch(/[ぁ-ん].*"a and b"/);
 });
 
 it('ends only the stream if a status cannot be rendered', async () => {

@@ -115,7 +115,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   {
     method: 'PUT',
     url: '/api/v1/nodes/nyx-secondary/failover-test/result',
-    payload: { downtimeMs: 5300, slowest: 'the start of res_nginx, 2.1 s', rejoined: true },
+    payload: { downtimeMs: 5300, slowest: { kind: 'start', subject: 'res_nginx', durationMs: 2100 }, rejoined: true },
   },
   { method: 'GET', url: '/api/v1/recovery' },
   { method: 'POST', url: '/api/v1/doctor' },

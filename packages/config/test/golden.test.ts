@@ -4,9 +4,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ERROR_CATALOGUE, translated } from '@nyx/foundation';
+import { ERROR_CATALOGUE, keepMessagesAsData, translatedResponse } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { readConfiguration } from '../src/index.ts';
 import { KNOWN_HOST } from './known-host.ts';
 
@@ -49,17 +49,15 @@ describe('validation messages', () => {
     expect(texts.filter((text) => /\b[a-z]+ [a-z]+\b/.test(text.replace(/`.*?`/g, '')))).toEqual([]);
   });
 
-  test('a refusal that was rendered in English is translated in the same way', () => {
-    // These two keep a detail in English: the steps of the cycle, and the ring's reason with its keys replaced.
-    const partly = ['NYX_CONFIG_ORDER_LOOP', 'NYX_CONFIG_TIMING'];
-    const texts = (): string[] =>
-      names
-        .flatMap(problemsOf)
-        .filter(({ code }) => !partly.includes(code))
-        .flatMap(({ message, remedy }) => [message, remedy]);
-    const english = texts();
-    expect(inLanguage('ja', () => english.map(translated))).toEqual(inLanguage('ja', texts));
-  });
+  test.each(['en', 'ja'] as const)(
+    'a stored refusal reads in %s as if it had been created for its reader',
+    (language) => {
+      onTestFinished(keepMessagesAsData());
+      const problems = () => names.flatMap(problemsOf);
+      const stored = problems();
+      expect(inLanguage(language, () => translatedResponse(stored))).toEqual(inLanguage(language, problems));
+    },
+  );
 
   test('every code has a golden file', () => {
     const shown = new Set<string>(names.flatMap((name) => problemsOf(name).map(({ code }) => code)));

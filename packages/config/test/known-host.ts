@@ -1,4 +1,5 @@
 /** A fake host with a name, agents and files. The golden files are validated against it. */
+import { t } from '@nyx/foundation';
 import type { AgentDescription, FileFacts, ValidationEnvironment } from '../src/index.ts';
 
 type Parameter = AgentDescription['parameters'][number];
@@ -80,10 +81,10 @@ export const KNOWN_HOST: ValidationEnvironment = {
   },
   checkTiming({ values: { heartbeatIntervalMs = 40, suspicionTimeoutMs = 320 } }, watchdogTimeoutMs) {
     if (suspicionTimeoutMs < 3 * heartbeatIntervalMs) {
-      return `suspicionTimeoutMs is ${suspicionTimeoutMs}, but must be at least 3 heartbeat intervals of ${heartbeatIntervalMs}`;
+      return t`${'suspicionTimeoutMs'} is ${suspicionTimeoutMs}, but must be at least ${3} heartbeat intervals of ${heartbeatIntervalMs}`;
     }
     if (watchdogTimeoutMs === null || watchdogTimeoutMs >= 3 * suspicionTimeoutMs) return null;
-    return `the watchdog timeout of ${watchdogTimeoutMs} ms could expire while a new ring is forming; with these timings it must be at least ${3 * suspicionTimeoutMs} ms`;
+    return t`the watchdog timeout of ${watchdogTimeoutMs} ms could expire while a new ring is forming; with these timings it must be at least ${3 * suspicionTimeoutMs} ms`;
   },
   files: { inspect: (path) => FILES[path] ?? null },
 };

@@ -6,7 +6,9 @@
  * member, but the actions that it causes (moves, fencing) may still be running; {@link ClusterCommands.settle} waits
  * for them.
  */
+
 import { type Static, Type } from 'typebox';
+import { FailoverStep } from './failover-step.ts';
 import { GrantCommand } from './grants.ts';
 import { EndSessions, PutUser, RemoveUser, SetRole } from './users.ts';
 
@@ -147,10 +149,7 @@ export const ClusterCommand = Type.Union(
           description:
             'How long the services were down for clients during the failover test; null if that could not be measured.',
         }),
-        slowest: Type.String({
-          maxLength: 200,
-          description: 'A description of the slowest step of the failover; may be empty.',
-        }),
+        slowest: Type.Optional(FailoverStep),
         rejoined: Type.Boolean({
           description: 'Whether the node that the failover test powered off has rejoined the cluster.',
         }),

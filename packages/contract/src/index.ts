@@ -47,6 +47,7 @@ export {
   type WhyNotAnswer,
   WhyNotAnswerSchema,
 } from './explanation.ts';
+export { describeFailoverStep, FailoverStep } from './failover-step.ts';
 export type { AccessState, GrantCommand, UserDirectory } from './grants.ts';
 export { Grants, NO_GRANTS, type StoredInvitation, type StoredToken, TokenName } from './grants.ts';
 export type { EventLevel } from './history.ts';

@@ -4,7 +4,7 @@
  * This module is also `@nyx/contract/problems`, for the programs that must add to a verdict or stand in for the manager. It
  * imports no schemas, so that `nyxctl` starts quickly.
  */
-import { joinSentences, t, translated, withPeriod } from '@nyx/foundation';
+import { capitalized, joinSentences, selectedLanguage, t, toEnglish, translated, withPeriod } from '@nyx/foundation';
 import type { StatusView, Warning } from './status-view.ts';
 import type {
   ClusterVerdict,
@@ -80,11 +80,11 @@ function shortHash(text: string): string {
   return (hash >>> 1).toString(36).padStart(6, '0');
 }
 
-/** Turns a clause into a sentence. A name at its beginning keeps its case. */
+/** Turns a clause into a sentence. A name at its beginning keeps its case, and in Japanese only names are Latin. */
 function asSentence(text: string, names: ReadonlySet<string>): string {
-  const word = /^[a-z]+(?=[ :,])/.exec(text)?.[0];
-  const begun = word && !names.has(word) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
-  return /[.。]$/.test(begun) ? begun : withPeriod(begun);
+  const word = /^[a-z]+(?=[ :,])/.exec(toEnglish(text))?.[0];
+  const begun = word && !names.has(word) && selectedLanguage() !== 'ja' ? capitalized(text) : text;
+  return withPeriod(begun);
 }
 
 /** Completes a draft. `names` are the names of nodes, resources and devices. */

@@ -1,7 +1,7 @@
 /** The pure functions that the manager core depends on: hashing, parsing a configuration, and scheduling. */
 import { createHash } from 'node:crypto';
 import { readConfiguration, toDocument } from '@nyx/config';
-import { inEnglish } from '@nyx/foundation';
+import { forAnyReader } from '@nyx/foundation';
 import { VERSION } from '@nyx/foundation/version';
 import { type Schedule, schedule } from '@nyx/scheduler';
 import type { DocumentReading, Environment } from './replicated/apply/context.ts';
@@ -46,7 +46,7 @@ function cachingSchedule(plan: Environment['schedule']): Environment['schedule']
     const remembered = known.get(key);
     known.delete(key);
     const isValid = remembered && (remembered.recheckAtMs === null || nowMs < remembered.recheckAtMs);
-    const current = isValid ? remembered : inEnglish(() => plan(model));
+    const current = isValid ? remembered : forAnyReader(() => plan(model));
     known.set(key, current);
     const oldest = known.keys().next().value;
     if (known.size > PLANS_MAX && oldest !== undefined) known.delete(oldest);
@@ -67,7 +67,7 @@ export function cachingEnvironment(plan: Environment['schedule'] = schedule): En
       const key = `${origin}\n${document}`;
       const remembered = known.get(key);
       if (remembered) return remembered;
-      const reading = inEnglish(() => readDocument(document, origin));
+      const reading = forAnyReader(() => readDocument(document, origin));
       known.set(key, reading);
       const oldest = known.keys().next().value;
       if (known.size > 8 && oldest !== undefined) known.delete(oldest);

@@ -6,7 +6,7 @@
 
 import type { ClusterConfiguration } from '@nyx/config';
 import type { CommandOutcome, Recovery, StatusView } from '@nyx/contract';
-import { inEnglish } from '@nyx/foundation';
+import { forAnyReader } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
 import type { MissedHeartbeatView } from './dc/fencing/missed-heartbeat-handler.ts';
@@ -493,7 +493,7 @@ export class ManagerCore {
   schedulerModel(): ClusterModel | null {
     const { state, configuration, inSync } = this.#replica;
     if (configuration === null || !inSync) return null;
-    return inEnglish(() => clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.quorate }));
+    return forAnyReader(() => clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.quorate }));
   }
 
   /** The input for a dry run of a command. */

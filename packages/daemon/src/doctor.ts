@@ -4,7 +4,7 @@ import type { Agents } from '@nyx/agents';
 import type { RunningManager } from '@nyx/crm';
 import { Examiner, secretsIn, serveWitnessSetup } from '@nyx/doctor';
 import { thisHost } from '@nyx/doctor/this-host';
-import type { Log } from '@nyx/foundation';
+import { type Log, t } from '@nyx/foundation';
 import { VERSION } from '@nyx/foundation/version';
 import type { RingClient } from '@nyx/membership/client';
 import { wallClock } from './clocks.ts';
@@ -36,7 +36,7 @@ export function startDoctor({ ring, manager, agents, options, local, log }: Doct
       catalogue: agents.catalogue,
       fencing: agents.fencing,
       resolveSecret: secretsIn(options.secretsDirectory),
-      problemsOf: async (text) => (await manager.checkConfiguration(text, 'the configuration', 'the doctor')).problems,
+      problemsOf: async (text) => (await manager.checkConfiguration(text, t`the configuration`, 'the doctor')).problems,
     },
     document,
     lastFailoverTest: () => manager.status().lastFailoverTest,

@@ -4,7 +4,7 @@
  * Writing never blocks. Lines go into a bounded buffer, and lines that do not fit are dropped. The number of dropped
  * lines is logged with the next line that fits.
  */
-import type { Log, LogLevel } from '@nyx/foundation';
+import { type Log, type LogLevel, toEnglish } from '@nyx/foundation';
 import { RotatingFile } from '@nyx/foundation/files';
 import { destination, type Logger, pino, stdTimeFunctions } from 'pino';
 
@@ -59,7 +59,7 @@ export interface LogOptions {
   readonly file: string;
 }
 
-const fatalLine = (message: string): string => `${new Date().toISOString()} fatal ${message}\n`;
+const fatalLine = (message: string): string => `${new Date().toISOString()} fatal ${toEnglish(message)}\n`;
 
 function openLogFile(path: string): RotatingFile {
   const file = new RotatingFile(path, FILE_BYTES_MAX);
@@ -82,7 +82,8 @@ export function openLog(options: LogOptions): DaemonLog {
     dropped += 1;
   });
   const stream = {
-    write(json: string) {
+    write(entry: string) {
+      const json = toEnglish(entry);
       const line = options.format === 'json' ? json : readableLine(json, options.journal);
       if (dropped > 0) {
         const count = dropped;

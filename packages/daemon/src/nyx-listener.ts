@@ -1,6 +1,8 @@
 /** Entry point of the listener, the unprivileged process that accepts remote connections to the REST API. */
+
 import { writeSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { keepMessagesAsData, toEnglish } from '@nyx/foundation';
 import { errorText } from './kernel/availability.ts';
 import { confine, executeRestricted } from './kernel/confinement.ts';
 
@@ -24,9 +26,10 @@ try {
   const { Pages, serveListener } = await import('@nyx/api/listener');
   const pages = new Pages(values.console);
   await confine(confinement);
+  keepMessagesAsData();
   await serveListener(values.sockets, pages);
   process.exit(0);
 } catch (error) {
-  writeSync(2, `${errorText(error)}\n`);
+  writeSync(2, `${toEnglish(errorText(error))}\n`);
   process.exit(1);
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /** Entry point of the resource manager process. nyxd starts it with the same arguments and restarts it if it exits. */
-import { isNyxError } from '@nyx/foundation';
+import { isNyxError, keepMessagesAsData, toEnglish } from '@nyx/foundation';
 import { recordFiles } from '@nyx/report/contract';
 import { readCommandLine } from './command-line.ts';
 import { releaseLargeBlocks } from './kernel/allocator.ts';
@@ -9,6 +9,7 @@ import { openLog } from './logging.ts';
 import { runManager } from './manager-process.ts';
 
 async function main(words: readonly string[]): Promise<number> {
+  keepMessagesAsData();
   const options = readCommandLine(words);
   const log = openLog({
     format: options.logFormat,
@@ -30,7 +31,7 @@ main(process.argv.slice(2)).then(
   (status) => process.exit(status),
   (error: unknown) => {
     if (!isNyxError(error)) throw error;
-    process.stderr.write(`nyx-manager: ${error.message}\n${error.remedy} (${error.code})\n`);
+    process.stderr.write(toEnglish(`nyx-manager: ${error.message}\n${error.remedy} (${error.code})\n`));
     process.exit(UNUSABLE_CONFIGURATION_STATUS);
   },
 );

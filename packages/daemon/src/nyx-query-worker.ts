@@ -6,6 +6,8 @@
 import { serveQueries } from '@nyx/crm/query-worker';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
+import { keepMessagesAsData } from '@nyx/foundation';
 import { timingProblem } from './local-configuration.ts';
 
+keepMessagesAsData();
 serveQueries({ host: thisHost(), files: hostFiles, checkTiming: timingProblem });

@@ -3,7 +3,7 @@
  * Entry point of nyxd, the ring process. It starts the ring, supervises the manager, reports to systemd, and shuts down
  * gracefully on request. It makes no decisions about resources and never blocks on the manager.
  */
-import { isNyxError } from '@nyx/foundation';
+import { isNyxError, keepMessagesAsData, toEnglish } from '@nyx/foundation';
 import { readKeyFile } from '@nyx/membership';
 import { recordFiles } from '@nyx/report/contract';
 import { DAEMON_USAGE, readCommandLine } from './command-line.ts';
@@ -26,6 +26,7 @@ async function main(words: readonly string[]): Promise<number> {
     process.stdout.write(DAEMON_USAGE);
     return 0;
   }
+  keepMessagesAsData();
   const log = openLog({
     format: options.logFormat,
     level: options.logLevel,
@@ -56,7 +57,7 @@ main(process.argv.slice(2)).then(
   (status) => process.exit(status),
   (error: unknown) => {
     if (!isNyxError(error)) throw error;
-    process.stderr.write(`nyxd: ${error.message}\n${error.remedy} (${error.code})\n`);
+    process.stderr.write(toEnglish(`nyxd: ${error.message}\n${error.remedy} (${error.code})\n`));
     process.exit(error.code === 'NYX_HOST_WRONG_OPTION' ? USAGE_STATUS : UNUSABLE_CONFIGURATION_STATUS);
   },
 );

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { readConfiguration } from '@nyx/config';
-import { t, translated } from '@nyx/foundation';
+import { keepMessagesAsData, t, translated } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
-import { describe, expect, it, test } from 'vitest';
+import { describe, expect, it, onTestFinished, test } from 'vitest';
 import type { HostFacts } from '../src/core/facts.ts';
 import type { Examined } from '../src/core/finding-kind.ts';
 import { FINDING_KINDS, judge } from '../src/core/findings.ts';
@@ -332,7 +332,8 @@ describe('the facts of two hosts', () => {
     await expect(lines.join('\n')).toMatchFileSnapshot('golden/findings.txt');
   });
 
-  it('are translated completely, after they have been collected in English', () => {
+  it('are translated completely, after they have been collected from other nodes', () => {
+    onTestFinished(keepMessagesAsData());
     const texts = (): string[] => [
       ...new Set(
         Object.values(CAUSES).flatMap((cause) => {
@@ -341,8 +342,9 @@ describe('the facts of two hosts', () => {
         }),
       ),
     ];
-    const english = texts();
-    const japanese = inLanguage('ja', () => english.map(translated));
+    const stored = texts();
+    expect(inLanguage('en', () => stored.map(translated))).toEqual(inLanguage('en', texts));
+    const japanese = inLanguage('ja', () => stored.map(translated));
     expect(japanese).toEqual(inLanguage('ja', texts));
     // The exception is the text of a witness error that this file makes up.
     expect(japanese.filter((text) => !/[ぁ-ん]/.test(text))).toEqual(['Use another store.']);

@@ -10,7 +10,14 @@ export {
 } from './duration.ts';
 export { ERROR_CATALOGUE, type NyxErrorCode } from './errors/catalogue.ts';
 export type { ErrorDescription } from './errors/error-description.ts';
-export { errorMessage, isNyxError, NyxError, type NyxErrorData, type NyxErrorOptions } from './errors/nyx-error.ts';
+export {
+  defaultRemedy,
+  errorMessage,
+  isNyxError,
+  NyxError,
+  type NyxErrorData,
+  type NyxErrorOptions,
+} from './errors/nyx-error.ts';
 export {
   type Incarnation,
   incarnation,
@@ -26,11 +33,22 @@ export {
   type ResourceId,
   resourceId,
 } from './identifiers.ts';
-export { inEnglish, joinSentences, type MessageLanguage, selectedLanguage, t, translated } from './language/message.ts';
-export { joinClauses, listed, listedInFull, withPeriod } from './listed.ts';
+export {
+  forAnyReader,
+  inEnglish,
+  keepMessagesAsData,
+  type MessageLanguage,
+  selectedLanguage,
+  t,
+  toEnglish,
+  translated,
+  translatedResponse,
+  truncated,
+} from './language/message.ts';
+export { capitalized, joinClauses, joinSentences, listed, listedInFull, withoutPeriod, withPeriod } from './listed.ts';
 export { misspelledWord, nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
-export { printable, shellWord } from './printable.ts';
+export { printable, printableMessage, shellWord } from './printable.ts';
 export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
 export {
   embeddedSecrets,

@@ -1,5 +1,5 @@
 /** Joins words and clauses in the selected language. */
-import { t } from './language/message.ts';
+import { t, toEnglish, translated } from './language/message.ts';
 
 const NAMES_MAX = 3;
 
@@ -18,4 +18,16 @@ export const joinClauses = (clauses: readonly string[]): string =>
   clauses.length === 0 ? '' : clauses.reduce((text, clause) => t`${text}; ${clause}`);
 
 /** Ends a clause with a period, unless it has one. Does not capitalize it, because it may start with a name. */
-export const withPeriod = (clause: string): string => (/[.?。]$/.test(clause) ? clause : t`${clause}.`);
+export const withPeriod = (clause: string): string => (/[.?。]$/.test(toEnglish(clause)) ? clause : t`${clause}.`);
+
+/** Removes the final period of a sentence that is quoted at the end of another one. */
+export const withoutPeriod = (sentence: string): string =>
+  sentence.replace(/[.。](\p{Noncharacter_Code_Point}*)$/u, '$1');
+
+/** Capitalizes the first letter of a clause. */
+export const capitalized = (clause: string): string =>
+  clause.replace(/^\p{Noncharacter_Code_Point}*[a-z]/u, (start) => start.toUpperCase());
+
+/** Joins complete sentences into a paragraph, and omits those that are empty or null. */
+export const joinSentences = (sentences: readonly (string | null)[]): string =>
+  sentences.reduce<string>((text, next) => (text && next ? t`${text} ${next}` : text || translated(next ?? '')), '');

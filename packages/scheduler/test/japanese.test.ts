@@ -1,8 +1,8 @@
 /** Renders the explanations of varied clusters in Japanese, and looks for English that was not marked for translation. */
 
-import { translated } from '@nyx/foundation';
+import { keepMessagesAsData, translated } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { causesToReasons, remedyOf } from '../src/explain/diagnosis/cause.ts';
 import { diagnose, diagnoseAbsence } from '../src/explain/diagnosis/diagnose.ts';
 import { ineffectiveConstraints } from '../src/explain/diagnosis/ineffective-constraints.ts';
@@ -67,15 +67,19 @@ it('gives the same number of explanations in Japanese, with no English prose', (
   expect(japanese).toHaveLength(english.length);
 }, 60_000);
 
-it('translates a placement reason that was stored in English as if it had been rendered in Japanese', () => {
-  const stored = GENERATED.flatMap(placements);
-  // Stored text keeps the names of operations and values, and its "and" is always that of a list.
-  const outline = (text: string): string => text.replace(/「.*?」|(?<=\()[^ (]+(?=: )|[、, ]/g, '');
-  const late = inLanguage('ja', () => stored.map(translated));
-  const direct = inLanguage('ja', () => GENERATED.flatMap(placements));
-  expect(late.map(outline)).toEqual(direct.map(outline));
-}, 60_000);
+it.each(['en', 'ja'] as const)(
+  'renders a stored placement reason in %s as if it had been created for its reader',
+  (language) => {
+    onTestFinished(keepMessagesAsData());
+    const stored = GENERATED.flatMap(placements);
+    expect(inLanguage(language, () => stored.map(translated))).toEqual(
+      inLanguage(language, () => GENERATED.flatMap(placements)),
+    );
+  },
+  60_000,
+);
 
 it('computes the same plan in every language', () => {
+  onTestFinished(keepMessagesAsData());
   for (const model of MODELS) expect(inLanguage('ja', () => schedule(model))).toEqual(schedule(model));
 }, 60_000);

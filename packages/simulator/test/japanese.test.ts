@@ -1,9 +1,9 @@
 /** Reads the status, events, replies and alerts of eventful runs as a Japanese operator gets them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { ManagerCore, messageOf } from '@nyx/crm/core';
-import { translated } from '@nyx/foundation';
-import { inLanguage, translatedResponse } from '@nyx/foundation/language';
-import { expect, test } from 'vitest';
+import { keepMessagesAsData, translated, translatedResponse } from '@nyx/foundation';
+import { inLanguage } from '@nyx/foundation/language';
+import { expect, onTestFinished, test } from 'vitest';
 import type { ManagedChecker } from '../src/managed/checkers/checker.ts';
 import { runClusterScript } from '../src/managed/script/run-cluster-script.ts';
 
@@ -35,6 +35,7 @@ function stringsIn(value: unknown): readonly string[] {
 test.each(SCRIPTS)(
   'a Japanese reader sees no English, and leaves no Japanese in the cluster: %s',
   (name) => {
+    onTestFinished(keepMessagesAsData());
     const shown = new Set<string>();
     const show = (render: () => unknown): void => {
       for (const text of stringsIn(inLanguage('ja', () => translatedResponse(render())))) shown.add(text);
@@ -50,7 +51,7 @@ test.each(SCRIPTS)(
         // The simulator's own core caches its status.
         show(() => [ManagerCore.prototype.status.call(core), core.recovery()]);
         for (const { message, code = '', parameters = {}, ...entry } of effects.journal) {
-          // An alert or a stored outage is translated from the English text of its event.
+          // An alert or a stored outage is rendered from the stored message of its event.
           show(() => [messageOf({ ...entry, code, parameters }), translated(message)]);
         }
         expect(JSON.stringify([core.state, effects, core.status()]).match(/[\u3000-\u9fff]+/g)).toBeNull();

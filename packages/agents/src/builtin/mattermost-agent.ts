@@ -8,6 +8,7 @@
 
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { t } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import type { AgentMetadata, ParameterDescription } from '../core/agent-metadata.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -138,7 +139,7 @@ export const mattermostAgent: DescribedAgent = {
       default:
         return {
           exitCode: OCF_EXIT.unimplemented,
-          exitReason: `ocf:nyx:Mattermost has no action ${JSON.stringify(call.action)}`,
+          exitReason: t`${'ocf:nyx:Mattermost'} has no action ${JSON.stringify(call.action)}`,
         };
     }
   },

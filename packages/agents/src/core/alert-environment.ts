@@ -3,6 +3,7 @@
  *
  * Maps each Nyx event to one of Pacemaker's alert kinds and fills in the variables for that kind.
  */
+import { toEnglish } from '@nyx/foundation';
 import type { AlertPayload } from '../contract.ts';
 import { describeOcfExit } from './ocf-exit-code.ts';
 
@@ -47,7 +48,7 @@ function details({ kind, event, text, resource, data }: AlertPayload): Details {
   const { operation = '', intervalMs = 0, exitCode = 0, expectedExitCode = 0, durationMs = 0 } = data;
   return {
     kind: 'resource',
-    desc: describeOcfExit(Number(exitCode)),
+    desc: toEnglish(describeOcfExit(Number(exitCode))),
     rsc: resource ?? '',
     task: String(operation),
     interval: Number(intervalMs),

@@ -15,20 +15,20 @@ export const OCF_EXIT = {
   degradedPromoted: 191,
 } as const;
 
-const MEANINGS: Readonly<Record<number, string>> = {
-  [OCF_EXIT.success]: 'ok',
-  [OCF_EXIT.genericError]: 'error',
-  [OCF_EXIT.invalidArguments]: 'invalid parameter',
-  [OCF_EXIT.unimplemented]: 'unimplemented action',
-  [OCF_EXIT.insufficientPrivileges]: 'insufficient privileges',
-  [OCF_EXIT.notInstalled]: 'not installed',
-  [OCF_EXIT.notConfigured]: 'not configured',
-  [OCF_EXIT.notRunning]: 'not running',
-  [OCF_EXIT.runningPromoted]: 'promoted',
-  [OCF_EXIT.failedPromoted]: 'promoted (failed)',
-  [OCF_EXIT.degraded]: 'degraded',
-  [OCF_EXIT.degradedPromoted]: 'promoted (degraded)',
+const MEANINGS: Readonly<Record<number, () => string>> = {
+  [OCF_EXIT.success]: () => t`ok`,
+  [OCF_EXIT.genericError]: () => t`error`,
+  [OCF_EXIT.invalidArguments]: () => t`invalid parameter`,
+  [OCF_EXIT.unimplemented]: () => t`unimplemented action`,
+  [OCF_EXIT.insufficientPrivileges]: () => t`insufficient privileges`,
+  [OCF_EXIT.notInstalled]: () => t`not installed`,
+  [OCF_EXIT.notConfigured]: () => t`not configured`,
+  [OCF_EXIT.notRunning]: () => t`not running`,
+  [OCF_EXIT.runningPromoted]: () => t`promoted`,
+  [OCF_EXIT.failedPromoted]: () => t`promoted (failed)`,
+  [OCF_EXIT.degraded]: () => t`degraded`,
+  [OCF_EXIT.degradedPromoted]: () => t`promoted (degraded)`,
 };
 
 /** Returns a human-readable description of an OCF exit code. */
-export const describeOcfExit = (exitCode: number): string => MEANINGS[exitCode] ?? t`unknown exit code ${exitCode}`;
+export const describeOcfExit = (exitCode: number): string => MEANINGS[exitCode]?.() ?? t`unknown exit code ${exitCode}`;

@@ -2,7 +2,7 @@
  * Sanitizes agent output for display. For any input bytes, the result has a bounded length and contains no secrets, no
  * terminal escape sequences and no characters that change the text direction.
  */
-import { KnownSecrets, replaceMatches } from '@nyx/foundation';
+import { KnownSecrets, replaceMatches, toEnglish, truncated } from '@nyx/foundation';
 
 const ESCAPE_SEQUENCE = new RegExp(
   [
@@ -37,23 +37,27 @@ export function withoutSecrets(text: string, secrets: readonly string[]): string
   return replaceMatches(text, known.findIn(text), BLANK);
 }
 
+/** Drops the marks of messages first, so that an agent can neither forge a message nor split a secret with them. */
+const decodeOutput = (output: Uint8Array, secrets: readonly string[]): string =>
+  printableOutput(withoutSecrets(toEnglish(new TextDecoder().decode(output)), secrets));
+
 /** Returns the last `charactersMax` characters of an agent's output, trimmed, printable and with `secrets` redacted. */
 export function printableTail(output: Uint8Array, charactersMax: number, secrets: readonly string[] = []): string {
   // Redact before truncating: a secret that is cut in half would no longer match.
-  const text = printableOutput(withoutSecrets(new TextDecoder().decode(output), secrets)).trim();
+  const text = decodeOutput(output, secrets).trim();
   return text.length <= charactersMax ? text : `…${text.slice(text.length - charactersMax + 1)}`;
 }
 
 /** Truncates `text` to the maximum length of an exit reason. */
 export const oneLine = (text: string): string =>
-  text.length <= EXIT_REASON_MAX ? text : `${text.slice(0, EXIT_REASON_MAX - 1)}…`;
+  text.length <= EXIT_REASON_MAX ? text : truncated(text, EXIT_REASON_MAX - 1, '…');
 
 /**
  * Returns an OCF agent's exit reason: the rest of the line after the last `ocf-exit-reason:` on stderr. Empty if there
  * is none.
  */
 export function ocfExitReason(stderr: Uint8Array, secrets: readonly string[] = []): string {
-  const text = printableOutput(withoutSecrets(new TextDecoder().decode(stderr), secrets));
+  const text = decodeOutput(stderr, secrets);
   const start = text.lastIndexOf(EXIT_REASON_PREFIX);
   if (start < 0) return '';
   const [line = ''] = text.slice(start + EXIT_REASON_PREFIX.length).split('\n', 1);

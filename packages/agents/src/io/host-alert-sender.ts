@@ -1,5 +1,5 @@
 /** Delivers alerts from this host through HTTP, sendmail or an alert agent. */
-import { embeddedSecretValues, inEnglish, type Log, t, translated } from '@nyx/foundation';
+import { embeddedSecretValues, inEnglish, type Log, t, translated, translatedResponse } from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { isWebhookAddress, postJson } from '../builtin/post-json.ts';
 import type { AlertAddress, AlertDelivery, AlertPayload, AlertSender, Delivery } from '../contract.ts';
@@ -35,8 +35,8 @@ export class HostAlertSender implements AlertSender {
     this.#mailProgram = mailProgram;
   }
 
-  async send({ address, payload: english, localize = inEnglish, timeoutMs }: AlertDelivery): Promise<Delivery> {
-    const payload = { ...english, text: localize(() => translated(english.text)) };
+  async send({ address, payload: stored, localize = inEnglish, timeoutMs }: AlertDelivery): Promise<Delivery> {
+    const payload = { ...inEnglish(() => translatedResponse(stored)), text: localize(() => translated(stored.text)) };
     switch (address.to) {
       case 'mattermost':
         return postJson(

@@ -4,7 +4,7 @@
  *
  * The guarantees are documented on the `AgentExecutor` interface.
  */
-import { assert, type MonotonicClock, printable, t, type WallClock } from '@nyx/foundation';
+import { assert, type MonotonicClock, printableMessage, t, type WallClock } from '@nyx/foundation';
 import type {
   AgentExecutor,
   DeathDetection,
@@ -382,7 +382,10 @@ export class NodeAgentExecutor implements AgentExecutor {
     // A success with an exit reason is only a partial success, and is logged as a warning.
     const isSuccess = result.exitCode === OCF_EXIT.success && result.exitReason === '';
     const isExpected = result.status === 'done' && (isSuccess || action === 'monitor') && intervalMs === 0;
-    const text = { level: isExpected ? 'info' : 'warn', message: printable(this.#describeResult(result)) } as const;
+    const text = {
+      level: isExpected ? 'info' : 'warn',
+      message: printableMessage(this.#describeResult(result)),
+    } as const;
     this.#parts.log.write(request, text, {
       agent,
       operationId,

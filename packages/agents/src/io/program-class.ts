@@ -3,7 +3,7 @@
  * ProgramConvention} defines how the programs of an agent class are found, called and interpreted.
  */
 
-import { errorMessage, t } from '@nyx/foundation';
+import { errorMessage, t, toEnglish } from '@nyx/foundation';
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -110,7 +110,9 @@ function reasonOf(request: OperationRequest, exitCode: number, given: string, er
   if (given !== '' || (isProbe && exitCode === OCF_EXIT.notRunning)) return given;
   // The agent set no exit reason, so combine the meaning of its exit code with the error from its output.
   const meaning = exitCode === OCF_EXIT.genericError ? '' : describeOcfExit(exitCode);
-  return errorLine.includes(meaning) ? errorLine : [meaning, errorLine].filter((words) => words !== '').join(': ');
+  return errorLine.includes(toEnglish(meaning))
+    ? errorLine
+    : [meaning, errorLine].filter((words) => words !== '').join(': ');
 }
 
 /** The resources' cgroups, if the host supports them. */

@@ -7,6 +7,7 @@ import type { StatusView } from '@nyx/contract';
 import {
   type CommandAcceptance,
   type CommandOutcome,
+  FailoverStep,
   type JournalEntry,
   TokenName,
   UserName,
@@ -69,10 +70,7 @@ export const FailoverTestReport = Type.Object(
         description: 'How long the services were unavailable to clients during the failover test.',
       }),
     ),
-    slowest: Type.String({
-      maxLength: 200,
-      description: 'A description of the slowest step of the failover; may be empty.',
-    }),
+    slowest: Type.Optional(FailoverStep),
     rejoined: Type.Boolean({
       description: 'Whether the node that the failover test powered off has rejoined the cluster.',
     }),

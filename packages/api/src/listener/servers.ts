@@ -6,7 +6,7 @@ import { createSecureServer, type ServerHttp2Session } from 'node:http2';
 import { type AddressInfo, connect, type Server as NetServer, type Socket } from 'node:net';
 import { dirname } from 'node:path';
 import type { Server } from 'node:tls';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, toEnglish } from '@nyx/foundation';
 import type { ConnectionSlots } from '@nyx/foundation/connections';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { createServer as createPlainServer } from '../http/node-http.ts';
@@ -63,7 +63,7 @@ function answerGarbage(server: AnyServer): void {
       return;
     }
     const detail = new NyxError('NYX_API_INVALID_REQUEST', 'The request is not valid HTTP.');
-    const body = JSON.stringify(problemOf(detail, '/'));
+    const body = toEnglish(JSON.stringify(problemOf(detail, '/')));
     const head = `HTTP/1.1 400 Bad Request\r\nContent-Type: application/problem+json\r\nConnection: close`;
     socket.end(`${head}\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`);
   });

@@ -1,5 +1,7 @@
 /** Routes under `configuration`: get the current configuration and its history; check, preview or apply a new one. */
+
 import type { ClusterService, ConfigurationChange } from '@nyx/contract';
+import { forAnyReader, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
 import { CONFIGURATION_BYTES_MAX } from '../http/messages.ts';
@@ -13,7 +15,8 @@ const Origin = Type.Optional(
   Type.String({
     minLength: 1,
     maxLength: 4096,
-    description: 'The name to use for the configuration in messages, such as a file name.',
+    description:
+      'The name to use for the configuration in messages, such as a file name. The console sends `@console`.',
   }),
 );
 const Base = Type.Optional(
@@ -23,7 +26,10 @@ const Base = Type.Optional(
       'The configuration version that this change is based on. The change is refused if there is a newer version.',
   }),
 );
-const ORIGIN_DEFAULT = 'the request';
+
+/** Names a configuration in messages. The name is stored with the change. */
+const originOf = (given: string | undefined): string =>
+  forAnyReader(() => (given === '@console' ? t`the console` : (given ?? t`the request`)));
 
 type App = Parameters<RoutePlugin>[0];
 
@@ -55,7 +61,7 @@ type Described = Partial<Pick<ConfigurationChange, 'origin' | 'base'>>;
  * string.
  */
 function changeOf(body: Described & { document: string }, query: Described): ConfigurationChange {
-  const origin = body.origin ?? query.origin ?? ORIGIN_DEFAULT;
+  const origin = originOf(body.origin ?? query.origin);
   const base = body.base ?? query.base;
   return { document: body.document, origin, ...(base === undefined ? {} : { base }) };
 }
@@ -105,7 +111,7 @@ function checkRoute(app: App, service: ClusterService): void {
       forReader(request, () =>
         service.checkConfiguration(
           body.document,
-          body.origin ?? query.origin ?? ORIGIN_DEFAULT,
+          originOf(body.origin ?? query.origin),
           caller,
           isAdministrator(request) ? 'host' : 'document',
         ),

@@ -28,7 +28,7 @@ class StatusFeed {
   #stop: (() => void) | null = null;
   #timer: NodeJS.Timeout | null = null;
   #hasChanged = false;
-  readonly #texts = new Map<MessageLanguage, string>();
+  readonly #texts = new Map<MessageLanguage | null, string>();
 
   constructor(options: RouteOptions) {
     this.#options = options;

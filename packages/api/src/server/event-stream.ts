@@ -4,8 +4,9 @@
  * Nothing is buffered per client: the next event is fetched only after the client has read the previous ones. A slow
  * client therefore uses no extra memory, and later receives the events that are still available.
  */
+
 import type { ServerResponse } from 'node:http';
-import { translatedResponse } from '@nyx/foundation/language';
+import { translatedResponse } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { forReader } from '../http/language.ts';
 import { visibleText } from './redaction.ts';

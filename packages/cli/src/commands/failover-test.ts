@@ -4,12 +4,12 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
-import type { JournalEntry, StatusView } from '@nyx/contract';
-import { describeDuration, listed, NyxError, printable, t } from '@nyx/foundation';
+import { describeFailoverStep, type FailoverStep, type JournalEntry, type StatusView } from '@nyx/contract';
+import { describeDuration, listed, NyxError, printable } from '@nyx/foundation';
 import {
-  SERVICE_ADDRESS_WORDS,
   type ServiceWatch,
   serviceAddress,
+  serviceAddressWords,
   serviceResponds,
   watchService,
 } from '@nyx/foundation/service';
@@ -133,7 +133,7 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
   const given = options.value('ask');
   if (given !== null) {
     const url = serviceAddress(given);
-    if (url === null) throw new UsageError(`Invalid value for --ask: ${given}.`, `Use ${SERVICE_ADDRESS_WORDS}.`);
+    if (url === null) throw new UsageError(`Invalid value for --ask: ${given}.`, `Use ${serviceAddressWords()}.`);
     if (!(await serviceResponds(url))) throw refusal(`${given} is not responding, so the downtime cannot be measured`);
     return url;
   }
@@ -179,20 +179,16 @@ async function agree(context: CommandContext, plan: Plan, options: GivenOptions)
   return terminal.confirm(usesWatchdog ? `Reset ${node}?` : `Power off ${node}?`);
 }
 
-/**
- * Describes the slowest fencing, start or promote operation in `events`, with its duration. Returns an empty string if
- * there is none.
- */
-export function slowestPart(events: readonly JournalEntry[]): string {
-  const parts = events.flatMap(({ kind, data, resource, node }): { readonly words: string; readonly ms: number }[] => {
-    const ms = typeof data.durationMs === 'number' ? data.durationMs : 0;
-    if (kind === 'fencing-succeeded') return [{ words: t`fencing ${node}`, ms }];
-    if (kind !== 'operation-finished' || typeof data.operation !== 'string') return [];
-    if (data.operation === 'start') return [{ words: t`start of ${resource}`, ms }];
-    return data.operation === 'promote' ? [{ words: t`promote of ${resource}`, ms }] : [];
+/** Returns the slowest fencing, start or promote operation in `events`, if there is one. */
+function slowestStep(events: readonly JournalEntry[]): FailoverStep | undefined {
+  const steps = events.flatMap(({ kind, data, resource, node }): FailoverStep[] => {
+    const { operation } = data;
+    const durationMs = typeof data.durationMs === 'number' ? data.durationMs : 0;
+    if (kind === 'fencing-succeeded') return [{ kind: 'fencing', subject: node ?? '', durationMs }];
+    const isStep = kind === 'operation-finished' && (operation === 'start' || operation === 'promote');
+    return isStep ? [{ kind: operation, subject: resource ?? '', durationMs }] : [];
   });
-  const [slowest] = parts.toSorted((left, right) => right.ms - left.ms);
-  return slowest === undefined ? '' : `${slowest.words}, ${describeDuration(slowest.ms)}`;
+  return steps.toSorted((left, right) => right.durationMs - left.durationMs)[0];
 }
 
 /** Waits until the node is online again and every service can fail over again. Returns false on timeout or Ctrl-C. */
@@ -229,7 +225,6 @@ const REPORTED_CHARACTERS_MAX = 200;
 async function recordFailure(api: ApiClient, node: string, error: NyxError): Promise<NyxError> {
   const report = {
     downtimeMs: null,
-    slowest: '',
     rejoined: false,
     failure: error.message.slice(0, REPORTED_CHARACTERS_MAX),
   };
@@ -249,7 +244,7 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
   const deadlineMs = performance.now() + timeoutMs;
   const watch: ServiceWatch | null = url === null ? null : watchService(url, PROBE_INTERVAL_MS);
   let downtimeMs: number | null = null;
-  let slowest = '';
+  let step: FailoverStep | undefined;
   let startedSeq = 0;
   try {
     const { acceptance, outcome } = await api.startFailoverTest(node, { timeoutMs });
@@ -277,7 +272,7 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
       );
     if (watch !== null && !(await answersBy(watch, deadlineMs)))
       throw await recordFailure(api, node, failure(`${url} has not responded since ${node} was powered off`));
-    slowest = slowestPart(events);
+    step = slowestStep(events);
     startedSeq = acceptance.seq;
   } finally {
     downtimeMs = watch?.end() ?? null;
@@ -287,7 +282,8 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
   // Clones that run everywhere have nothing to take over.
   const tookOver =
     plan.services.length === 0 || events.some(({ kind, data }) => kind === 'failover' && data.from === node);
-  if (tookOver) await api.reportFailoverTest(node, { downtimeMs, slowest, rejoined });
+  if (tookOver) await api.reportFailoverTest(node, { downtimeMs, ...(step && { slowest: step }), rejoined });
+  const slowest = step ? describeFailoverStep(step) : '';
   const result = { node, downtimeMs, isMeasured: watch !== null, slowest, rejoined, tookOver };
   if (!plan.usesWatchdog || !rejoined) return result;
   const status = await api.status();

@@ -61,7 +61,9 @@ function controlCharacter(text: string): TextProblem | null {
   for (let index = 0; index < text.length; index++) {
     const code = text.charCodeAt(index);
     const endsLine = code === 0x0a || (code === 0x0d && text.charCodeAt(index + 1) === 0x0a);
-    const allowed = endsLine || code === 0x09 || (code >= 0x20 && code < 0x7f) || code >= 0xa0;
+    // Messages use some of these as marks, and the API would drop them from the document.
+    const isNoncharacter = code >= 0xfdd0 && code <= 0xfdef;
+    const allowed = endsLine || code === 0x09 || (code >= 0x20 && code < 0x7f) || (code >= 0xa0 && !isNoncharacter);
     if (!allowed) {
       const name = `U+${code.toString(16).toUpperCase().padStart(4, '0')}`;
       return notText(t`the file contains the control character ${name}`, { start: index, end: index + 1 });

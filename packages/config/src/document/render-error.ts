@@ -22,7 +22,7 @@ export function configurationError(
   const start = Math.min(place.start, text.length);
   const { line, column, lineText } = linePosition(text, start);
   const { severity = 'error', code } = problem;
-  // Some problems were described earlier in English, such as cached fence device defects and those of agents.
+  // Some problems were described before the reader was known, such as cached fence device defects and those of agents.
   const [message, remedy] = [translated(problem.message), translated(problem.remedy)];
   const gutter = String(line).length;
   const excerpt = markedLine(lineText, column, place.end - place.start);

@@ -8,9 +8,10 @@ import {
   parseAgentName,
   parseDurationMs,
   t,
-  translated,
+  toEnglish,
+  truncated,
 } from '@nyx/foundation';
-import { SERVICE_ADDRESS_WORDS, serviceAddress } from '@nyx/foundation/service';
+import { serviceAddress, serviceAddressWords } from '@nyx/foundation/service';
 import { type Condition, readCondition } from '@nyx/scheduler/rules';
 import type { InstanceRole } from '../model/cluster-configuration.ts';
 import { isMulticastGroup, parseAddress, parseNetwork } from '../model/ip-address.ts';
@@ -41,7 +42,7 @@ export const formWords = (): Readonly<Record<TextForm, string>> => ({
   network: t`an IP address or a network, such as \`10.0.0.5\` or \`10.0.0.0/24\``,
   'multicast-group': t`an IPv4 multicast address, or an IPv6 one with more than link-local scope`,
   path: t`an absolute file path`,
-  'service-address': translated(SERVICE_ADDRESS_WORDS),
+  'service-address': serviceAddressWords(),
   agent: t`\`ocf:PROVIDER:TYPE\`, such as \`ocf:heartbeat:IPaddr2\`; \`systemd:UNIT\`, \`lsb:SCRIPT\` or \`service:NAME\``,
   'fence-agent': t`the name of a fence agent, such as \`fence_ipmilan\``,
   verbatim: t`a string`,
@@ -356,7 +357,7 @@ const fenceAgentProblem = (text: string, name: string): DocumentProblem => ({
 });
 
 /** Truncates text to 60 characters for a message. */
-export const shortened = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}...` : text);
+export const shortened = (text: string): string => (toEnglish(text).length > 60 ? truncated(text, 57, '...') : text);
 
 /** Formats text for a message: truncated, printable and in backquotes. */
 export const quoted = (text: string): string => `\`${printableInPlace(shortened(text))}\``;
@@ -370,6 +371,11 @@ export function listedNames(names: readonly string[], between = ', '): string {
   return more === 0 ? shown.join(between) : t`${shown.join(between)} and ${more} more`;
 }
 
-/** Replaces each tab with an arrow and each other unprintable character with a box, so that columns stay aligned. */
+/**
+ * Replaces each tab with an arrow and each other unprintable character with a box, so that columns stay aligned. Keeps the
+ * marks of messages.
+ */
 export const printableInPlace = (text: string): string =>
-  text.replaceAll('\t', '→').replace(/[\p{Cc}\p{Co}\p{Cn}\p{Zl}\p{Zp}]/gu, '□');
+  text
+    .replaceAll('\t', '→')
+    .replace(/[\p{Cc}\p{Co}\p{Cn}\p{Zl}\p{Zp}]/gu, (character) => (toEnglish(character) === '' ? character : '□'));

@@ -16,7 +16,7 @@ import { texts } from '../texts/index.ts';
 
 /** The delay between the last keystroke and the validation of the draft. */
 const PAUSE_MS = 500;
-const ORIGIN = 'the console';
+const ORIGIN = '@console';
 
 interface Draft {
   readonly text: string;

@@ -1,7 +1,7 @@
 /** Presents a group of events as an incident: its outage, its folded steps and its timeline. */
 
 import type { IncidentOutage, IncidentPhase, IncidentStep } from '@nyx/contract';
-import { assert } from '@nyx/foundation';
+import { assert, toEnglish } from '@nyx/foundation';
 import { isoTime } from '../replicated/state/journal.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { linkEnds } from './conditions.ts';
@@ -58,7 +58,7 @@ const VARYING = /"(attempt|delayMs)":[\d.]+|"by":"[^"]*"|\d{4}-\d\d-\d\d|\d\d:\d
 
 function repetitionKey(entry: StoredEntry): string | number {
   if (entry.kind === 'command') return entry.seq;
-  const key = JSON.stringify([entry.code, entry.parameters]).replace(VARYING, '');
+  const key = toEnglish(JSON.stringify([entry.code, entry.parameters])).replace(VARYING, '');
   // The nodes take turns at fencing, and each appends its name to the error.
   return entry.kind === 'fencing-failed' ? key.replace(`${entry.by})`, '') : key;
 }

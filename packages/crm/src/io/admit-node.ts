@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { type ClusterConfiguration, SECRETS_DIRECTORY } from '@nyx/config';
 import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Requester } from '@nyx/contract';
-import { type Log, NyxError } from '@nyx/foundation';
+import { type Log, NyxError, t } from '@nyx/foundation';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
@@ -32,7 +32,7 @@ function refuseChangedFiles({ nodes, committed }: Readonly<ClusterState>): void 
   const changed = nodes.filter(isOnline).find(({ file }) => file && file.digest !== committed.documentDigest);
   if (!changed?.file) return;
   const [node, { path }] = [changed.name, changed.file];
-  throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', `${path} on ${node} differs from the current configuration`, {
+  throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', t`${path} on ${node} differs from the current configuration`, {
     remedy: `To discard the local changes, run on ${node}: nyxctl config show > ${path}. Then join the new host again.`,
   });
 }
@@ -101,7 +101,7 @@ export async function admitNode(
   const { current, document } = await draftAdmission(host, newcomer, requester, replaces);
   if (document !== current.document) {
     const { version: base } = current.documentRevision;
-    await host.service.submit({ type: 'configure', document, origin: `the join of ${name}`, base }, requester);
+    await host.service.submit({ type: 'configure', document, origin: t`the join of ${name}`, base }, requester);
   }
   await host.followed();
   // The old host may have returned during the change.

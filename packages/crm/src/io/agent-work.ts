@@ -4,7 +4,7 @@
  */
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
 import type { DeviceUse } from '@nyx/config';
-import { errorMessage, type Log } from '@nyx/foundation';
+import { errorMessage, type Log, t } from '@nyx/foundation';
 import type { AgentWork, InputBody } from '../effects.ts';
 import type { FenceExecutorPort, NetworkEvidencePort } from '../ports.ts';
 import { FenceRuns } from './fence-runs.ts';
@@ -220,6 +220,6 @@ export class AgentRunner {
 
   /** Appends this node's name to a fence agent's error, because the problem may not exist on other nodes. */
   #withNodeName(reason: string): string {
-    return `${clip(reason)} (on ${this.#node.name})`;
+    return t`${clip(reason)} (on ${this.#node.name})`;
   }
 }

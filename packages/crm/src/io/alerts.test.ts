@@ -1,6 +1,6 @@
 import { readConfiguration } from '@nyx/config';
-import { translated } from '@nyx/foundation';
-import { assert, expect, it } from 'vitest';
+import { keepMessagesAsData, t, translated } from '@nyx/foundation';
+import { assert, expect, it, onTestFinished } from 'vitest';
 import type { AlertPort } from '../ports.ts';
 import { deliverAlert } from './alerts.ts';
 
@@ -14,6 +14,7 @@ alerts:
 `;
 
 it('gives each recipient its own language', async () => {
+  onTestFinished(keepMessagesAsData());
   const read = readConfiguration(DOCUMENT, 'nyx.yaml');
   assert(read.ok, JSON.stringify(read));
   const texts: unknown[] = [];
@@ -23,9 +24,12 @@ it('gives each recipient its own language', async () => {
       return { delivered: true };
     },
   };
-  const text = 'This is a test alert sent by root from alpha. No action is needed.';
+  const text = t`This is a test alert sent by ${'root'} from ${'alpha'}. No action is needed.`;
   const event = { kind: 'test', event: 'test', seq: 0, at: '', node: null, nodeId: null, resource: null } as const;
   for (const alert of read.configuration.alerts)
     await deliverAlert({ sender, resolveSecret: async () => '' }, alert, { ...event, cluster: 'shop', text, data: {} });
-  expect(texts).toEqual(['これは root が alpha から送信したテストアラートです。対応は不要です。', text]);
+  expect(texts).toEqual([
+    'これは root が alpha から送信したテストアラートです。対応は不要です。',
+    'This is a test alert sent by root from alpha. No action is needed.',
+  ]);
 });

@@ -30,7 +30,7 @@ import type {
   WhyAnswer,
   WhyNotAnswer,
 } from '@nyx/contract';
-import { inEnglish, type MonotonicClock, NyxError, t, type WallClock } from '@nyx/foundation';
+import { forAnyReader, type MonotonicClock, NyxError, t, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
@@ -243,7 +243,9 @@ class Manager implements RunningManager {
     if (this.#over) return;
     const { clock, wallClock } = this.#options;
     this.#services.noteInput(input, clock.nowMs());
-    inEnglish(() => this.#carryOut(this.#core.step({ nowMs: clock.nowMs(), epochMs: wallClock.epochMs(), ...input })));
+    forAnyReader(() =>
+      this.#carryOut(this.#core.step({ nowMs: clock.nowMs(), epochMs: wallClock.epochMs(), ...input })),
+    );
   }
 
   #carryOut(effects: Effects): void {

@@ -10,7 +10,7 @@
 import { rm } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
 import { dirname } from 'node:path';
-import type { Log } from '@nyx/foundation';
+import { type Log, toEnglish } from '@nyx/foundation';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 
@@ -77,7 +77,7 @@ async function serve(socket: Socket, answer: (call: ProgramCall) => Promise<Prog
 }
 
 function withLength(text: string): Buffer {
-  const bytes = Buffer.from(text, 'utf8');
+  const bytes = Buffer.from(toEnglish(text), 'utf8');
   const length = Buffer.alloc(4);
   length.writeUInt32BE(bytes.length);
   return Buffer.concat([length, bytes]);

@@ -4,7 +4,7 @@
  */
 
 import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
-import { errorMessage, type Log, t } from '@nyx/foundation';
+import { errorMessage, type Log, t, truncated } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../effects.ts';
 import type { DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
 import type { AgentRecommendations } from '../replicated/messages/agent-messages.ts';
@@ -230,7 +230,7 @@ const endingOfError = (status: Ending['status'], error: unknown): Ending => ({
 });
 
 export const clip = (text: string): string =>
-  text.length > REASON_LENGTH_MAX ? `${text.slice(0, REASON_LENGTH_MAX)}...` : text;
+  text.length > REASON_LENGTH_MAX ? truncated(text, REASON_LENGTH_MAX, '...') : text;
 
 export const validDurationMs = (durationMs: unknown): number =>
   typeof durationMs === 'number' && Number.isFinite(durationMs) && durationMs >= 0 ? durationMs : 0;

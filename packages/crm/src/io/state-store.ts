@@ -6,6 +6,7 @@
 
 import { type FileHandle, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { t } from '@nyx/foundation';
 import { ensureOwnDirectory, openForUpdate, replaceFile } from '@nyx/foundation/files';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { type LogWrite, type Recovered, StateLog, unreadable } from '../storage/state-log.ts';
@@ -35,7 +36,7 @@ export class StateStore {
   async #recover(): Promise<Recovered> {
     const bytes = await readFile(this.#path).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return Buffer.alloc(0);
-      throw unreadable(`${this.#path} cannot be read: ${error.message}`, error);
+      throw unreadable(t`${this.#path} cannot be read: ${error.message}`, error);
     });
     const recovered = this.#log.recover(bytes, this.#path);
     this.#hasLog = recovered !== null;

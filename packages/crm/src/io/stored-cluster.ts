@@ -1,7 +1,9 @@
 /** Reads a manager's state log from another process, whether or not the manager is running. */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalEntry } from '@nyx/contract';
+import { translatedResponse } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { readDocument } from '../environment.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
@@ -22,7 +24,7 @@ export interface StoredCluster {
 /** Reads the last state that was written to `directory`, and changes nothing. Rejects if there is no usable state. */
 export async function readStoredCluster(directory: string): Promise<StoredCluster> {
   const path = join(directory, 'state.log');
-  const state = new StateLog().recover(await readFile(path), path)?.state;
+  const state = translatedResponse(new StateLog().recover(await readFile(path), path)?.state);
   if (!state) throw unreadable(`${path} contains no state yet`);
   return {
     events: state.journal.map(renderEntry),

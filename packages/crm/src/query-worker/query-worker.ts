@@ -8,7 +8,7 @@
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import type { ConfigurationChange, ConfigurationCheck } from '@nyx/contract';
-import { inEnglish, isNyxError, type MessageLanguage, NyxError, selectedLanguage, t } from '@nyx/foundation';
+import { forAnyReader, isNyxError, type MessageLanguage, NyxError, selectedLanguage, t } from '@nyx/foundation';
 import type { QueryHandlers, QueryName } from './query-handlers.ts';
 import type { AnswerMessage, QueryMessage, ReadyMessage } from './serve-queries.ts';
 
@@ -37,7 +37,7 @@ const PROGRESS_MS = 10;
 
 interface PendingQuery {
   readonly question: QueryName;
-  readonly language: MessageLanguage;
+  readonly language: MessageLanguage | null;
   /** Returns the query's arguments. It is called when the query starts, so the query sees the latest cluster state. */
   readonly about: () => readonly unknown[];
   readonly answer: PromiseWithResolvers<unknown>;
@@ -155,7 +155,7 @@ export class QueryWorker {
       const message: QueryMessage = {
         question: asked.question,
         language: asked.language,
-        about: inEnglish(asked.about),
+        about: forAnyReader(asked.about),
       };
       this.#thread ??= this.#start();
       this.#thread.postMessage(message);

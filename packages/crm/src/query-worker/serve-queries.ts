@@ -11,7 +11,8 @@ const ANSWER_MAX = 16 * 1024 * 1024;
 
 export interface QueryMessage {
   readonly question: QueryName;
-  readonly language: MessageLanguage;
+  /** `null` if the reader is not known yet. */
+  readonly language: MessageLanguage | null;
   readonly about: readonly unknown[];
 }
 

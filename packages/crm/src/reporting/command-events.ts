@@ -1,6 +1,13 @@
 /** The summaries of accepted commands. A summary is both the reply to the client and, with its requester, an event. */
 
-import { describeRole, type JournalKind, type Requester, type TicketState } from '@nyx/contract';
+import {
+  describeFailoverStep,
+  describeRole,
+  type FailoverStep,
+  type JournalKind,
+  type Requester,
+  type TicketState,
+} from '@nyx/contract';
 import { describeDuration, durationInWords, joinClauses, listed, listedInFull, t } from '@nyx/foundation';
 import { type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
@@ -155,15 +162,19 @@ export const COMMAND_EVENTS = {
   'failover-test-failed': command<{ node: string; reason: string }>(
     ({ node, reason }) => t`the failover test of ${node} failed: ${reason}`,
   ),
-  'failover-test-finished': command<{ node: string; downtimeMs: number | null; slowest: string; rejoined: boolean }>(
-    ({ node, downtimeMs, slowest, rejoined }) =>
-      joinClauses([
-        downtimeMs === null
-          ? t`the failover test of ${node} finished: the downtime is unknown`
-          : t`the failover test of ${node} finished: the downtime was ${describeDuration(downtimeMs)}`,
-        ...(slowest === '' ? [] : [t`the slowest step was ${slowest}`]),
-        ...(rejoined ? [] : [t`${node} has not rejoined yet`]),
-      ]),
+  'failover-test-finished': command<{
+    node: string;
+    downtimeMs: number | null;
+    slowest: FailoverStep | null;
+    rejoined: boolean;
+  }>(({ node, downtimeMs, slowest, rejoined }) =>
+    joinClauses([
+      downtimeMs === null
+        ? t`the failover test of ${node} finished: the downtime is unknown`
+        : t`the failover test of ${node} finished: the downtime was ${describeDuration(downtimeMs)}`,
+      ...(slowest === null ? [] : [t`the slowest step was ${describeFailoverStep(slowest)}`]),
+      ...(rejoined ? [] : [t`${node} has not rejoined yet`]),
+    ]),
   ),
 
   'user-created': command<{ name: string; role: string }>(

@@ -7,7 +7,7 @@
  * needs the same fact, give the record a field for it.
  */
 
-import { inEnglish, translated } from '@nyx/foundation';
+import { forAnyReader, translated } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Informational } from '../schema-parts.ts';
 import { CLUSTER_PHRASES } from './cluster-phrases.ts';
@@ -27,7 +27,7 @@ interface CodedPhrase {
 }
 declare const opaque: unique symbol;
 
-/** A plain string is text from an agent, an operator, the operating system or the scheduler. */
+/** A string is a message, or text from an agent, an operator or the operating system. */
 export type Phrase = string | CodedPhrase;
 export const Phrase = Type.Unsafe<Phrase>(Type.Union([Type.String(), StoredPhrase]));
 
@@ -72,6 +72,6 @@ export function renderPhrase(value: Phrase): string {
   return `${stored.code} ${JSON.stringify(stored.parameters)}`;
 }
 
-/** Renders a phrase at once and in English, for a text that is stored or that the scheduler needs as a string. */
+/** Turns a phrase into a message for any reader, for a text that is stored or that the scheduler needs as a string. */
 export const phraseText = <Name extends Code>(code: Name, ...parameters: ArgumentsOf<Name>): string =>
-  inEnglish(() => renderPhrase(phrase(code, ...parameters)));
+  forAnyReader(() => renderPhrase(phrase(code, ...parameters)));

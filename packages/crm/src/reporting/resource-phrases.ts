@@ -104,12 +104,6 @@ export const RESOURCE_PHRASES = {
   'devices-broken': ({ node, devices }: With<'node'> & { devices: Names }) =>
     t`${listed(devices)} currently cannot fence ${node}`,
 
-  // The names of implicit constraints in the scheduler's explanations
-  'move-constraint': ({ resource }: With<'resource'>) => t`move of ${resource}`,
-  'ban-constraint': ({ resource }: With<'resource'>) => t`ban of ${resource}`,
-  'launch-constraint': ({ resource }: With<'resource'>) => t`launch failure of ${resource}`,
-  'reach-constraint': ({ resource, node }: With<'resource' | 'node'>) => t`clients reach ${resource} on ${node}`,
-
   // Exit reasons in place of an agent's
   'no-result': () => t`the node did not report a result`,
   'source-fenced': ({ source }: With<'source'>) => t`the migration source ${source} was fenced`,

@@ -27,8 +27,14 @@ export type Names = readonly string[];
 
 export const isOrAre = (subjects: readonly unknown[]): string => (subjects.length === 1 ? 'is' : 'are');
 
+/** Stands for the user in a setting that comes from the configuration. */
+export const BY_CONFIGURATION = 'the configuration';
+
 /** The user who gave a command, and the reason if there is one: `alice: more memory`. */
-export const describeRequester = ({ by, reason }: Requester): string => (reason === '' ? by : `${by}: ${reason}`);
+export function describeRequester({ by, reason }: Requester): string {
+  const user = by === BY_CONFIGURATION ? t`the configuration` : by;
+  return reason === '' ? user : t`${user}: ${reason}`;
+}
 
 /** The text parameters of a phrase, by name. */
 export type With<Name extends string> = Record<Name, string>;

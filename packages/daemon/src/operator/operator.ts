@@ -1,7 +1,7 @@
 /** Operator commands that the ring process handles: reloading the local files, checking a restart and rotating the key. */
 
 import { localDifferences } from '@nyx/config';
-import { isNyxError, type Log, NyxError } from '@nyx/foundation';
+import { isNyxError, type Log, NyxError, t } from '@nyx/foundation';
 import type { OperatorActions, RunningRing } from '@nyx/membership';
 import { KeyRotation } from './key-rotation.ts';
 import { applyReload, type LocalFiles, ringNodes, sharesKey } from './reload.ts';
@@ -70,7 +70,7 @@ export class Operator {
     // A node that is alone has no peers that could reject it, and may be restarting to correct its files.
     if (ring.status().membership.configuration.members.length > 1) checkFilesForRestart(this.#files, next);
     const problem = await ring.restartProblem();
-    if (problem !== null) throw restartRefusal(problem, 'Repair the file system, or free space on it.');
+    if (problem !== null) throw restartRefusal(problem, t`Repair the file system, or free space on it.`);
     return [];
   }
 

@@ -1,5 +1,6 @@
 /** The black box: records the ring's last protocol steps in files, so that they outlive a crash of nyxd. */
 
+import { toEnglish } from '@nyx/foundation';
 import { RotatingFile } from '@nyx/foundation/files';
 import type { ProtocolStep } from '@nyx/membership';
 import { recordFiles } from '@nyx/report/contract';
@@ -72,6 +73,6 @@ export class BlackBox {
   }
 
   #write(type: string, step: object): void {
-    this.#files[fileOf(type)].append(`${new Date().toISOString()} ${JSON.stringify(step)}\n`);
+    this.#files[fileOf(type)].append(`${new Date().toISOString()} ${toEnglish(JSON.stringify(step))}\n`);
   }
 }

@@ -17,8 +17,7 @@ import type {
   Warning,
   WitnessStatus,
 } from '@nyx/contract';
-import type { Log, WallClock } from '@nyx/foundation';
-import { within } from '@nyx/foundation';
+import { type Log, t, type WallClock, within } from '@nyx/foundation';
 import type { GroupHandle, RingClient } from '@nyx/membership/client';
 import { Type } from 'typebox';
 import { deviceReport, deviceTest } from '../core/device-report.ts';
@@ -59,7 +58,7 @@ export interface ExaminerOptions {
 
 /** Parses a configuration without host-specific checks, which each host runs for itself. */
 export function intentOf(document: string): Intent {
-  const reading = document === '' ? null : readConfiguration(document, 'the configuration', {});
+  const reading = document === '' ? null : readConfiguration(document, t`the configuration`, {});
   return { document, configuration: reading?.ok ? reading.configuration : null };
 }
 

@@ -5,7 +5,7 @@
  * release does not receive them. The ring encrypts them. See decision 0080.
  */
 import type { Equipment } from '@nyx/contract';
-import { errorMessage, type Log, NyxError, printable, t } from '@nyx/foundation';
+import { errorMessage, type Log, NyxError, printableMessage, t } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import { Type } from 'typebox';
 import { GroupSurvey } from './group-survey.ts';
@@ -40,7 +40,7 @@ export async function shareSecrets(
     if (answers.size === 0)
       throw new NyxError('NYX_CLUSTER_NOT_READY', t`No node confirmed that it stored the secret ${name}.`);
     for (const node of nodes()) {
-      const error = printable(answers.get(node.id)?.error ?? '');
+      const error = printableMessage(answers.get(node.id)?.error ?? '');
       if (error)
         throw new NyxError('NYX_HOST_SECRET_NOT_STORED', t`${node.name} cannot store the secret ${name}: ${error}`);
     }

@@ -1,3 +1,4 @@
+import { t } from '../language/message.ts';
 import { ERROR_CATALOGUE, type NyxErrorCode } from './catalogue.ts';
 
 /** Machine-readable details of an error. Must never contain a secret. */
@@ -9,6 +10,9 @@ export interface NyxErrorOptions {
   readonly remedy?: string;
   readonly cause?: unknown;
 }
+
+/** Returns the catalog's general remedy for a code, as a message. */
+export const defaultRemedy = (code: NyxErrorCode): string => t([ERROR_CATALOGUE[code].remedy]);
 
 /**
  * The error class for everything that Nyx reports to operators and programs.
@@ -26,7 +30,7 @@ export class NyxError extends Error {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
     this.code = code;
     this.data = options.data ?? {};
-    this.remedy = options.remedy ?? ERROR_CATALOGUE[code].remedy;
+    this.remedy = options.remedy ?? defaultRemedy(code);
   }
 }
 

@@ -1,62 +1,147 @@
 /**
- * Marks messages for translation. As in gettext, the English text stays in the code and is the key of its translations.
+ * Marks messages for translation, and renders them for a reader. As in gettext, the English template stays in the code and
+ * is the key of its translations. See docs/decisions/0081-translating-messages.md.
+ *
+ * A daemon creates most messages before their reader is known. It keeps them as data: a string in which marks delimit the
+ * message and each of its values. With brackets for the marks, `[(alpha) joined the cluster]` has the key
+ * `{0} joined the cluster` and the value `alpha`. A value can contain messages. Text without marks is never changed.
  *
  * This module imports no translations, so programs that print only English do not load them.
  */
 
 export type MessageLanguage = 'en' | 'ja';
 
-/** A language other than English. */
-export interface Translator {
+export interface Reader {
   readonly language: MessageLanguage;
-  /** The text between two sentences of a paragraph. */
-  readonly sentenceGap: string;
-  /** Returns the translation of a key, or `null`. In both, `{0}`, `{1}`, ... stand for the values of the message. */
+  /** Returns the translation of a key, or `null`. In the key, `{0}`, `{1}`, ... stand for the values. */
   render(key: string, values: readonly string[]): string | null;
-  /** See {@link translated}. */
-  translate(english: string): string;
 }
 
-let selected: Translator | null = null;
+/** The marks are noncharacters, which Unicode reserves for a program's internal use (The Unicode Standard, 23.7). */
+const [MESSAGE, VALUE, END] = ['\ufdd0', '\ufdd1', '\ufdd2'];
+const MARK = /([\ufdd0-\ufdd2])/;
+const MARKS = /[\ufdd0-\ufdd2]/g;
+/** Each level copies the text inside it, so unlimited nesting would let a client's text stall the manager. */
+const DEPTH_MAX = 200;
+
+export const ENGLISH_READER: Reader = { language: 'en', render: () => null };
+
+let reader: Reader | null = null;
+let keepsData = false;
+
+/**
+ * From now on, this thread keeps a message as data unless a reader is selected. Every output must then pass through
+ * {@link translated} or {@link toEnglish}. Returns a function that returns to plain English.
+ */
+export function keepMessagesAsData(): () => void {
+  keepsData = true;
+  return () => {
+    keepsData = false;
+  };
+}
 
 /** Returns the key of a message from the literal parts of its template: `{0} is running on {1}`. */
 export const messageKey = (parts: readonly string[]): string =>
   parts.reduce((key, part, index) => `${key}{${index - 1}}${part}`);
 
+const interleave = (parts: readonly string[], values: readonly string[]): string =>
+  parts.reduce((text, part, index) => `${text}${values[index - 1]}${part}`);
+
+const render = (parts: readonly string[], values: readonly string[]): string =>
+  reader?.render(messageKey(parts), values) ?? interleave(parts, values);
+
 /**
- * Renders a message in the language that `inLanguage` has selected. The result is English outside `inLanguage`, and if
- * the translation is missing. Each value passes through {@link translated}.
+ * Creates a message in the language of the selected reader, or in English if the translation is missing. Without a reader,
+ * the result is data in a daemon, and English in other programs. So never search it or cut it; see {@link truncated}.
  *
  * Tag whole sentences, because word order differs between languages. A translation may reorder the values, and omit
  * those that only English grammar needs.
  */
-export function t(parts: TemplateStringsArray, ...values: readonly (string | number | null)[]): string {
-  const translation = selected?.render(messageKey(parts), values.map(String).map(translated));
-  return translation ?? parts.reduce((text, part, index) => `${text}${values[index - 1]}${part}`);
+export function t(parts: readonly string[], ...values: readonly (string | number | null)[]): string {
+  if (reader !== null || !keepsData) return render(parts, values.map(String).map(translated));
+  const marked = values.map((value) => `${VALUE}${value}${END}`);
+  return `${MESSAGE}${interleave(parts, marked)}${END}`;
+}
+
+/** Renders the messages in `text` in English, which needs no catalog. Also works on JSON. */
+export const toEnglish = (text: string): string => text.replace(MARKS, '');
+
+/** A message or a value whose end has not been reached. Only a message has values. */
+interface OpenText {
+  readonly mark: string;
+  readonly parts: string[];
+  readonly values: string[];
+  lastPart: string;
+}
+
+/** Returns `null` if the marks do not match. */
+function renderMarked(text: string): string | null {
+  const outer: OpenText[] = [];
+  let open: OpenText = { mark: VALUE, parts: [], values: [], lastPart: '' };
+  for (const token of text.split(MARK)) {
+    if (token === MESSAGE || token === VALUE) {
+      if (outer.push(open) > DEPTH_MAX) return null;
+      open = { mark: token, parts: [], values: [], lastPart: '' };
+    } else if (token === END) {
+      const parent = outer.pop();
+      if (!parent) return null;
+      if (open.mark === MESSAGE) parent.lastPart += render([...open.parts, open.lastPart], open.values);
+      else if (parent.mark !== MESSAGE) return null;
+      else {
+        parent.parts.push(parent.lastPart);
+        parent.values.push(open.lastPart);
+        parent.lastPart = '';
+      }
+      open = parent;
+    } else open.lastPart += token;
+  }
+  return outer.length === 0 ? open.lastPart : null;
+}
+
+/** Renders the messages that `text` contains as data, as {@link t} would create them now. Other text is unchanged. */
+export function translated(text: string): string {
+  if (!MARK.test(text) || (reader === null && keepsData)) return text;
+  return (reader !== null && reader.language !== 'en' ? renderMarked(text) : null) ?? toEnglish(text);
 }
 
 /**
- * Translates a message that `t` rendered in English before its reader was known, such as an error, a stored reason or
- * the answer of another node. Returns any other text unchanged. The result is for display only.
+ * Returns a copy of a JSON value with each string {@link translated}. Fields named `parameters` or `data` are for programs,
+ * and are in English for every reader.
  */
-export const translated = (english: string): string => selected?.translate(english) ?? english;
+export function translatedResponse<Value>(value: Value): Value {
+  if (typeof value === 'string') return translated(value) as Value;
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return value;
+  if (Array.isArray(value)) return value.map(translatedResponse) as Value;
+  const fields = Object.entries(value).map(([name, each]) => {
+    const isForPrograms = reader !== null && (name === 'parameters' || name === 'data');
+    return [name, isForPrograms ? inEnglish(() => translatedResponse(each)) : translatedResponse(each)];
+  });
+  return Object.fromEntries(fields);
+}
 
-/** Joins complete sentences into a paragraph, and omits those that are empty or null. */
-export const joinSentences = (sentences: readonly (string | null)[]): string =>
-  sentences.flatMap((each) => (each ? [translated(each)] : [])).join(selected?.sentenceGap ?? ' ');
+/** Returns the first `length` characters of a text and `ellipsis`, and ends the messages that the cut has left open. */
+export function truncated(text: string, length: number, ellipsis: string): string {
+  const start = text.slice(0, length);
+  const depth = (start.match(MARKS) ?? []).reduce((sum, mark) => sum + (mark === END ? -1 : 1), 0);
+  return `${start}${ellipsis}${END.repeat(Math.max(0, depth))}`;
+}
 
-export const selectedLanguage = (): MessageLanguage => selected?.language ?? 'en';
+/** Returns the language of the selected reader, or `null` if none is selected. */
+export const selectedLanguage = (): MessageLanguage | null => reader?.language ?? null;
 
-/** Calls `render` with a language selected, or with English for `null`. The selection ends when it returns. */
-export function withTranslator<Result>(translator: Translator | null, render: () => Result): Result {
-  const outer = selected;
-  selected = translator;
+/** Calls `compute` with a reader selected, or with none. The selection ends when it returns. */
+export function withReader<Result>(selected: Reader | null, compute: () => Result): Result {
+  const outer = reader;
+  reader = selected;
   try {
-    return render();
+    return compute();
   } finally {
-    selected = outer;
+    reader = outer;
   }
 }
 
-/** Calls `compute` with English selected, because its result is stored or cached. */
-export const inEnglish = <Result>(compute: () => Result): Result => withTranslator(null, compute);
+/** Calls `compute` with no reader selected, because its result is stored or cached. */
+export const forAnyReader = <Result>(compute: () => Result): Result => withReader(null, compute);
+
+/** Calls `compute` for a reader of English. Its result cannot be translated later. */
+export const inEnglish = <Result>(compute: () => Result): Result => withReader(ENGLISH_READER, compute);

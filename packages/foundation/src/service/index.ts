@@ -5,11 +5,12 @@
  */
 import { connect } from 'node:net';
 import { requestFor, statusOf } from '../http/index.ts';
+import { t } from '../language/message.ts';
 
 const ANSWER_WITHIN_MS = 2000;
 
 /** The supported address forms, worded to follow "must be" in an error message. */
-export const SERVICE_ADDRESS_WORDS = 'http://…, https://… or tcp://ADDRESS:PORT';
+export const serviceAddressWords = (): string => t`${'http://…, https://…'} or ${'tcp://ADDRESS:PORT'}`;
 
 /** Parses a service address. Returns `null` if it is not an HTTP, HTTPS or TCP address that can be polled. */
 export function serviceAddress(text: string): URL | null {

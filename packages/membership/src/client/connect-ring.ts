@@ -6,7 +6,14 @@
  * not read.
  */
 import { connect, type Socket } from 'node:net';
-import { ERROR_CATALOGUE, type Incarnation, type NodeId, NyxError, type NyxErrorCode } from '@nyx/foundation';
+import {
+  ERROR_CATALOGUE,
+  type Incarnation,
+  type NodeId,
+  NyxError,
+  type NyxErrorCode,
+  translatedResponse,
+} from '@nyx/foundation';
 import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus, WatchdogOrders } from '../contract.ts';
 import { ReceivedEncodings, SentEncodings } from '../core/remembered-encodings.ts';
 import {
@@ -335,7 +342,7 @@ class RingConnection implements RingClient {
       }
       const { request, body } = RingFrame.decode(frame);
       // Ignore frame types that a later release has added.
-      if (body !== null) this.#onFrame(request, body);
+      if (body !== null) this.#onFrame(request, translatedResponse(body));
     }
   }
 

@@ -4,7 +4,7 @@
  * Any local program with access to the socket can be a client, so all input is either a valid request or raises {@link
  * MalformedFrame}.
  */
-import { type Incarnation, isIncarnation, isNodeId, type NodeId, type NyxError } from '@nyx/foundation';
+import { type Incarnation, isIncarnation, isNodeId, type NodeId, type NyxError, truncated } from '@nyx/foundation';
 import { encodeRegistryValue } from '../client/registry-client.ts';
 import { encodeGroupConfiguration, encodeMembership, MalformedFrame } from '../client/view-codec.ts';
 import type { GroupConfiguration, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
@@ -94,7 +94,7 @@ function checkedRequest(body: RequestBody): ClientRequest {
       return { type: 'store-state', state: body.state.slice() };
     case 'mark-failed':
     case 'end-wait-for-all':
-      return { type: body.type, reason: body.reason.slice(0, REASON_MAX) };
+      return { type: body.type, reason: truncated(body.reason, REASON_MAX, '') };
     case 'registry':
       if (body.operation === null) throw new MalformedFrame('the registry operation is unknown to this release');
       return { type: 'registry', operation: body.operation };

@@ -107,19 +107,20 @@ export function checkTiming(timing: TimingView, watchdogTimeoutMs: number | null
       refuse(t`${name} is ${value}; it must be from ${SMALLEST_MS} to ${LARGEST_MS}`);
     }
   }
+  // The names are values, because the configuration check replaces them with its keys.
   if (timing.suspicionTimeoutMs < timing.heartbeatIntervalMs * BEATS_IN_SUSPICION) {
     refuse(
-      t`suspicionTimeoutMs is ${timing.suspicionTimeoutMs}, but must be at least ${BEATS_IN_SUSPICION} heartbeat intervals of ${timing.heartbeatIntervalMs}`,
+      t`${'suspicionTimeoutMs'} is ${timing.suspicionTimeoutMs}, but must be at least ${BEATS_IN_SUSPICION} heartbeat intervals of ${timing.heartbeatIntervalMs}`,
     );
   }
   if (timing.tokenRetransmitMs * 3 > timing.tokenTimeoutMs) {
     refuse(
-      t`tokenRetransmitMs is ${timing.tokenRetransmitMs}, but must be at most a third of tokenTimeoutMs, ${timing.tokenTimeoutMs}`,
+      t`${'tokenRetransmitMs'} is ${timing.tokenRetransmitMs}, but must be at most a third of ${'tokenTimeoutMs'}, ${timing.tokenTimeoutMs}`,
     );
   }
   if (timing.joinTimeoutMs >= timing.consensusTimeoutMs) {
     refuse(
-      t`joinTimeoutMs is ${timing.joinTimeoutMs}, but must be below consensusTimeoutMs, ${timing.consensusTimeoutMs}`,
+      t`${'joinTimeoutMs'} is ${timing.joinTimeoutMs}, but must be below ${'consensusTimeoutMs'}, ${timing.consensusTimeoutMs}`,
     );
   }
   const watchdogMsMin = WATCHDOG_SHARE * (timing.suspicionTimeoutMs + timing.consensusTimeoutMs);

@@ -1,5 +1,5 @@
 /** Formats parts of a plan as text for operators. */
-import { formatDuration, listedInFull, t, translated } from '@nyx/foundation';
+import { formatDuration, listedInFull, t, toEnglish, translated } from '@nyx/foundation';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import { calendarFields } from '../rules/calendar.ts';
 import { stripInstance } from '../state/names.ts';
@@ -257,11 +257,13 @@ const REASONS: readonly (readonly [RegExp, (...names: string[]) => string])[] = 
 
 /** Converts a reason that the plan records into a clause for operators. */
 export function reasonWords(reason: string): string {
+  // The manager also gives the scheduler messages as reasons, which must not be taken for identifiers.
+  if (toEnglish(reason) !== reason) return translated(reason);
   for (const [pattern, words] of REASONS) {
     const match = pattern.exec(reason);
     if (match) return words(...match.slice(1));
   }
-  return translated(reason);
+  return reason;
 }
 
 /** Describes an action, such as `stop web on node1` or `fence node1 (off)`. */

@@ -1,5 +1,5 @@
 /** Describes the unexpected result of an operation to the operator. */
-import { inEnglish, t, translated } from '@nyx/foundation';
+import { inEnglish, t, toEnglish, translated } from '@nyx/foundation';
 import type { OperationRecord } from '../model/history.ts';
 import { OCF } from './result.ts';
 
@@ -23,7 +23,7 @@ export function resultWords({
 }: Pick<OperationRecord, 'status' | 'exitCode' | 'expectedExitCode' | 'exitReason'>): string {
   const how = (): string => STATUS_WORDS[status]?.() ?? exitCodeWords(exitCode, expectedExitCode);
   // If the agent gave no reason, the exit reason already starts with the meaning of the exit code. Do not repeat it.
-  if (exitReason?.startsWith(inEnglish(how))) return translated(exitReason);
+  if (exitReason && toEnglish(exitReason).startsWith(inEnglish(how))) return translated(exitReason);
   return exitReason ? t`${how()}, ${exitReason}` : how();
 }
 

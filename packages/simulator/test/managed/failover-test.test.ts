@@ -22,7 +22,6 @@ describe('a failover test', () => {
       type: 'report-failover-test',
       node: 'node-1',
       downtimeMs: 1200,
-      slowest: '',
       rejoined: true,
     });
     expect(cluster.core('node-1').status().lastFailoverTest).toMatchObject({

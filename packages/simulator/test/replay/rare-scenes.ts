@@ -93,7 +93,7 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
         type: 'report-failover-test',
         node: 'node-1',
         downtimeMs: 9,
-        slowest: '',
+        slowest: { kind: 'start', subject: 'web', durationMs: 2100 },
         rejoined: true,
       });
       accept(scene, 'node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });

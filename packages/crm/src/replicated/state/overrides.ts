@@ -1,8 +1,10 @@
 /**
  * Finds the overrides that apply to a resource: those on the resource, its group or clone, its node, or the cluster.
  */
+
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
 import type { Override } from '@nyx/contract';
+import { BY_CONFIGURATION } from '../../reporting/template.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 type OverrideList = readonly Readonly<Override>[];
@@ -13,9 +15,6 @@ const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string
   group,
   clone?.id,
 ];
-
-/** The author of a maintenance mode that the configuration sets. */
-export const BY_CONFIGURATION = 'the configuration';
 
 /** The overrides that operators have set, plus the maintenance modes that the configuration sets. */
 export function effectiveOverrides(

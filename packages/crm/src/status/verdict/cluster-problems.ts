@@ -2,7 +2,7 @@
 
 import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { type NyxErrorCode, t } from '@nyx/foundation';
+import { type NyxErrorCode, t, toEnglish, translated } from '@nyx/foundation';
 import type { HealthFacts } from './health-facts.ts';
 import { describeRequest } from './resource-problems.ts';
 
@@ -34,11 +34,13 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
   const isRepeated = ({ kind, nodes: targets }: ProblemDraft): boolean =>
     kind === 'quorum' || (kind === 'device' && unfenced.some((name) => targets?.includes(name)));
   // Devices that share a management network fail with the same error as the fencing.
+  const shownText = (error: string): string => toEnglish(translated(error));
   const withoutRepeatedError = (problem: ProblemDraft): ProblemDraft => {
     const { error, ...rest } = problem;
     // The suffix names the node that ran the agent, which differs between devices.
-    const output = error?.replace(/ \(on \S+\)$/, '');
-    const isShown = output && warned.some((other) => other.kind === 'fencing' && other.error?.includes(output));
+    const output = error && shownText(error).replace(/ \([^()]*\)$/, '');
+    const isShown =
+      output && warned.some((other) => other.kind === 'fencing' && shownText(other.error ?? '').includes(output));
     return isShown && problem.kind === 'device' ? rest : problem;
   };
   return [

@@ -526,7 +526,7 @@ function describeDifferences(
   const differing = names.filter((name) => own[name] !== other.get(name));
   const described = differing
     .slice(0, DIFFERENCES_SHOWN)
-    .map((name) => t`${name} is ${own[name] ?? 'not set'} here and ${other.get(name) ?? 'not set'} on ${otherName}`);
+    .map((name) => t`${name} is ${own[name] ?? t`not set`} here and ${other.get(name) ?? t`not set`} on ${otherName}`);
   if (differing.length > DIFFERENCES_SHOWN)
     described.push(t`and ${differing.length - DIFFERENCES_SHOWN} more settings differ`);
   return described.join('; ');

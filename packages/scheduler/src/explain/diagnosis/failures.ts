@@ -1,6 +1,6 @@
 /** Explains resource failures: the node, the fail count and the agent's exit reason. */
 
-import { inEnglish, listed, t } from '@nyx/foundation';
+import { inEnglish, listed, t, toEnglish } from '@nyx/foundation';
 import { isProbe, judgeResult, OCF } from '../../history/result.ts';
 import { resultWords } from '../../history/result-words.ts';
 import type { OperationRecord } from '../../model/history.ts';
@@ -48,7 +48,9 @@ export function failureWords({ resource, node, count, last }: NodeFailure): stri
 
 function quoted({ exitReason, ...record }: OperationRecord): string {
   const words = resultWords(record);
-  return exitReason && exitReason !== inEnglish(() => resultWords(record)) ? t`${words}, "${exitReason}"` : words;
+  return exitReason && toEnglish(exitReason) !== inEnglish(() => resultWords(record))
+    ? t`${words}, "${exitReason}"`
+    : words;
 }
 
 /** Returns a failure as a cause. The remedy is to fix the problem first and then clear the failure. */

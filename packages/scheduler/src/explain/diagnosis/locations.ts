@@ -2,6 +2,7 @@
 
 import { listed, t } from '@nyx/foundation';
 import type { LocationConstraint } from '../../model/constraint.ts';
+import { GENERATED_IDS } from '../../model/generated-ids.ts';
 import type { Condition } from '../../model/rule.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Remedy } from '../reasons.ts';
@@ -76,9 +77,10 @@ function endOfBan(condition: Condition, node: string): number | null {
 
 function banCause({ id, resource, role }: LocationConstraint, node: string, endMs: number | null): Cause {
   // These constraints come from a move or ban command, not from the configuration, so describe the command.
-  if (id === `move of ${resource}`) return plainCause(t`a move of ${resource} away from ${node} was requested`);
-  if (id === `launch failure of ${resource}`) return plainCause(t`${node} cannot launch the agent of ${resource}`);
-  if (id === `ban of ${resource}`) {
+  if (id === GENERATED_IDS.move(resource)) return plainCause(t`a move of ${resource} away from ${node} was requested`);
+  if (id === GENERATED_IDS.launchFailure(resource))
+    return plainCause(t`${node} cannot launch the agent of ${resource}`);
+  if (id === GENERATED_IDS.ban(resource)) {
     return plainCause(t`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its agent`, {
       remedy: remedy({
         instructions: t`if the agent set the ban, first fix the problem that it logged on ${node}`,
@@ -118,7 +120,7 @@ function preference(
   node: string,
   condition: string | null,
 ): Cause {
-  if (id === `move of ${resource}`) return plainCause(t`a move of ${resource} to ${node} was requested`);
+  if (id === GENERATED_IDS.move(resource)) return plainCause(t`a move of ${resource} to ${node} was requested`);
   if (id.includes(' ')) return plainCause(reasonWords(id));
   const weight = formatScore(score);
   if (condition === null) {

@@ -5,6 +5,7 @@
 
 import type { Ending, InputBody, OperationInFlight } from '@nyx/crm/core';
 import { DETECTION_SUSPENDED } from '@nyx/crm/core';
+import { t } from '@nyx/foundation';
 import type { EventQueue } from '../../world/event-queue.ts';
 
 /** The timing and outcome of one resource agent run. */
@@ -310,7 +311,7 @@ export class HostAgents {
    * it.
    */
   get detection(): string | null {
-    return this.#ports.noticesDeaths ? 'kernel event' : null;
+    return this.#ports.noticesDeaths ? t`kernel event` : null;
   }
 
   #begin(runs: Running[]): void {

@@ -96,7 +96,7 @@ export function recordFailoverTest(
   { state, writer }: CommandContext,
   report: CommandOf<'report-failover-test'>,
 ): RequestOutcome {
-  const { node, downtimeMs, slowest, rejoined, failure } = report;
+  const { node, downtimeMs, slowest = null, rejoined, failure } = report;
   return {
     summary: failure
       ? { code: 'failover-test-failed', parameters: { node, reason: failure } }

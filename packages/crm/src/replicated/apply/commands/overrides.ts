@@ -7,9 +7,10 @@ import { type ClusterConfiguration, isPromotable, namesInState, type PlacedPrimi
 import type { Override, Requester } from '@nyx/contract';
 import type { CommandSummary } from '../../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
+import { BY_CONFIGURATION } from '../../../reporting/template.ts';
 import type { ClusterState, CommittedState } from '../../state/cluster-state.ts';
 import { mayRunAt } from '../../state/instance-queries.ts';
-import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../../state/overrides.ts';
+import { isOfCluster, stopOf, unmanagedBy } from '../../state/overrides.ts';
 import type { CommandOf } from '../context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from '../names.ts';
 
