@@ -1,7 +1,7 @@
 /** Reads the status, events, replies and alerts of eventful runs as a Japanese operator gets them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { ManagerCore, messageOf } from '@nyx/crm/core';
-import { keepMessagesAsData, translated, translatedResponse } from '@nyx/foundation';
+import { keepMessagesAsData, type MessageLanguage, translatedResponse } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ManagedChecker } from '../src/managed/checkers/checker.ts';
@@ -32,34 +32,45 @@ function stringsIn(value: unknown): readonly string[] {
   return Object.entries(value ?? {}).flatMap(([key, each]) => (key === 'id' ? [] : stringsIn(each)));
 }
 
+/** Runs a script, and returns every text that a reader of each language gets. */
+function textsOf(script: string): Record<MessageLanguage, Set<string>> {
+  const shown = { en: new Set<string>(), ja: new Set<string>() };
+  const show = (render: () => unknown): void => {
+    for (const language of ['en', 'ja'] as const) {
+      for (const text of stringsIn(inLanguage(language, () => translatedResponse(render())))) shown[language].add(text);
+    }
+  };
+  const reader: ManagedChecker = {
+    property: 'the language of a reader affects only that reader',
+    evaluations: 0,
+    onAlert: (_, { payload }) => show(() => payload.text),
+    onAnswer: ({ answer }) => show(() => answer),
+    onStep({ manager }, _, effects) {
+      if (!manager || effects.journal.length === 0) return;
+      const { core } = manager;
+      // The simulator's own core caches its status.
+      show(() => [ManagerCore.prototype.status.call(core), core.recovery()]);
+      for (const { message, code = '', parameters = {}, ...entry } of effects.journal) {
+        // An alert or a stored outage is rendered from the stored message of its event.
+        show(() => [messageOf({ ...entry, code, parameters }), message]);
+      }
+      expect(JSON.stringify([core.state, effects, core.status()]).match(/[\u3000-\u9fff]+/g)).toBeNull();
+    },
+  };
+  runClusterScript(readFileSync(new URL(script, FOLDER), 'utf8'), () => {}, [reader]);
+  return shown;
+}
+
 test.each(SCRIPTS)(
-  'a Japanese reader sees no English, and leaves no Japanese in the cluster: %s',
+  'stored messages read as plain English does, and a Japanese reader sees no English and leaves no Japanese: %s',
   (name) => {
+    const plain = textsOf(name).en;
     onTestFinished(keepMessagesAsData());
-    const shown = new Set<string>();
-    const show = (render: () => unknown): void => {
-      for (const text of stringsIn(inLanguage('ja', () => translatedResponse(render())))) shown.add(text);
-    };
-    const reader: ManagedChecker = {
-      property: 'the language of a reader affects only that reader',
-      evaluations: 0,
-      onAlert: (_, { payload }) => show(() => translated(payload.text)),
-      onAnswer: ({ answer }) => show(() => answer),
-      onStep({ manager }, _, effects) {
-        if (!manager || effects.journal.length === 0) return;
-        const { core } = manager;
-        // The simulator's own core caches its status.
-        show(() => [ManagerCore.prototype.status.call(core), core.recovery()]);
-        for (const { message, code = '', parameters = {}, ...entry } of effects.journal) {
-          // An alert or a stored outage is rendered from the stored message of its event.
-          show(() => [messageOf({ ...entry, code, parameters }), translated(message)]);
-        }
-        expect(JSON.stringify([core.state, effects, core.status()]).match(/[\u3000-\u9fff]+/g)).toBeNull();
-      },
-    };
-    runClusterScript(readFileSync(new URL(name, FOLDER), 'utf8'), () => {}, [reader]);
-    expect(shown).toContain('クラスタの状態遷移が完了しました');
-    expect([...shown].filter(hasEnglish)).toEqual([]);
+    const { en, ja } = textsOf(name);
+    // A difference shows code that searches or cuts a message, which the other tests see only as plain English.
+    expect([...en.symmetricDifference(plain)]).toEqual([]);
+    expect(ja).toContain('クラスタの状態遷移が完了しました');
+    expect([...ja].filter(hasEnglish)).toEqual([]);
   },
   600_000,
 );

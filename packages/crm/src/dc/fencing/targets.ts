@@ -2,7 +2,7 @@
 
 import type { FenceDevice } from '@nyx/config';
 import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect, weakRequirementOf } from '@nyx/config';
-import type { Schedule } from '@nyx/scheduler';
+import { reasonWords, type Schedule } from '@nyx/scheduler';
 import { mayRunExclusive } from '../../health/exclusive.ts';
 import { hasDeadline, isOnline } from '../../replicated/machines/node-machine.ts';
 import { hasAccess, isFabricDevice, mayUnfenceItself } from '../../replicated/rules/access.ts';
@@ -85,7 +85,13 @@ function plannedTargets({ state, configuration }: TargetView, plan: Schedule): r
   return plan.graph.actions.flatMap(({ kind, operation, node, reason }) =>
     kind !== 'fence' || operation === 'on' || node === null || isExpected(node)
       ? []
-      : [{ target: node, reason: reason ?? phrase('target-planned'), causeSeq: state.transition.triggerSeq }],
+      : [
+          {
+            target: node,
+            reason: reason === null ? phrase('target-planned') : reasonWords(reason),
+            causeSeq: state.transition.triggerSeq,
+          },
+        ],
   );
 }
 
