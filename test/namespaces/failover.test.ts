@@ -76,7 +76,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
     const shell = (line: string): Promise<string> => outputOf(session, active, 'sh', '-c', line);
     const read = (language: string, paths: string): Promise<string> =>
       shell(
-        `curl -sS -H 'accept-language: ${language}' --unix-socket /run/nyx/api.sock 'http://nyx/api/v1/{${paths}}'`,
+        `curl -sS -m 30 -H 'accept: application/json' -H 'accept-language: ${language}' --unix-socket /run/nyx/api.sock 'http://nyx/api/v1/{${paths}}'`,
       );
     await shell(`nyxctl standby ${other} -m 'fence repair'`);
     const paths = 'status,events?after=0,incidents,outages,ring,resources/unknown';
