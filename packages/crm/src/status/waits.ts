@@ -8,7 +8,7 @@
 
 import { placedPrimitives } from '@nyx/config';
 import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
-import { formatDuration, joinSentences, listed, t } from '@nyx/foundation';
+import { durationInWords, joinSentences, listed, t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
@@ -40,7 +40,7 @@ function describeFencingProgress(input: StatusInput, { target, phase, delayMs, d
   if (holdup !== null) return holdup;
   if (phase === 'delayed' && delayMs > 0) {
     const wholeSecondsMs = Math.ceil(delayMs / 1000) * 1000;
-    return t`${target} will be fenced after a delay of at most ${formatDuration(wholeSecondsMs)}`;
+    return t`${target} will be fenced after a delay of at most ${durationInWords(wholeSecondsMs)}`;
   }
   return device === null ? t`${target} is about to be fenced` : t`${target} is being fenced using ${device}`;
 }
@@ -97,13 +97,13 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
   }
   if (record.condition === 'manager-gone') {
     const wholeSecondsMs = 1000 * Math.floor(absenceTimeoutMs('manager-gone', input.configuration) / 1000);
-    return t`the cluster manager on ${name} has ${formatDuration(wholeSecondsMs)} to come back; after that, ${describeOverdue(input, name)}`;
+    return t`the cluster manager on ${name} has ${durationInWords(wholeSecondsMs)} to come back; after that, ${describeOverdue(input, name)}`;
   }
   const left = record.condition === 'left' ? mayRunOn(input.state, name) : [];
   if (left.length > 0)
     return t`${name} left the cluster and may still be running ${listed(left)}, which blocks a start on any other node`;
   if (record.condition === 'pending')
-    return t`${name} has ${formatDuration(absenceTimeoutMs('pending', input.configuration))} to join; after that, ${describeOverdue(input, name)}`;
+    return t`${name} has ${durationInWords(absenceTimeoutMs('pending', input.configuration))} to join; after that, ${describeOverdue(input, name)}`;
   if (record.condition === 'joining') return t`${name} is synchronizing the cluster state`;
   if (isLeaving(record)) return t`${name} leaves the cluster once its resources have moved away`;
   if (record.condition !== 'online') return null;
