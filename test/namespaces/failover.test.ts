@@ -86,7 +86,9 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
     // The ring process wrote the first text, and the second is an error's general remedy.
     expect(JSON.parse(await read('ja', 'status')).quorum.reason).toMatch(/クォーラム/);
     expect(JSON.parse(await read('ja', 'unknown')).remedy).toMatch(/[ぁ-ん]/);
-    const written = await shell('nyxctl ring; cat /var/lib/nyx/log/* /var/lib/nyx/api/audit/*');
+    const written = await shell(
+      'nyxctl ring; curl -sS --unix-socket /run/nyx/api.sock http://nyx/metrics; cat /var/lib/nyx/log/* /var/lib/nyx/api/audit/*',
+    );
     expect(written).toContain('fence repair');
     expect(`${english}${japanese}${written}`.match(/.{0,80}\p{Noncharacter_Code_Point}.{0,80}/gu)).toBeNull();
     await shell('nyxctl unstandby --all');

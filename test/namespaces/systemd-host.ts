@@ -10,7 +10,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { writableControlGroups } from '../../tools/lab/control-groups.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { childrenOf, nameOfProcess, type ProcessName, signalProcess } from '../../tools/lab/processes.ts';
-import { type CommandResult, runCommand } from '../../tools/lab/system-command.ts';
+import { type CommandResult, runCommand, withoutMessageMarks } from '../../tools/lab/system-command.ts';
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');
 const ENVIRONMENT = ['env', '-i', 'PATH=/usr/sbin:/usr/bin:/sbin:/bin', 'HOME=/root', 'LANG=C.UTF-8'];
@@ -147,7 +147,7 @@ export class SystemdHost {
    */
   async run(commands: string): Promise<CommandResult> {
     const result = await this.#runWithin(commands, COMMAND_DEADLINE_MS);
-    if (result !== null) return result;
+    if (result !== null) return withoutMessageMarks(commands, result);
     const state = await this.#runWithin(DIAGNOSIS, DEADLINE_MS);
     throw new Error(`this command hangs on ${this.name}: ${commands}\n${state?.stdout ?? 'The host hangs too.'}`);
   }

@@ -17,7 +17,7 @@ import { waitFor } from './deadline.ts';
 import type { LabDirectory, LabRecord } from './lab-directory.ts';
 import { networkNamespaceOf, onlyInNamespace } from './namespace-guard.ts';
 import { childrenOf, isRunning, signalProcess } from './processes.ts';
-import { type CommandResult, requireCommand } from './system-command.ts';
+import { type CommandResult, requireCommand, withoutMessageMarks } from './system-command.ts';
 
 const API_PORT = 2224;
 
@@ -128,10 +128,10 @@ export class Lab {
   /** Runs a command in a machine and returns its exit status and output. */
   async exec(machine: string, command: readonly string[], input = ''): Promise<CommandResult> {
     const child = await this.spawnIn(machine, command, { stdio: ['pipe', 'pipe', 'pipe'] });
-    return new Promise((resolve, reject) => {
+    const result = await new Promise<CommandResult>((resolve, reject) => {
       let stdout = '';
       let stderr = '';
-      child.stdout?.on('data', (chunk) => {
+      child.stdout?.setEncoding('utf8').on('data', (chunk) => {
         stdout += chunk;
       });
       child.stderr?.on('data', (chunk) => {
@@ -142,6 +142,7 @@ export class Lab {
       child.stdin?.on('error', () => {});
       child.stdin?.end(input);
     });
+    return withoutMessageMarks(command.join(' '), result);
   }
 
   /** Returns a client for a node's REST API. Calls fail while the node is off or its manager is down. */

@@ -25,7 +25,7 @@ import {
 import { agentsBy, GroupSurvey, secretsIn, shareSecrets } from '@nyx/doctor';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
-import { assert, isNyxError, type Log } from '@nyx/foundation';
+import { assert, isNyxError, type Log, toEnglish } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
@@ -285,7 +285,7 @@ async function leave(manager: RunningManager, log: Log): Promise<void> {
 }
 
 /** Broadcasts with `wall`. Errors are ignored, because the message is also logged. */
-const broadcastToTerminals = (text: string): void => void execFile('wall', [text], () => {});
+const broadcastToTerminals = (text: string): void => void execFile('wall', [toEnglish(text)], () => {});
 
 /** Connects the manager to the witness clients, which are loaded only in a cluster that has a witness. */
 const openWitnessPort: OpenWitnessPort = async (location, credentials) => {

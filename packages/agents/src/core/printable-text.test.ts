@@ -1,5 +1,6 @@
+import { keepMessagesAsData, t } from '@nyx/foundation';
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { ocfExitReason, printableOutput, printableTail, withoutSecrets } from './printable-text.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -47,4 +48,11 @@ test.each([
 
 test('limits the length of an exit reason', () => {
   expect(ocfExitReason(bytes(`ocf-exit-reason:${'x'.repeat(9999)}`)).length).toBeLessThanOrEqual(300);
+});
+
+test('a secret is redacted in a value of a message, and where it spans two values', () => {
+  onTestFinished(keepMessagesAsData());
+  const message = (first: string, second: string): string => t`${first}: ${second}`;
+  expect(withoutSecrets(message('login', 'hunter2'), ['hunter2'])).toBe(message('login', '********'));
+  expect(withoutSecrets(message('admin', 'hunter2'), ['admin: hunter2'])).toBe('********');
 });

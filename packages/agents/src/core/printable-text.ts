@@ -34,7 +34,11 @@ export function withoutSecrets(text: string, secrets: readonly string[]): string
   if (text === '' || secrets.length === 0) return text;
   const known = new KnownSecrets();
   for (const secret of secrets) known.add(secret);
-  return replaceMatches(text, known.findIn(text), BLANK);
+  const redact = (each: string): string => replaceMatches(each, known.findIn(each), BLANK);
+  const redacted = redact(text);
+  // The marks of a message can split a secret. Such a message gives up its translation.
+  const english = toEnglish(redacted);
+  return english === redacted || redact(english) === english ? redacted : redact(english);
 }
 
 /** Drops the marks of messages first, so that an agent can neither forge a message nor split a secret with them. */

@@ -6,7 +6,7 @@
 
 import { type FileHandle, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { t } from '@nyx/foundation';
+import { t, toEnglish } from '@nyx/foundation';
 import { ensureOwnDirectory, openForUpdate, replaceFile } from '@nyx/foundation/files';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { type LogWrite, type Recovered, StateLog, unreadable } from '../storage/state-log.ts';
@@ -89,7 +89,7 @@ export class StateStore {
     const directory = join(this.#directory, 'diverged');
     await ensureOwnDirectory(directory);
     const path = join(directory, name);
-    await replaceFile(`${path}.json`, text);
+    await replaceFile(`${path}.json`, toEnglish(text));
     await replaceFile(path, document);
     return path;
   }
