@@ -68,7 +68,7 @@ test.each(SCRIPTS)(
     onTestFinished(keepMessagesAsData());
     const { en, ja } = textsOf(name);
     // A difference shows code that searches or cuts a message, which the other tests see only as plain English.
-    expect([...en.symmetricDifference(plain)]).toEqual([]);
+    expect(en).toEqual(plain);
     expect(ja).toContain('クラスタの状態遷移が完了しました');
     expect([...ja].filter(hasEnglish)).toEqual([]);
   },
