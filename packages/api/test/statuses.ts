@@ -78,7 +78,7 @@ const lostOn = (node: string, error: string): Known => ({
     {
       code: 'NYX_CLUSTER_FENCING_FAILS',
       message: `Failover is blocked: ${node} could not be fenced.`,
-      remedy: `If you have verified that ${node} is powered off, run: nyxctl recover`,
+      remedy: `Make sure that ${node} is powered off, or data can be destroyed. Then run: nyxctl recover`,
       problem: { kind: 'fencing', severity: 'critical', nodes: [node], error },
     },
   ],

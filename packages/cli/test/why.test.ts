@@ -79,6 +79,17 @@ describe('a live cluster', () => {
     expect(stdout.replace(/\s+/g, ' ')).toContain(`nyx-service would not fail over: ${why}.`);
   });
 
+  it.each([
+    [false, 'but would not fail over now'],
+    [true, 'and its failover is uncertain'],
+  ])('follows the status about a failover: uncertain %s', async (isUncertain, outlook) => {
+    const gap = { node: 'nyx-primary', resources: ['nyx-service'], why: 'a reason', isUncertain };
+    bed.service.show({ takeoverGaps: [gap] });
+    const { stdout } = await bed.ask('why', 'res_ip');
+    bed.service.show({ takeoverGaps: [] });
+    expect(stdout).toContain(`res_ip runs on nyx-primary, ${outlook}: a reason.`);
+  });
+
   it('reports when a resource moved, and the root cause', async () => {
     const lost = bed.service.append('node-lost', 'nyx-secondary stopped answering');
     const fenced = bed.service.append('fencing-succeeded', 'nyx-secondary was fenced', { cause: lost.seq });

@@ -93,10 +93,9 @@ describe('the dry run of a configuration change', () => {
   it('lists the resources that stop when the resource that sets an attribute is removed', () => {
     const before = connected(['1', '1'], [HERE, THERE]);
     const { changes } = consequences(before, { ...before, resources: twoNodes().resources });
-    const stopped = changes.filter(({ sentence }) =>
-      sentence.startsWith('stop res_ip on nyx-primary: constraint 1 bans'),
+    expect(changes.flatMap(({ actions = [] }) => actions)).toContainEqual(
+      expect.stringMatching(/^stop res_ip on nyx-primary: constraint 1 bans/),
     );
-    expect(stopped).toHaveLength(1);
   });
 
   it('explains each restart in a group by the earlier member that restarts', () => {
@@ -115,7 +114,10 @@ describe('the dry run of a configuration change', () => {
     const follows = (id: string): string =>
       `restart ${id} on ${HERE}: ${id} comes after res_filesystem in its group, ` +
       `and res_filesystem will be restarted on ${HERE}`;
-    expect(changes.map(({ sentence }) => sentence)).toEqual([
+    expect(changes).toMatchObject([
+      { sentence: `restart nyx-service on ${HERE}: the parameters of res_filesystem have changed` },
+    ]);
+    expect(changes[0]?.actions).toEqual([
       `restart res_filesystem on ${HERE}: its parameters have changed`,
       follows('res_ip'),
       follows('res_nginx'),

@@ -73,5 +73,5 @@ test('reports a failover in one alert after the cluster has settled', () => {
   expect(alertsFor(entry(1, 'settled'), entry(2, 'settled'))).toEqual([]);
   const configuration = { cluster: 'nyx' } as ClusterConfiguration;
   const payload = alertPayloadOf({ ...emptyState(), journal }, configuration, { seq: 4 });
-  expect(payload).toMatchObject({ kind: 'failover', text: 'disk, web moved from alpha to beta', node: 'beta' });
+  expect(payload).toMatchObject({ kind: 'failover', text: 'disk and web moved from alpha to beta', node: 'beta' });
 });
