@@ -1,7 +1,9 @@
 /**
  * Tests operator commands: the durability of acknowledgments, the explanations for rejections, and graceful shutdown.
  */
+
 import { listFailures, messageOf, operationsInFlight, renderPhrase } from '@nyx/crm/core';
+import { listed } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -37,7 +39,7 @@ describe('commands', () => {
     const { refusal } = cluster.ask('node-1', { type: 'leave', stopServices: false });
     expect(refusal).toMatchObject({
       code: 'NYX_CLUSTER_SERVICE_STOPS',
-      message: `${GROUP.join(', ')} would have no node to run on without node-1`,
+      message: `${listed(GROUP)} would have no node to run on without node-1`,
     });
     cluster.expectService('node-1');
     cluster.ask('node-1', { type: 'leave', stopServices: true });
@@ -128,7 +130,7 @@ describe('commands', () => {
       message: expect.stringContaining('unmanaged'),
     });
     const { acceptance } = cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
-    expect(acceptance?.summary).toBe(`node-1 is now in standby; ${GROUP.join(', ')} are unmanaged and stay there`);
+    expect(acceptance?.summary).toBe(`node-1 is now in standby; ${listed(GROUP)} are unmanaged and stay there`);
   });
 
   it('a cleanup of a stopped resource does not report it as moved', () => {
