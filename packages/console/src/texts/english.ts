@@ -236,7 +236,7 @@ export const english = {
     take: 'Load into editor',
     required: 'required',
     keys: 'Ctrl+Space completes keys, agents and parameters. Press Escape, then Tab, to leave the editor.',
-    interrupts: 'interruption',
+    interrupts: 'interrupts this instance',
     readOnly: 'Comments and inline secrets are hidden. Only an administrator can preview and apply changes.',
   },
   health: {

@@ -233,7 +233,7 @@ export const japanese: Wording = {
     take: 'エディタに読み込む',
     required: '必須',
     keys: 'Ctrl+Space でキー、エージェント、パラメータを補完します。Escape の後に Tab でエディタを抜けます。',
-    interrupts: '中断あり',
+    interrupts: 'このインスタンスは中断',
     readOnly: 'コメントと設定内のシークレットは表示されません。変更のプレビューと適用は管理者のみ実行できます。',
   },
   health: {

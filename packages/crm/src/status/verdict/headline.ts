@@ -52,7 +52,10 @@ function outageSentences({ assessments }: HealthFacts, services: readonly Servic
   };
   const affected = services.map(({ id }) => id).filter(conditionOf);
   // A dependency can be down while its service is stopped or in maintenance mode.
-  const groups = Map.groupBy(affected.length > 0 ? affected : assessments.keys(), conditionOf);
+  const ids = affected.length > 0 ? affected : [...assessments.keys()];
+  // One sentence is enough for all services whose state is in doubt.
+  const doubt = ids.some((id) => conditionOf(id) === 'uncertain') ? 'uncertain' : 'unknown';
+  const groups = Map.groupBy(ids, (id) => (conditionOf(id) === 'unknown' ? doubt : conditionOf(id)));
   return (['down', 'uncertain', 'unknown', 'starting'] as const).flatMap((condition) =>
     sentencesFor(condition, groups.get(condition) ?? []),
   );
