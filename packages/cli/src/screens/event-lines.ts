@@ -3,8 +3,8 @@
 import type { JournalEntry } from '@nyx/contract';
 import { traitsOfKind } from '@nyx/contract/event-kinds';
 import { printable } from '@nyx/foundation';
-import type { ScreenOptions } from './verdict-lines.ts';
 import { foldLine, hangingText, timeOfDay } from './text.ts';
+import type { ScreenOptions } from './verdict-lines.ts';
 
 const SEQ_WIDTH = 6;
 
