@@ -93,7 +93,7 @@ describe('a live cluster', () => {
   it('reports when a resource moved, and the root cause', async () => {
     const lost = bed.service.append('node-lost', 'nyx-secondary stopped answering');
     const fenced = bed.service.append('fencing-succeeded', 'nyx-secondary was fenced', { cause: lost.seq });
-    const data = { from: 'nyx-secondary', to: 'nyx-primary' };
+    const data = { from: 'nyx-secondary', to: 'nyx-primary', originSeq: lost.seq };
     bed.service.append('failover', 'res_ip runs on nyx-primary now', { resource: 'res_ip', cause: fenced.seq, data });
     const { stdout } = await bed.ask('why', 'res_ip');
     expect(stdout).toMatch(/Moved from nyx-secondary at .*:\snyx-secondary\sstopped\sanswering\./);
@@ -109,7 +109,7 @@ describe('a live cluster', () => {
 
   it('reports a later restart on the same node instead of the move', async () => {
     const { seq: cause } = bed.service.append('quorum', 'a reboot');
-    const start = { resource: 'res_ip', node: 'nyx-primary', cause, data: { operation: 'start' } };
+    const start = { resource: 'res_ip', node: 'nyx-primary', cause, data: { operation: 'start', originSeq: cause } };
     bed.service.append('operation-finished', 'start of res_ip on nyx-primary done', start);
     const { stdout } = await bed.ask('why', 'res_ip');
     expect(stdout).toMatch(/res_ip was last started at .*: a reboot\./);

@@ -120,7 +120,7 @@ function withClientView(answer: WhyAnswer, { services, resources }: StatusView):
   if (resources.some(({ id, state }) => service.resources.includes(id) && state !== 'started')) return answer;
   return {
     ...answer,
-    sentence: t`${answer.resource} is running, but ${service.id} is down for its clients`,
+    sentence: t`${service.id} is down for its clients, although its resources are running`,
     reasons: [service.cause, service.nextStep?.text].flatMap((sentence) => (sentence ? { sentence, depth: 0 } : [])),
     suggestion: null,
     isDecidedByScore: false,

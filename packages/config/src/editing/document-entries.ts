@@ -67,6 +67,8 @@ export function entriesIn(document: string, noun: Noun): ReadonlyMap<string, Doc
   for (const id of Object.keys(written)) {
     const entry = plainEntry(noun, [section, id]);
     entries.set(id, 'primitive' in below(written, id) ? { ...entry, agent: [...entry.own, 'primitive'] } : entry);
+    // A group has no agent, so an unknown key is a misspelled setting.
+    if ('group' in below(written, id)) entries.set(id, { ...entry, settings: null });
     for (const member of Object.keys(below(below(written, id), 'group')))
       entries.set(member, plainEntry(noun, [section, id, 'group', member]));
   }

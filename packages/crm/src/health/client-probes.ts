@@ -30,6 +30,13 @@ export function compareProbes(state: ClusterState, service: string, isRunning: b
   const isAnswered = reports.some(({ answered }) => answered.includes(service));
   if (isRunning ? silentOn.length === 0 : !isAnswered || silentOn.length > 0) return null;
   const finding = !isRunning ? 'served' : isAnswered ? 'partly-answered' : 'unanswered';
-  const isConfirmed = state.alerting.probeFindings.some((each) => each.service === service && each.finding === finding);
+  // An outage that only the probes have found goes on after a restart of a manager, or a change of the address.
+  const isOngoing = state.alerting.incidents.some(
+    ({ subject, isSudden, causeSeq, endedMs }) =>
+      subject === service && isSudden && causeSeq === null && endedMs === null,
+  );
+  const isConfirmed =
+    (finding === 'unanswered' && isOngoing) ||
+    state.alerting.probeFindings.some((each) => each.service === service && each.finding === finding);
   return { finding, isConfirmed, silentOn };
 }

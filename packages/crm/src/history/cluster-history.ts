@@ -96,7 +96,11 @@ const isOngoing = ({ state, configuration }: Source, { group, outage }: Grouped)
 
 function summaryOf(source: Source, incident: Grouped): Incident {
   const { group, events, outage, level } = incident;
-  const [cause = [], ...later] = foldEvents(events);
+  const folds = foldEvents(events);
+  // An incident can begin with a harmless command, and its outage with a failure during that work.
+  const ofOutage = folds.find((fold) => fold.some(({ seq }) => seq === group.outages[0]?.causeSeq));
+  const cause = ofOutage ?? folds[0] ?? [];
+  const later = folds.filter((fold) => fold !== cause);
   const error = later.findLast(
     ([entry]) => entry && eventLevel(entry) === 'error' && entry.kind !== 'service-down' && entry.data.fenced !== true,
   );

@@ -173,8 +173,9 @@ function describeDown(services: Names, uncertain: Names = []): string {
 }
 
 export const SERVICE_EVENTS = {
-  'outage-began': event<{ services: Names; cause: OutageCause }>('outage', ({ services, cause }) =>
-    joinSentences([describeDown(services), describeOutageCause(cause, services.length)]),
+  'outage-began': event<{ services: Names; cause: OutageCause }>(
+    'outage',
+    ({ services, cause }) => t`${listed(services)}: ${describeOutageCause(cause, services.length)}`,
   ),
   'outage-ended': event<Ended>('outage', ({ services, downtimeMs, isEstimated }) =>
     joinSentences([t`The outage of ${listed(services)} has ended.`, describeDowntime(downtimeMs, isEstimated)]),

@@ -10,7 +10,7 @@ const fenced = (node: string) =>
     `^${node} was fenced and has not rejoined.*no other node takes over service.*systemctl start nyxd`,
   );
 const BLOCKED = expect.stringMatching(
-  `^service may be down. ${lost('node-1')} Failover is blocked: node-1 could not be fenced.*the device does not answer.*nyxctl recover.*destroy`,
+  `^service may be down. ${lost('node-1')} Failover is blocked: node-1 could not be fenced.*the device does not answer.*destroyed.*nyxctl recover`,
 );
 const REBOOT = 'Cause: the cluster is starting again after a reboot of node-1 and node-2.';
 
@@ -246,6 +246,17 @@ describe('one incident', () => {
     cluster.crash('web');
     cluster.runFor(2 * ROW_MS);
     expect(cluster.alerts).toEqual([expect.stringMatching(/running again.*Cause: web failed on node-1/)]);
+  });
+
+  it('keeps the cause of a second fault apart, but not its alert, if it comes right after a recovery', () => {
+    const cluster = Scene.started();
+    cluster.crash('web');
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-1');
+    cluster.runFor(3000);
+    cluster.kill('node-1');
+    cluster.runFor(40_000);
+    expect(cluster.causeOfMove('web')).toBe('node-unresponsive');
+    expect(cluster.alerts.filter((text) => text.includes('running again'))).toHaveLength(1);
   });
 
   it('names the failed stop as the cause, and not the silence of the node that was fenced for it', () => {

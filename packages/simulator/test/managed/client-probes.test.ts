@@ -33,6 +33,19 @@ describe('a service that runs but does not answer', () => {
     expect(scene.log.slice(operations)).toEqual([]);
   });
 
+  it('does not look healthy after a restart of the manager on its node', () => {
+    const { scene, clients, status } = probed();
+    clients.hung.add(scene.host('node-1'));
+    scene.runFor(20_000);
+    scene.restartManager('node-1');
+    const states = new Set<string>();
+    for (let look = 0; look < 100; look++) {
+      scene.runFor(100);
+      states.add(status().verdict.state);
+    }
+    expect([...states].filter((state) => state !== 'unknown')).toEqual(['down']);
+  });
+
   it('is only degraded if another node gets responses', () => {
     const { scene, clients, status, outages } = probed();
     clients.blind.add(scene.host('node-2'));

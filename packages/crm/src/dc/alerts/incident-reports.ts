@@ -102,7 +102,7 @@ function endings(view: MeasuringView, review: IncidentReview, healths: Facts['he
 function measured(view: MeasuringView, incident: ServiceIncident): EndedOutage {
   const { subject, notedMs, lastHealthyMs } = incident;
   const endedMs = incident.endedMs ?? notedMs;
-  const silentMs = view.silenceSince(subject, Math.min(notedMs, lastHealthyMs ?? notedMs));
+  const silentMs = view.silenceSince(subject, lastHealthyMs ?? notedMs);
   const mayHaveMissed = silentMs === 0 && endedMs - notedMs < 2 * PROBE_GAP_MS;
   if (!mayHaveMissed) return { ...incident, period: outagePeriodOf(incident, silentMs) };
   // The estimate reaches back to the last monitor, but the probe would have noticed a longer gap.

@@ -68,19 +68,9 @@ export function reviewIncidents(
   ageOf: (notedMs: number) => number,
   members: Members = { membershipAgeMs: Number.POSITIVE_INFINITY, isFinalReview: false, isBusy: false },
 ): IncidentReview {
-  const ended: ServiceIncident[] = known
-    .filter(({ subject }) => !healthBySubject.has(subject))
-    .map((each) => ({ ...each, endedMs: each.endedMs ?? epochMs }));
-  const bySubject = new Map(known.map((incident) => [incident.subject, incident]));
-  const open: OpenIncident[] = [];
-  for (const [subject, health] of healthBySubject) {
-    const before = bySubject.get(subject);
-    const isOver = before !== undefined && isSuperseded(before, health);
-    if (isOver) ended.push(endOf(before, health, epochMs));
-    const incident =
-      before && !isOver ? updatedIncident(before, health, epochMs) : newIncident(subject, health, epochMs);
-    if (incident !== null) open.push({ incident, ...dueOf(incident, health, ageOf, members) });
-  }
+  const { open, ended, interrupted } = updatedIncidents(known, healthBySubject, epochMs, (incident, health) =>
+    dueOf(incident, health, ageOf, members),
+  );
   const isDue = ({ dueMs }: OpenIncident): boolean => dueMs !== null && dueMs <= 0;
   const isFirst = ({ incident, isOver }: OpenIncident): boolean =>
     !isOver && !incident.isAlerted && !incident.isStopped;
@@ -114,18 +104,49 @@ export function reviewIncidents(
     incidents: rest.map(markReported).filter((incident) => !known.includes(incident)),
     ended: [...ended, ...settled.map(({ incident }) => incident)],
     outagesToReport: begun.map(({ incident }) => incident).filter((incident) => !isTold(incident)),
-    recoveriesToReport: settled.map(({ incident }) => incident).filter(needsRecoveryAlert),
+    recoveriesToReport: [...interrupted, ...settled.map(({ incident }) => incident).filter(needsRecoveryAlert)],
     nextReviewMs: waits.length === 0 ? null : Math.min(...waits),
   };
+}
+
+function updatedIncidents(
+  known: readonly ServiceIncident[],
+  healthBySubject: ReadonlyMap<string, ServiceHealth>,
+  epochMs: number,
+  due: (incident: ServiceIncident, health: ServiceHealth) => Omit<OpenIncident, 'incident'>,
+) {
+  const ended: ServiceIncident[] = known
+    .filter(({ subject }) => !healthBySubject.has(subject))
+    .map((each) => ({ ...each, endedMs: each.endedMs ?? epochMs }));
+  const bySubject = new Map(known.map((incident) => [incident.subject, incident]));
+  const open: OpenIncident[] = [];
+  /** The recoveries that are reported early, because planned work follows them. */
+  const interrupted: ServiceIncident[] = [];
+  for (const [subject, health] of healthBySubject) {
+    const before = bySubject.get(subject);
+    const isOver = before !== undefined && isSuperseded(before, health);
+    let incident = before && !isOver ? updatedIncident(before, health, epochMs) : newIncident(subject, health, epochMs);
+    if (isOver) ended.push(endOf(before, health, epochMs));
+    // After a relapse, the outages have separate records but share their alerts.
+    if (isOver && before.endedMs !== null && needsRecoveryAlert(before)) {
+      const { notedMs, isAlerted, summary } = before;
+      if (incident?.isSudden) incident = { ...incident, notedMs, isAlerted, summary };
+      else interrupted.push(before);
+    }
+    if (incident !== null) open.push({ incident, ...due(incident, health) });
+  }
+  return { open, ended, interrupted };
 }
 
 /** A short unplanned outage is reported only when it has ended. */
 const needsRecoveryAlert = ({ subject, isSudden, isAlerted }: ServiceIncident): boolean =>
   isAlerted || (isSudden && isService(subject));
 
-/** Whether an incident for which no alert is owed ends at once, so that a later outage gets a record of its own. */
+/** Whether an incident ends at once, so that a later outage gets a record of its own. */
 function isSuperseded(before: ServiceIncident, health: ServiceHealth): boolean {
   const { subject, isAlerted, isSudden, isUncertain, endedMs, node } = before;
+  const hasOtherCause = health.is === 'down' && health.causeSeq !== null && health.causeSeq !== before.causeSeq;
+  if (endedMs !== null && hasOtherCause) return true;
   if (isAlerted || health.is === 'unknown' || health.is === 'up') return false;
   if (!isService(subject)) return health.is !== 'down';
   if (endedMs !== null) return !isSudden;

@@ -7,7 +7,8 @@
 
 import { type ClusterConfiguration, primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
 import type { StoredEntry } from '../../reporting/catalog.ts';
-import type { PlanAnnouncement } from '../../reporting/plan-events.ts';
+import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
+import { AVOIDED, UNREACHED } from './agent-attributes.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { OperationInFlight } from './instance.ts';
 import { entriesAfter } from './journal.ts';
@@ -47,6 +48,12 @@ function fencingBefore({ journal }: ClusterState, loss: StoredEntry): StoredEntr
       seq < loss.seq && node === loss.node && (kind === 'node-joined' || kind.startsWith('fencing-')),
   );
   return last?.kind === 'fencing-started' || last?.kind === 'fencing-succeeded' ? last : undefined;
+}
+
+/** Returns the network failure for which Nyx itself has changed an attribute, some seconds after that failure. */
+export function networkFailureBehind({ journal }: ClusterState, { changes }: ChangedAttributes): number | null {
+  const owner = changes.find(({ name, value }) => (name === AVOIDED || name === UNREACHED) && value !== null)?.owner;
+  return (owner && journal.findLast(({ code, node }) => code === 'network-failed' && node === owner)?.seq) || null;
 }
 
 const serviceOf = (configuration: ClusterConfiguration, resource: string | null): string | null => {

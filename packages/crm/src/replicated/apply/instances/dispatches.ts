@@ -2,7 +2,7 @@
 
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { Dispatch, MessageOf } from '../../messages/messages.ts';
-import { noteDecided } from '../../state/causes.ts';
+import { networkFailureBehind, noteDecided } from '../../state/causes.ts';
 import { noTransition, plannedRevision, versionOf } from '../../state/cluster-state.ts';
 import { clearFailures, instanceRecord, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
@@ -39,7 +39,11 @@ function announce(
   const { transition } = state;
   if (plan === null) return transition.transitionSeq ?? transition.triggerSeq;
   if (because !== null)
-    writeTrigger(state, writer, { code: 'attributes-changed', parameters: because, cause: transition.triggerSeq });
+    writeTrigger(state, writer, {
+      code: 'attributes-changed',
+      parameters: because,
+      cause: networkFailureBehind(state, because) ?? transition.triggerSeq,
+    });
   if (configuration) noteDecided(state, configuration, plan);
   const cause = transition.triggerSeq;
   transition.announcedTriggerSeq = cause;
