@@ -197,16 +197,26 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     };
   };
   const probed = new Set<string>(configuration.clients.map(({ service }) => service));
-  return new Map(
-    [...serviceLayout(configuration).members].map(([id, members]) => {
-      const assessment = assess(id, members);
-      const { promotedOn = [], activeOn = [] } = activities.get(members[0]?.primitive.id ?? '') ?? {};
-      return [
-        id,
-        probed.has(id) ? withProbe(state, id, assessment, promotedOn.length > 0 ? promotedOn : activeOn) : assessment,
-      ];
-    }),
-  );
+  const { services, members: tops } = serviceLayout(configuration);
+  const placesOf = (id: string): readonly string[] => {
+    const { promotedOn = [], activeOn = [] } = activities.get(tops.get(id)?.[0]?.primitive.id ?? '') ?? {};
+    return promotedOn.length > 0 ? promotedOn : activeOn;
+  };
+  const all = new Map([...tops].map(([id, members]) => [id, assess(id, members)]));
+  for (const [id, assessment] of all) if (probed.has(id)) all.set(id, withProbe(state, id, assessment, placesOf(id)));
+  // A resource that only supports services which answer, such as their disk, is not down for any client either.
+  for (const id of services.flatMap(({ id, parts }) => (all.get(id)?.fault ? parts : []))) {
+    const own = all.get(id);
+    if (own && services.every((each) => !each.parts.includes(id) || all.get(each.id)?.fault))
+      all.set(id, asServed(own, placesOf(id)));
+  }
+  return all;
+}
+
+function asServed(assessment: ResourceAssessment, nodes: readonly string[]): ResourceAssessment {
+  const { health } = assessment;
+  if (health.is !== 'down') return assessment;
+  return { ...assessment, fault: health, health: { is: 'up', node: nodes[0] ?? null }, nodes };
 }
 
 /** Corrects an assessment by the service's client probe. `places` are the nodes on which its first member may run. */
@@ -223,13 +233,19 @@ function withProbe(
   const probe = compareProbes(state, id, health.is !== 'down');
   if (probe === null) return assessment;
   if (!probe.isConfirmed || probe.finding === 'partly-answered') return { ...assessment, probe };
-  if (health.is === 'down') return { ...assessment, probe, fault: health, health: { is: 'up', node }, nodes: places };
+  if (health.is === 'down') return asServed({ ...assessment, probe }, places);
   const isSudden = health.is === 'up' && stopped.size === 0;
   const lastUpAgoMs = PROBE_GAP_MS + FINDING_DELAY_MS.unanswered;
   return {
     ...assessment,
     probe,
-    health: { ...OUTAGE, node, isSudden, lastUpAgoMs, cause: { type: 'unanswered', node } },
+    health: {
+      ...OUTAGE,
+      node,
+      isSudden,
+      lastUpAgoMs,
+      cause: { type: 'unanswered', node, isUnmonitored: health.is === 'maintenance' },
+    },
   };
 }
 

@@ -64,7 +64,7 @@ class Grouping {
     if (['service-down', 'service-back', 'outage'].includes(entry.kind) && outages.length === 0) return;
     const ties = this.#tiesOf(entry);
     const found = this.#candidates(entry, ties).find(
-      (each) => each && !(isNewFault(entry) && isRecovered(each, entry)),
+      (each) => each && !((isNewFault(entry) || outages.length > 0) && isRecovered(each, entry)),
     );
     const group = found ?? { cause: entry, entries: new Set(), outages: [], open: new Set(), recoveredMs: null };
     if (!found) this.groups.push(group);

@@ -46,7 +46,7 @@ export type Obstacle = Omit<RecordedGap, 'node' | 'resources'>;
 export type OutageCause = Readonly<
   | { type: 'replica-frozen'; reason: Phrase; remedy: Phrase; lostNode: string | null }
   | { type: 'unreachable'; node: string; reason: string }
-  | { type: 'unanswered'; node: string }
+  | { type: 'unanswered'; node: string; isUnmonitored: boolean }
   | { type: 'node-lost'; node: string; awaitsFencing: boolean }
   | { type: 'awaits-witness' | 'awaits-watchdog'; node: string }
   | { type: 'failed'; resource: string; node: string; operation: string; reason: string }
@@ -72,6 +72,8 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
     case 'unreachable':
       return t`Clients cannot reach ${cause.node}: ${cause.reason}.`;
     case 'unanswered':
+      if (cause.isUnmonitored)
+        return t`No node gets a response to the client probe, and maintenance mode prevents a recovery.`;
       return t`The resources are running on ${cause.node}, but no node gets a response to the client probe.`;
     // These sentences do not say where the resources ran, because some may only depend on a resource of that node.
     case 'node-lost':

@@ -2,7 +2,7 @@
 import { clusterHistory } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { SimulatedClients } from '../../src/managed/world/clients.ts';
-import { document } from './documents.ts';
+import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
 
 const PROBED = document('', 2, { hasClientProbe: true });
@@ -73,7 +73,9 @@ describe('a service that answers', () => {
   });
 
   it('is not down while its node is unreachable, and the blocked failover stays critical', () => {
-    const { scene, status, outages } = probed({ deviceWorks: () => false });
+    const withDisk = document('', 2, { hasClientProbe: true, resources: [...GROUP, 'data'] });
+    const { scene, status, outages } = probed({ deviceWorks: () => false, document: withDisk });
+    expect(scene.placeOf('web')).toBe('node-1');
     scene.cut('node-1');
     scene.runFor(100_000);
     expect(status().verdict).toMatchObject({ state: 'no-redundancy', severity: 'critical' });

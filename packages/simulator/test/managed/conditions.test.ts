@@ -110,7 +110,12 @@ describe('a service whose clients cannot reach it', () => {
     cluster.impair('node-1', null);
     cluster.runFor(20_000);
     cluster.expectService('node-2');
-    expect(cluster.alerts).toEqual(['service is running again on node-2. Estimated downtime: about 3.2 s.']);
+    expect(cluster.alerts).toEqual([
+      expect.stringContaining(
+        'running again on node-2. Estimated downtime: about 3.2 s. Cause: node-1 has a network failure',
+      ),
+    ]);
+    expect(cluster.causeOfMove('web')).toBe('network-failed');
   });
 
   it('has no failover target while clients cannot reach the other node', () => {
@@ -130,7 +135,9 @@ describe('a service whose clients cannot reach it', () => {
     for (const node of ['node-1', 'node-2']) cluster.impair(node, BROKEN);
     cluster.runFor(30_000);
     cluster.expectService('node-1');
-    expect(cluster.alerts).toEqual([`service is down. Clients cannot reach node-1: ${BROKEN}.`]);
+    expect(cluster.alerts).toEqual([
+      `service is down. Clients cannot reach node-1: ${BROKEN}. Repair the network of node-1.`,
+    ]);
     expect(stops(cluster)).toEqual([]);
   });
 

@@ -62,14 +62,14 @@ describe('a stop that does not reach its agent', () => {
     const cluster = Scene.started();
     cluster.host('node-1').unlaunchable.add('web');
     cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });
-    cluster.runFor(30_000);
+    cluster.runFor(80_000);
     cluster.expectService('node-1');
     expect(statusOf(cluster, 'web')).toMatchObject({
       state: 'blocked',
       activeOn: ['node-1'],
       why: expect.stringContaining('no space is left in /run'),
     });
-    expect(cluster.alerts.filter((text) => text.includes('web is left running'))).toHaveLength(1);
+    expect(cluster.alerts.filter((text) => text.includes('no space is left in /run'))).toHaveLength(1);
     cluster.host('node-1').unlaunchable.clear();
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
     expect(cluster.fenced).toEqual([]);

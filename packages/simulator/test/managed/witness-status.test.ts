@@ -202,9 +202,9 @@ describe('the status with a witness', () => {
 
 describe('alerts with a witness', () => {
   it.each([
-    ['devices', 'fencing', 1],
-    ['none', 'casting-vote', 2],
-  ] as const)('report its loss and return once, with fencing: %s', (fencing, arbiter, count) => {
+    ['devices', 'fencing'],
+    ['none', 'casting-vote'],
+  ] as const)('report its loss and return once, with fencing: %s', (fencing, arbiter) => {
     const scene = started({ fencing });
     scene.cluster.witness.fail('down');
     expect(reach(scene, 'node-1', 'degraded', ALERT_MS)).toMatchObject({
@@ -212,11 +212,11 @@ describe('alerts with a witness', () => {
       warnings: [{ code: 'NYX_CLUSTER_WITNESS_UNUSABLE' }],
     });
     expect(scene.alerts[0]).toContain('node-1 and node-2 cannot use the witness');
-    expect(scene.alerts).toHaveLength(count);
+    expect(scene.alerts).toHaveLength(1);
     scene.cluster.witness.repair();
     scene.runFor(ALERT_MS);
     expect(scene.alerts.at(-1)).toMatch(/^Resolved: .*witness/);
-    expect(scene.alerts).toHaveLength(2 * count);
+    expect(scene.alerts).toHaveLength(2);
   });
 
   it('ignore a join and a short outage of the witness', () => {

@@ -1,6 +1,7 @@
 /** Builds the events about outages and problems. Their texts are in `reporting/service-events.ts`. */
 
 import type { HealthProblem } from '@nyx/contract';
+import { kindOfProblem } from '@nyx/contract/problems';
 import { joinSentences, t } from '@nyx/foundation';
 import type { ServiceHealth } from '../../health/services.ts';
 import type { IncidentUpdate } from '../../replicated/messages/alert-messages.ts';
@@ -27,8 +28,14 @@ const recoveryTime = (incidents: readonly ServiceIncident[]): Entry['data'] => (
   happenedAt: isoTime(Math.max(...incidents.map(({ endedMs, notedMs }) => endedMs ?? notedMs))),
 });
 
-const describeProblem = ({ summary, cause, nextStep }: HealthProblem): string =>
-  joinSentences([summary, cause, nextStep?.text ?? null]);
+/** The other partition may be running the services, so an alert about quorum must not suggest `nyxctl recover`. */
+function describeProblem(problem: HealthProblem): string {
+  const step =
+    kindOfProblem(problem) === 'quorum'
+      ? t`To see what to do, run on each node: nyxctl status`
+      : problem.nextStep?.text;
+  return joinSentences([problem.summary, problem.cause, step ?? null]);
+}
 
 const causeEventOf = (state: ClusterState, incidents: readonly ServiceIncident[]) =>
   findEntry(state, incidents.find(({ causeSeq }) => causeSeq !== null)?.causeSeq ?? null);
@@ -56,8 +63,10 @@ export function downEntry(
   });
   const cause = causeEventOf(state, incidents);
   const { resource, node, operation } = problem?.failure ?? {};
-  const isRepeated = cause?.resource === resource && cause?.node === node && cause?.data.operation === operation;
-  const isOfOutage = problem?.id.startsWith('outage');
+  const isOfOutage = problem !== undefined && kindOfProblem(problem) === 'outage';
+  const isRepeated =
+    (isOfOutage && cause?.kind === 'network') ||
+    (cause?.resource === resource && cause?.node === node && cause?.data.operation === operation);
   const situation = problem ? describeProblem({ ...problem, summary: isOfOutage ? '' : problem.summary }) : '';
   const parameters = {
     services,

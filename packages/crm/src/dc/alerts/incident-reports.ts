@@ -98,11 +98,17 @@ function endings(view: MeasuringView, review: IncidentReview, healths: Facts['he
   ];
 }
 
+/** A resource that only supports a service, such as its disk, has no clients of its own. */
+function serviceOf({ configuration }: ConfiguredState, resource: string): string {
+  const users = serviceLayout(configuration).services.filter(({ parts }) => parts.includes(resource));
+  return users.length === 1 ? (users[0]?.id ?? resource) : resource;
+}
+
 /** Completes an outage that has ended with the downtime that this node's probe measured, if it did. */
 function measured(view: MeasuringView, incident: ServiceIncident): EndedOutage {
   const { subject, notedMs, lastHealthyMs } = incident;
   const endedMs = incident.endedMs ?? notedMs;
-  const silentMs = view.silenceSince(subject, lastHealthyMs ?? notedMs);
+  const silentMs = view.silenceSince(serviceOf(view, subject), lastHealthyMs ?? notedMs);
   const mayHaveMissed = silentMs === 0 && endedMs - notedMs < 2 * PROBE_GAP_MS;
   if (!mayHaveMissed) return { ...incident, period: outagePeriodOf(incident, silentMs) };
   // The estimate reaches back to the last monitor, but the probe would have noticed a longer gap.

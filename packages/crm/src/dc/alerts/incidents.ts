@@ -22,6 +22,8 @@ export const ALERT_GRACE_PERIOD_MS = {
 } as const;
 /** How long a recovery must last before it is reported. */
 export const STEADY_MS = 10_000;
+/** How much later than an outage its cause can seem to have begun. */
+const SAME_FAULT_MS = 3000;
 /** How much longer a recovery alert waits for other services that are still recovering. */
 const CHAIN_MS = 120_000;
 
@@ -197,6 +199,9 @@ function updatedIncident(before: ServiceIncident, health: ServiceHealth, epochMs
     return before.isSudden || before.isAlerted || before.isStopped ? before : { ...before, isStopped: true };
   // A silent probe is only a symptom, and a service may take a while to answer after a planned start.
   const isFault = health.isSudden && health.cause?.type !== 'unanswered';
+  // A node that is lost during a hang did not cause it. A failed monitor is taken for the same fault, however late.
+  const beganMs = epochMs - (health.lastUpAgoMs ?? epochMs);
+  const isSameFault = isFault && (health.cause?.type === 'failed' || beganMs <= before.notedMs + SAME_FAULT_MS);
   const changes = {
     endedMs: null,
     isSudden: before.isSudden || isFault,
@@ -204,7 +209,7 @@ function updatedIncident(before: ServiceIncident, health: ServiceHealth, epochMs
     isStopped: false,
     notedMs: before.isStopped ? epochMs : before.notedMs,
     // A probe can notice a failure before the monitor, and the loss of a node is detected before its event is logged.
-    causeSeq: before.causeSeq ?? (isFault ? health.causeSeq : null),
+    causeSeq: before.causeSeq ?? (isSameFault ? health.causeSeq : null),
   };
   const isKnown = Object.entries(changes).every(([key, value]) => Reflect.get(before, key) === value);
   return isKnown ? before : { ...before, ...changes };

@@ -124,6 +124,8 @@ function awaitedNode(cause: OutageCause): string | null {
 function outageStep({ status }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
   if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
+  if (cause?.type === 'unanswered' && cause.isUnmonitored)
+    return nextStepOf(t`Repair the service by hand, or end maintenance mode.`);
   if (cause?.type === 'unanswered' && status.settled)
     return nextStepOf(t`Check the service and its probe address. To restart it, run: nyxctl restart ${resource}`);
   if (cause?.type === 'restarting')

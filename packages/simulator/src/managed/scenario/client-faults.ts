@@ -76,6 +76,14 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       ask({ type: 'restart', resource: SERVICE });
     },
   },
+  'hang and power loss': {
+    cause: 'outage-began',
+    strike({ cluster, clients, holder, wait }) {
+      clients.hung.add(holder);
+      wait(2 * HANG_ERROR_MS);
+      cluster.cutPower(holder, 'injected fault');
+    },
+  },
   'hang in maintenance mode': {
     cause: 'outage-began',
     isPlanned: true,
