@@ -2,6 +2,7 @@
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { replacementCommands } from '../../src/managed/scenario/replacements.ts';
+import { SimulatedClients } from '../../src/managed/world/clients.ts';
 import { DATA } from '../../src/managed/world/documents.ts';
 import { replaceHost } from '../../src/managed/world/replaced-host.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
@@ -52,6 +53,16 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
       replaceHost(scene.cluster, scene.host('node-2'), new SeededRandom('new host'));
       scene.boot('node-2');
       scene.settle();
+    },
+  },
+  'a hung service': {
+    options: { document: document('', 2, { hasClientProbe: true }) },
+    play(scene) {
+      const clients = new SimulatedClients(scene.cluster);
+      clients.hung.add(scene.host('node-1'));
+      scene.runFor(20_000);
+      clients.hung.clear();
+      scene.runFor(15_000);
     },
   },
   administration: {
