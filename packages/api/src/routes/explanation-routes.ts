@@ -117,7 +117,10 @@ function withFailoverOutlook(answer: WhyAnswer, { takeoverGaps, resources }: Sta
 function withClientView(answer: WhyAnswer, { services, resources }: StatusView): WhyAnswer {
   const service = services.find(({ id, resources: own }) => id === answer.resource || own.includes(answer.resource));
   if (service?.state !== 'down' || service.cause === null || answer.actions.length > 0) return answer;
-  if (resources.some(({ id, state }) => service.resources.includes(id) && state !== 'started')) return answer;
+  if (
+    resources.some(({ id, state }) => service.resources.includes(id) && state !== 'started' && state !== 'maintenance')
+  )
+    return answer;
   return {
     ...answer,
     sentence: t`${service.id} is down for its clients, although its resources are running`,

@@ -35,8 +35,9 @@ export function compareProbes(state: ClusterState, service: string, isRunning: b
     ({ subject, isSudden, causeSeq, endedMs }) =>
       subject === service && isSudden && causeSeq === null && endedMs === null,
   );
+  // A confirmed silence stays confirmed when it spreads to more nodes, or fewer.
   const isConfirmed =
     (finding === 'unanswered' && isOngoing) ||
-    state.alerting.probeFindings.some((each) => each.service === service && each.finding === finding);
+    state.alerting.probeFindings.some((each) => each.service === service && (each.finding === 'served') === !isRunning);
   return { finding, isConfirmed, silentOn };
 }

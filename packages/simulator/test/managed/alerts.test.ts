@@ -82,7 +82,7 @@ describe('alerts', () => {
     expect(cluster.alerts).toEqual([BLOCKED]);
     works = true;
     cluster.runFor(10 * ROW_MS);
-    expect(cluster.alerts.slice(1).filter((text) => !text.includes('Fence device power-1'))).toEqual([
+    expect(cluster.alerts.slice(1)).toEqual([
       'service is running again on node-2. Estimated downtime: about 22 min.',
       fenced('node-1'),
     ]);

@@ -53,6 +53,11 @@ describe('a service that runs but does not answer', () => {
     expect(status().verdict).toMatchObject({ state: 'degraded', problems: [{ nodes: ['node-2'] }] });
     expect(scene.alerts).toEqual([expect.stringContaining('does not answer the client probe from node-2')]);
     expect(outages()).toEqual([]);
+    clients.hung.add(scene.host('node-1'));
+    scene.runFor(3000);
+    expect(status().verdict.state).toBe('down');
+    scene.runFor(60_000);
+    expect(scene.alerts.join()).not.toContain('Resolved');
   });
 });
 

@@ -48,8 +48,12 @@ function needsAlert({ alerting }: ClusterState, problem: HealthProblem): boolean
   return (kind !== 'standby' && kind !== 'failure') || problem.state === 'no-redundancy';
 }
 
+/** The kinds of problems that the verdict has only for a service that runs. */
+const OF_RUNNING_SERVICES = ['probe', 'resource', 'failure', 'failover'];
+
 /** The verdict omits the problems that another one covers, such as the failed link of a node that is lost. */
-function mayBeHidden({ state, configuration }: ConfiguredState, subject: string): boolean {
+function mayBeHidden({ state, configuration }: ConfiguredState, subject: string, hasOutage: boolean): boolean {
+  if (hasOutage && OF_RUNNING_SERVICES.some((kind) => subject.startsWith(problemSubject(kind, [])))) return true;
   const named = nodesOfSubject(subject);
   const absent = configuration.nodes.filter(({ name }) => !isNodeOnline(state, name));
   return absent.some(({ name }) => named.includes(name) || (named.length === 0 && !subject.endsWith(' quorum')));
@@ -63,9 +67,13 @@ export function assessProblems(view: ConfiguredState, problems: readonly HealthP
   const { state } = view;
   const healths = new Map<string, ServiceHealth>();
   const isVisible = problems?.every((each) => kindOfProblem(each) !== 'quorum') && !isInFlux(state);
+  const isBlocked = problems?.some((each) => kindOfProblem(each) === 'fencing' && each.nextStep !== null);
   for (const { subject, isAlerted } of state.alerting.incidents) {
     if (isService(subject)) continue;
-    const hasEnded = isVisible && !(isAlerted && mayBeHidden(view, subject));
+    // A problem that the blocked fencing has covered gets a new grace period, and not an alert during the recovery.
+    const hasEnded = isAlerted
+      ? isVisible && !mayBeHidden(view, subject, problems?.some(isOutage) ?? false)
+      : isVisible || isBlocked;
     healths.set(subject, hasEnded ? { is: 'up', node: null } : { is: 'unknown' });
   }
   const alertable = new Map<string, HealthProblem>();
