@@ -254,6 +254,13 @@ async function scenario(bed: TwoMachines): Promise<void> {
     'cat /sys/fs/cgroup/system.slice/nyxd.service/nyx-resources/resource-res_nginx/cgroup.events',
   );
   report('the web server has its own cgroup', detection.includes('populated 1'));
+  const scoreOf = async (pid: string): Promise<string> => (await holder.must(`cat /proc/${pid}/oom_score_adj`)).trim();
+  const daemon = '$(systemctl show --value --property MainPID nyxd.service)';
+  const scores = [daemon, `$(pgrep --parent ${daemon} --full nyx-manager)`, '$(pgrep --oldest --exact nginx)'];
+  report(
+    'the OOM killer chooses nyxd and the manager last, but not the web server',
+    (await Promise.all(scores.map(scoreOf))).join() === '-900,-900,0',
+  );
   await usbUnplugIsSurvived(holder, other);
   await restartsBesidePeer(holder, other);
   await stopMoves(holder, other);

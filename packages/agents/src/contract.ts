@@ -208,8 +208,9 @@ export interface LeftoverOperation {
 /**
  * Runs resource agents on this node.
  *
- * Actions on one resource run one at a time, in call order; different resources run concurrently. The executor also
- * runs recurring operations and reports their relevant results to the controller.
+ * Actions on one resource run one at a time, in call order; different resources run concurrently. In a burst, actions
+ * of one kind begin in call order, at least 16 a second, and each timeout begins with its agent. The executor also runs
+ * recurring operations and reports their relevant results to the controller.
  */
 export interface AgentExecutor {
   /**

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { OperationResult, RecurringReport } from '../src/index.ts';
 import { type HostProcesses, type StartProcess, startByNode } from '../src/io/start-process.ts';
@@ -51,6 +51,37 @@ test('passes the action as the only argument and everything else in the environm
     ]),
   );
   expect(seen.some((line) => line.startsWith('NOTIFY_SOCKET='))).toBe(false);
+});
+
+test("no agent inherits the manager's OOM score", async () => {
+  // Only a privileged process may lower its score, so the test raises it.
+  const own = readFileSync('/proc/self/oom_score_adj');
+  writeFileSync('/proc/self/oom_score_adj', '700');
+  onTestFinished(() => writeFileSync('/proc/self/oom_score_adj', own));
+  const script = `cat /proc/self/oom_score_adj >> ${bed.path('seen')}`;
+  bed.ocfAgent('Score', script);
+  bed.fenceAgent('fence_score', `[ "$*" = '-o metadata' ] || ! grep -q '^action=off' || ${script}`);
+  const { executor, fencing } = bed.agents();
+  for (const action of ['start', 'monitor'] as const) await executor.execute(bed.request('Score', action));
+  await fencing.execute(bed.fenceRequest('fence_score', 'off'));
+  expect(bed.read('seen')).toBe('0\n0\n0\n');
+});
+
+test('a burst of hung agents is spread out, and holds back neither a stop nor its own last operation', async () => {
+  const launched: string[] = [];
+  const start: StartProcess = (command, onEnd) => {
+    launched.push(command.environment.OCF_RESOURCE_INSTANCE ?? '');
+    return startByNode(command, onEnd);
+  };
+  bed.ocfAgent('Hangs', '[ "$1" = stop ] || exec sleep 600');
+  const { executor } = bed.agents({ processes: { start } as HostProcesses });
+  const probes = Array.from({ length: 40 }, (_, index) => `probed-${index}`);
+  for (const resource of probes)
+    void executor.execute(bed.request('Hangs', 'monitor', { resource, timeoutMs: 600_000 }));
+  const stop = await executor.execute(bed.request('Hangs', 'stop', { resource: 'stopped' }));
+  expect(stop).toMatchObject({ status: 'done', exitCode: 0 });
+  await until('all probes have begun', () => probes.every((resource) => launched.includes(resource)));
+  expect(launched.indexOf('stopped')).toBeLessThan(launched.indexOf('probed-39'));
 });
 
 test("an agent finds Nyx's programs before the host's, through both PATH and HA_SBIN_DIR", async () => {

@@ -439,6 +439,7 @@ const withoutWitness: fc.Arbitrary<ClusterConfiguration> = skeleton.chain((shape
         fc.record({
           operationTimeoutMs: between(100, DAY),
           startFailureIsFatal: fc.boolean(),
+          concurrentStarts: between(1, 256),
           fencingGracePeriodMs: fc.option(between(0, 600_000)),
           withoutQuorum: fc.constantFrom('stop', 'freeze', 'demote', 'ignore'),
         }),

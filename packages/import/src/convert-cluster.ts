@@ -4,7 +4,7 @@
  */
 
 import type { ClusterConfiguration, NodeConfiguration } from '@nyx/config';
-import { DEFAULT_KEY_FILE, DEFAULTS, PORTS } from '@nyx/config';
+import { DEFAULT_KEY_FILE, DEFAULTS, LIMITS, PORTS } from '@nyx/config';
 import { hasSecret, nodeId, nodeName } from '@nyx/foundation';
 import { type ClusterModel, type ResourceModel, withPresentSettings, type XmlElement } from '@nyx/scheduler';
 import { convertAlerts } from './convert-alerts.ts';
@@ -64,6 +64,7 @@ export function convertCluster(
     cluster: clusterName(valueAt(corosync, 'totem.cluster_name') ?? model.clusterName),
     nodes,
     fencing: convertFencing({ ...conversion, model, members }),
+    concurrentStarts: convertJobLimits(written),
   });
   const subjects = subjectsOf(model.resources, configuration, conversion.nameOf);
   const constraints = convertConstraints(
@@ -125,7 +126,10 @@ function withoutConstraints(
   conversion: ResourceConversion,
   model: ClusterModel,
   { fencingGracePeriodMs, ...membership }: MembershipSettings,
-  converted: Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'fencing'>,
+  {
+    concurrentStarts,
+    ...converted
+  }: Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'fencing'> & { readonly concurrentStarts: number },
 ): ClusterConfiguration {
   const { options } = model;
   return {
@@ -146,11 +150,29 @@ function withoutConstraints(
       operationTimeoutMs: model.operationDefaults?.timeoutMs || options.defaultOperationTimeoutMs,
       fencingGracePeriodMs,
       startFailureIsFatal: options.startFailureIsFatal,
+      concurrentStarts,
       withoutQuorum: options.noQuorumPolicy === 'fence' ? 'stop' : options.noQuorumPolicy,
     },
     alerts: [],
     clients: [],
   };
+}
+
+/** Returns the positive values that a cluster option has in any property set. Zero and -1 mean no explicit limit. */
+function limitsIn({ name, attributes, children }: XmlElement, option: string): readonly number[] {
+  if (name !== 'nvpair')
+    return name === 'configuration' || /^(crm_config|cluster_property_set)$/.test(name)
+      ? children.flatMap((child) => limitsIn(child, option))
+      : [];
+  return attributes.name === option && /^[1-9]\d*$/.test(attributes.value ?? '') ? [Number(attributes.value)] : [];
+}
+
+/** Only `node-action-limit` can raise the limit. The other two are no reason to run more starts on one node. */
+function convertJobLimits(written: XmlElement | undefined): number {
+  const limits = (option: string): readonly number[] => (written ? limitsIn(written, option) : []);
+  const perNode = limits('node-action-limit');
+  const ceiling = perNode.length > 0 ? LIMITS.concurrentStarts : DEFAULTS.concurrentStarts;
+  return Math.min(ceiling, ...perNode, ...limits('batch-limit'), ...limits('migration-limit'));
 }
 
 const convertPlacement = (options: ClusterModel['options']): ClusterConfiguration['placement'] => ({

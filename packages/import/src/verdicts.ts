@@ -22,7 +22,9 @@ const PLANNED_WHEN_DUE = changed(
 const NO_NETWORK_DELAY = changed('Nyx has no setting for how long the DC waits for a result after an action timeout');
 const NO_TRANSITION_DELAY = changed('Nyx has no setting that delays the start of a transition');
 const NO_DC_TIMEOUTS = changed('Nyx has no timeout settings for electing the DC or for nodes joining the DC');
-const NO_LIMIT = changed('Nyx has no setting that limits parallel actions by number or by system load');
+const START_LIMIT = changed(
+  'the lowest of batch-limit, node-action-limit and migration-limit becomes `concurrent-starts`. It limits the starts, promotions and live migrations on each node, but not stops, probes or monitors',
+);
 const WATCHDOG_UNUSED = changed('watchdog fencing is disabled, so the option is left out');
 const BY_AGENTS = changed(
   'the cluster option is omitted because the import does not recognize it. If an agent set it, the agent will set it again',
@@ -229,10 +231,10 @@ const OPTIONS: Table = {
   'transition-delay': NO_TRANSITION_DELAY,
   'crmd-transition-delay': NO_TRANSITION_DELAY,
   'transition-idle-timeout': NO_NETWORK_DELAY,
-  'batch-limit': NO_LIMIT,
-  'migration-limit': NO_LIMIT,
-  'load-threshold': NO_LIMIT,
-  'node-action-limit': NO_LIMIT,
+  'batch-limit': START_LIMIT,
+  'migration-limit': START_LIMIT,
+  'load-threshold': changed('Nyx does not slow down under system load. Lower `concurrent-starts` instead'),
+  'node-action-limit': START_LIMIT,
   'dc-deadtime': NO_DC_TIMEOUTS,
   'election-timeout': NO_DC_TIMEOUTS,
   'join-finalization-timeout': NO_DC_TIMEOUTS,

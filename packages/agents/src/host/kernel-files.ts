@@ -11,7 +11,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 type KernelPath =
   | '/proc'
   | `/proc/${'filesystems' | 'uptime' | `net/${string}`}`
-  | `/proc/${number | 'self'}/${'stat' | 'status' | 'mountinfo' | 'ns/pid'}`
+  | `/proc/${number | 'self'}/${'stat' | 'status' | 'oom_score_adj' | 'mountinfo' | 'ns/pid'}`
   | `/sys/${string}`;
 
 function orElse<T>(read: () => T, missing: T): T {

@@ -1,7 +1,7 @@
 /**
  * Runs one agent process and enforces its timeout.
  *
- * The process gets its own session, normal scheduling priority, optional stdin, and bounded output buffers. On timeout
+ * The process gets its own session, normal scheduling priority and OOM score, optional stdin, and bounded output buffers. On timeout
  * its process group gets SIGTERM and, after a grace period, SIGKILL. SIGTERM comes shortly before the timeout, or
  * exactly at it if the agent knows its timeout. The run ends when the process exits, not when its output closes,
  * because a daemon that it started may keep the pipes open forever.
@@ -9,6 +9,7 @@
 import { closeSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { errorMessage, type MonotonicClock, type WallClock } from '@nyx/foundation';
+import { readKernelFile } from '../host/kernel-files.ts';
 import { hasOrdinaryScheduling } from '../host/process-identity.ts';
 import type { OutputReader } from './agent-log.ts';
 import type { PipePool } from './pipe-pool.ts';
@@ -24,8 +25,11 @@ const DRAIN_BYTES_MAX = 1 << 20;
 const READ_BYTES = 65_536;
 const DEFAULT_OUTPUT_BYTES_MAX = 65_536;
 
-// The shell joins the cgroup and then execs the agent, so the agent never runs outside the cgroup.
-const JOIN_GROUP_SCRIPT = '{ echo 0 >"$0"; } 2>/dev/null; exec "$@"';
+/**
+ * The shell gives up the manager's protection from the OOM killer, joins the cgroup and then execs the agent. So neither
+ * the agent nor its service ever runs with that protection, or outside the cgroup.
+ */
+const PREPARING_SCRIPT = '{ echo 0 >/proc/self/oom_score_adj; echo 0 >"$0"; } 2>/dev/null; exec "$@"';
 
 export interface AgentProcessRequest {
   readonly file: string;
@@ -81,7 +85,10 @@ const ORDINARY_SCHEDULING = ['chrt', '--other', '0'];
 
 function commandLine(request: AgentProcessRequest): [file: string, args: string[]] {
   const command = [...(hasOrdinaryScheduling() ? [] : ORDINARY_SCHEDULING), request.file, ...request.args];
-  if (request.joinGroup !== undefined) command.unshift('/bin/sh', '-c', JOIN_GROUP_SCRIPT, request.joinGroup);
+  // A command without a path, such as `ip` or `systemctl`, does the manager's own work and leaves no process behind.
+  const losesProtection = request.file.includes('/') && Number(readKernelFile('/proc/self/oom_score_adj')) !== 0;
+  if (losesProtection || request.joinGroup !== undefined)
+    command.unshift('/bin/sh', '-c', PREPARING_SCRIPT, request.joinGroup ?? '/dev/null');
   const [file = request.file, ...args] = command;
   return [file, args];
 }

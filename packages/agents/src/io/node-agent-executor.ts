@@ -19,6 +19,7 @@ import { isRecurringFailure, recurringReportCause } from '../core/recurring-repo
 import { ResourceQueue } from '../core/resource-queue.ts';
 import { type OperationRun, operationResult, type ResourceAgentClass, withoutRun } from './agent-class.ts';
 import type { AgentLog } from './agent-log.ts';
+import { LaunchPacer } from './launch-pacer.ts';
 import type { OperationRecords } from './operation-records.ts';
 
 /** How long a running recurring operation may block a one-time operation before it is killed. */
@@ -96,6 +97,8 @@ const recurringKey = (resource: string, action: string, intervalMs: number): str
 export class NodeAgentExecutor implements AgentExecutor {
   readonly #parts: AgentExecutorParts;
   readonly #lanes = new Map<string, Lane>();
+  /** One for each kind of operation, so that a stop never waits behind probes or monitors. */
+  readonly #pacers = new Map<string, LaunchPacer>();
   readonly #singles = new Map<string, Single>();
   readonly #recurring = new Map<string, Recurring>();
   readonly #listeners = new Set<(report: RecurringReport) => void>();
@@ -232,8 +235,7 @@ export class NodeAgentExecutor implements AgentExecutor {
   }
 
   #run(lane: Lane, request: OperationRequest, queuedMs: number): Promise<OperationResult> {
-    const isDelayed = request.intervalMs === 0 && request.startDelayMs;
-    const run = isDelayed ? this.#runDelayed(request) : this.#parts.classOf(request.agent).run(request);
+    const run = this.#runInTurn(request);
     lane.run = run;
     return run.outcome.then((outcome) => {
       lane.run = null;
@@ -247,15 +249,23 @@ export class NodeAgentExecutor implements AgentExecutor {
     });
   }
 
-  #runDelayed(request: OperationRequest): OperationRun {
+  /** Launches the agent after the operation's start delay, when its turn has come. The timeout begins only then. */
+  #runInTurn(request: OperationRequest): OperationRun {
     const { promise: outcome, resolve } = Promise.withResolvers<Awaited<OperationRun['outcome']>>();
+    const kind = request.intervalMs > 0 ? 'recurring' : request.action;
+    const pacer = this.#pacers.get(kind) ?? new LaunchPacer();
+    this.#pacers.set(kind, pacer);
     let run: OperationRun | null = null;
-    const timer = setTimeout(() => {
+    const launch = (): Promise<unknown> => {
       run = this.#parts.classOf(request.agent).run(request);
       resolve(run.outcome);
-    }, request.startDelayMs);
+      return run.outcome;
+    };
+    const delayMs = request.intervalMs === 0 ? request.startDelayMs : 0;
+    const timer = delayMs ? setTimeout(() => pacer.add(launch), delayMs) : void pacer.add(launch);
     const cancel = (): void => {
       clearTimeout(timer);
+      pacer.remove(launch);
       if (run) run.cancel();
       else
         resolve(

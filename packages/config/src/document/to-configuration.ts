@@ -243,6 +243,7 @@ const defaults = (value: NonNullable<DocumentValue['defaults']>): ConfigurationD
   ...meta(value),
   operationTimeoutMs: orNull(value['operation-timeout']) ?? DEFAULTS.operationTimeoutMs,
   startFailureIsFatal: value['start-failure-is-fatal'] ?? DEFAULTS.startFailureIsFatal,
+  concurrentStarts: value['concurrent-starts'] ?? DEFAULTS.concurrentStarts,
   fencingGracePeriodMs: orNull(value['fencing-grace-period']),
   withoutQuorum: value['without-quorum'] ?? DEFAULTS.withoutQuorum,
 });

@@ -316,7 +316,8 @@ function placementEntry({ optIn, strategy, health }: PlacementConfiguration): Do
 }
 
 function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart | null {
-  const { operationTimeoutMs, startFailureIsFatal, fencingGracePeriodMs, withoutQuorum, ...meta } = defaults;
+  const { operationTimeoutMs, startFailureIsFatal, concurrentStarts, fencingGracePeriodMs, withoutQuorum, ...meta } =
+    defaults;
   const standard = metaEntries(DEFAULTS);
   const written = Object.entries(metaEntries(meta)).filter(([key, value]) => standard[key] !== value);
   return filled({
@@ -324,6 +325,7 @@ function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart
     ...entries<Exclude<KeysOf<Section<'defaults'>>, keyof MetaValue>>({
       'operation-timeout': durationUnless(DEFAULTS.operationTimeoutMs, operationTimeoutMs),
       'start-failure-is-fatal': startFailureIsFatal ? null : false,
+      'concurrent-starts': unless(DEFAULTS.concurrentStarts, concurrentStarts),
       'fencing-grace-period': durationUnless(DEFAULTS.fencingGracePeriodMs, fencingGracePeriodMs),
       'without-quorum': unless(DEFAULTS.withoutQuorum, withoutQuorum),
     }),

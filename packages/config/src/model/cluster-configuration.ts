@@ -164,7 +164,7 @@ export interface ResourceOperations {
 
 /** The complete meta attributes of a resource. */
 export interface ResourceMeta {
-  /** If not all resources can run, those with a higher priority are placed first. */
+  /** If not all resources can run, those with a higher priority are placed first. They also start first. */
   readonly priority: number;
   /** How strongly the resource prefers to stay on its current node. */
   readonly stickiness: number;
@@ -379,6 +379,8 @@ export interface ConfigurationDefaults extends ResourceMeta {
   readonly operationTimeoutMs: number;
   /** If true, one failed start moves the resource, regardless of its migration threshold. */
   readonly startFailureIsFatal: boolean;
+  /** How many starts, promotions, reloads and outgoing live migrations may run on one node at once. */
+  readonly concurrentStarts: number;
   /**
    * How long a node must be unreachable before it is fenced, unless its fence device reports it as powered off. `null`
    * uses the timing profile's value.

@@ -33,6 +33,7 @@ export const DEFAULTS: ConfigurationDefaults = {
   operationTimeoutMs: 20_000,
   // A failed start rarely succeeds on retry, so try another node right away.
   startFailureIsFatal: true,
+  concurrentStarts: 16,
   fencingGracePeriodMs: null,
   withoutQuorum: 'stop',
 };

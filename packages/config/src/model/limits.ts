@@ -14,6 +14,7 @@ export const LIMITS = {
   nesting: 32,
   nodes: 64,
   fenceDevices: 256,
+  concurrentStarts: 256,
   /** The maximum number of resources. A group and each of its members count as one resource each. */
   resources: 2000,
   constraints: 5000,

@@ -312,6 +312,14 @@ const Defaults = Mapping({
       description: 'Whether one failed start moves a resource, regardless of its `migration-threshold`. Default: true.',
     }),
   ),
+  'concurrent-starts': Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: LIMITS.concurrentStarts,
+      description:
+        'How many starts and promotions may run on one node at once. The others wait by `priority`. Default: 16.',
+    }),
+  ),
   'fencing-grace-period': Type.Optional(
     Duration(
       'How long a node must be unreachable before it is fenced, unless it is known to be powered off.',

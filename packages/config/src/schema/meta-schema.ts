@@ -41,7 +41,8 @@ const META_OPTIONS = {
     schema: Type.Integer({
       minimum: -SCORE_INFINITY,
       maximum: SCORE_INFINITY,
-      description: 'If not all resources can run, those with a higher priority are placed first. Default: 0.',
+      description:
+        'If not all resources can run, those with a higher priority are placed first. They also start first. Default: 0.',
     }),
     ...UNCHANGED,
     when: 'allowed',

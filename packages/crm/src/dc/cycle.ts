@@ -87,6 +87,7 @@ import { OperationWatch } from './planning/operation-watch.ts';
 import { PlanPause } from './planning/plan-pause.ts';
 import { inOrderOfRemoval } from './planning/removal-order.ts';
 import { awaitsReprobe } from './planning/reprobe-waits.ts';
+import { withinStartLimit } from './planning/start-queue.ts';
 
 export interface ControllerView extends FencingView, Pick<IncidentView, 'problems' | 'silenceSince'> {
   /** The role of this partition, which determines what it may do. */
@@ -429,12 +430,14 @@ export const GATES = {
     ),
   // Removed resources stop before their former prerequisites.
   'removal-order': (actions, { state, configuration, model }) => inOrderOfRemoval(state, configuration, model, actions),
+  // The node is not already running as many starts as it may. The highest priority goes first.
+  'concurrent-starts': (actions, input) => withinStartLimit(input, input.plan, actions),
 } as const satisfies Readonly<Record<string, Gate>>;
 
 export type GateName = keyof typeof GATES;
 
 export interface GateResult {
-  /** The actions that may begin now, in the order of the plan. */
+  /** The actions that may begin now, by priority and then in the order of the plan. */
   readonly passed: readonly GraphAction[];
   /** The other ready actions, each with the first gate that held it back. */
   readonly held: readonly { readonly action: GraphAction; readonly gate: GateName }[];
@@ -455,7 +458,8 @@ export function runGates(input: GateInput): GateResult {
     const before = passed;
     passed = GATES[gate](before, input, unconfirmed);
     if (passed.length === before.length) continue;
-    for (const action of before) if (!passed.includes(action)) held.push({ action, gate });
+    const kept = new Set(passed);
+    for (const action of before) if (!kept.has(action)) held.push({ action, gate });
   }
   return { passed: [...passed, ...monitorsBehindWithheldProbes(input, held, passed)], held, unconfirmed };
 }

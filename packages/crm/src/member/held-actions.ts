@@ -16,6 +16,7 @@ const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>>
   reprobe: t`resources that were running have not been probed again yet`,
   shutdown: t`the node may still be running resources`,
   'removal-order': t`a resource that was removed from the configuration has to stop first`,
+  'concurrent-starts': t`the node is busy with other starts`,
 });
 
 export function gateReason(input: GateInput, gate: GateName, action: GraphAction): string {

@@ -107,10 +107,15 @@ const PROTOTYPES = {
   syscall: 'long syscall(long call, long first, long second, long third)',
 } as const;
 
+/** The most that koffi supports. */
+const ASYNC_CALLS_MAX = 4096;
+
 let loading: Promise<CLibrary> | null = null;
 
 async function load(): Promise<CLibrary> {
   const { default: koffi } = await import('koffi');
+  // The default of 256 is too low for a burst of launches, which the limits on operations allow.
+  koffi.config({ max_async_calls: ASYNC_CALLS_MAX });
   const library = koffi.load('libc.so.6');
   const names = new Map(Object.entries(koffi.os.errno).map(([name, value]) => [value, name]));
   const errorName = (error: number): string => names.get(error) ?? `error ${error}`;

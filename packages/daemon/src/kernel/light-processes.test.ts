@@ -44,6 +44,16 @@ async function run(command: Partial<ProcessCommand> & Pick<ProcessCommand, 'file
 const shell = (script: string): Promise<Run> => run({ file: '/bin/sh', args: ['-c', script] });
 
 describe('a process started with posix_spawn', () => {
+  it('starts although hundreds of others are being started', async () => {
+    const stdoutFd = openSync('/dev/null', 'w');
+    const command = { ...QUIET, file: '/bin/true', args: [], stdoutFd, stderrFd: stdoutFd };
+    const ends = await Promise.all(
+      Array.from({ length: 400 }, () => new Promise<ProcessEnd>((onEnd) => void start(command, onEnd))),
+    );
+    closeSync(stdoutFd);
+    expect(ends.filter(({ error }) => error !== null)).toEqual([]);
+  });
+
   it('runs in its own session in / and inherits only the given environment and descriptors', async () => {
     const secretFd = openSync(join(directory, 'other'), constants.O_CREAT | constants.O_RDWR);
     const { pid, stdout, stderr, end } = await run({

@@ -14,6 +14,8 @@ import { phraseText } from '../../reporting/phrases.ts';
 const TIMER_PREFIX = 'operation/';
 /** Added to the operation's timeout, to allow for time in the executor's queue and for killing the agent. */
 const GRACE_MS = 60_000;
+/** The longest that the executor lets one operation delay another of the same burst. */
+const PACE_MS = 100;
 
 const timerId = (operationId: string): string => `${TIMER_PREFIX}${operationId}`;
 
@@ -39,8 +41,9 @@ export class OperationWatch {
     for (const id of this.#watched.keys()) if (!inFlight.has(id)) this.#drop(id, effects);
     for (const [id, timeoutMs] of inFlight) {
       if (this.#watched.has(id)) continue;
+      const queueMs = this.#watched.size * PACE_MS;
       this.#watched.set(id, timeoutMs);
-      effects.timers.push({ type: 'arm', id: timerId(id), delayMs: timeoutMs + GRACE_MS });
+      effects.timers.push({ type: 'arm', id: timerId(id), delayMs: timeoutMs + queueMs + GRACE_MS });
     }
   }
 

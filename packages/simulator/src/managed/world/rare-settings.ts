@@ -118,6 +118,7 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   [{ defaults: 'live-migration: true' }],
   forEach('defaults.without-quorum', (policy) => ({ defaults: `without-quorum: ${policy}` })),
   [{ defaults: 'start-failure-is-fatal: false' }],
+  [{ defaults: 'concurrent-starts: 1' }, { defaults: 'concurrent-starts: 2' }],
   [{ devices: 'delay: 2s' }],
   [
     ...forEach('placement.strategy', (strategy) => ({
