@@ -47,7 +47,7 @@ export class ManagerCore {
   readonly #controller = new Controller();
   readonly #submissions = new Submissions();
   readonly #unsent = new UnsentMessages(this.#controller, this.#submissions);
-  readonly #alerting = new Alerting();
+  readonly #alerting: Alerting;
   readonly #localWork: LocalWorkHandler;
   readonly #disk: DiskHandler;
   readonly #localRole = new LocalRole(this.#controller.power);
@@ -67,6 +67,7 @@ export class ManagerCore {
     this.#options = options;
     this.#replica = new Replica(options.self, options.environment, options.recovered);
     this.#localWork = new LocalWorkHandler(options.self.name);
+    this.#alerting = new Alerting(options.self.name);
     this.#checkpoint = new Checkpoint(options, this.#replica, this.#ring, this.#localWork);
     this.#writeHold = new WriteHold(this.#replica, this.#ring, options.environment);
     this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state, () => this.#isWriteHeld);

@@ -28,6 +28,21 @@ describe('alerts', () => {
     expect(cluster.alerts.slice(2)).toEqual(['Resolved: node-1 was fenced and has not rejoined. No problem is open.']);
   });
 
+  it('come from the other node while the network of the DC has failed', () => {
+    const cluster = Scene.started();
+    const { dc } = cluster.core('node-1').state;
+    const senders: string[] = [];
+    const property = 'no property: this checker only records';
+    cluster.cluster.addChecker({ property, evaluations: 0, onAlert: ({ name }) => void senders.push(name) });
+    cluster.impair(dc ?? '', 'eth0 has no carrier');
+    cluster.runFor(ROW_MS);
+    expect(cluster.alerts.join()).toContain('eth0 has no carrier');
+    expect(senders.splice(0)).not.toContain(dc);
+    cluster.impair(dc ?? '', null);
+    cluster.runFor(ROW_MS);
+    expect(new Set(senders)).toEqual(new Set([dc]));
+  });
+
   it('report the recovery of dependent services once, even if the last one starts slowly', () => {
     let [works, durationMs] = [false, 10];
     const shop =

@@ -1,8 +1,8 @@
 /**
- * Passes pending alerts to the shell while this member is the DC, and reports deliveries to the other members.
+ * Passes pending alerts to the shell while this member is the sender, and reports deliveries to the other members.
  *
- * Pending alerts are replicated (`apply/incident-alerts.ts`), so each is sent once even if the DC changes. An alert is sent
- * twice only if the DC fails between delivering it and reporting the delivery.
+ * Pending alerts are replicated (`apply/incident-alerts.ts`), so each is sent once even if the sender changes. An alert is sent
+ * twice only if the sender changes between delivering it and reporting the delivery.
  */
 
 import type { AlertPayload } from '@nyx/agents/contract';
@@ -10,6 +10,7 @@ import type { ClusterConfiguration } from '@nyx/config';
 import { joinClauses, listed, t } from '@nyx/foundation';
 import type { Effects } from '../../effects.ts';
 import { eventOf } from '../../replicated/apply/alert-selection.ts';
+import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { ALERT_MAX_AGE_MS, type AlertKey, hasAlert, type PendingAlert } from '../../replicated/state/incidents.ts';
@@ -18,13 +19,28 @@ import { WaitingAlert } from './waiting-alert.ts';
 
 const NOTHING: readonly PendingAlert[] = [];
 
+/**
+ * Whether this member sends the alerts. That is the DC, unless its network has failed and that of another member has
+ * not. The alerts about that failure would otherwise arrive only after its repair.
+ */
+function isSender(state: ClusterState, self: string, isDc: boolean): boolean {
+  const isCutOff = state.nodes.some(({ name, networkFailure }) => name === state.dc && networkFailure !== null);
+  const deputy = isCutOff ? state.nodes.find((node) => isOnline(node) && node.networkFailure === null) : undefined;
+  return deputy ? deputy.name === self : isDc;
+}
+
 export class Alerting {
+  readonly #self: string;
   /** The alerts that this node has delivered, but that the replicated state still lists as pending. */
   #delivered: readonly AlertKey[] = [];
   /** The epoch in which all of `#delivered` was reported to the other members. */
   #reportedInEpoch: string | null = null;
   readonly #waiting = new WaitingAlert();
   #handedOver: readonly PendingAlert[] | null = NOTHING;
+
+  constructor(self: string) {
+    this.#self = self;
+  }
 
   noteDelivered(delivery: AlertKey): void {
     this.#delivered = [...this.#delivered, delivery];
@@ -40,7 +56,7 @@ export class Alerting {
     if (effects.alerts !== null) this.#handedOver = null;
     if (!inSync) return;
     if (this.#reportedInEpoch !== epoch) this.#reportDeliveries(state, epoch, effects);
-    const pending = isDc ? state.alerting.pendingAlerts : NOTHING;
+    const pending = isSender(state, this.#self, isDc) ? state.alerting.pendingAlerts : NOTHING;
     if (pending === this.#handedOver || configuration === null) return;
     this.#handedOver = pending;
     effects.alerts = pending
