@@ -16,6 +16,7 @@ import { localNeeds } from './checks/local-node.ts';
 import { checkNodes } from './checks/nodes.ts';
 import { checkRequirements } from './checks/requirements.ts';
 import { checkResources } from './checks/resources.ts';
+import { checkTimeZone } from './checks/time-zone.ts';
 import { checkRingTiming } from './checks/timing.ts';
 import { checkWitness } from './checks/witness.ts';
 import type { ConfigurationError } from './document/configuration-error.ts';
@@ -62,8 +63,9 @@ export function readConfiguration(
 
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
- * reports unsafe fence devices, unsafe `requires` values, invalid floating addresses and redacted values. A committed
- * configuration is never read this way, because a cluster must keep a configuration that an earlier release accepted.
+ * reports unsafe fence devices, unsafe `requires` values, invalid floating addresses, unknown time zones and redacted
+ * values. A committed configuration is never read this way, because a cluster must keep a configuration that an
+ * earlier release accepted.
  */
 export function readNewConfiguration(
   document: string | Uint8Array,
@@ -76,6 +78,7 @@ export function readNewConfiguration(
     ...CHECKS,
     checkFloatingAddresses,
     checkRequirements,
+    checkTimeZone,
     checkOnThisHost,
   ];
   return readWith(checks, document, origin, surroundings);

@@ -5,6 +5,7 @@ import {
   type ClusterConfiguration,
   placedPrimitives,
   readConfiguration,
+  readNewConfiguration,
   settingsOfNode,
 } from './index.ts';
 
@@ -17,6 +18,15 @@ function configurationOf(text: string | Uint8Array): ClusterConfiguration {
   if (!result.ok) throw new Error(result.errors.map(({ rendered }) => rendered).join('\n'));
   return result.configuration;
 }
+
+test('a time zone that this release does not know is refused in a new configuration, but not in a committed one', () => {
+  const text = document('time-zone: Asia/Tokio\n');
+  expect(configurationOf(text).timeZone).toBe('Asia/Tokio');
+  const read = readNewConfiguration(text, 'nyx.yaml');
+  expect(read.ok ? '' : read.errors.map(({ message }) => message).join()).toContain(
+    '`time-zone` cannot be `Asia/Tokio`',
+  );
+});
 
 describe('votes and link policy', () => {
   const three = (first: string): string =>

@@ -470,9 +470,9 @@ const witness = fc.record({
 });
 
 export const arbitraryConfiguration: fc.Arbitrary<ClusterConfiguration> = fc
-  .tuple(withoutWitness, fc.option(witness, { freq: 2 }))
-  .map(([base, witness]) =>
+  .tuple(withoutWitness, fc.option(witness, { freq: 2 }), fc.constantFrom({}, { timeZone: 'Asia/Tokyo' }))
+  .map(([base, witness, zone]) =>
     witness && base.quorum.twoNode && base.fencing.enabled
-      ? { ...base, witness, watchdog: null, timing: { profile: 'default', values: {} } }
-      : base,
+      ? { ...base, ...zone, witness, watchdog: null, timing: { profile: 'default', values: {} } }
+      : { ...base, ...zone },
   );

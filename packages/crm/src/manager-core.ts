@@ -36,7 +36,7 @@ import { type ClusterState, isNodeOnline, plannedRevision } from './replicated/s
 import { mayRunSomething } from './replicated/state/instance-queries.ts';
 import { entriesAfter } from './replicated/state/journal.ts';
 import { renderEntry } from './reporting/catalog.ts';
-import { clusterModel } from './scheduling/cluster-model.ts';
+import { clusterModel, wallClock } from './scheduling/cluster-model.ts';
 import { localStatus, type StatusSources, statusInputOf } from './status/local-status.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import type { StatusInput } from './status/view-input.ts';
@@ -371,7 +371,8 @@ export class ManagerCore {
 
   /** The context in which a message from this member would be applied now. */
   #ownContext(): ApplyContext {
-    return this.#replica.context({ name: this.#options.self.name, epochMs: this.#epochMs });
+    const clock = wallClock(this.#replica.configuration, this.#epochMs);
+    return this.#replica.context({ name: this.#options.self.name, ...clock });
   }
 
   #controllerView(): ControllerView | null {
@@ -439,10 +440,11 @@ export class ManagerCore {
       return;
     }
     this.#submissions.begin(commandId);
+    const { utcOffsetMs } = wallClock(this.#replica.configuration, this.#epochMs);
     this.#effects.send.push(
       endsWait
         ? { type: 'continue', epoch, recovery: { commandId } }
-        : { type: 'command', commandId, command, requester },
+        : { type: 'command', commandId, command, requester, ...(utcOffsetMs !== undefined && { utcOffsetMs }) },
     );
   }
 

@@ -2,6 +2,7 @@
 
 export { parseXml } from './cib/parse-xml.ts';
 export { type ReadCibOptions, readCib } from './cib/read-cib.ts';
+export { readDate } from './cib/read-rules.ts';
 export type { XmlElement } from './cib/xml-tree.ts';
 export { ASSUMPTION_FORMS } from './explain/assumption.ts';
 export { type Consequences, consequences } from './explain/consequences.ts';
@@ -89,6 +90,7 @@ export * from './replay/index.ts';
 export type { PresentFailure, ResourceActivity } from './replay/resource-activity.ts';
 export { parseIntervalMs } from './rules/calendar.ts';
 export { type ConditionReading, conditionText, readCondition } from './rules/condition-text.ts';
+export { isKnownTimeZone, utcOffsetMs } from './rules/time-zone.ts';
 export { schedule } from './schedule.ts';
 export { type Applied, type ApplyOptions, applyPlan, type Execution } from './simulate/apply-plan.ts';
 export { inject } from './simulate/inject.ts';

@@ -67,12 +67,12 @@ function describe(cluster: Cluster): Schedule {
 }
 
 /** Returns the earliest time at which something expires or a time-based rule may change its result. */
-function recheckAt({ model, nowMs, recheckAtMs }: Cluster): number | null {
+function recheckAt({ model, recheckAtMs }: Cluster): number | null {
   const conditions = [
     ...model.constraints.locations.flatMap(({ rules = [] }) => rules),
     ...model.resources.flatMap(primitivesIn).flatMap(({ conditionalParameters = [] }) => conditionalParameters),
   ].map(({ condition }) => condition);
-  const moments = [recheckAtMs, ...conditions.map((condition) => nextChange(condition, nowMs))];
+  const moments = [recheckAtMs, ...conditions.map((condition) => nextChange(condition, model))];
   return moments.reduce((first, moment) => (first === null || (moment !== null && moment < first) ? moment : first));
 }
 

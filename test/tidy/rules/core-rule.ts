@@ -31,6 +31,7 @@ const FORBIDDEN_GLOBALS: ReadonlySet<string> = new Set([
   'Date',
   'performance',
   'Temporal',
+  'Intl',
   'crypto',
   'fetch',
   'WebSocket',
@@ -51,6 +52,9 @@ const FORBIDDEN_GLOBALS: ReadonlySet<string> = new Set([
   'require',
   'eval',
 ]);
+
+/** The only core file that may use `Intl`, whose data differs between releases. */
+const TIME_ZONE_FILE = 'packages/scheduler/src/rules/time-zone.ts';
 
 export function coreRule(file: RepositoryFile): readonly Violation[] {
   const { source } = file;
@@ -76,6 +80,7 @@ export function coreRule(file: RepositoryFile): readonly Violation[] {
         'Pass the random number in as an input, or use the port.',
       );
     if (node.type !== 'Identifier' || typeof node.name !== 'string' || !FORBIDDEN_GLOBALS.has(node.name)) return;
+    if (node.name === 'Intl' && file.path === TIME_ZONE_FILE) return;
     if (declared.has(node.name) || isMerelyNamed(parent, property)) return;
     report(
       node.start,

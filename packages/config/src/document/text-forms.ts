@@ -12,7 +12,7 @@ import {
   truncated,
 } from '@nyx/foundation';
 import { serviceAddress, serviceAddressWords } from '@nyx/foundation/service';
-import { type Condition, readCondition } from '@nyx/scheduler/rules';
+import { type Condition, isTimeZoneName, readCondition } from '@nyx/scheduler/rules';
 import type { InstanceRole } from '../model/cluster-configuration.ts';
 import { isMulticastGroup, parseAddress, parseNetwork } from '../model/ip-address.ts';
 import { isHostName } from '../model/link-names.ts';
@@ -33,6 +33,7 @@ export const formWords = (): Readonly<Record<TextForm, string>> => ({
   'node-reference': t`the name of a node`,
   nodes: t`the name of a node, or a condition such as \`rack = a\`, \`pingd < 1 or not defined pingd\`, \`hours 9-17\``,
   'time-condition': t`a time condition, such as \`weekdays 6 and hours 22-23\``,
+  'time-zone': t`the IANA name of a time zone, such as \`Asia/Tokyo\`, \`America/New_York\` or \`UTC\``,
   'attribute-name': t`a name of letters, digits, \`_\`, \`.\`, \`:\`, \`#\` and \`-\``,
   'resource-reference': t`a resource ID, optionally preceded by the role \`promoted\` or \`unpromoted\``,
   'ordered-step': t`a resource ID, optionally preceded by \`start\` (the default), \`stop\`, \`promote\` or \`demote\``,
@@ -81,6 +82,8 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
       return nodesProblem(text, name);
     case 'time-condition':
       return timeConditionProblem(text, name);
+    case 'time-zone':
+      return isTimeZoneName(text) ? null : timeZoneProblem(text, name);
     case 'resource-reference':
       return instancesNamed(text) === null ? wordsProblem(text, rule.form, name, 'promoted data') : null;
     case 'ordered-step':
@@ -146,6 +149,13 @@ function timeConditionProblem(text: string, name: string): DocumentProblem | nul
 
 const isAboutTime = (condition: Condition): boolean =>
   condition.kind === 'and' || condition.kind === 'or' ? condition.parts.every(isAboutTime) : condition.kind === 'date';
+
+export const timeZoneProblem = (text: string, name: string): DocumentProblem => ({
+  code: 'NYX_CONFIG_WRONG_VALUE',
+  message: t`${name} cannot be ${quoted(text)}`,
+  allowed: formWords()['time-zone'],
+  remedy: t`Choose a name from the output of \`timedatectl list-timezones\`.`,
+});
 
 const nameProblem = (text: string, form: TextForm, name: string): DocumentProblem => ({
   code: 'NYX_CONFIG_NAME',

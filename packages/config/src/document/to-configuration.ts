@@ -82,6 +82,7 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
     resources: Object.entries(document.resources ?? {}).map(([id, resource]) => toResource(id, resource)),
     constraints: (document.constraints ?? []).flatMap(toConstraints),
     placement: placement(document.placement ?? {}),
+    ...(document['time-zone'] !== undefined && { timeZone: document['time-zone'] }),
     maintenance: document.maintenance ?? false,
     defaults: defaults(document.defaults ?? {}),
     alerts: Object.entries(document.alerts ?? {}).map(([id, alert]) => toAlert(id, alert)),

@@ -88,6 +88,7 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
     ),
     constraints: configuration.constraints.length === 0 ? null : configuration.constraints.map(constraintEntry),
     placement: placementEntry(configuration.placement),
+    'time-zone': configuration.timeZone ?? null,
     maintenance: maintenance || null,
     defaults: defaultsEntry(configuration.defaults),
     alerts: filled(Object.fromEntries(configuration.alerts.map((alert) => [alert.id, alertEntry(alert)]))),

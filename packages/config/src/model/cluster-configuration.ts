@@ -451,6 +451,8 @@ export interface ClusterConfiguration {
   readonly resources: readonly ResourceConfiguration[];
   readonly constraints: readonly ConstraintConfiguration[];
   readonly placement: PlacementConfiguration;
+  /** The IANA time zone of all time conditions. Absent means UTC. */
+  readonly timeZone?: string;
   /** Cluster-wide maintenance mode: no resource is started, stopped or monitored. */
   readonly maintenance: boolean;
   readonly defaults: ConfigurationDefaults;

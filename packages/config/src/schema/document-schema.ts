@@ -474,6 +474,9 @@ export const DocumentSchema = Mapping({
       description: 'Cluster-wide settings for choosing the nodes that resources run on.',
     }),
   ),
+  'time-zone': Type.Optional(
+    Text('time-zone', 'The time zone of all time conditions, as an IANA name such as `Asia/Tokyo`. Default: UTC.'),
+  ),
   maintenance: Type.Optional(
     Type.Boolean({
       description: 'Cluster-wide maintenance mode. If true, no resource is started, stopped or monitored.',

@@ -17,6 +17,7 @@ export type TextForm =
   | 'nodes'
   /** A condition that depends only on time, such as `hours 9-17`. */
   | 'time-condition'
+  | 'time-zone'
   | 'attribute-name'
   /** A resource ID, optionally preceded by a role, such as `promoted data`. */
   | 'resource-reference'

@@ -25,6 +25,7 @@ import type { ApplyContext, Environment } from '../replicated/apply/context.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { applyCommand } from '../replicated/apply-message.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import type { WallClock } from '../replicated/state/journal.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
@@ -40,20 +41,24 @@ interface MemberCondition extends Pick<SubmissionView, 'quorate' | 'ready' | 're
 }
 
 /** One member's view of the cluster, as plain data. */
-export interface DryRunBasis extends MemberCondition, Pick<ApplyContext, 'partitionRole' | 'members' | 'sender'> {
+export interface DryRunBasis
+  extends MemberCondition,
+    WallClock,
+    Pick<ApplyContext, 'partitionRole' | 'members' | 'sender'> {
   readonly state: ClusterState;
-  readonly epochMs: number;
 }
 
 /** Omits the event log, which is the largest part of the state and is not needed for a dry run. */
 export function dryRunBasisOf(context: ApplyContext, member: MemberCondition): DryRunBasis {
-  const { state, partitionRole, members, sender, writer } = context;
+  const { state, partitionRole, members, sender } = context;
+  const { by: _, ...clock } = context.writer;
   const { quorate, ready, reason, isRecovered, isWaiting, frozenBy } = member;
   const condition = { quorate, ready, reason, isRecovered, isWaiting, frozenBy };
-  return { ...condition, state: { ...state, journal: [] }, partitionRole, members, sender, epochMs: writer.epochMs };
+  return { ...condition, state: { ...state, journal: [] }, partitionRole, members, sender, ...clock };
 }
 
-function contextOf({ state, partitionRole, members, sender, epochMs }: DryRunBasis, environment: Environment) {
+function contextOf(basis: DryRunBasis, environment: Environment) {
+  const { state, partitionRole, members, sender, epochMs, utcOffsetMs } = basis;
   const context: ApplyContext = {
     state,
     partitionRole,
@@ -65,7 +70,7 @@ function contextOf({ state, partitionRole, members, sender, epochMs }: DryRunBas
     ring: '',
     ringSeq: 0,
     groupChange: 0,
-    writer: { by: sender, epochMs },
+    writer: { by: sender, epochMs, utcOffsetMs },
     consequences: [],
   };
   if (state.committed.version) adoptConfiguration(context);

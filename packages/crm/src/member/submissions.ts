@@ -35,7 +35,7 @@ import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { isUncertainGap } from '../reporting/service-events.ts';
 import { joinWithCommas } from '../reporting/template.ts';
-import { clusterModel } from '../scheduling/cluster-model.ts';
+import { clusterModel, wallClock } from '../scheduling/cluster-model.ts';
 import { type EndedResources, endedResources } from '../scheduling/ended-resources.ts';
 import { outcomeSince } from './outcome.ts';
 
@@ -101,7 +101,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
 function moveRefusal(view: ConfiguredView, resource: string, to: string | null): Refusal | null {
   const { configuration, epochMs } = view;
   const assumed = { ...view.state, transition: { ...view.state.transition } };
-  const context = { state: assumed, configuration, writer: { epochMs } };
+  const context = { state: assumed, configuration, writer: wallClock(configuration, epochMs) };
   const command = { resource, node: to };
   const outcome = decideMove(context, command);
   // These refusals are reported when the command is delivered.
@@ -148,7 +148,7 @@ function mayBeLeaving(
 ): boolean {
   const [placed] = primitivesNamed(configuration, resource);
   if (!placed || node === null || state.settled || !isNodeOnline(state, node)) return false;
-  const activity = activityOf(state, configuration, epochMs).get(placed.primitive.id);
+  const activity = activityOf(state, configuration, wallClock(configuration, epochMs)).get(placed.primitive.id);
   return (placed.clone?.promotion ? activity?.promotedOn : activity?.activeOn)?.includes(node) ?? false;
 }
 
@@ -415,7 +415,12 @@ export class Submissions {
     const settled = isIdle && (isUnchanged || (since !== undefined && since.seq > seq));
     const priorLocations = this.#priorLocations.get(keyOf(seq, isUnchanged));
     if (!configuration || !priorLocations) return { settled, moved: [], restarted: [], blocked: [] };
-    const outcome = outcomeSince(seq, priorLocations, state, locationsIn(state, configuration, epochMs));
+    const outcome = outcomeSince(
+      seq,
+      priorLocations,
+      state,
+      locationsIn(state, configuration, wallClock(configuration, epochMs)),
+    );
     return { settled, ...outcome, blocked: settled ? outcome.blocked : [] };
   }
 }

@@ -42,7 +42,7 @@ import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
 import { openNotificationsOf } from './rules/post-notifications.ts';
 import { type ClusterState, emptyState, findNode, isNodeOnline, versionOf } from './state/cluster-state.ts';
-import { type Writer, writeEntry } from './state/journal.ts';
+import { type WallClock, type Writer, writeEntry } from './state/journal.ts';
 import { hasCastingVote, usesWitness } from './state/witness-terms.ts';
 
 /** A member's identity and local settings, mostly from its own configuration file. */
@@ -180,7 +180,7 @@ export class Replica {
     return this.members.map(({ node }) => this.nameOf(node));
   }
 
-  context(sender: { readonly name: string; readonly epochMs: number }): ApplyContext {
+  context(sender: { readonly name: string } & WallClock): ApplyContext {
     const replica = this;
     return {
       state: this.state,
@@ -199,7 +199,7 @@ export class Replica {
       groupChange: this.#groupChange,
       members: this.memberNames,
       sender: sender.name,
-      writer: { by: sender.name, epochMs: sender.epochMs },
+      writer: { by: sender.name, epochMs: sender.epochMs, utcOffsetMs: sender.utcOffsetMs },
       consequences: this.consequences,
     };
   }
@@ -334,7 +334,8 @@ export class Replica {
 
   #apply(envelope: Envelope<OrderedBody>): void {
     const { body } = envelope;
-    const sender = { name: this.nameOf(envelope.sender.node), epochMs: envelope.epochMs };
+    const utcOffsetMs = body.type === 'command' ? body.utcOffsetMs : undefined;
+    const sender = { name: this.nameOf(envelope.sender.node), epochMs: envelope.epochMs, utcOffsetMs };
     const context = this.context(sender);
     if (body.type !== 'digest') {
       this.integrity.noteApplied();

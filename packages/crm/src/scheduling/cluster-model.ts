@@ -2,9 +2,11 @@
  * The scheduler's input for a plan. It refines the model of the replicated state by asking the scheduler what would happen,
  * so no replica may depend on it.
  */
-import type { ClusterModel } from '@nyx/scheduler';
+import type { ClusterConfiguration } from '@nyx/config';
+import { type ClusterModel, utcOffsetMs } from '@nyx/scheduler';
 import { withoutDrainingNodes } from '../replicated/model/draining.ts';
 import { type ModelInput, wholeModel } from '../replicated/model/whole-model.ts';
+import type { WallClock } from '../replicated/state/journal.ts';
 import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';
 
@@ -12,4 +14,10 @@ import { withSparedNodes } from './spared-nodes.ts';
 export function clusterModel(input: ModelInput): ClusterModel {
   const model = withoutDrainingNodes(input.state, wholeModel(input));
   return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
+}
+
+/** Adds the offset of the configured time zone, by this node's time zone data, to a time. */
+export function wallClock(configuration: ClusterConfiguration | null, epochMs: number): WallClock {
+  const zone = configuration?.timeZone;
+  return zone === undefined ? { epochMs } : { epochMs, utcOffsetMs: utcOffsetMs(epochMs, zone) };
 }

@@ -1,11 +1,12 @@
 /** An indexed CIB document, and functions to read attributes, references, scores and booleans from it. */
 import { parseScore } from '../model/score.ts';
 import { parseIntervalMs } from '../rules/calendar.ts';
+import type { Clock } from '../rules/time-zone.ts';
 import { errorAt, type XmlElement } from './xml-tree.ts';
 
 export interface CibDocument {
   readonly root: XmlElement;
-  readonly nowMs: number;
+  readonly clock: Clock;
   readonly byId: ReadonlyMap<string, XmlElement>;
   /** The members of each tag, by tag ID. */
   readonly tags: ReadonlyMap<string, readonly string[]>;

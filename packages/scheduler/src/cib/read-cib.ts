@@ -9,6 +9,7 @@
 import { NyxError } from '@nyx/foundation';
 import type { ClusterModel, FencingLevel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
+import type { Clock } from '../rules/time-zone.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
 import { type CibDocument, readBoolean } from './document.ts';
 import { parseXml } from './parse-xml.ts';
@@ -23,6 +24,8 @@ import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 export interface ReadCibOptions {
   /** The current time in milliseconds since the Unix epoch. Used for date rules and failure expiry. */
   readonly nowMs: number;
+  /** The IANA time zone of the Pacemaker hosts, in which date rules are evaluated. Defaults to UTC. */
+  readonly timeZone?: string | undefined;
   /** If true, use the time at which the CIB was saved (`execution-date`), if present, as the current time. */
   readonly asSaved?: boolean;
   /**
@@ -40,7 +43,7 @@ export function readCib(text: string, options: ReadCibOptions): ClusterModel {
   const root = parseXml(text);
   if (root.name !== 'cib') throw errorAt(root, `the root element is <${root.name}>, not <cib>`);
   if (!options.omitsUnsupported) refuseUnsupported(root);
-  return modelOf(root, (options.asSaved ? savedAtMs(root) : null) ?? options.nowMs);
+  return modelOf(root, (options.asSaved ? savedAtMs(root) : null) ?? options.nowMs, options.timeZone);
 }
 
 /** Returns the time at which the CIB was saved as scheduler input, or `null`. */
@@ -49,8 +52,8 @@ function savedAtMs({ attributes }: XmlElement): number | null {
   return seconds !== undefined && /^\d{1,12}$/.test(seconds) ? Number(seconds) * 1000 : null;
 }
 
-function modelOf(root: XmlElement, nowMs: number): ClusterModel {
-  const document = indexDocument(root, nowMs);
+function modelOf(root: XmlElement, nowMs: number, timeZone: string | undefined): ClusterModel {
+  const document = indexDocument(root, { nowMs, timeZone });
   const written = readWrittenOptions(document);
   const options = readOptions(document, written);
   const nodes = readNodes(document, options);
@@ -69,10 +72,11 @@ function modelOf(root: XmlElement, nowMs: number): ClusterModel {
   const clusterName = written['cluster-name'];
   const operationDefaults: Record<string, string> = {};
   const defaultBlocks = attributeBlocks(document, [childOf(configuration, 'op_defaults')], 'meta_attributes');
-  mergeBlocks(operationDefaults, defaultBlocks, { nowMs });
+  mergeBlocks(operationDefaults, defaultBlocks, document.clock);
   const conditionalOnFail = readConditionalOnFail(defaultBlocks);
   return {
     nowMs,
+    ...(timeZone === undefined ? {} : { timeZone }),
     quorate: readBoolean(root.attributes['have-quorum'], false),
     options,
     nodes,
@@ -94,7 +98,7 @@ function modelOf(root: XmlElement, nowMs: number): ClusterModel {
   };
 }
 
-function indexDocument(root: XmlElement, nowMs: number): CibDocument {
+function indexDocument(root: XmlElement, clock: Clock): CibDocument {
   const byId = new Map<string, XmlElement>();
   const tags = new Map<string, readonly string[]>();
   const templateUsers = new Map<string, string[]>();
@@ -115,7 +119,7 @@ function indexDocument(root: XmlElement, nowMs: number): CibDocument {
     if (element.name === 'status') continue;
     for (const child of element.children.toReversed()) pending.push(child);
   }
-  return { root, nowMs, byId, tags, templateUsers };
+  return { root, clock, byId, tags, templateUsers };
 }
 
 function readFencingLevels(configuration: XmlElement | undefined): readonly FencingLevel[] {

@@ -57,7 +57,7 @@ function lifetimeHolds(document: CibDocument, element: XmlElement): boolean {
   if (!lifetime) return true;
   return lifetime.children
     .filter((child) => child.name === 'rule')
-    .every((rule) => holds(readRule(document, rule).condition, { nowMs: document.nowMs }));
+    .every((rule) => holds(readRule(document, rule).condition, document.clock));
 }
 
 const roleOf = (text: string | undefined): { role?: ConstraintRole } => {

@@ -61,7 +61,7 @@ export const asConditionalMeta = ({ values, condition }: TimedBlock): Conditiona
 });
 
 const ruleContext = ({ document }: ResourceContext, agent: ResourceAgent | undefined) => ({
-  nowMs: document.nowMs,
+  ...document.clock,
   ...(agent ? { agent } : {}),
 });
 
@@ -91,7 +91,7 @@ export function defaultsOf(
   agent?: ResourceAgent,
 ): Meta {
   const raw: Meta = {};
-  mergeBlocks(raw, blocks, { nowMs: document.nowMs, ...(agent ? { agent } : {}) });
+  mergeBlocks(raw, blocks, { ...document.clock, ...(agent ? { agent } : {}) });
   const defaults = modernNames(raw);
   const stickiness = writtenOptions['default-resource-stickiness'];
   if (stickiness !== undefined) defaults['resource-stickiness'] ??= stickiness;

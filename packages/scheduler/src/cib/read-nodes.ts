@@ -35,7 +35,7 @@ function readAttributes(
   setName = 'instance_attributes',
 ): Attributes {
   const values: Record<string, string> = {};
-  mergeBlocks(values, attributeBlocks(document, [parent], setName), { nowMs: document.nowMs });
+  mergeBlocks(values, attributeBlocks(document, [parent], setName), document.clock);
   return values;
 }
 

@@ -71,18 +71,18 @@ const ONE_OFF = ['monitor', 'start', 'stop', 'promote', 'demote', 'migrate_to', 
 
 /** Returns entries for the unconfigured operations that have agent-specific or operation-specific defaults. */
 function impliedOperations(
-  { document: { nowMs }, operationDefaults }: ResourceContext,
+  { document: { clock }, operationDefaults }: ResourceContext,
   agent: ResourceAgent,
   configured: readonly OperationModel[],
 ): readonly OperationModel[] {
   if (operationDefaults.every(({ condition }) => condition === null)) return [];
   const general: Record<string, string> = {};
-  mergeBlocks(general, operationDefaults, { nowMs });
+  mergeBlocks(general, operationDefaults, clock);
   return ONE_OFF.flatMap((name) => {
     // A probe without its own settings uses those of a recurring monitor.
     if (configured.some((each) => each.name === name && (each.intervalMs === 0 || name === 'monitor'))) return [];
     const settings: Record<string, string> = {};
-    mergeDefaults(settings, operationDefaults, { nowMs, agent, operation: { name, intervalMs: 0 } });
+    mergeDefaults(settings, operationDefaults, { ...clock, agent, operation: { name, intervalMs: 0 } });
     const isGeneral = Object.entries(settings).every(([key, value]) => general[key] === value);
     return isGeneral ? [] : [{ name, intervalMs: 0, ...readSettings(settings) }];
   });
@@ -110,7 +110,7 @@ function readOperation(context: ResourceContext, written: XmlElement, agent: Res
   const intervalMs = readInterval(element.attributes.interval);
   const settings: Record<string, string> = {};
   for (const [key, value] of Object.entries(element.attributes)) if (!OWN_ATTRIBUTES.has(key)) settings[key] = value;
-  const rule = { nowMs: document.nowMs, agent, operation: { name, intervalMs } };
+  const rule = { ...document.clock, agent, operation: { name, intervalMs } };
   const onFailInMeta = readSettings(settings).onFail === undefined;
   mergeBlocks(settings, attributeBlocks(document, [element], 'meta_attributes'), rule);
   mergeDefaults(settings, context.operationDefaults, rule);

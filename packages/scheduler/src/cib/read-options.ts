@@ -31,7 +31,7 @@ export function readWrittenOptions(document: CibDocument): Readonly<Record<strin
   const written: Record<string, string> = {};
   const section = childOf(childOf(document.root, 'configuration'), 'crm_config');
   const blocks = attributeBlocks(document, [section], 'cluster_property_set', 'cib-bootstrap-options');
-  mergeBlocks(written, blocks, { nowMs: document.nowMs });
+  mergeBlocks(written, blocks, document.clock);
   for (const [name, older] of Object.entries(OLDER_NAMES)) {
     for (const alias of older) {
       const value = written[alias];

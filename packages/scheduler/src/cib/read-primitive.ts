@@ -43,16 +43,16 @@ export function readPrimitive(
     attributeBlocks(document, [source], 'instance_attributes'),
   );
   const { everywhere, byNode } = splitByNode(parameterBlocks);
-  const { lasting, timed } = splitByTime(everywhere, { nowMs: document.nowMs, agent });
+  const { lasting, timed } = splitByTime(everywhere, { ...document.clock, agent });
   const conditionalParameters = [
     ...byNode,
     ...timed.map(({ values, condition }) => ({ parameters: values, condition })),
   ];
   const parameters: Record<string, string> = {};
-  mergeBlocks(parameters, lasting, { nowMs: document.nowMs, agent });
+  mergeBlocks(parameters, lasting, { ...document.clock, agent });
   const utilization: Record<string, string> = {};
   const utilizationBlocks = sources.flatMap((source) => attributeBlocks(document, [source], 'utilization'));
-  mergeBlocks(utilization, utilizationBlocks, { nowMs: document.nowMs, agent });
+  mergeBlocks(utilization, utilizationBlocks, { ...document.clock, agent });
   return {
     kind: 'primitive',
     id: requiredAttribute(element, 'id'),

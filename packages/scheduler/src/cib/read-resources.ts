@@ -25,7 +25,7 @@ export interface ResourcesRead {
 export function readResources(document: CibDocument, writtenOptions: Readonly<Record<string, string>>): ResourcesRead {
   const configuration = childOf(document.root, 'configuration');
   const written = attributeBlocks(document, [childOf(configuration, 'rsc_defaults')], 'meta_attributes');
-  const { lasting: blocks, timed } = splitByTime(written, { nowMs: document.nowMs });
+  const { lasting: blocks, timed } = splitByTime(written, document.clock);
   const context: ResourceContext = {
     document,
     blocks,

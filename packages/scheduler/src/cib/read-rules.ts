@@ -4,9 +4,10 @@ import {
   CALENDAR_FIELDS,
   type CalendarRange,
   type Condition,
+  type DateCondition,
   type DateSpec,
 } from '../model/rule.ts';
-import { addDuration, type CalendarDuration, parseMoment } from '../rules/calendar.ts';
+import { addDuration, type CalendarDuration, parseDate } from '../rules/calendar.ts';
 import { type CibDocument, readInterval, resolveReference } from './document.ts';
 import { childOf, errorAt, type XmlElement } from './xml-tree.ts';
 
@@ -110,28 +111,32 @@ function readExpression(element: XmlElement): Condition {
   };
 }
 
-function readMoment(element: XmlElement, name: 'start' | 'end'): number | undefined {
+/** As in Pacemaker, a time without an offset is local time, but a date without a time is midnight UTC. */
+function readMoment(element: XmlElement, name: 'start' | 'end'): { ms: number; isLocal: boolean } | undefined {
   const text = element.attributes[name];
   if (text === undefined) return undefined;
-  const moment = parseMoment(text);
-  if (moment === null)
+  const date = parseDate(text);
+  if (date === null)
     throw errorAt(element, `"${text}" is not a date; use a format such as 2030-01-31 or 2030-01-31T08:00:00Z`);
-  return moment;
+  return { ms: date.ms, isLocal: date.hasTime && !date.hasOffset };
 }
 
-function readDate(element: XmlElement): Condition {
-  const startMs = readMoment(element, 'start');
-  let endMs = readMoment(element, 'end');
+/** Reads a `<date_expression>`. Throws `NYX_SCHEDULER_INVALID_CIB` if a date or a range is invalid. */
+export function readDate(element: XmlElement): DateCondition {
+  const start = readMoment(element, 'start');
+  let end = readMoment(element, 'end');
   const duration = childOf(element, 'duration');
-  if (duration && startMs !== undefined && endMs === undefined) endMs = addDuration(startMs, readDuration(duration));
+  if (duration && start && !end) end = { ...start, ms: addDuration(start.ms, readDuration(duration)) };
   const written = (element.attributes.operation ?? 'in_range').replace('_', '-');
   const operation = written === 'gt' || written === 'lt' || written === 'date-spec' ? written : 'in-range';
   const spec = childOf(element, 'date_spec');
   return {
     kind: 'date',
     operation,
-    ...(startMs === undefined ? {} : { startMs }),
-    ...(endMs === undefined ? {} : { endMs }),
+    ...(start && { startMs: start.ms }),
+    ...(end && { endMs: end.ms }),
+    ...(start?.isLocal && { isStartLocal: true }),
+    ...(end?.isLocal && { isEndLocal: true }),
     ...(spec ? { spec: readSpec(spec) } : {}),
   };
 }

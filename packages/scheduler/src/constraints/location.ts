@@ -52,6 +52,7 @@ function unfold(cluster: Cluster, constraint: LocationConstraint, resource: Reso
     for (const node of cluster.nodes) {
       const context = {
         nowMs: cluster.nowMs,
+        timeZone: cluster.model.timeZone,
         nodeAttribute: (name: string) => attributeOf(node, name),
         parameters: parametersOf(cluster, resource, node),
         meta: resource.meta,

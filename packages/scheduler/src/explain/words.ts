@@ -2,6 +2,7 @@
 import { formatDuration, listedInFull, t, toEnglish, translated } from '@nyx/foundation';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import { calendarFields } from '../rules/calendar.ts';
+import { isKnownTimeZone, type TimeZone, utcOffsetMs } from '../rules/time-zone.ts';
 import { stripInstance } from '../state/names.ts';
 
 /**
@@ -13,10 +14,17 @@ export const intervalWords = (intervalMs: number): string =>
 
 const two = (value: number): string => String(value).padStart(2, '0');
 
-/** Formats a timestamp as `2026-01-01 12:00 UTC`. */
-export function momentWords(epochMs: number): string {
-  const { year, month, day, hours, minutes } = calendarFields(epochMs);
-  return `${year}-${two(month)}-${two(day)} ${two(hours)}:${two(minutes)} UTC`;
+/** Returns the name of the time zone in which conditions are evaluated, which is UTC if the name is unknown. */
+export const zoneWords = (zone?: TimeZone): string =>
+  typeof zone === 'string' && isKnownTimeZone(zone) ? zone : 'UTC';
+
+/** Formats a timestamp as `2026-01-01 12:00 UTC`, or as `2026-01-01 21:00 Asia/Tokyo` with that time zone. */
+export function momentWords(epochMs: number, zone?: TimeZone): string {
+  const name = zoneWords(zone);
+  const { year, month, day, hours, minutes } = calendarFields(
+    epochMs + utcOffsetMs(epochMs, name === 'UTC' ? 0 : name),
+  );
+  return `${year}-${two(month)}-${two(day)} ${two(hours)}:${two(minutes)} ${name}`;
 }
 
 /** Formats an ISO 8601 timestamp such as `2026-01-01T12:00:00.000Z` as `2026-01-01 12:00 UTC`. */

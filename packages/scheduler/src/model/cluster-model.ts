@@ -59,6 +59,11 @@ export interface OverrideModel {
 export interface ClusterModel {
   /** The current time in milliseconds since the Unix epoch. */
   readonly nowMs: number;
+  /**
+   * The time zone of date conditions: an IANA name, or a fixed offset in milliseconds east of UTC. Defaults to UTC. With
+   * a name, the plan also depends on the time zone data of the runtime.
+   */
+  readonly timeZone?: string | number;
   /** True if this partition has quorum and may therefore act on behalf of the cluster. */
   readonly quorate: boolean;
   readonly options: ClusterOptions;

@@ -37,7 +37,7 @@ export interface CalendarRange {
   readonly to?: number;
 }
 
-/** Calendar fields that must all match. All fields are in UTC. */
+/** Calendar fields that must all match. All fields are in the model's time zone. */
 export interface DateSpec {
   readonly seconds?: CalendarRange;
   readonly minutes?: CalendarRange;
@@ -74,6 +74,10 @@ export interface DateCondition {
   readonly operation: 'lt' | 'gt' | 'in-range' | 'date-spec';
   readonly startMs?: number;
   readonly endMs?: number;
+  /** Set if `startMs` was written without an offset, and so counts from 1970-01-01 00:00 in the model's time zone. */
+  readonly isStartLocal?: true;
+  /** The same for `endMs`. */
+  readonly isEndLocal?: true;
   readonly spec?: DateSpec;
 }
 

@@ -95,19 +95,26 @@ function parseTimeMs(text: string): number | null {
   return (seconds - offsetMinutes * 60) * 1000;
 }
 
-/**
- * Parses an ISO 8601 calendar, ordinal or week date, with optional time and offset. Returns milliseconds since the Unix
- * epoch, or `null` if the text is invalid.
- */
-export function parseMoment(text: string): number | null {
-  const trimmed = text.trim();
-  if (trimmed === 'epoch') return 0;
-  const split = /^(\S+?)(?:[T\s]+(.+))?$/.exec(trimmed);
-  if (!split) return null;
-  const days = parseDateDays(split[1] as string);
-  const timeMs = parseTimeMs((split[2] ?? '').trim());
-  return days === null || timeMs === null ? null : days * DAY_MS + timeMs;
+export interface WrittenDate {
+  /** Milliseconds since the Unix epoch, if a text without an offset is read as UTC. */
+  readonly ms: number;
+  readonly hasTime: boolean;
+  readonly hasOffset: boolean;
 }
+
+/** Parses an ISO 8601 calendar, ordinal or week date, with optional time and offset. Returns `null` if it is invalid. */
+export function parseDate(text: string): WrittenDate | null {
+  const trimmed = text.trim();
+  if (trimmed === 'epoch') return { ms: 0, hasTime: true, hasOffset: true };
+  const [, date = '', time = ''] = /^(\S+?)(?:[T\s]+(.+))?$/.exec(trimmed) ?? [];
+  const days = parseDateDays(date);
+  const timeMs = parseTimeMs(time);
+  if (days === null || timeMs === null) return null;
+  return { ms: days * DAY_MS + timeMs, hasTime: time !== '', hasOffset: /[Z+-]/.test(time) };
+}
+
+/** Like {@link parseDate}, but returns only the milliseconds. */
+export const parseMoment = (text: string): number | null => parseDate(text)?.ms ?? null;
 
 export interface CalendarDuration {
   readonly years?: number;

@@ -31,6 +31,10 @@ const moment = fc.integer({ min: 0, max: 4_000_000_000 }).map((second) => second
 const date: fc.Arbitrary<Condition> = fc.oneof(
   moment.map((startMs) => ({ kind: 'date' as const, operation: 'gt' as const, startMs })),
   moment.map((endMs) => ({ kind: 'date' as const, operation: 'in-range' as const, endMs })),
+  fc
+    .tuple(moment, fc.constantFrom(1, 86_400_000))
+    .map(([ms, step]): Condition => ({ kind: 'date', operation: 'lt', endMs: ms - (ms % step), isEndLocal: true })),
+  fc.constant<Condition>({ kind: 'date', operation: 'lt', endMs: 86_400_000 }),
   fc.tuple(fc.nat({ max: 23 }), fc.nat({ max: 23 })).map(([from, to]) => ({
     kind: 'date' as const,
     operation: 'date-spec' as const,

@@ -14,7 +14,7 @@ import {
   type DateCondition,
   type DateSpec,
 } from '../model/rule.ts';
-import { calendarFields, parseMoment } from './calendar.ts';
+import { calendarFields, parseDate } from './calendar.ts';
 
 export type ConditionReading =
   | { readonly ok: true; readonly condition: Condition }
@@ -157,18 +157,20 @@ class ConditionReader {
   }
 
   #moment(word: (typeof MOMENTS)[number]): DateCondition {
-    const ms = parseMoment(this.#tokens[this.#next]?.text ?? '');
-    if (ms === null) return this.#fail(t`a date such as 2030-01-31 or 2030-01-31T18:00Z`);
+    const date = parseDate(this.#tokens[this.#next]?.text ?? '');
+    if (date === null) return this.#fail(t`a date such as 2030-01-31 or 2030-01-31T18:00Z`);
     this.#next += 1;
+    const start = { startMs: date.ms, ...(date.hasOffset ? {} : { isStartLocal: true as const }) };
+    const end = { endMs: date.ms, ...(date.hasOffset ? {} : { isEndLocal: true as const }) };
     switch (word) {
       case 'from':
-        return { kind: 'date', operation: 'in-range', startMs: ms };
+        return { kind: 'date', operation: 'in-range', ...start };
       case 'until':
-        return { kind: 'date', operation: 'in-range', endMs: ms };
+        return { kind: 'date', operation: 'in-range', ...end };
       case 'after':
-        return { kind: 'date', operation: 'gt', startMs: ms };
+        return { kind: 'date', operation: 'gt', ...start };
       case 'before':
-        return { kind: 'date', operation: 'lt', endMs: ms };
+        return { kind: 'date', operation: 'lt', ...end };
     }
   }
 
@@ -259,16 +261,16 @@ function comparisonText({ attribute, comparison, value, valueType, valueSource }
   return `${name} ${SIGNS.get(comparison)} ${type}${source}${plainWord(value ?? '')}`;
 }
 
-function dateText({ operation, startMs, endMs, spec = {} }: DateCondition): string {
+function dateText({ operation, startMs, endMs, isStartLocal, isEndLocal, spec = {} }: DateCondition): string {
   switch (operation) {
     case 'gt':
-      return `after ${momentText(startMs)}`;
+      return `after ${momentText(startMs, isStartLocal)}`;
     case 'lt':
-      return `before ${momentText(endMs)}`;
+      return `before ${momentText(endMs, isEndLocal)}`;
     case 'in-range': {
       const bounds = [
-        ...(startMs === undefined ? [] : [`from ${momentText(startMs)}`]),
-        ...(endMs === undefined ? [] : [`until ${momentText(endMs)}`]),
+        ...(startMs === undefined ? [] : [`from ${momentText(startMs, isStartLocal)}`]),
+        ...(endMs === undefined ? [] : [`until ${momentText(endMs, isEndLocal)}`]),
       ];
       return bounds.join(' and ') || 'always';
     }
@@ -284,9 +286,10 @@ function dateText({ operation, startMs, endMs, spec = {} }: DateCondition): stri
   }
 }
 
-function momentText(epochMs = 0): string {
+function momentText(epochMs = 0, isLocal = false): string {
   const { year, month, day, hours, minutes, seconds } = calendarFields(epochMs);
   const two = (value: number): string => String(value).padStart(2, '0');
   const date = `${String(year).padStart(4, '0')}-${two(month)}-${two(day)}`;
-  return hours + minutes + seconds === 0 ? date : `${date}T${two(hours)}:${two(minutes)}:${two(seconds)}Z`;
+  if (isLocal && hours + minutes + seconds === 0) return date;
+  return `${date}T${two(hours)}:${two(minutes)}:${two(seconds)}${isLocal ? '' : 'Z'}`;
 }

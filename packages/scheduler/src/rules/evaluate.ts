@@ -6,10 +6,10 @@ import { assertNever } from '@nyx/foundation';
 import type { ResourceAgent } from '../model/resource.ts';
 import type { AttributeCondition, CalendarRange, Condition, DateCondition } from '../model/rule.ts';
 import { calendarFields } from './calendar.ts';
+import { type Clock, instantOf, type TimeZone, utcOffsetMs } from './time-zone.ts';
 
 /** The data that conditions are evaluated against. A condition on a missing field is false. */
-export interface RuleContext {
-  readonly nowMs: number;
+export interface RuleContext extends Clock {
   /** Returns the value of a node attribute, including built-in ones such as `#uname`, or `null` if it is not set. */
   readonly nodeAttribute?: (name: string) => string | null;
   readonly agent?: ResourceAgent;
@@ -27,7 +27,7 @@ export function holds(condition: Condition, context: RuleContext): boolean {
     case 'attribute':
       return context.nodeAttribute !== undefined && attributeHolds(condition, context, context.nodeAttribute);
     case 'date':
-      return dateHolds(condition, context.nowMs);
+      return dateHolds(condition, context);
     case 'resource': {
       const agent = context.agent;
       if (!agent) return false;
@@ -143,10 +143,19 @@ export function compareVersions(left: string, right: string): number {
   return 0;
 }
 
-function dateHolds(condition: DateCondition, nowMs: number): boolean {
+/** Returns the start and the end of a date condition as instants, in milliseconds since the Unix epoch. */
+export function boundsOf(
+  { startMs, endMs, isStartLocal, isEndLocal }: DateCondition,
+  zone: TimeZone | undefined,
+): readonly [startMs: number | undefined, endMs: number | undefined] {
+  const resolved = (ms: number | undefined, isLocal = false) =>
+    ms !== undefined && isLocal ? instantOf(ms, zone) : ms;
+  return [resolved(startMs, isStartLocal), resolved(endMs, isEndLocal)];
+}
+
+function dateHolds(condition: DateCondition, { nowMs, timeZone }: Clock): boolean {
   const nowSecond = Math.floor(nowMs / 1000);
-  const start = condition.startMs === undefined ? undefined : Math.floor(condition.startMs / 1000);
-  const end = condition.endMs === undefined ? undefined : Math.floor(condition.endMs / 1000);
+  const [start, end] = boundsOf(condition, timeZone).map((ms) => (ms === undefined ? ms : Math.floor(ms / 1000)));
   switch (condition.operation) {
     case 'gt':
       return start !== undefined && nowSecond > start;
@@ -155,14 +164,14 @@ function dateHolds(condition: DateCondition, nowMs: number): boolean {
     case 'in-range':
       return (start === undefined || nowSecond >= start) && (end === undefined || nowSecond <= end);
     default:
-      return specHolds(condition, nowMs);
+      return specHolds(condition, nowMs + utcOffsetMs(nowMs, timeZone));
   }
 }
 
-function specHolds(condition: DateCondition, nowMs: number): boolean {
+function specHolds(condition: DateCondition, localMs: number): boolean {
   const spec = condition.spec;
   if (!spec) return false;
-  const fields = calendarFields(nowMs);
+  const fields = calendarFields(localMs);
   const inside = (range: CalendarRange | undefined, value: number): boolean =>
     range === undefined || (value >= (range.from ?? -Infinity) && value <= (range.to ?? Infinity));
   return (

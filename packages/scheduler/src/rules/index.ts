@@ -2,3 +2,4 @@
 export type { Condition } from '../model/rule.ts';
 export { conditionText, readCondition } from './condition-text.ts';
 export { holds } from './evaluate.ts';
+export { isKnownTimeZone, isTimeZoneName } from './time-zone.ts';

@@ -18,7 +18,7 @@ const START = Date.UTC(2029, 11, 30);
 test('a time-based condition keeps its result until the reported next change', () => {
   const moment = fc.integer({ min: 0, max: 4 * 86_400 }).map((second) => START + second * 1000);
   const property = (condition: Condition, nowMs: number, part: number): void => {
-    const next = nextChange(condition, nowMs) ?? nowMs + 86_400_000;
+    const next = nextChange(condition, { nowMs }) ?? nowMs + 86_400_000;
     const between = nowMs + Math.floor((next - 1 - nowMs) * part);
     expect(next).toBeGreaterThan(nowMs);
     expect(holds(condition, { nowMs: between })).toBe(holds(condition, { nowMs }));

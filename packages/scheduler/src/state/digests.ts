@@ -56,7 +56,7 @@ export function parametersOn(cluster: Cluster, resource: Resource, node: Node | 
   };
   for (const block of resource.model?.conditionalParameters ?? []) {
     const nodeAttribute = node ? { nodeAttribute: (name: string) => node.attributes.get(name) ?? null } : {};
-    if (!holds(block.condition, { nowMs: cluster.nowMs, ...nodeAttribute })) continue;
+    if (!holds(block.condition, { nowMs: cluster.nowMs, timeZone: cluster.model.timeZone, ...nodeAttribute })) continue;
     add(block.parameters);
   }
   add(resource.model?.parameters ?? {});

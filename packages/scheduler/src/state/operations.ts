@@ -68,10 +68,10 @@ export function settingsOf(resource: Resource, name: string, intervalMs: number)
 }
 
 function defaultOnFail(cluster: Cluster, resource: Resource, name: string, intervalMs: number): OnFail | undefined {
-  const { conditionalOnFail, operationDefaults, nowMs } = cluster.model;
+  const { conditionalOnFail, operationDefaults, nowMs, timeZone } = cluster.model;
   if (!conditionalOnFail) return operationDefaults?.onFail;
   const agent = resource.model?.agent;
-  const context = { nowMs, ...(agent ? { agent } : {}), operation: { name, intervalMs } };
+  const context = { nowMs, timeZone, ...(agent ? { agent } : {}), operation: { name, intervalMs } };
   return conditionalOnFail.find(({ condition }) => condition === null || holds(condition, context))?.onFail;
 }
 

@@ -5,6 +5,7 @@ import type { ConditionalMeta, MetaAttributes, ResourceModel } from '../model/re
 import { partsOf } from '../model/resource-tree.ts';
 import { holds } from '../rules/evaluate.ts';
 import { nextChange } from '../rules/next-change.ts';
+import type { Clock } from '../rules/time-zone.ts';
 
 type Conditions = readonly ConditionalMeta[];
 
@@ -17,18 +18,19 @@ const every: Selection = () => true;
  */
 export function withPresentSettings(model: ClusterModel, isSettled: Selection = every): ClusterModel {
   if (conditionsIn(model).length === 0) return model;
+  const clock = { nowMs: model.nowMs, timeZone: model.timeZone };
   const { conditionalDefaults, resourceDefaults = {}, ...rest } = model;
   return {
     ...rest,
-    resourceDefaults: present(resourceDefaults, conditionalDefaults, model.nowMs, isSettled),
+    resourceDefaults: present(resourceDefaults, conditionalDefaults, clock, isSettled),
     ...(isSettled === every ? {} : { conditionalDefaults: without(conditionalDefaults, isSettled) }),
-    resources: model.resources.map((resource) => settled(resource, model.nowMs, isSettled)),
+    resources: model.resources.map((resource) => settled(resource, clock, isSettled)),
   };
 }
 
 /** Returns the first time after the model's time at which a time-based meta attribute may change, or `null`. */
 export function nextSettingsChange(model: ClusterModel): number | null {
-  const moments = conditionsIn(model).flatMap(({ condition }) => nextChange(condition, model.nowMs) ?? []);
+  const moments = conditionsIn(model).flatMap(({ condition }) => nextChange(condition, model) ?? []);
   return moments.length === 0 ? null : Math.min(...moments);
 }
 
@@ -42,20 +44,20 @@ const conditionsOf = (resource: ResourceModel): Conditions => [
   ...partsOf(resource).flatMap(conditionsOf),
 ];
 
-function settled<Model extends ResourceModel>(resource: Model, nowMs: number, isSettled: Selection): Model {
+function settled<Model extends ResourceModel>(resource: Model, clock: Clock, isSettled: Selection): Model {
   const { conditionalMeta, ...rest } = resource;
   const own = {
     ...rest,
-    meta: present(resource.meta, conditionalMeta, nowMs, isSettled),
+    meta: present(resource.meta, conditionalMeta, clock, isSettled),
     ...(isSettled === every ? {} : { conditionalMeta: without(conditionalMeta, isSettled) }),
   } as Model;
   switch (own.kind) {
     case 'primitive':
       return own;
     case 'group':
-      return { ...own, members: own.members.map((member) => settled(member, nowMs, isSettled)) };
+      return { ...own, members: own.members.map((member) => settled(member, clock, isSettled)) };
     case 'clone':
-      return { ...own, child: settled(own.child, nowMs, isSettled) };
+      return { ...own, child: settled(own.child, clock, isSettled) };
   }
 }
 
@@ -66,14 +68,14 @@ const selected = (meta: MetaAttributes, isWanted: Selection): MetaAttributes =>
 const present = (
   lasting: MetaAttributes,
   conditional: Conditions = [],
-  nowMs: number,
+  clock: Clock,
   isSettled: Selection,
 ): MetaAttributes =>
   Object.assign(
     { ...lasting },
     ...conditional
       .toReversed()
-      .filter(({ condition }) => holds(condition, { nowMs }))
+      .filter(({ condition }) => holds(condition, clock))
       .map(({ meta }) => selected(meta, isSettled)),
   );
 

@@ -112,3 +112,13 @@ it('reads time-based settings from CIB rules, unless a set with a higher score a
   });
   expect(defaultsOf(0).conditionalDefaults).toBeUndefined();
 });
+
+it('evaluates and explains a rule in the time zone of the model', () => {
+  const locations = [{ id: 'night', resource: 'web', rules: [{ id: 'r', score: -1e6, condition: SATURDAY_NIGHT }] }];
+  const constraints = { locations, colocations: [], orders: [], tickets: [] };
+  const model = away(BEFORE_MS - 8 * HOUR, { constraints, timeZone: 'Asia/Tokyo' });
+  expect(placeOf(model)).toBeNull();
+  expect(JSON.stringify(why(model, 'web'))).toMatch(
+    /the current Asia\/Tokyo time matches .*; it is now 2030-02-02 22:30 Asia\/Tokyo/,
+  );
+});

@@ -93,3 +93,17 @@ it.each(['single', 'its node'])(
     expect(cluster.core(to).state.journal.filter(({ kind }) => kind === 'multiply-active')).toEqual([]);
   },
 );
+
+it('blocks by a time-based policy in the configured time zone, both in plans and in commands', () => {
+  // The simulated time starts at midnight UTC.
+  const single = '  single: { agent: "ocf:heartbeat:Dummy", when: { hours 8-9: { multiple-active: block } } }\n';
+  const text = `time-zone: Asia/Tokyo\n${document(single, 3)}`;
+  const cluster = Scene.started({ nodeCount: 3, document: text, isUnjudged: true });
+  for (const { agents } of cluster.cluster.hosts.slice(0, 2)) agents?.startByHand('single');
+  const before = cluster.log.length;
+  cluster.ask('node-1', CLEANUP);
+  cluster.settle();
+  expect(cluster.log.slice(before).filter((line) => line.startsWith('stop single'))).toEqual([]);
+  const { refusal } = cluster.ask('node-2', { type: 'move', resource: 'single', node: 'node-3' });
+  expect(refusal?.message).toContain('unmanaged');
+});

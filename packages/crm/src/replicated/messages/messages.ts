@@ -227,6 +227,8 @@ const Command = Type.Object({
   commandId: Name,
   command: ClusterCommand,
   requester: Requester,
+  /** The offset of the configured `time-zone` according to the sender. Absent if there is none. */
+  utcOffsetMs: Type.Optional(Type.Integer({ minimum: -86_400_000, maximum: 86_400_000 })),
 });
 
 /** Proposes the first configuration version of a new cluster. */

@@ -7,6 +7,7 @@ import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import type { ClusterModel, ResourceActivity } from '@nyx/scheduler';
 import { resourceActivity } from '@nyx/scheduler/replay';
 import type { ClusterState } from '../state/cluster-state.ts';
+import type { WallClock } from '../state/journal.ts';
 import { withoutDrainingNodes } from './draining.ts';
 import { wholeModel } from './whole-model.ts';
 
@@ -21,15 +22,18 @@ export interface PrimitiveActivity {
 }
 
 /**
- * Returns the activity of every configured primitive, by id. `epochMs` is wall-clock time, for failure expiry. It
+ * Returns the activity of every configured primitive, by id. The time decides failure expiry and time-based settings. It
  * computes no plan, so an instance that only a plan would pin or block counts as managed.
  */
-export const activityOf = (
+export function activityOf(
   state: ClusterState,
   configuration: ClusterConfiguration,
-  epochMs: number,
-): ReadonlyMap<string, PrimitiveActivity> =>
-  activityIn(withoutDrainingNodes(state, wholeModel({ state, configuration, epochMs, quorate: true })), configuration);
+  { epochMs, utcOffsetMs = 0 }: WallClock,
+): ReadonlyMap<string, PrimitiveActivity> {
+  // Members can have different time zone data, so the offset from the message replaces the name of the zone.
+  const model = { ...wholeModel({ state, configuration, epochMs, quorate: true }), timeZone: utcOffsetMs };
+  return activityIn(withoutDrainingNodes(state, model), configuration);
+}
 
 /** Like `activityOf`, but reads an existing model of the configuration. */
 export function activityIn(

@@ -70,6 +70,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
   const overrides = effectiveOverrides(state, configuration);
   return {
     nowMs: epochMs,
+    ...(configuration.timeZone !== undefined && { timeZone: configuration.timeZone }),
     quorate,
     options: {
       ...DEFAULT_OPTIONS,

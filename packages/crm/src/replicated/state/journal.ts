@@ -7,10 +7,16 @@ import { calendarFields } from '@nyx/scheduler/replay';
 import { type ClusterEvent, kindOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
 
-/** The author of an entry and the time by its clock, both taken from the message that is being applied. */
-export interface Writer {
-  readonly by: string;
+/** The time by one node's clock. */
+export interface WallClock {
   readonly epochMs: number;
+  /** The offset of the configured `time-zone` at that time, by that node's time zone data. Absent means 0. */
+  readonly utcOffsetMs?: number | undefined;
+}
+
+/** The author of an entry and the time by its clock, both taken from the message that is being applied. */
+export interface Writer extends WallClock {
+  readonly by: string;
 }
 
 /** An event with the node and resource that it concerns, and the number of the entry that caused it. */

@@ -70,7 +70,7 @@ function ruleThatNeverHolds(
   if (!rules || rules.some(({ score, scoreAttribute }) => score <= 0 || scoreAttribute !== undefined)) return null;
   if (nodes.length === 0 || rules.some(({ condition }) => nodes.some((node) => holdsOn(lookup, condition, node))))
     return null;
-  const asked = rules.map(({ condition }) => conditionWords(condition)).join(t` or `);
+  const asked = rules.map(({ condition }) => conditionWords(condition, lookup.model.timeZone)).join(t` or `);
   const found = rules
     .map(({ condition }) => describeMatchingValues(lookup, condition, nodes))
     .filter((words) => words !== '');

@@ -5,6 +5,7 @@ import type { LocationConstraint } from '../../model/constraint.ts';
 import { GENERATED_IDS } from '../../model/generated-ids.ts';
 import type { Condition } from '../../model/rule.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
+import { boundsOf } from '../../rules/evaluate.ts';
 import type { Remedy } from '../reasons.ts';
 import { momentWords, reasonWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
@@ -45,7 +46,7 @@ export function forbiddingLocation(lookup: PlanIndex, id: string, resource: stri
     return constraint.rules
       .filter((rule) => rule.score <= -INFINITY && holdsOn(lookup, rule.condition, node))
       .map((rule) => {
-        const end = endOfBan(rule.condition, node);
+        const end = endOfBan(lookup, rule.condition, node);
         return end === null ? forbiddingRule(lookup, constraint, rule, node) : banCause(constraint, node, end);
       });
   });
@@ -67,12 +68,12 @@ function notLookedFor(lookup: PlanIndex, resource: string, node: string): readon
  * Returns the expiry time of a ban with a lifetime, recognized by a rule that has only a node name and an end date.
  * Otherwise returns `null`.
  */
-function endOfBan(condition: Condition, node: string): number | null {
+function endOfBan({ model }: PlanIndex, condition: Condition, node: string): number | null {
   if (condition.kind !== 'and' || condition.parts.length !== 2) return null;
   const named = condition.parts.find((part) => part.kind === 'attribute');
   const dated = condition.parts.find((part) => part.kind === 'date');
   const isOfNode = named?.attribute === '#uname' && named.comparison === 'eq' && named.value === node;
-  return isOfNode && dated?.operation === 'lt' ? (dated.endMs ?? null) : null;
+  return isOfNode && dated?.operation === 'lt' ? (boundsOf(dated, model.timeZone)[1] ?? null) : null;
 }
 
 function banCause({ id, resource, role }: LocationConstraint, node: string, endMs: number | null): Cause {
@@ -109,7 +110,12 @@ export function preferringLocation(lookup: PlanIndex, id: string, resource: stri
       .filter((rule) => !isForPromotion(constraint, rule) && holdsOn(lookup, rule.condition, node))
       .map((rule) => {
         const isNamed = describeMatchingValues(lookup, rule.condition, [node]) === '';
-        return preference(constraint, rule.score, node, isNamed ? null : conditionWords(rule.condition));
+        return preference(
+          constraint,
+          rule.score,
+          node,
+          isNamed ? null : conditionWords(rule.condition, lookup.model.timeZone),
+        );
       });
   });
 }

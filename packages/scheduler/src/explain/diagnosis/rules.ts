@@ -10,9 +10,10 @@ import type {
   DateCondition,
   DateSpec,
 } from '../../model/rule.ts';
-import { holds, type RuleContext } from '../../rules/evaluate.ts';
+import { boundsOf, holds, type RuleContext } from '../../rules/evaluate.ts';
+import type { TimeZone } from '../../rules/time-zone.ts';
 import type { Remedy } from '../reasons.ts';
-import { momentWords } from '../words.ts';
+import { momentWords, zoneWords } from '../words.ts';
 import { attributeCauses } from './attribute-sources.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { nodeUnavailableCause } from './nodes.ts';
@@ -43,23 +44,28 @@ const rangeWords = (name: string, { from, to }: CalendarRange): string =>
 const specWords = (spec: DateSpec): string =>
   listedInFull(Object.entries(spec).map(([name, range]) => rangeWords(name, range as CalendarRange)));
 
-function dateWords({ operation, startMs, endMs, spec }: DateCondition): string {
-  const [start, end] = [momentWords(startMs ?? 0), momentWords(endMs ?? 0)];
-  if (operation === 'date-spec') return t`the current UTC time matches ${specWords(spec ?? {})}`;
+function dateWords(condition: DateCondition, zone: TimeZone | undefined): string {
+  const { operation, spec } = condition;
+  const [startMs, endMs] = boundsOf(condition, zone);
+  const [start, end] = [momentWords(startMs ?? 0, zone), momentWords(endMs ?? 0, zone)];
+  if (operation === 'date-spec') return t`the current ${zoneWords(zone)} time matches ${specWords(spec ?? {})}`;
   if (endMs === undefined) return t`the time is after ${start}`;
   return startMs === undefined ? t`the time is before ${end}` : t`the time is after ${start} and before ${end}`;
 }
 
 /** Describes a rule condition as a clause that can follow "where". */
-export function conditionWords(condition: Condition): string {
+export function conditionWords(condition: Condition, zone: TimeZone | undefined): string {
   switch (condition.kind) {
     case 'attribute':
       return attributeIs(condition.attribute, acceptedValues(condition));
     case 'date':
-      return dateWords(condition);
+      return dateWords(condition, zone);
     case 'and':
     case 'or':
-      return oneAttributeWords(condition) ?? condition.parts.map(conditionWords).join(operatorWords(condition.kind));
+      return (
+        oneAttributeWords(condition) ??
+        condition.parts.map((part) => conditionWords(part, zone)).join(operatorWords(condition.kind))
+      );
     case 'resource':
       return t`the agent is ${[condition.class, condition.provider, condition.type].filter(Boolean).join(':')}`;
     default:
@@ -87,6 +93,7 @@ function oneAttributeWords({ kind, parts }: CombinedCondition): string | null {
 
 const contextOn = (lookup: PlanIndex, node: string): RuleContext => ({
   nowMs: lookup.model.nowMs,
+  timeZone: lookup.model.timeZone,
   nodeAttribute: (name) => lookup.attribute(node, name),
 });
 
@@ -109,7 +116,8 @@ export function describeMatchingValues(lookup: PlanIndex, condition: Condition, 
   const attributes = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   attributes.delete('#uname');
   const values = [...attributes].map((attribute) => valueWords(lookup, attribute, nodes));
-  const dated = grounds.some(({ kind }) => kind === 'date') ? [t`it is now ${momentWords(lookup.model.nowMs)}`] : [];
+  const { nowMs, timeZone } = lookup.model;
+  const dated = grounds.some(({ kind }) => kind === 'date') ? [t`it is now ${momentWords(nowMs, timeZone)}`] : [];
   return joinClauses([...values, ...dated]);
 }
 
@@ -154,7 +162,7 @@ export function forbiddingRule(
   const promotion = isForPromotion(constraint, rule);
   const only = exceptNodes(rule.condition);
   if (only) return onlyOn(lookup, constraint, only, promotion);
-  const where = conditionWords(rule.condition);
+  const where = conditionWords(rule.condition, lookup.model.timeZone);
   const isTimed = attributesIn(rule.condition).length === 0;
   const promotionBan = isTimed
     ? t`constraint ${id} bans ${resource} from being promoted while ${where}`

@@ -170,8 +170,7 @@ export function draftStandby(context: CommandContext, command: CommandOf<'standb
   const request = { by, reason, at: isoTime(context.writer.epochMs) };
   for (const name of names) attributes[name] = standby ? { standby, request } : { standby };
   // Unmanaged resources stay on a node in standby, because Nyx does not stop them.
-  const unmanaged = () =>
-    primitivesActiveOn(activityOf(state, configuration, context.writer.epochMs), names, 'unmanaged');
+  const unmanaged = () => primitivesActiveOn(activityOf(state, configuration, context.writer), names, 'unmanaged');
   const summary: CommandSummary = standby
     ? { code: 'standby-started', parameters: { nodes: names, unmanaged: unmanaged() } }
     : { code: 'standby-ended', parameters: { nodes: names } };

@@ -59,7 +59,7 @@ function serviceStopRefusal(
   nodes: readonly string[],
 ): Refusal | null {
   if (partitionRole !== 'primary') return null;
-  const ended = primitivesActiveOn(activityOf(state, configuration, writer.epochMs), onlineNames(state), 'managed');
+  const ended = primitivesActiveOn(activityOf(state, configuration, writer), onlineNames(state), 'managed');
   if (ended.length === 0) return null;
   return refusalFor(code, { resources: ended, nodes });
 }

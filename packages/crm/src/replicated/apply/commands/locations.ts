@@ -10,20 +10,21 @@ import { type ClusterConfiguration, namesInState, type PlacedPrimitive, placedPr
 import { activityOf, type PrimitiveActivity } from '../../model/activity.ts';
 import { type ClusterState, onlineNames } from '../../state/cluster-state.ts';
 import { mayRunAt, stateOf } from '../../state/instance-queries.ts';
+import type { WallClock } from '../../state/journal.ts';
 import { isKeptStopped, unmanagedBy } from '../../state/overrides.ts';
 import type { ApplyContext, IdleReason, ResourceLocation, ResourceLocations } from '../context.ts';
 
 /** Returns the resource locations before a command takes effect, or `null` if there is no configuration. */
 export const locationsBeforeCommand = ({ state, configuration, writer }: ApplyContext): ResourceLocations | null =>
-  configuration && locationsIn(state, configuration, writer.epochMs);
+  configuration && locationsIn(state, configuration, writer);
 
-/** Returns the location of every configured primitive. `epochMs` is the wall-clock time, used to expire failures. */
+/** Returns the location of every configured primitive. `clock` is as for {@link activityOf}. */
 export function locationsIn(
   state: ClusterState,
   configuration: ClusterConfiguration,
-  epochMs: number,
+  clock: WallClock,
 ): ResourceLocations {
-  const activities = activityOf(state, configuration, epochMs);
+  const activities = activityOf(state, configuration, clock);
   const of = new Map(
     placedPrimitives(configuration).map((placed): [string, ResourceLocation] => {
       const { id } = placed.primitive;

@@ -22,7 +22,7 @@ import {
 } from '../../state/cluster-state.ts';
 import { cleanUpInstance } from '../../state/failures.ts';
 import { removedInstances } from '../../state/instance-queries.ts';
-import { type Writer, writeTrigger } from '../../state/journal.ts';
+import { type WallClock, writeTrigger } from '../../state/journal.ts';
 import { ticketChanges } from '../../state/tickets.ts';
 import {
   type ApplyContext,
@@ -85,9 +85,9 @@ const isSelfRequested = ({ by, reason }: Requester, sender: string): boolean => 
 
 /** Validates a move against the state alone, without a plan. The move's only effect is to replace `moves`. */
 export function decideMove(
-  { state, configuration, writer: { epochMs } }: ConfiguredState & { readonly writer: Pick<Writer, 'epochMs'> },
+  { state, configuration, writer }: ConfiguredState & { readonly writer: WallClock },
   { resource, node: to }: Omit<CommandOf<'move'>, 'type'>,
-  activities = activityOf(state, configuration, epochMs),
+  activities = activityOf(state, configuration, writer),
 ): RequestOutcome {
   const primitives = primitivesNamed(configuration, resource);
   const placed = primitives[0];
@@ -249,7 +249,7 @@ function interruptedWithoutVote(
   const others = state.nodes.filter((node) => isOnline(node) && node.name !== sender).map(({ name }) => name);
   if (wouldHaveQuorum(configuration, { voters: others })) return [];
   if (defaults.withoutQuorum === 'ignore' || defaults.withoutQuorum === 'freeze') return [];
-  return primitivesActiveOn(activityOf(state, configuration, writer.epochMs), others, 'managed');
+  return primitivesActiveOn(activityOf(state, configuration, writer), others, 'managed');
 }
 
 /**

@@ -22,7 +22,7 @@ export function decideRestart(
   if (!first) return unknownResource(configuration, resource);
   const refusal = unmanagedRefusal(state, configuration, resource);
   if (refusal) return refusal;
-  const activities = activityOf(state, configuration, writer.epochMs);
+  const activities = activityOf(state, configuration, writer);
   const running = placed.map(({ primitive }) => activities.get(primitive.id)).filter((each) => each?.activeOn.length);
   if (running.length === 0) return refusalFor('restart-not-running', { resource });
   // A clone runs wherever it can, so it has no node to return to. For a promotable clone, the promoted role returns.

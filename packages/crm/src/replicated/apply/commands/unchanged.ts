@@ -133,7 +133,7 @@ function isAtDestination({ state, configuration, writer }: Configured, { resourc
   if (!placed || node === null || !isNodeOnline(state, node) || isInStandby(state, node)) return false;
   const pending = state.transition.moves.find((move) => move.resource === (placed.group ?? placed.primitive.id));
   if (pending) return pending.to === node;
-  const activity = activityOf(state, configuration, writer.epochMs).get(placed.primitive.id);
+  const activity = activityOf(state, configuration, writer).get(placed.primitive.id);
   // An operator may have moved an unmanaged resource by hand.
   if (!activity || activity.instances.some(({ managed, activeOn }) => !managed && activeOn.includes(node)))
     return false;
