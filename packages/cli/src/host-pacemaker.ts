@@ -7,10 +7,10 @@ import { promisify } from 'node:util';
 import { NyxError } from '@nyx/foundation';
 
 export const COROSYNC_CONF = '/etc/corosync/corosync.conf';
-const PROGRAMS = '/usr/sbin';
+export const PROGRAMS = '/usr/sbin';
 const MAINTENANCE = ['--name', 'maintenance-mode'] as const;
 /** Output limit in bytes, larger than any real CIB. */
-const OUTPUT_MAX = 256 * 1024 * 1024;
+export const OUTPUT_MAX = 256 * 1024 * 1024;
 
 interface Failure extends Error {
   readonly code?: number | string;

@@ -22,21 +22,19 @@ afterEach(() => bed.remove());
 it('writes a commented configuration and reports on every input item', async () => {
   const { code, stdout, stderr } = await runHere('import', CIB, '--corosync', COROSYNC, '--out', out);
   expect([code, stderr]).toEqual([1, '']);
-  await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/import.txt');
+  // The comparison of placements depends on whether crm_simulate is installed.
+  const report = stdout.replace(/^(In \d+ simulated|Placement was).*\n( .*\n)*\n/gm, '');
+  await expect(timeless(report, bed)).toMatchFileSnapshot('golden/import.txt');
   await expect(readFileSync(join(out, 'nyx.yaml'), 'utf8')).toMatchFileSnapshot('golden/import.yaml');
 });
 
-it.each([
-  ['two_node: 1', true],
-  ['device {\nmodel: net\n}', false],
-])('reports equal placements only if nothing blocks: %j', async (quorum, isReported) => {
-  const [cib, corosync] = [join(bed.directory, 'cib.xml'), join(bed.directory, 'corosync.conf')];
-  const nodes = '<nodes><node id="1" uname="alpha"/><node id="2" uname="beta"/></nodes>';
-  writeFileSync(cib, `<cib><configuration><crm_config/>${nodes}<resources/><constraints/></configuration></cib>`);
-  writeFileSync(corosync, readFileSync(COROSYNC, 'utf8').replace('two_node: 1', quorum));
-  const { stdout } = await runHere('import', cib, '--corosync', corosync, '--out', out);
-  expect(stdout.includes('The import is blocked')).toBe(!isReported);
-  expect(stdout.includes('Nyx places every resource on the same node as Pacemaker')).toBe(isReported);
+it('takes the time zone from --time-zone, and refuses an unknown one', async () => {
+  const importIn = (zone: string) => runHere('import', CIB, '--corosync', COROSYNC, '--time-zone', zone, '--out', out);
+  expect((await importIn('JST')).stderr).toContain('"JST" is not a known time zone');
+  const { stdout } = await importIn('Asia/Tokyo');
+  expect(stdout).toContain('Time rules use the time zone Asia/Tokyo.');
+  expect(stdout).not.toContain('assumes');
+  expect(readFileSync(join(out, 'nyx.yaml'), 'utf8')).toContain('\ntime-zone: Asia/Tokyo\n');
 });
 
 it('writes passwords only to files that only their owner can read', async () => {

@@ -241,7 +241,7 @@ function targetsOf(conversion: FencingConversion, device: PrimitiveModel, conver
   const hints = [
     nodesNamed(conversion, [...machines]),
     levels.flatMap((level) => nodesOfLevel(level, members)),
-    members.filter((node) => locations.some((location) => isBan(location, node, model.nowMs))),
+    members.filter((node) => locations.some((location) => isBan(location, node, model))),
   ].filter((nodes) => nodes.length > 0);
   const agreed = candidates.filter((node) => hints.every((nodes) => nodes.includes(node)));
   if (agreed.length === 1) return agreed;
@@ -250,8 +250,12 @@ function targetsOf(conversion: FencingConversion, device: PrimitiveModel, conver
   return [];
 }
 
-function isBan({ node, score = 0, rules }: LocationConstraint, { id, name, attributes }: Node, nowMs: number): boolean {
+function isBan(
+  { node, score = 0, rules }: LocationConstraint,
+  { id, name, attributes }: Node,
+  { nowMs, timeZone }: FencingConversion['model'],
+): boolean {
   if (!rules) return score <= -INFINITY && (node === name || node === id);
   const nodeAttribute = (key: string): string | null => (key === '#uname' ? name : (attributes[key] ?? null));
-  return rules.some((rule) => rule.score <= -INFINITY && holds(rule.condition, { nowMs, nodeAttribute }));
+  return rules.some((rule) => rule.score <= -INFINITY && holds(rule.condition, { nowMs, timeZone, nodeAttribute }));
 }

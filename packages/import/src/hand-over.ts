@@ -25,9 +25,9 @@ export interface HandOverInput {
 
 /** Returns one sentence per obstacle, or none if the handover is safe. Throws like `readCib`. */
 export function handOverObstacles({ to, cib, document, status, nowMs }: HandOverInput): readonly string[] {
-  const written = readCib(cib, { nowMs });
   const read = readConfiguration(document, 'the current configuration');
   if (!read.ok) return read.errors.map(({ message }) => message);
+  const written = readCib(cib, { nowMs, timeZone: read.configuration.timeZone });
   if (!managesSomething(read.configuration)) return ['The Nyx configuration leaves all resources unmanaged'];
   const converted = convertCluster(written, readCorosyncConf(''));
   const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
@@ -36,10 +36,7 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
     ...placeDifferences(before, converted.nameOf, status),
   ];
   if (differences.length > 0) return differences;
-  const model =
-    to === 'Nyx'
-      ? asFound(after, converted.nameOf)
-      : { ...written, options: { ...written.options, maintenanceMode: false } };
+  const model = to === 'Nyx' ? asFound(after) : { ...written, options: { ...written.options, maintenanceMode: false } };
   // A planned start is no obstacle to the handover, because starting a stopped resource interrupts no service.
   return schedule(model).summary.flatMap((entry) =>
     entry.verb === 'Start' ? [] : [`${to} would ${describeAction(entry)}`],
@@ -112,18 +109,14 @@ function placeDifferences(
 const placed = (nodes: string): string => (nodes === 'nowhere' ? nodes : `on ${nodes}`);
 
 /**
- * Converts Pacemaker's state to what Nyx would see after probing: Nyx's resource names, no failures, and no parameter
- * digests, so that the scheduler does not restart running resources for changed parameters.
+ * Converts Pacemaker's state to what Nyx would see after probing: no failures, and no parameter digests, so that the
+ * scheduler does not restart running resources for changed parameters.
  */
-function asFound(model: ClusterModel, nameOf: (id: string) => string): ClusterModel {
-  const history = model.history.map(({ operations, resource, ...each }) => {
-    const own = withoutInstance(resource);
-    return {
-      ...each,
-      resource: `${nameOf(own)}${resource.slice(own.length)}`,
-      operations: operations.map(({ digests: _, ...operation }) => operation),
-    };
-  });
+function asFound(model: ClusterModel): ClusterModel {
+  const history = model.history.map((each) => ({
+    ...each,
+    operations: each.operations.map(({ digests: _, ...operation }) => operation),
+  }));
   return { ...model, history, failCounts: [] };
 }
 

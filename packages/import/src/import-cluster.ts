@@ -1,6 +1,6 @@
 /**
- * Imports a Pacemaker cluster. The result has the Nyx configuration with comments, a report on every original setting,
- * and a comparison of resource placement after simulated node failures.
+ * Imports a Pacemaker cluster. The result has the Nyx configuration with comments, and a report on every original
+ * setting.
  */
 
 import type { Path } from '@nyx/config';
@@ -18,12 +18,13 @@ import { assumedModel, MONITOR_TIMING_PARAMETER } from '@nyx/crm/planning';
 import { type ClusterModel, parseXml, readCib, withSharedNames } from '@nyx/scheduler';
 import { type Account, accountFor } from './account.ts';
 import { besidePacemaker, withManagement } from './beside.ts';
-import { compareFailures, type FailureComparison } from './compare-failures.ts';
+import type { ComparedClusters } from './compare-failures.ts';
 import { type ConvertedCluster, convertCluster } from './convert-cluster.ts';
 import { listedNode } from './convert-corosync.ts';
 import { fenceDevicesIn, withoutFenceDevices } from './convert-fencing.ts';
 import { withoutAgentPath } from './convert-resources.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
+import { convertTimeZone, type PacemakerTimeZone } from './time-rules.ts';
 
 export interface ImportInput {
   /** The CIB as XML. */
@@ -35,6 +36,8 @@ export interface ImportInput {
   /** True if Nyx should first run as an observer while Pacemaker keeps managing the resources. */
   readonly beside: boolean;
   readonly nowMs: number;
+  /** Defaults to an assumed UTC. */
+  readonly timeZone?: PacemakerTimeZone;
 }
 
 export interface ImportedCluster {
@@ -49,8 +52,10 @@ export interface ImportedCluster {
   /** Secret values by name. Each must be stored in /etc/nyx/secrets on every node. */
   readonly secrets: ReadonlyMap<string, string>;
   readonly account: Account;
-  /** The placement comparison, or `null` if the generated configuration is invalid. */
-  readonly failures: FailureComparison | null;
+  /** The time zone of the imported rules, or `null` if none depends on one. */
+  readonly timeZone: PacemakerTimeZone | null;
+  /** The input of `compareFailures`, or `null` if the generated configuration is invalid. */
+  readonly compared: ComparedClusters | null;
 }
 
 /** Returns the host names whose addresses the import can use. Throws like {@link importCluster}. */
@@ -62,23 +67,34 @@ export function hostNamesToImport({ cib, corosync }: Pick<ImportInput, 'cib' | '
 }
 
 /** Imports the cluster. Throws `NYX_SCHEDULER_INVALID_CIB` if the CIB cannot be parsed. */
-export function importCluster({ cib, corosync, addresses, beside, nowMs }: ImportInput): ImportedCluster {
+export function importCluster(input: ImportInput): ImportedCluster {
+  const { cib, corosync, addresses, beside, nowMs, timeZone: zone = { name: 'UTC', isAssumed: true } } = input;
   // The account below names bundles, remote nodes and guest nodes as blockers, together with all other findings.
-  const model = readCib(cib, { nowMs, omitsUnsupported: true });
+  const model = readCib(cib, { nowMs, timeZone: zone.name, omitsUnsupported: true });
   const configuration = parseXml(cib).children.find(({ name }) => name === 'configuration');
   const conf = readCorosyncConf(corosync ?? '');
   const converted = convertCluster(model, conf, { written: configuration, beside, addresses });
+  const timeZone = convertTimeZone(configuration, zone, converted.decisions);
   const account = accountFor(configuration, conf, converted.decisions);
   const lacksCorosync = conf.entries.length === 0;
   const heading = account.counts.blocking > 0 ? `${HEADING}\n${BLOCKED}` : HEADING;
-  const notes = [...commentsOf(converted), ...(lacksCorosync ? [UNKNOWN_QUORUM] : [])];
+  const notes = [
+    ...commentsOf(converted),
+    ...(lacksCorosync ? [UNKNOWN_QUORUM] : []),
+    ...(timeZone?.isAssumed ? [ASSUMED_ZONE] : []),
+  ];
   const write = (written: ClusterConfiguration, comments: readonly DocumentComment[] = []): string =>
-    writeDocument(toDocument(written), { heading, comments: [...notes, ...comments] });
+    writeDocument(toDocument({ ...written, ...(timeZone && { timeZone: timeZone.name }) }), {
+      heading,
+      comments: [...notes, ...comments],
+    });
   const document = beside
     ? write(besidePacemaker(converted.configuration), BESIDE_COMMENTS)
     : write(converted.configuration);
   const read = readNewConfiguration(document, 'nyx.yaml');
   const managing = beside ? readConfiguration(withManagement(document, true), 'nyx.yaml') : read;
+  const { nameOf, nodeNameOf } = converted;
+  const imported = managing.ok && bothModels(model, converted, assumedModel(managing.configuration, nowMs))[1];
   return {
     isComplete: read.ok && account.counts.blocking === 0 && !lacksCorosync,
     document,
@@ -86,9 +102,8 @@ export function importCluster({ cib, corosync, addresses, beside, nowMs }: Impor
     lacksCorosync,
     secrets: converted.secrets,
     account,
-    failures: managing.ok
-      ? compareFailures(...bothModels(model, converted, assumedModel(managing.configuration, nowMs)))
-      : null,
+    timeZone,
+    compared: imported ? { cib, nodes: model.nodes, imported, nameOf, nodeNameOf } : null,
   };
 }
 
@@ -102,6 +117,11 @@ const UNKNOWN_QUORUM: DocumentComment = {
   text: 'Without corosync.conf the quorum settings are unknown. The values below require a majority of the nodes online.',
 };
 
+const ASSUMED_ZONE: DocumentComment = {
+  path: ['time-zone'],
+  text: 'Assumed by the import. The time rules keep their hours only if the Pacemaker hosts use this zone.',
+};
+
 const BESIDE_COMMENTS: readonly DocumentComment[] = [
   { path: ['ports'], text: 'The default ports, 5405 and 2224, are in use by Corosync and pcsd.' },
   {
@@ -110,10 +130,10 @@ const BESIDE_COMMENTS: readonly DocumentComment[] = [
   },
 ];
 
-/** Returns scheduler models of the original and the imported cluster, with the same nodes, names and history. */
+/** Returns scheduler models of the original and the imported cluster, with the same node states and history. */
 export function bothModels(
   written: ClusterModel,
-  { secrets }: Pick<ConvertedCluster, 'secrets'>,
+  { secrets, nameOf, nodeNameOf }: Pick<ConvertedCluster, 'secrets' | 'nameOf' | 'nodeNameOf'>,
   imported: ClusterModel,
 ): readonly [before: ClusterModel, after: ClusterModel] {
   const devices = new Set(written.resources.flatMap(fenceDevicesIn).map(({ id }) => id));
@@ -136,11 +156,24 @@ export function bothModels(
     }),
   ) as ClusterModel;
   const nodes = written.nodes.map((node) => {
-    const { attributes, utilization, maintenance } = revealed.nodes.find(({ name }) => name === node.name) ?? node;
-    return { ...node, attributes, ...(utilization ? { utilization } : {}), maintenance: maintenance ?? false };
+    const name = nodeNameOf(node.name);
+    const { attributes, utilization, maintenance } = revealed.nodes.find((each) => each.name === name) ?? node;
+    return { ...node, name, attributes, ...(utilization ? { utilization } : {}), maintenance: maintenance ?? false };
   });
-  const renamed = history.map((entry) => (entry.agent ? { ...entry, agent: withoutAgentPath(entry.agent) } : entry));
-  return [before, { ...revealed, ...past, history: renamed, nodes }];
+  const renamed = <Entry extends { readonly node: string; readonly resource: string }>(entry: Entry): Entry => ({
+    ...entry,
+    node: nodeNameOf(entry.node),
+    resource: entry.resource.replace(/^.*?(?=(:\d+)?$)/, (id) => nameOf(id)),
+  });
+  const after: ClusterModel = {
+    ...revealed,
+    ...past,
+    ...(dc === undefined ? {} : { dc: nodeNameOf(dc) }),
+    nodes,
+    history: history.map((entry) => renamed(entry.agent ? { ...entry, agent: withoutAgentPath(entry.agent) } : entry)),
+    failCounts: failCounts.map(renamed),
+  };
+  return [before, after];
 }
 
 const UNWATCHED = "Not monitored, as in Pacemaker. Remove `monitor: []` to use the agent's recommended monitors.";

@@ -1,6 +1,7 @@
 /** Migration from Pacemaker to Nyx: configuration import and handover checks. */
 export type { Account, Finding } from './account.ts';
 export { withManagement } from './beside.ts';
-export type { FailureComparison, FailureDifference } from './compare-failures.ts';
+export { compareFailures, type FailureComparison, type SimulateTransition } from './compare-failures.ts';
 export { type HandOverInput, handOverObstacles, importObstacles, isInMaintenance } from './hand-over.ts';
 export { hostNamesToImport, type ImportedCluster, type ImportInput, importCluster } from './import-cluster.ts';
+export type { PacemakerTimeZone } from './time-rules.ts';

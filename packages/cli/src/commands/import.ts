@@ -3,18 +3,20 @@
  * handled.
  */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { resolveHostNames } from '@nyx/doctor/this-host';
 import { NyxError } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
-import type { ImportedCluster } from '@nyx/import';
+import type { ImportedCluster, PacemakerTimeZone } from '@nyx/import';
 import type { Command, GivenOptions } from '../command.ts';
+import { crmSimulate } from '../crm-simulate.ts';
 import { EXIT } from '../exit-code.ts';
 import { COROSYNC_CONF, outputOf, readRunningCib } from '../host-pacemaker.ts';
 import { readInputFile } from '../input-file.ts';
 import { importLines } from '../screens/import-lines.ts';
 import { plainStyles } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
 
 const DIRECTORY = 'nyx-import';
 
@@ -52,6 +54,32 @@ async function readSource(named: string | undefined, options: GivenOptions): Pro
   return { cib: await readRunningCib(remedy), corosync: beside };
 }
 
+/** Returns the name of the zone file that this host's services use, or `undefined` if /etc/localtime is not a link. */
+function systemTimeZone(): string | undefined {
+  try {
+    return readlinkSync('/etc/localtime').replace(/^.*\/zoneinfo\/(posix\/)?/, '');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Determines the time zone of the Pacemaker hosts. `isLive` means that this host is one of them. */
+async function readTimeZone(given: string | null, isLive: boolean): Promise<PacemakerTimeZone> {
+  const { isKnownTimeZone } = await import('@nyx/scheduler');
+  if (given !== null) {
+    if (isKnownTimeZone(given)) return { name: given, isAssumed: false };
+    throw new UsageError(
+      `"${given}" is not a known time zone.`,
+      'Use an IANA name such as Asia/Tokyo. To see it, run on a Pacemaker host: timedatectl',
+    );
+  }
+  const system = systemTimeZone();
+  // The operator's TZ variable does not apply to the running Pacemaker.
+  if (isLive && system !== undefined && isKnownTimeZone(system)) return { name: system, isAssumed: false };
+  const guesses = [process.env.TZ ?? system, new Intl.DateTimeFormat().resolvedOptions().timeZone];
+  return { name: guesses.find((name) => name !== undefined && isKnownTimeZone(name)) ?? 'UTC', isAssumed: true };
+}
+
 async function write(directory: string, { document, secrets }: ImportedCluster, report: string): Promise<void> {
   try {
     await ensureOwnDirectory(directory);
@@ -74,19 +102,20 @@ export const importCommand: Command = {
     beside: {
       help: 'Configure Nyx to run next to Pacemaker on separate ports, and only to observe until nyxctl adopt',
     },
+    'time-zone': { value: 'NAME', help: "Time zone of the Pacemaker hosts, such as Asia/Tokyo (default: this host's)" },
     out: { value: 'DIRECTORY', help: `Directory for nyx.yaml, report.txt and the secrets (default: ${DIRECTORY})` },
   },
   details: [
     'FILE is a Pacemaker CIB, such as cib.xml, or an archive made by pcs config backup. Without FILE, the CIB is read from the ' +
       'Pacemaker running on this host, which is not changed.',
     'Every CIB element and attribute, and every key of corosync.conf, is either converted, changed with a stated reason, or reported as a blocker. ' +
-      'The command then simulates the loss of one and two nodes under both configurations, and reports any difference in placement.',
+      "If Pacemaker's crm_simulate is installed, the command then simulates the loss of one and two nodes with both cluster managers, and reports any difference in placement.",
     'Passwords are written to separate files. Copy them to /etc/nyx/secrets on every node.',
   ],
   examples: [
     'nyxctl import --beside',
     'nyxctl import cib.xml --corosync corosync.conf',
-    'nyxctl import backup.tar.bz2 --out new',
+    'nyxctl import backup.tar.bz2 --time-zone Asia/Tokyo --out new',
   ],
   async run(context, [named], options) {
     const { terminal } = context;
@@ -97,20 +126,21 @@ export const importCommand: Command = {
         `${join(directory, 'nyx.yaml')} already exists. Choose another directory with --out.`,
       );
     }
-    const { hostNamesToImport, importCluster } = await import('@nyx/import');
+    const { compareFailures, hostNamesToImport, importCluster } = await import('@nyx/import');
+    const { utcOffsetMs } = await import('@nyx/scheduler');
+    const zone = await readTimeZone(options.value('time-zone'), named === undefined);
     const source = await readSource(named, options);
-    const imported = importCluster({
-      ...source,
-      addresses: await resolveHostNames(hostNamesToImport(source)),
-      beside: options.has('beside'),
-      nowMs: Date.now(),
-    });
-    await write(directory, imported, `${importLines(imported, directory, plainStyles).join('\n')}\n`);
-    const { isComplete, account, validationErrors, failures } = imported;
+    const addresses = await resolveHostNames(hostNamesToImport(source));
+    const nowMs = Date.now();
+    const imported = importCluster({ ...source, addresses, beside: options.has('beside'), nowMs, timeZone: zone });
+    const { isComplete, account, validationErrors, timeZone, compared } = imported;
+    const simulate = crmSimulate({ nowMs, utcOffsetMs: utcOffsetMs(nowMs, zone.name) });
+    const failures = compared && (await compareFailures(compared, simulate));
+    await write(directory, imported, `${importLines(imported, failures, directory, plainStyles).join('\n')}\n`);
     if (options.has('json')) {
       const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));
-      context.result({ isComplete, ...account, errors, failures });
-    } else for (const line of importLines(imported, directory, terminal.styles)) terminal.print(line);
+      context.result({ isComplete, ...account, errors, timeZone, failures });
+    } else for (const line of importLines(imported, failures, directory, terminal.styles)) terminal.print(line);
     return isComplete ? EXIT.done : EXIT.failed;
   },
 };

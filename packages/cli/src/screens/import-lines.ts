@@ -1,11 +1,12 @@
 /** Formats the report of a Pacemaker import, with the blockers first. */
-import type { Finding, ImportedCluster } from '@nyx/import';
+import type { FailureComparison, Finding, ImportedCluster } from '@nyx/import';
 import type { Styles } from '../terminal.ts';
 
 const LINES_SHOWN = 12;
 
 export function importLines(
-  { isComplete, account, validationErrors, lacksCorosync, secrets, failures }: ImportedCluster,
+  { isComplete, account, validationErrors, lacksCorosync, secrets, timeZone }: ImportedCluster,
+  failures: FailureComparison | null,
   directory: string,
   styles: Styles,
 ): readonly string[] {
@@ -37,6 +38,7 @@ export function importLines(
     ...(validationErrors.length === 0 ? [] : ['', styles.bold('Errors to fix in nyx.yaml')]),
     ...validationErrors.map(({ line, message, remedy }) => `  line ${line}: ${message}. ${remedy}`),
     ...findingLines('Changed', account.findings, 'changed', styles),
+    ...(timeZone && !timeZone.isAssumed ? ['', `Time rules use the time zone ${timeZone.name}.`] : []),
     ...failureLines(failures, blocking > 0, styles),
     '',
     `Written to ${directory}: nyx.yaml, report.txt${secrets.size > 0 ? `, and ${secrets.size} ${secrets.size === 1 ? 'secret' : 'secrets'} for /etc/nyx/secrets on every node` : ''}.`,
@@ -72,23 +74,27 @@ function findingLines(
 }
 
 function failureLines(
-  failures: ImportedCluster['failures'],
+  failures: FailureComparison | null,
   isBlocked: boolean,
   { bold, good }: Styles,
 ): readonly string[] {
   if (failures === null) return [];
-  const { count, differences } = failures;
+  const { count, differences, problem } = failures;
   const tried = `In ${count} simulated cases (all nodes online, or any one or two nodes lost)`;
   // Do not report identical placement if the import is blocked. The comparison ignores unsupported settings such as a
   // quorum device, so it would be falsely reassuring.
-  if (differences.length === 0)
-    return isBlocked ? [] : ['', good(`${tried}, Nyx places every resource on the same node as Pacemaker.`)];
+  if (differences.length === 0 && problem === null)
+    return isBlocked
+      ? []
+      : ['', good(`${tried}, Nyx places every resource on the same node as Pacemaker's crm_simulate.`)];
+  const omitted =
+    count === 0 ? 'Placement was not compared with Pacemaker' : `Placement was compared in only ${count} cases`;
   return [
-    '',
-    bold(`${tried}, Nyx places some resources differently`),
+    ...(differences.length === 0 ? [] : ['', bold(`${tried}, Nyx places some resources differently`)]),
     ...differences.map(({ lost, resource, before, after }) => {
       const when = lost.length === 0 ? 'now' : `without ${lost.join(' and ')}`;
       return `  ${when}: ${resource}: ${after} with Nyx, ${before} with Pacemaker`;
     }),
+    ...(problem === null ? [] : ['', bold(omitted), `  ${problem}`]),
   ];
 }

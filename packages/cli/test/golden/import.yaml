@@ -46,6 +46,8 @@ constraints:
   - { locate: promoted disk, prefer: alpha }
   - { colocate: site, with: promoted disk, influence: false }
   - { order: [ promote disk, site ] }
+# Assumed by the import. The time rules keep their hours only if the Pacemaker hosts use this zone.
+time-zone: UTC
 defaults:
   migration-threshold: never
   failure-timeout: never
