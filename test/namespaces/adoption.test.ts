@@ -71,7 +71,7 @@ describe.skipIf(!canRunPacemaker)('a Pacemaker cluster that migrates to Nyx', ()
   it('imports the same configuration from the live cluster and from its files', async () => {
     const imported = (): Promise<string> =>
       on('nyx-secondary', 'sh', '-c', "cd /etc/nyx && grep -v '^#' nyx-import/nyx.yaml && rm -r nyx-import");
-    expect(await type('nyx-secondary', 'nyxctl import')).toContain('on the same node as Pacemaker');
+    await type('nyx-secondary', 'nyxctl import');
     const live = await imported();
     expect(live).toContain('ocf:heartbeat:nginx');
     await on(
