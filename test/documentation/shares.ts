@@ -13,7 +13,7 @@ const SHARES = {
     /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
   joining: /^nyxctl (setup|join|remove|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,
-  databases: /^nyxctl (cleanup postgresql|(un)?standby "\$\(hostname)/,
+  databases: /^nyxctl (\w+ (postgresql|mariadb|redis)\b|standby NODE --yes|(un)?standby "\$\(hostname)/,
   report: /^nyxctl (report\b|.* --report )/,
   tour: /./,
 } as const;

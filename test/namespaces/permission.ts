@@ -29,5 +29,5 @@ function reasonAgainstSoftware(): string | null {
 const softwareReason = canMakeNodes ? reasonAgainstSoftware() : null;
 if (softwareReason !== null) process.stderr.write(`tests with databases and Apache are skipped: ${softwareReason}\n`);
 
-/** True where the nodes can also run Debian's Redis, PostgreSQL and Apache. */
+/** True where the nodes can also run Debian's databases and Apache. */
 export const canRunSoftware = canMakeNodes && softwareReason === null;

@@ -12,7 +12,9 @@ export const withLocalPostgres = (text: string): string =>
 
 const PAGE = withLocalPostgres(readFileSync(join(import.meta.dirname, '../../docs/guides/recipes.md'), 'utf8'));
 
-interface Recipe {
+export interface Recipe {
+  /** The whole section, as Markdown. */
+  readonly text: string;
   /** The YAML blocks, each with `resources` and `constraints`, in page order. */
   readonly documents: readonly string[];
   /** The shell blocks, in page order. */
@@ -25,7 +27,7 @@ export function recipe(heading: string): Recipe {
   if (section === undefined) throw new Error(`docs/guides/recipes.md has no recipe ${heading}`);
   const blocks = (language: string): readonly string[] =>
     [...section.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'gms'))].map(([, text = '']) => text);
-  return { documents: blocks('yaml'), commands: blocks('sh') };
+  return { text: section, documents: blocks('yaml'), commands: blocks('sh') };
 }
 
 /** Runs a shell script on a node and returns its output. Throws if any command fails. */

@@ -56,6 +56,7 @@ const PACEMAKER: readonly Need[] = [
 /** Additional software that the tests need. See docs/guides/recipes.md. */
 const SOFTWARE: readonly Need[] = [
   { package: 'redis-server', programs: ['redis-server', 'redis-cli'] },
+  { package: 'mariadb-server', programs: ['mariadbd', 'mariadb', 'mariadb-install-db'] },
   {
     package: `postgresql-${POSTGRESQL_VERSION}`,
     programs: [`/usr/lib/postgresql/${POSTGRESQL_VERSION}/bin/postgres`, 'pg_createcluster', 'psql'],
