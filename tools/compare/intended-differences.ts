@@ -34,7 +34,7 @@ export const INTENDED_DIFFERENCES: Readonly<Record<string, IntendedDifference>> 
   'promoted-node-lost': {
     guide: 'Notifications about a fenced instance',
     lines: [
-      'db on B: Nyx post-stop, pre-promote, promote, post-promote, pre-start, post-start; ' +
+      'db on B: Nyx post-demote, post-stop, pre-promote, promote, post-promote, pre-start, post-start; ' +
         'Pacemaker pre-demote, post-demote, pre-stop, post-stop, pre-promote, promote, post-promote, pre-start, post-start',
     ],
   },

@@ -185,6 +185,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; promote told@1; promote told@2; post-promote told@1; pre-promote told@1; post-promote told@1`],
   ['', `${TOLD}; promote told@1; post-promote told@1; pre-promote told@1; post-promote told@1`, 'false-notification'],
   ['', `${TOLD}; pre-stop told@2; lose 1; post-stop told@2`],
+  ['', `${TOLD}; pre-demote told@2; lose 1; post-demote told@2`],
+  ['', `${TOLD}; pre-demote told@2; post-demote told@2`, 'false-notification'],
 
   ['', `configure ${AB}; start b@2`],
   ['', `configure ${AB}; settled; start b@2`, 'start-order'],

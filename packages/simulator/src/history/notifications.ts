@@ -27,7 +27,7 @@ export class Notifications {
   readonly #notified = new Set<string | undefined>();
   /** The instances whose latest operation began in a state that may have been lost since. */
   readonly #forgotten = new Set<LoggedInstance>();
-  /** True if a node may have been fenced since the cluster last settled, which counts as a stop of its instances. */
+  /** True if a node may have been fenced since the cluster last settled, which counts as a demotion and a stop there. */
   #hasLostNode = false;
 
   constructor(instances: Instances) {
@@ -77,7 +77,8 @@ export class Notifications {
     // One notification can cover several operations. But the cluster may learn of some later, and announce them then.
     this.#due = this.#due.filter((due) => due !== delivered[0]);
     this.#waive((due) => delivered.includes(due));
-    if (delivered.length > 0 || !announced.has(operation) || (operation === 'stop' && this.#hasLostNode)) return [];
+    const mayReportFencing = this.#hasLostNode && (operation === 'demote' || operation === 'stop');
+    if (delivered.length > 0 || !announced.has(operation) || mayReportFencing) return [];
     const message = `${nameOf(recipient)} got ${notification}, but no ${operation} has begun since its pre-${operation}`;
     return [{ rule: 'false-notification', message }];
   }

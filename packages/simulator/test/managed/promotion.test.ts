@@ -277,12 +277,24 @@ describe('clone instances', () => {
     expect(seen).toEqual([['node-2', ['node-1'], ['node-1']]]);
   });
 
-  it('are notified of the stop of a fenced instance before another is promoted', () => {
+  it('are notified of the demotion and the stop of a fenced instance before another is promoted', () => {
     const cluster = started(listening);
     notifications.splice(0);
     cluster.lose('node-1');
-    expect(notifications).toEqual(['node-2 post stop', 'node-2 pre promote', 'node-2 post promote']);
+    expect(notifications).toEqual([
+      'node-2 post demote',
+      'node-2 post stop',
+      'node-2 pre promote',
+      'node-2 post promote',
+    ]);
     cluster.expectService('node-2');
+  });
+
+  it('are notified only of the stop of a fenced instance that was not promoted', () => {
+    const cluster = started(listening);
+    notifications.splice(0);
+    cluster.lose('node-2');
+    expect(notifications).toEqual(['node-1 post stop']);
   });
 
   it('whose notify operation fails do not block other operations', () => {

@@ -3,7 +3,8 @@
  *
  * A round covers one kind of operation: all active instances get a pre-notification, the operations run, and all active
  * instances get a post-notification if one has succeeded. An instance that cannot receive it then gets it in a later
- * round. Fencing a node counts as a stop of its instances, with only a post-notification.
+ * round. Fencing a node counts as a demotion of its promoted instances and then a stop of all its instances, with only
+ * post-notifications.
  *
  * Plans are recomputed after each step and do not know which notifications were sent, so rounds are part of the
  * replicated state. A clone has one round at a time, and its other work waits. Later actions in the plan wait too,
@@ -157,16 +158,19 @@ function beginNext(part: CloneWork, known: NotificationProgress | null): CloneSt
     const lists = before?.lists ?? listsOf(configuration, clone, plan);
     return { notice: { clone: clone.id, triggerSeq, lists, round }, toSend: late, begun: [] };
   }
-  const fenced = recipients.length === 0 ? [] : instancesWhere(state, names, (each) => each.needsStopNotification);
+  const fencedAs = (kind: 'demote' | 'stop'): InstanceKey[] =>
+    recipients.length === 0 ? [] : instancesWhere(state, names, (each) => each.fencingNotifications.includes(kind));
+  const implied = fencedAs('demote').length > 0 ? 'demote' : 'stop';
+  const fenced = fencedAs(implied);
   const operation = ROUNDS.find((kind) => wanted.some((action) => action.kind === kind));
   if (operation === undefined && fenced.length === 0)
     return { notice: before && { ...before, round: null }, toSend: [], begun: [] };
   const now = listsOf(configuration, clone, plan);
   const lists = before ? continueLists(before.lists, now) : now;
   if (fenced.length > 0 || operation === undefined) {
-    const notice = { clone: clone.id, triggerSeq, lists: { ...lists, stop: [...lists.stop, ...fenced] } };
-    const round: Round = { operation: 'stop', phase: 'after', instances: fenced };
-    return { notice: { ...notice, round }, toSend: notifyAll(part, 'post', 'stop', notice.lists), begun: [] };
+    const notice = { clone: clone.id, triggerSeq, lists: { ...lists, [implied]: [...lists[implied], ...fenced] } };
+    const round: Round = { operation: implied, phase: 'after', instances: fenced };
+    return { notice: { ...notice, round }, toSend: notifyAll(part, 'post', implied, notice.lists), begun: [] };
   }
   const notice = { clone: clone.id, triggerSeq, lists };
   const actions = wanted.filter(({ kind }) => kind === operation);

@@ -141,8 +141,8 @@ export const Instance = Type.Object({
     }),
   ),
   ownership: Type.Object({ start: Ownership, promote: Ownership }),
-  /** The instance ended when its node was fenced, and the other instances of its clone have not been notified yet. */
-  needsStopNotification: Flag,
+  /** The operations that the fencing of its node counts as, until the other instances of its clone are notified. */
+  fencingNotifications: ReadonlyList(OneOf('demote', 'stop')),
   /** The operation that the other instances are notified of if it succeeds. See `rules/post-notifications.ts`. */
   unannounced: Nullable(NotifiedEvent),
   /** The post-notifications that the running instance has yet to get, oldest first. */
@@ -185,7 +185,7 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
     launchFailure: null,
     beforeOperation: null,
     ownership: { start: 'none', promote: 'none' },
-    needsStopNotification: false,
+    fencingNotifications: [],
     unannounced: null,
     dueNotifications: [],
     detection: null,
@@ -198,14 +198,14 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
 /** Removes the blank records, such as those of resources that were removed from the configuration and have stopped. */
 export function removeBlankInstances(state: WithInstances): void {
   state.instances = state.instances.filter(
-    ({ state: current, startedWith, pending, failures, launchFailure, ownership, needsStopNotification }) =>
+    ({ state: current, startedWith, pending, failures, launchFailure, ownership, fencingNotifications }) =>
       current !== 'unknown' ||
       startedWith !== null ||
       launchFailure !== null ||
       pending.length + failures.length > 0 ||
       ownership.start !== 'none' ||
       ownership.promote !== 'none' ||
-      needsStopNotification,
+      fencingNotifications.length > 0,
   );
 }
 

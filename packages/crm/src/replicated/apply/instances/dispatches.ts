@@ -1,9 +1,9 @@
 /** Applies the DC's decisions about a transition: the operations that it dispatches, and its end. */
 
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
-import type { Dispatch, MessageOf } from '../../messages/messages.ts';
+import type { Dispatch, MessageOf, NotificationProgress } from '../../messages/messages.ts';
 import { networkFailureBehind, noteDecided } from '../../state/causes.ts';
-import { noTransition, plannedRevision, versionOf } from '../../state/cluster-state.ts';
+import { type ClusterState, noTransition, plannedRevision, versionOf } from '../../state/cluster-state.ts';
 import { clearFailures, instanceRecord, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
 import { writeEntry, writeTrigger } from '../../state/journal.ts';
@@ -21,13 +21,23 @@ export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
   for (const key of dispatch.reprobes) sendEvent(instanceRecord(state, key), 'REPROBE');
   for (const cancel of dispatch.cancels) cancelMonitor(context, cancel);
   state.transition.notifications = dispatch.notifications;
-  for (const key of state.transition.notifications.flatMap(({ round }) => round?.instances ?? [])) {
-    instanceRecord(state, key).needsStopNotification = false;
-  }
+  for (const { round } of dispatch.notifications) if (round) dropFencingNotifications(state, round);
   for (const operation of dispatch.operations) beginOperation(context, operation, cause);
   for (const node of dispatch.shutdowns) {
     suspectUnprobed(context, node);
     context.consequences.push({ type: 'shut-down', node });
+  }
+}
+
+/** Drops the notifications about a fencing that the round sends, or that a new start of the instance makes obsolete. */
+function dropFencingNotifications(
+  state: ClusterState,
+  { operation, phase, instances }: NonNullable<NotificationProgress['round']>,
+): void {
+  for (const instance of instances.map((key) => instanceRecord(state, key))) {
+    if (operation === 'start') instance.fencingNotifications = [];
+    else if (phase === 'after')
+      instance.fencingNotifications = instance.fencingNotifications.filter((each) => each !== operation);
   }
 }
 
@@ -62,7 +72,7 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   state.settled = true;
   state.blocked = settled.blocked;
   state.transition = noTransition();
-  for (const instance of state.instances) instance.needsStopNotification = false;
+  for (const instance of state.instances) instance.fencingNotifications = [];
   if (context.configuration) dropRemovedResources(state, context.configuration);
   writeEntry(state, context.writer, {
     ...settledEvent(settled.blocked),

@@ -18,7 +18,9 @@ export function endInstancesOn(state: ClusterState, node: string, isFabricFenced
   const runsElsewhere = ({ resource }: Instance): boolean =>
     state.instances.some((other) => other.resource === resource && other.node !== node && mayRun(other));
   for (const instance of instancesOn(state, node)) {
-    instance.needsStopNotification ||= mayRun(instance) && runsElsewhere(instance);
+    // The agents of MariaDB and MySQL apply the commits that a replica has received only in the post-demote notification.
+    if (mayRun(instance) && runsElsewhere(instance))
+      instance.fencingNotifications = instance.wasPromoted ? ['demote', 'stop'] : ['stop'];
     const { startedWith } = instance;
     const maySurvive = startedWith !== null && (isFabricFenced || (usesWitness(state) && startedWith.clone !== null));
     sendEvent(instance, maySurvive ? 'NODE_FABRIC_FENCED' : 'NODE_FENCED');
@@ -52,6 +54,6 @@ export function noteReboot(state: ClusterState, node: string): void {
 export function noteStateFromDisk(state: ClusterState): void {
   for (const instance of state.instances) {
     sendEvent(instance, 'RESULTS_MISSED');
-    instance.needsStopNotification = false;
+    instance.fencingNotifications = [];
   }
 }
