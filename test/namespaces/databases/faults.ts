@@ -87,16 +87,16 @@ const primaryKilledTwice: Fault = async (trial, { primary }) => {
   await trial.check('primary killed, and the next primary too');
 };
 
-const primaryLostWhileReplicaLags: Fault = async (trial, { primary, replica }) => {
-  const { database, pair, writer, check } = trial;
-  if (database.delayReplica === undefined) return;
-  await runOn(pair.session, replica, database.delayReplica);
-  await writer.untilProgress();
-  await cutPower(trial, primary);
-  await check('power cut of the primary while the replica lags');
-  await pair.session.lab.start(primary);
-  await recoverFrom(trial, primary);
-};
+/** The replica has received acknowledged writes, but has not applied them when the primary fails. */
+const whileReplicaLags =
+  (fault: Fault): Fault =>
+  async (trial, roles) => {
+    const { database, pair, writer, check } = trial;
+    if (database.delayReplica === undefined) return;
+    await runOn(pair.session, roles.replica, database.delayReplica);
+    await writer.untilProgress();
+    await fault({ ...trial, check: (event) => check(`${event}, with a lagging replica`) }, roles);
+  };
 
 const primaryKilledAlone: Fault = async (trial, roles) => {
   const { database, pair, writer, check } = trial;
@@ -153,7 +153,8 @@ export const SINGLE_FAULTS: readonly Fault[] = [killedPrimary, primaryWithoutPow
 export const FURTHER_FAULTS: readonly Fault[] = [
   killedReplica,
   primaryKilledTwice,
-  primaryLostWhileReplicaLags,
+  whileReplicaLags(killedPrimary),
+  whileReplicaLags(primaryWithoutPower),
   primaryKilledAlone,
   staleNodeBootsFirst,
   staleReplicaStartsAlone,
