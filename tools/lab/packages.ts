@@ -61,6 +61,7 @@ const SOFTWARE: readonly Need[] = [
     package: `postgresql-${POSTGRESQL_VERSION}`,
     programs: [`/usr/lib/postgresql/${POSTGRESQL_VERSION}/bin/postgres`, 'pg_createcluster', 'psql'],
   },
+  { package: 'resource-agents-paf', programs: [`${AGENTS}/pgsqlms`] },
   { package: 'apache2', programs: ['apache2'] },
   { package: 'pacemaker-resource-agents', programs: ['/usr/lib/ocf/resource.d/pacemaker/ping'] },
   { package: 'bc', programs: ['bc'] },

@@ -113,7 +113,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     random: cryptographicRandom,
     log,
   });
-  const programCalls = await listenForPrograms(programs.socket, (call) => manager.answerProgram(call), log);
+  const programCalls = await listenForPrograms(programs.socket, answeringBy(manager, agents), log);
   stopped.then(() => leave(manager, log));
   const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network });
   const end = await firstEnd(manager, ring);
@@ -123,6 +123,15 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   await Promise.all([api.close(), programCalls.close()]);
   return end.kind === 'left' ? MANAGER_LEFT_STATUS : 1;
 }
+
+/** Returns the function that answers the agents' calls of Pacemaker's programs, and reports each refusal. */
+const answeringBy =
+  (manager: RunningManager, agents: Agents): RunningManager['answerProgram'] =>
+  async (call) => {
+    const answer = await manager.answerProgram(call);
+    if (answer.refusal !== undefined) agents.reportRefusedCall(call.resource, answer.refusal);
+    return answer;
+  };
 
 interface ApiSources extends ManagerProcessOptions {
   readonly ring: RingClient;

@@ -42,9 +42,9 @@ const RESOURCE_AGENTS: Readonly<Record<string, HostNeeds>> = {
   'heartbeat:named': needs(['named'], ['named', 'bind9']),
   'heartbeat:nfsserver': needs(['nfs-server'], ['exportfs', 'nfs-kernel-server']),
   'heartbeat:nginx': needs(['nginx'], ['nginx', 'nginx']),
-  // No required programs are listed for the pgsql agent, because PostgreSQL installs its programs in a version-specific
-  // directory.
+  // No required programs are listed for PostgreSQL, which installs them in a version-specific directory.
   'heartbeat:pgsql': needs(['postgresql']),
+  'heartbeat:pgsqlms': needs(['postgresql']),
   'heartbeat:podman': needs([], ['podman', 'podman']),
   'heartbeat:postfix': needs(['postfix'], ['postfix', 'postfix']),
   'heartbeat:proftpd': needs(['proftpd'], ['proftpd', 'proftpd-core']),

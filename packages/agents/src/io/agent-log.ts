@@ -84,6 +84,13 @@ export class AgentLog {
     };
   }
 
+  /** Logs a warning that may quote the agent, within the rate limit. Returns its text, printable and without secrets. */
+  warn(request: OperationRequest, text: string): string {
+    const line = `WARNING: ${text.slice(0, LINE_LENGTH_MAX)}`;
+    this.#take(request, [line]);
+    return safeMessage(line, request);
+  }
+
   /** Logs a line regardless of the rate limit. The text must be free of secrets. */
   write({ resource, action, intervalMs }: OperationRequest, { level, message }: Text, fields = {}): void {
     this.#log.log(level, `${action} of ${resource}: ${message}`, { resource, action, ...fields });

@@ -1,5 +1,5 @@
 /** Dispatches a call of a Pacemaker-compatible command to its handler, and maps errors to exit codes. */
-import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
+import { isNyxError, type NyxErrorCode, toEnglish } from '@nyx/foundation';
 import { attributeUpdater, crmAttribute, failCounts, promotionProgram } from './attribute-programs.ts';
 import { cibQuery } from './cib-program.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
@@ -35,8 +35,14 @@ const PROGRAMS: ReadonlyMap<string, AgentProgram> = new Map([
   ['stonith_admin', fencingProgram],
 ]);
 
+/**
+ * Programs that need a running Pacemaker and that Nyx does not provide. Their calls reach the manager too, so that it can
+ * report them.
+ */
+const REFUSED_PROGRAMS = ['crm', 'crm_shadow', 'crm_standby', 'crm_verify', 'crmadmin', 'pcs'];
+
 /** The command names that agents can call. */
-export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys()];
+export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys(), ...REFUSED_PROGRAMS];
 
 const EXIT_CODES: Partial<Record<NyxErrorCode, number>> = {
   NYX_CLUSTER_NOT_READY: PROGRAM_EXIT.disconnected,
@@ -53,16 +59,19 @@ export async function answerProgram(call: ProgramCall, cluster: ProgramCluster):
     if (!program) throw new ProgramFailure(PROGRAM_EXIT.usage, 'Nyx does not provide this command');
     return { exitCode: PROGRAM_EXIT.ok, stdout: await program(call, cluster), stderr: '' };
   } catch (error) {
-    return { ...failureOf(error), stdout: '' };
+    const { exitCode, message } = failureOf(error);
+    const line = `${call.program}: ${message}`;
+    if (exitCode !== PROGRAM_EXIT.usage) return { exitCode, stdout: '', stderr: `${line}\n` };
+    const stderr = `${line}; see docs/reference/agent-programs.md\n`;
+    return { exitCode, stdout: '', stderr, refusal: toEnglish(line) };
   }
+}
 
-  function failureOf(error: unknown): Pick<ProgramAnswer, 'exitCode' | 'stderr'> {
-    const say = (message: string): string => `${call.program}: ${message}\n`;
-    if (error instanceof ProgramFailure) return { exitCode: error.exitCode, stderr: say(error.message) };
-    if (!isNyxError(error)) return { exitCode: PROGRAM_EXIT.error, stderr: say(String(error)) };
-    const exitCode = EXIT_CODES[error.code] ?? PROGRAM_EXIT.error;
-    // Agents search for "not connected" to distinguish an unreachable cluster from an unset attribute.
-    const away = exitCode === PROGRAM_EXIT.disconnected ? 'not connected: ' : '';
-    return { exitCode, stderr: say(`${away}${error.message} (${error.code})`) };
-  }
+function failureOf(error: unknown): Pick<ProgramFailure, 'exitCode' | 'message'> {
+  if (error instanceof ProgramFailure) return error;
+  if (!isNyxError(error)) return { exitCode: PROGRAM_EXIT.error, message: String(error) };
+  const exitCode = EXIT_CODES[error.code] ?? PROGRAM_EXIT.error;
+  // Agents search for "not connected" to distinguish an unreachable cluster from an unset attribute.
+  const away = exitCode === PROGRAM_EXIT.disconnected ? 'not connected: ' : '';
+  return { exitCode, message: `${away}${error.message} (${error.code})` };
 }

@@ -95,7 +95,6 @@ export function parseProgramOptions(words: readonly string[], known: OptionSpec)
 }
 
 /** Returns the usage error for a call that Nyx does not support. `problem` is a whole clause. */
-export const unsupportedCall = (problem: string): ProgramFailure =>
-  new ProgramFailure(PROGRAM_EXIT.usage, `${problem}; see docs/reference/agent-programs.md for the supported options`);
+export const unsupportedCall = (problem: string): ProgramFailure => new ProgramFailure(PROGRAM_EXIT.usage, problem);
 
 export const unsupported = (word: string): ProgramFailure => unsupportedCall(`Nyx does not support ${word}`);

@@ -17,6 +17,8 @@ export interface ProgramAnswer {
   readonly exitCode: number;
   readonly stdout: string;
   readonly stderr: string;
+  /** Set if Nyx does not support the call (exit code 64): the program and the problem, as one line of English. */
+  readonly refusal?: string;
 }
 
 /** The manager operations that the commands use. A rejected request throws a `NyxError`. */

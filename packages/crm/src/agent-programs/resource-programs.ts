@@ -1,5 +1,5 @@
-/** `crm_resource` and `crm_simulate`: resource locations, bans, utilization, operations and the next transition. */
-import { type OperationRecord, resourceActivity } from '@nyx/scheduler';
+/** `crm_resource` and `crm_simulate`: resource locations, bans, meta attributes, utilization, operations and plans. */
+import { type OperationRecord, type ResourceModel, resourceActivity } from '@nyx/scheduler';
 import { findAttribute } from '../replicated/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, nodeNamed, primitiveNamed, primitivesIn } from './known-names.ts';
@@ -15,6 +15,7 @@ const RESOURCE_OPTIONS: OptionSpec = {
     operations: 'O list-operations',
     'all-operations': 'o list-all-operations',
     utilization: 'z utilization',
+    meta: 'm meta',
     quiet: 'Q quiet',
     verbose: 'V verbose',
   },
@@ -64,6 +65,7 @@ export const crmResource: AgentProgram = async ({ words }, cluster) => {
     case 'get':
     case 'set':
     case 'delete':
+      if (options.has('meta')) return readMeta(known, options, command);
       return exchangeUtilization(cluster, known, options, command);
     case undefined:
       throw unsupportedCall('Nyx does not support crm_resource without an action option such as --locate');
@@ -94,6 +96,22 @@ async function changeBan(
   const value = isBanned ? '-INFINITY' : null;
   await cluster.write([{ scope: 'ban', owner, name: resource, value, delayMs: null }]);
   return '';
+}
+
+/** Prints a meta attribute of a primitive, or else of the nearest group or clone around it. */
+function readMeta({ model }: KnownCluster, options: Options, command: 'get' | 'set' | 'delete'): string {
+  if (command !== 'get') throw unsupportedCall(`Nyx does not support --${command}-parameter with --meta`);
+  const name = options.required('get');
+  const primitive = primitiveNamed(model, options.required('resource'));
+  const valueIn = (resources: readonly ResourceModel[]): string | undefined => {
+    const owner = resources.find((each) => primitivesIn(each).includes(primitive));
+    if (!owner) return undefined;
+    const inner = owner.kind === 'primitive' ? [] : owner.kind === 'group' ? owner.members : [owner.child];
+    return valueIn(inner) ?? (Object.hasOwn(owner.meta, name) ? owner.meta[name] : undefined);
+  };
+  const value = valueIn(model.resources);
+  if (value === undefined) throw new ProgramFailure(PROGRAM_EXIT.noSuch, `${name} is not set`);
+  return `${value}\n`;
 }
 
 async function exchangeUtilization(

@@ -1,4 +1,4 @@
-/** Every Pacemaker command line that the agents in Debian's resource-agents package use, with the expected output. */
+/** The output that agents expect of Pacemaker's commands. `debian-agents.test.ts` checks that no call is missing. */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FEATURE_SET } from '../../../agents/src/core/ocf-environment.ts';
@@ -262,6 +262,8 @@ describe('Pacemaker commands used by agents', () => {
     ['crm_mon -p /run/pid -d -i 15 -h /tmp/status.html', '-p'],
     ['cibadmin --modify -o constraints -X "<rsc_location/>"', '--modify'],
     ['crm_resource --resource web -p port -v 80', '--utilization'],
+    ['crm_resource --resource web --meta -p target-role -v Stopped', '--meta'],
+    ['crm_standby -v on', 'does not provide'],
     ['stonith_admin --list-installed', '--list-installed'],
     ["stonith_admin --history '*'", 'nyxctl events'],
   ])('rejects an unsupported call and names the problem: %s', async (line, words) => {

@@ -31,6 +31,12 @@ describe('a DRBD resource that has lost its peer', () => {
 
   afterAll(() => bed.close());
 
+  it("answers a query for a meta attribute with its clone's value", async () => {
+    const query = 'crm_resource --resource data --meta --get-parameter';
+    expect(await bed.run('alpha', `${query} promotable`)).toMatchObject({ exitCode: 0, stdout: 'true\n' });
+    expect(await bed.run('alpha', `${query} constructor`)).toMatchObject({ exitCode: 105, stdout: '' });
+  });
+
   it('is not promoted on another node, whatever its promotion score, until the claim is released', async () => {
     expect(await bed.run('alpha', 'drbd-fence-peer r0')).toMatchObject({
       exitCode: 4,
