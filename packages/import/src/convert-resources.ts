@@ -30,6 +30,7 @@ import {
 } from '@nyx/scheduler';
 import { nodeIn, writable } from './convert-constraints.ts';
 import { blocking, changed, type Decisions } from './findings.ts';
+import { unsupportedCallOf } from './unsupported-agents.ts';
 
 export interface ResourceConversion {
   readonly nameOf: (id: string) => string;
@@ -203,7 +204,7 @@ function obstacleOf(model: PrimitiveModel): string | null {
   if (meta['remote-node'] !== undefined)
     return 'Nyx does not support guest nodes yet. Install Nyx in the guest and add it as a node';
   if (meta.container !== undefined) return 'Nyx does not support the `container` meta attribute yet';
-  return corosyncDependency(model);
+  return unsupportedCallOf(withoutAgentPath(agent)) ?? corosyncDependency(model);
 }
 
 const ONE_INTERVAL =
