@@ -15,7 +15,6 @@ test.each([
   ['fence_ovm', null, 'fence-agents-ovm', null],
   ['ocf:heartbeat:Filesystem', 'resource-agents', 'resource-agents', 'resource-agents-base resource-agents-extra'],
   ['ocf:linbit:drbd', 'drbd-utils', 'drbd-utils', 'drbd-utils'],
-  ['ocf:heartbeat:pgsqlms', 'resource-agents-paf', 'resource-agents-paf', 'resource-agents-paf'],
   ['fence_impilan', null, null, null],
   ['ocf:pacemaker:pign', null, null, null],
   ['systemd:nginx', null, null, null],

@@ -51,7 +51,6 @@ function fencePackage(agent: string, distribution: Distribution): string | null 
 }
 
 function providerPackages(agent: string, distribution: Distribution, installed: readonly string[]): string | null {
-  if (agent === 'ocf:heartbeat:pgsqlms') return 'resource-agents-paf';
   const provider = /^ocf:([^:]+):/.exec(agent)?.[1];
   // A provider's agents are installed together, so with some of them present, the name is wrong.
   if (installed.some((name) => name.startsWith(`ocf:${provider}:`))) return null;
