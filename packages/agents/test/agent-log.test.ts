@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => bed.close());
 
-test.skipIf(!existsSync(LIBRARY)).each([
+test.skipIf(!existsSync(`${LIBRARY}/OCF_Functions.pm`)).each([
   [
     'shell',
     `#!/bin/sh\nOCF_ROOT=/usr/lib/ocf\n. ${LIBRARY}/ocf-shellfuncs\nocf_log warn 'ERROR: quoted'; ocf_log err behind`,
@@ -23,6 +23,10 @@ test.skipIf(!existsSync(LIBRARY)).each([
   [
     'Python',
     `#!/usr/bin/python3 -B\nimport sys; sys.path.append('${LIBRARY}'); import ocf\nocf.logger.warning('ERROR: quoted'); ocf.logger.error('behind')`,
+  ],
+  [
+    'Perl',
+    `#!/usr/bin/perl -I${LIBRARY}\nuse OCF_Functions; ocf_log('debug', 'hidden'); ocf_log('warn', 'ERROR: quoted'); ocf_log('err', 'behind')`,
   ],
 ])('logs the messages of a successful %s monitor with their levels', async (_language, script) => {
   writeFileSync(bed.ocfAgent('Replica', ''), `${script}\n`);

@@ -52,7 +52,8 @@ export function agentBaseEnvironment(additions: Readonly<Record<string, string>>
 
 /**
  * Returns the variables that make the agent with this first line log to stderr. The shell library of resource-agents does
- * that by default, but its Python library discards all messages unless it is given a destination.
+ * that by default, but its Python library discards all messages unless it is given a destination. PAF's Perl library
+ * prints dozens of debug lines in each monitor unless `HA_debug` is 0.
  */
 export const loggingVariables = (firstLine: string): Readonly<Record<string, string>> =>
-  /^#!.*python/.test(firstLine) ? { HA_LOGFILE: '/dev/stderr' } : {};
+  /^#!.*python/.test(firstLine) ? { HA_LOGFILE: '/dev/stderr' } : { HA_debug: '0' };
