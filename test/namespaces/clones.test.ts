@@ -8,6 +8,8 @@ import { DEADLINE_MS, otherThan, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
 import { applyResources, recipe, runOn } from './recipes.ts';
 
+const DUMMY = '/usr/lib/ocf/resource.d/heartbeat/Dummy';
+
 const resourceOf = (status: StatusView, id: string) => status.resources.find((each) => each.id === id);
 
 /** Waits until the floating address runs on a node that is not in `without`, and returns that node. */
@@ -38,6 +40,23 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
   const [withPing = '', withInterface = ''] = recipe(
     'A service on every node, and an address that follows the network',
   ).documents;
+
+  it('a call that Nyx refuses is in the log and in the failure, although the agent discards the message', async () => {
+    const session = cluster();
+    const install = `printf '%s\\n' '#!/bin/sh' '[ $1 != start ] || crm_resource --fail 2>/dev/null || exit 1' 'exec /srv/Dummy $1' >/srv/caller
+      chmod +x /srv/caller
+      cp ${DUMMY} /srv/Dummy
+      mount --bind /srv/caller ${DUMMY}`;
+    for (const node of session.nodes) await runOn(session, node, install);
+    await applyResources(session, 'resources:\n  caller: { agent: ocf:heartbeat:Dummy }\n');
+    const refusal = 'crm_resource: Nyx does not support --fail';
+    const [node = ''] = session.nodes;
+    await session.untilStatus('a failure that names the call', DEADLINE_MS, ({ failures }) =>
+      failures.some(({ reason }) => reason.includes(refusal)),
+    );
+    expect(await runOn(session, node, 'nyxctl status')).toContain('--fail');
+    expect(await runOn(session, node, 'nyxctl logs caller')).toContain(`of caller: ${refusal}`);
+  });
 
   it('Apache runs on every node, and its address leaves a node that cannot reach the clients', async () => {
     const session = cluster();
