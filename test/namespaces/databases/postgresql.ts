@@ -1,9 +1,13 @@
 /** Connects the PostgreSQL recipe to the test of the recipes. */
+import { DEADLINE_MS } from '../../../tools/lab/deadline.ts';
 import { SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';
 import { runOn, withLocalPostgres } from '../recipes.ts';
-import type { Database } from './database.ts';
+import type { Database, DatabasePair, Roles } from './database.ts';
 
-const CLIENT = `psql 'host=${SERVICE_ADDRESS} user=application password=application' -qAt -v ON_ERROR_STOP=1`;
+/** Bypasses Debian's wrapper and TLS, which cost more CPU time than the writes. */
+const CLIENT = withLocalPostgres(
+  `/usr/lib/postgresql/15/bin/psql 'host=${SERVICE_ADDRESS} user=application password=application sslmode=disable' -qAt -v ON_ERROR_STOP=1`,
+);
 
 const APPLICATION = `CREATE ROLE application LOGIN PASSWORD 'application';
 CREATE DATABASE application OWNER application;
@@ -11,36 +15,61 @@ CREATE DATABASE application OWNER application;
 SET ROLE application;
 CREATE TABLE written (n int PRIMARY KEY);`;
 
+/** Gives a lab node what a host has: its own directory of agents, the socket directory, and the package's database. */
+const INSTALLED = withLocalPostgres(`cp -a /usr/lib/ocf/resource.d /srv/agents
+cat >/srv/at-boot <<END
+mount -n --bind /srv/agents /usr/lib/ocf/resource.d
+install -d -o postgres -g postgres /run/postgresql
+END
+sh -e /srv/at-boot
+rm -rf /etc/postgresql/15
+pg_createcluster 15 main -- --no-sync >&2`);
+
+async function rebuild(pair: DatabasePair, { replica }: Roles): Promise<void> {
+  await pair.runBlock(replica, 'nyxctl cleanup');
+}
+
 export const postgresql: Database = {
   heading: 'PostgreSQL',
   id: 'postgresql',
   write: `sed 's/.*/INSERT INTO written VALUES (&) RETURNING n;/' | ${CLIENT}`,
   read: `${CLIENT} -c 'SELECT n FROM written'`,
   kill: withLocalPostgres('kill -KILL "$(head -n 1 /var/lib/postgresql/15/main/postmaster.pid)"'),
+  delayReplica: `runuser -u postgres -- psql -c 'SELECT pg_wal_replay_pause()' -c 'SELECT pg_sleep(15)' -c 'SELECT pg_wal_replay_resume()' >/dev/null 2>&1 &`,
 
   async setUp(pair) {
     const { session } = pair;
     const [first = '', second = ''] = session.nodes;
-    const installed = withLocalPostgres('rm -rf /etc/postgresql/15\npg_createcluster 15 main -- --no-sync >&2');
-    await Promise.all(session.nodes.map((node) => runOn(session, node, installed)));
+    await Promise.all(session.nodes.map((node) => runOn(session, node, INSTALLED)));
     await runOn(session, first, withLocalPostgres('pg_ctlcluster 15 main start'));
+    for (const node of session.nodes) {
+      await pair.runBlock(node, 'pg_hba.conf');
+      await pair.runBlock(node, 'adjust_replication');
+    }
     await pair.runBlock(first, 'CREATE ROLE');
     await runOn(session, first, `runuser -u postgres -- psql -v ON_ERROR_STOP=1 <<'END'\n${APPLICATION}\nEND`);
-    for (const node of session.nodes) await pair.runBlock(node, '.pgpass');
-    await pair.runBlock(second, 'pg_basebackup -h nyx-primary');
-    await runOn(session, first, withLocalPostgres('pg_ctlcluster 15 main stop'));
+    await pair.runBlock(second, 'PRIMARY', { PRIMARY: first });
+    await pair.runLine(first, withLocalPostgres('pg_ctlcluster 15 main stop'));
   },
 
-  async isReplicating(pair, { replica }) {
-    const query = `/run/nyx/programs/crm_attribute -l forever -N ${replica} -n postgresql-data-status -G -q`;
-    return (await pair.ask(replica, query)) === 'STREAMING|SYNC';
+  async isReplicating(pair, { primary, replica }) {
+    const script = `cd /run/nyx/programs
+      ./crm_attribute -q -l forever -N ${replica} -n postgresql-outdated
+      ./crm_master -q -l forever -N ${replica} -r postgresql
+      runuser -u postgres -- psql -Atc 'SELECT sync_state FROM pg_stat_replication'`;
+    return (await pair.ask(primary, script)) === 'no\n1000\nsync';
   },
 
   async switchOver(pair, { primary }) {
-    await pair.runBlock(primary, 'PGSQL.lock');
+    await pair.runLine(primary, 'nyxctl move postgresql');
   },
 
-  async rejoin(pair, { replica }) {
-    await pair.runBlock(replica, 'PGSQL.lock');
+  async rejoin(pair, roles) {
+    await pair.session.untilStatus('a refused start on the former primary', DEADLINE_MS, ({ failures }) =>
+      failures.some(({ node, reason }) => node === roles.replica && reason.includes('needs a new copy')),
+    );
+    await rebuild(pair, roles);
   },
+
+  rebuild,
 };

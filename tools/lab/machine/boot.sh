@@ -115,6 +115,8 @@ while read -r interface address prefix; do
   ip link set "$interface" up
 done
 if [ -x /usr/local/sbin/machine-ready ]; then /usr/local/sbin/machine-ready; fi
+# A test can add commands that every boot must run, such as the work of systemd-tmpfiles.
+if [ -e /srv/at-boot ]; then sh -e /srv/at-boot >&2; fi
 echo ready
 
 exec env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 \
