@@ -9,6 +9,7 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { SimulatedBmc } from '../../tools/lab/bmc.ts';
 import { removeControlGroup } from '../../tools/lab/control-groups.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { networkNamespaceOf, onlyInNamespace } from '../../tools/lab/namespace-guard.ts';
@@ -16,7 +17,6 @@ import { childrenOf } from '../../tools/lab/processes.ts';
 import { requireCommand, runCommand } from '../../tools/lab/system-command.ts';
 import { CLIENT_NAME, type Machine, machinesOf, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { WatchSession } from '../../tools/lab/watch-session.ts';
-import { SimulatedBmc } from '../machines/bmc.ts';
 import { PowerControl } from '../machines/power-control.ts';
 import { SystemdHost } from './systemd-host.ts';
 
