@@ -25,11 +25,11 @@ fencing:
   power-primary:
     agent: fence_ipmilan
     targets: [nyx-primary]
-    parameters: { ip: 10.0.9.1, username: nyx, password: { secret: bmc }, lanplus: "1" }
+    parameters: { ip: 10.0.9.1, username: nyx, password: { secret: bmc }, lanplus: "1", cipher: "3" }
   power-secondary:
     agent: fence_ipmilan
     targets: [nyx-secondary]
-    parameters: { ip: 10.0.9.2, username: nyx, password: { secret: bmc }, lanplus: "1" }
+    parameters: { ip: 10.0.9.2, username: nyx, password: { secret: bmc }, lanplus: "1", cipher: "3" }
 
 # The members of a group run on one node, start in this order and stop in reverse order.
 resources:

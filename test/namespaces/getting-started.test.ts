@@ -22,13 +22,11 @@ if (reason !== null) process.stderr.write(`the test of the getting-started guide
 const SECRETS: Readonly<Record<string, string>> = { bmc: BMC_USER.password, mattermost: WEBHOOK_URL };
 
 /**
- * Adapts a documented command to the test hosts: the package is in another directory, and the simulated BMCs do not
- * list their ciphers. Leaving out the recommended packages saves time, and shows that Nyx does not need them.
+ * Adapts a documented command to the test hosts: the package is in another directory. Leaving out the recommended
+ * packages saves time, and shows that Nyx does not need them.
  */
 const asHere = (line: string): string =>
-  line
-    .replace('./nyx_*.deb nginx drbd-utils', '--no-install-recommends /mnt/shared/nyx.deb nginx')
-    .replace('lanplus=1', 'lanplus=1 cipher=3');
+  line.replace('./nyx_*.deb nginx drbd-utils', '--no-install-recommends /mnt/shared/nyx.deb nginx');
 
 const RECORD_IPMITOOL = `mv /usr/bin/ipmitool /opt
 printf '#!/bin/sh\necho "$*" >>/mnt/shared/ipmitool-calls\nexec /opt/ipmitool "$@"\n' | install /dev/stdin /usr/bin/ipmitool`;
@@ -68,8 +66,12 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       const joined = await second.must(`echo '${invitation}' | ${linesOf('on nyx-secondary')[0]}`);
       expect(joined).toMatch(/nyx-primary and nyx-secondary are connected over \d links/);
       for (const host of hosts) await type(host, 'on both hosts, secrets');
-      await type(first, 'on either host, fence devices');
-      await first.must(pages.take('nyxctl fence set power-primary cipher=3'));
+      const added = await type(first, 'on either host, fence devices');
+      expect(added.match(/^works .*: on\b/gm), added).toHaveLength(2);
+      // The simulated BMCs have only the older cipher suite.
+      const refused = await first.must(pages.take('nyxctl fence set power-primary cipher=17'));
+      expect(refused).toMatch(/^FAILS .* cipher=3 /m);
+      expect(await first.must(pages.take('nyxctl fence set power-primary cipher=3'))).toMatch(/^works /m);
       await first.must(pages.take('nyxctl fence set power-primary ipmitool_timeout=10'));
       await type(second, 'on either host, the service');
       const holder = await untilServed(site());

@@ -21,12 +21,6 @@ const EXTEND_RESTART_TIMEOUT = `mkdir -p /etc/systemd/system/nyxd.service.d
 printf '[Service]\\nEnvironment=NYX_RESTART_WITHIN=1min\\n' >/etc/systemd/system/nyxd.service.d/restart-timeout.conf
 systemctl daemon-reload`;
 
-/**
- * Sets the IPMI cipher explicitly. The simulated BMCs do not answer the cipher query, and `ipmitool` would retry it for
- * a long time.
- */
-const ADAPT = `sed 's/lanplus: "1"/lanplus: "1", cipher: "3"/' /usr/share/doc/nyx/examples/nyx.yaml`;
-
 /** The fence agent for the site's switched outlets, whose socket is /mnt/shared/power. */
 const OUTLET_AGENT = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'agents', 'fence_nyx_lab');
 
@@ -71,7 +65,7 @@ async function install(host: SystemdHost, disk: string): Promise<void> {
     cp /mnt/shared/fence_nyx_lab /usr/sbin
     install -d -m 700 /etc/nyx/secrets
     cp -p /mnt/shared/bmc /mnt/shared/mattermost /etc/nyx/secrets
-    ${ADAPT} | sed 's|device: /srv/page|device: ${disk}|' >/etc/nyx/nyx.yaml`);
+    sed 's|device: /srv/page|device: ${disk}|' /usr/share/doc/nyx/examples/nyx.yaml >/etc/nyx/nyx.yaml`);
 }
 
 /** Returns the host's cluster status, or `null` if `nyxctl status` fails. */

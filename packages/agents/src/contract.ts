@@ -435,5 +435,5 @@ export interface AgentLogLine extends Pick<OperationRequest, 'resource' | 'actio
 }
 
 export { serviceUnits } from './core/host-needs.ts';
-export { exposingIpmiParameters } from './core/ipmi-password.ts';
+export { exposingIpmiParameters, IPMI_AGENTS } from './core/ipmi-password.ts';
 export { describeOcfExit } from './core/ocf-exit-code.ts';

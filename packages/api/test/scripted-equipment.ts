@@ -1,6 +1,6 @@
 /**
- * A fake host with two agents, a working fence device and a failing alert recipient. The real ones are tested with real
- * nodes.
+ * A fake host with two agents, fence devices that work unless they are named `dead`, and a failing alert recipient. The real
+ * ones are tested with real nodes.
  */
 import type { Equipment } from '@nyx/contract';
 
@@ -24,7 +24,10 @@ export const scriptedEquipment: Equipment = {
     actions: [],
   }),
   storeSecret: async () => ({ changed: true, missingOn: [] }),
-  testDevice: async (device) => ({ works: true, attempts: [{ works: true, message: `${device} answers` }] }),
+  testDevice: async (device) => {
+    const works = device !== 'dead';
+    return { works, attempts: [{ works, message: works ? `${device} answers` : `${device} is silent` }] };
+  },
   receivers: () => [{ id: 'chat', to: 'mattermost', events: ['service'] }],
   testAlert: async (alert) => ({ works: false, attempts: [{ works: false, message: `${alert} is silent` }] }),
 };

@@ -185,6 +185,17 @@ describe('editing the configuration', () => {
     ]).toEqual(difference);
   });
 
+  it.each([
+    ['fence add second fence_apc targets=[alpha]', ['works  second answers'], /^$/],
+    ['fence set rack timeout=90s', ['works  rack answers'], /^$/],
+    ['fence unset power ip', ['works  power answers'], /^$/],
+    ['fence add dead fence_apc targets=[alpha]', ['FAILS  dead is silent'], /dead is configured, but has not passed/],
+    ['fence add dead fence_apc targets=[alpha] --no-wait', null, /^$/],
+  ])('tests the changed device if the command waits: %s', async (words, attempts, note) => {
+    const { code, stdout, stderr } = await bed.ask(...words.split(' '));
+    expect([code, stdout.match(/^(works|FAILS) .*/gm), stderr]).toEqual([0, attempts, expect.stringMatching(note)]);
+  });
+
   it('makes a setting or parameter conditional with --when', async () => {
     const condition = 'weekdays 6 and hours 22-23';
     await bed.ask('resource', 'set', 'web', 'stickiness=0', 'port=8080', '--when', condition);

@@ -1,3 +1,4 @@
+import { readConfiguration } from '@nyx/config';
 import { expect, it } from 'vitest';
 import { deviceReport, deviceTest } from '../src/core/device-report.ts';
 
@@ -16,7 +17,7 @@ it.each([
   ],
   ['was not queried by any node', [asked('alpha', 'pdu', 'beta')], false],
 ])('evaluates a device that %s', (_, hosts, works) => {
-  expect(deviceReport('bmc', ['alpha'], hosts).works).toBe(works);
+  expect(deviceReport('bmc', ['alpha'], hosts, null).works).toBe(works);
 });
 
 it.each([
@@ -26,7 +27,9 @@ it.each([
 ] as const)('reports a target that is %s (target responds: %s)', (power, answers, works, words) => {
   const devices = asked('beta', 'bmc', 'alpha').facts.devices.map((answer) => ({ ...answer, power }));
   const hosts = [{ node: 'beta', facts: { devices } }, ...(answers ? [asked('alpha', 'pdu', 'beta')] : [])];
-  expect(deviceReport('bmc', ['alpha'], hosts).attempts).toEqual([{ works, message: expect.stringMatching(words) }]);
+  expect(deviceReport('bmc', ['alpha'], hosts, null).attempts).toEqual([
+    { works, message: expect.stringMatching(words) },
+  ]);
 });
 
 it.each([
@@ -46,4 +49,30 @@ it.each([
 
 it('records no result for a device that no node could query', () => {
   expect(deviceTest('bmc', ['alpha'], [asked('alpha', 'pdu', 'beta')])).toBeNull();
+});
+
+it.each([
+  ['is quick', '', '', 200, /in 200 ms$/],
+  ['is slow without a cipher suite', '', '', 14_700, /ms\. Without the parameter cipher.* fence set bmc cipher=17 /],
+  [
+    'is slow with a cipher suite',
+    'cipher: 3',
+    '',
+    6000,
+    /ms\. If the BMC needs .* fence set bmc ipmitool_timeout=10\.$/,
+  ],
+  ['times out without a cipher suite', '', 'timed out', 15_000, /UDP port 623.* fence set bmc cipher=17 /],
+  ['times out with a cipher suite', 'cipher: 3', 'timed out', 15_000, /UDP port 623.* ipmitool_timeout=10\.$/],
+  ['refuses the login', 'cipher: 3', 'refused', 200, /refused\. Check ip, username.* fence set bmc cipher=17 /],
+])('names the fix, if any, for a BMC that %s', (_, parameters, failure, durationMs, words) => {
+  const read = readConfiguration(
+    `cluster: web
+nodes: { alpha: { id: 1, links: [10.0.0.1] }, beta: { id: 2, links: [10.0.0.2] } }
+fencing: { bmc: { agent: fence_ipmilan, targets: [alpha], parameters: { ${parameters} } } }`,
+    'nyx.yaml',
+  );
+  const devices = asked('beta', 'bmc', 'alpha', failure).facts.devices.map((answer) => ({ ...answer, durationMs }));
+  const hosts = [{ node: 'beta', facts: { devices } }];
+  const { attempts } = deviceReport('bmc', ['alpha'], hosts, read.ok ? read.configuration : null);
+  expect(attempts).toEqual([{ works: failure === '', message: expect.stringMatching(words) }]);
 });

@@ -11,6 +11,7 @@ import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { UsageError } from '../usage-error.ts';
+import { attemptLines } from './equipment.ts';
 
 async function changeDocument(
   context: CommandContext,
@@ -219,19 +220,47 @@ export const nodeRemove = removing(NODE, [
 export const nodeSet = setting(NODE);
 export const nodeUnset = unsetting(NODE);
 
-export const fenceAdd: Command = {
+/**
+ * Makes `command` test the device that it has changed. The change is committed by then, so the test does not affect the exit
+ * code.
+ */
+const testingDevice = (command: Command): Command => ({
+  ...command,
+  details: [
+    ...command.details,
+    'Afterwards the command tests the device as nyxctl fence test does, except with --json or --no-wait. A failed test does not undo the change or affect the exit code.',
+  ],
+  async run(context, given, options) {
+    const code = await command.run(context, given, options);
+    if (code === EXIT.refused || options.has('json') || options.has('no-wait')) return code;
+    const [{ terminal, program }, device = ''] = [context, given[0]];
+    terminal.print(`Testing ${printable(device)}. No node is powered off.`);
+    const report = await context
+      .api()
+      .testDevice(device)
+      .catch(() => null);
+    for (const line of report ? attemptLines(report) : []) terminal.print(line);
+    if (!report?.works)
+      terminal.note(
+        `${printable(device)} is configured, but has not passed its test. Repeat the test: ${program} fence test ${printable(device)}`,
+      );
+    return code;
+  },
+});
+
+export const fenceAdd = testingDevice({
   argumentsUsage: 'DEVICE AGENT KEY=VALUE...',
   argumentCount: [3, MANY],
   options: ADD_OPTIONS,
   details: [settingsHelp('fence')],
   examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
   run: adding('fence'),
-};
+});
 export const fenceRemove = removing(DEVICE, [
   'If a node without a fence device is lost, its resources do not fail over.',
 ]);
-export const fenceSet = setting(DEVICE);
-export const fenceUnset = unsetting(DEVICE);
+export const fenceSet = testingDevice(setting(DEVICE));
+export const fenceUnset = testingDevice(unsetting(DEVICE));
 
 export const alertAdd: Command = {
   argumentsUsage: 'ALERT KIND KEY=VALUE...',

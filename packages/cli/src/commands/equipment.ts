@@ -13,9 +13,12 @@ function show(context: CommandContext, answer: unknown, lines: readonly string[]
   for (const line of lines) context.terminal.print(line);
 }
 
+/** Returns one line for each attempt of a test. */
+export const attemptLines = ({ attempts }: TestReport): readonly string[] =>
+  attempts.map(({ works, message }) => `${works ? 'works' : 'FAILS'}  ${printable(message)}`);
+
 function printReport(context: CommandContext, report: TestReport): ExitCode {
-  const lines = report.attempts.map(({ works, message }) => `${works ? 'works' : 'FAILS'}  ${printable(message)}`);
-  show(context, report, lines);
+  show(context, report, attemptLines(report));
   return report.works ? EXIT.done : EXIT.failed;
 }
 

@@ -1,10 +1,12 @@
 /**
- * Evaluates the power status replies of one fence device. The test fails if no node could query one of the targets,
- * because the device is then unproven.
+ * Evaluates the power status replies of one fence device, and names the usual fixes. The test fails if no node could query
+ * one of the targets, because the device is then unproven.
  */
 
+import { IPMI_AGENTS } from '@nyx/agents/contract';
+import type { ClusterConfiguration } from '@nyx/config';
 import type { DeviceTest, TestReport } from '@nyx/contract';
-import { t } from '@nyx/foundation';
+import { joinSentences, t, withPeriod } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 
 interface AskingHost {
@@ -20,6 +22,41 @@ type DeviceAnswer = HostFacts['devices'][number];
  */
 export const isFalselyOff = ({ power, target }: DeviceAnswer, hosts: readonly AskingHost[]): boolean =>
   power === 'off' && hosts.some(({ node }) => node === target);
+
+/** True if the device took longer to reply than all other steps of a failover take together. */
+export const isSlow = ({ durationMs }: DeviceAnswer): boolean => durationMs > 5000;
+
+/**
+ * Returns the usual fix for a device that failed or was slow, or `null` if there is none. `fence_ipmilan` reports every refused
+ * login in the same words, so only the duration tells a refusal from a BMC that did not answer.
+ */
+export function usualFix(answer: DeviceAnswer, configuration: ClusterConfiguration | null): string | null {
+  const { device, agent, failure } = answer;
+  if (failure === '' && !isSlow(answer)) return null;
+  if (agent === 'fence_virsh' && failure !== '')
+    return t`If the guest names on the hypervisor differ from the node names, map them with the fence device's \`plugs\` setting.`;
+  if (!IPMI_AGENTS.test(agent)) return null;
+  const suites = t`Try nyxctl fence set ${device} cipher=17 (SHA-256), and cipher=3 (the older SHA-1) only if the BMC refuses 17. Both encrypt the session.`;
+  if (!isSlow(answer))
+    return joinSentences([
+      t`Check ip, username, password and lanplus=1. The BMC must also accept the cipher suite.`,
+      suites,
+    ]);
+  const hasCipher = configuration?.fencing.devices.some(
+    ({ id, parameters }) => id === device && 'cipher' in parameters,
+  );
+  return joinSentences([
+    failure === ''
+      ? null
+      : t`Check that the node can reach the BMC on UDP port 623, and that IPMI over LAN is enabled.`,
+    ...(hasCipher
+      ? [t`If the BMC needs more than 2 s for a request, run nyxctl fence set ${device} ipmitool_timeout=10.`]
+      : [
+          t`Without the parameter cipher, ipmitool waits 14 s in each call for a BMC that does not list its cipher suites.`,
+          suites,
+        ]),
+  ]);
+}
 
 function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHost[]): TestReport['attempts'][number] {
   const { target, failure, power, durationMs } = answer;
@@ -42,9 +79,18 @@ const attemptsAbout = (device: string, target: string, hosts: readonly AskingHos
       .map((answer) => ({ answer, attempt: attemptOf(node, answer, hosts) })),
   );
 
-export function deviceReport(device: string, targets: readonly string[], hosts: readonly AskingHost[]): TestReport {
+/** Returns the test result for the operator, with the usual fix for each reply that failed or was slow. */
+export function deviceReport(
+  device: string,
+  targets: readonly string[],
+  hosts: readonly AskingHost[],
+  configuration: ClusterConfiguration | null,
+): TestReport {
   const attempts = targets.flatMap((target) => {
-    const made = attemptsAbout(device, target, hosts).map(({ attempt }) => attempt);
+    const made = attemptsAbout(device, target, hosts).map(({ answer, attempt }) => {
+      const fix = usualFix(answer, configuration);
+      return fix === null ? attempt : { ...attempt, message: joinSentences([withPeriod(attempt.message), fix]) };
+    });
     return made.length > 0
       ? made
       : [{ works: false, message: t`no other node was available to query the power status of ${target}` }];

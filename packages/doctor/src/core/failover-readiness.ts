@@ -15,21 +15,10 @@ import {
   writeSecret,
 } from '@nyx/config';
 import { describeDuration, joinSentences, listed, listedInFull, t } from '@nyx/foundation';
-import { isFalselyOff } from './device-report.ts';
+import { isFalselyOff, isSlow, usualFix } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
 
-/**
- * A fence device that takes longer than this to reply is reported as slow. It would take longer than all other steps of
- * a failover together.
- */
-const DEVICE_SLOW_MS = 5000;
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
-
-const USUAL_CAUSES: Readonly<Record<string, () => string>> = {
-  fence_ipmilan: () => t`A slow BMC may need the parameter cipher=3 or cipher=17, and then ipmitool_timeout=10.`,
-  fence_virsh: () =>
-    t`If the guest names on the hypervisor differ from the node names, map them with the fence device's \`plugs\` setting.`,
-};
 
 const fencingFails: FindingKind = {
   severity: 'fault',
@@ -42,15 +31,15 @@ const fencingFails: FindingKind = {
         .filter(
           ({ device, failure }) => failure !== '' && !deviceDefects(configuration?.fencing.devices ?? []).has(device),
         )
-        .map(({ device, agent, target, failure }) => ({
+        .map((answer) => ({
           nodes: [node],
-          message: t`${node} would not be able to fence ${target} through ${device} (${agent}): ${failure}`,
+          message: t`${node} would not be able to fence ${answer.target} through ${answer.device} (${answer.agent}): ${answer.failure}`,
           remedy: joinSentences([
-            t`Fix the error that ${agent} reports.`,
+            t`Fix the error that ${answer.agent} reports.`,
             configuration?.witness?.watchdog
-              ? t`Until then, the resources on ${target} fail over only after its watchdog has expired.`
-              : t`Until then, the resources on ${target} cannot fail over.`,
-            USUAL_CAUSES[agent]?.() ?? null,
+              ? t`Until then, the resources on ${answer.target} fail over only after its watchdog has expired.`
+              : t`Until then, the resources on ${answer.target} cannot fail over.`,
+            usualFix(answer, configuration),
           ]),
           commands: [],
         })),
@@ -76,14 +65,16 @@ const fencingLies: FindingKind = {
 const fencingSlow: FindingKind = {
   severity: 'hint',
   commands: 'none',
-  look: ({ hosts }) =>
+  look: ({ hosts, configuration }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.devices
-        .filter(({ failure, durationMs }) => failure === '' && durationMs > DEVICE_SLOW_MS)
-        .map(({ device, target, durationMs }) => ({
+        .filter((answer) => answer.failure === '' && isSlow(answer))
+        .map((answer) => ({
           nodes: [node],
-          message: t`${device} takes ${describeDuration(durationMs)} to report the power status of ${target} to ${node}: a failover takes at least that long`,
-          remedy: t`Some fence devices are always this slow. Check whether the device is overloaded or its network is slow.`,
+          message: t`${answer.device} takes ${describeDuration(answer.durationMs)} to report the power status of ${answer.target} to ${node}: a failover takes at least that long`,
+          remedy:
+            usualFix(answer, configuration) ??
+            t`Some fence devices are always this slow. Check whether the device is overloaded or its network is slow.`,
           commands: [],
         })),
     ),

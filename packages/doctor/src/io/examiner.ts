@@ -114,7 +114,10 @@ export class Examiner implements Doctor {
     targets: readonly string[],
   ): Promise<{ readonly report: TestReport; readonly test: DeviceTest | null }> {
     const hosts = await this.#hosts();
-    return { report: deviceReport(device, targets, hosts), test: deviceTest(device, targets, hosts) };
+    return {
+      report: deviceReport(device, targets, hosts, this.configuration()),
+      test: deviceTest(device, targets, hosts),
+    };
   }
 
   #hosts(): Promise<readonly ExaminedHost[]> {
