@@ -5,6 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { startLabBmcs } from '../lab/bmc.ts';
 import { bringUp, writeNodeDisks } from '../lab/bring-up.ts';
 import { waitFor } from '../lab/deadline.ts';
 import { layOutInstalled } from '../lab/installed-form.ts';
@@ -58,7 +59,7 @@ export class Bed {
     this.#devices = devices;
   }
 
-  static async begin(directory: LabDirectory, devices: PowerDevices): Promise<Bed> {
+  static async begin(directory: LabDirectory, devices: PowerDevices, hasBmcs: boolean): Promise<Bed> {
     const options = {
       nodes: NODES,
       fencingTakesSeconds: 0,
@@ -66,7 +67,9 @@ export class Bed {
       service: SERVICE,
       installed: await layOutInstalled(),
     };
-    return new Bed(await bringUp(directory, options), devices);
+    const lab = await bringUp(directory, options);
+    if (hasBmcs) await startLabBmcs(lab, NODES);
+    return new Bed(lab, devices);
   }
 
   /**
@@ -92,6 +95,8 @@ export class Bed {
     } finally {
       await watch.end();
       await this.#lab.heal();
+      // A cluster that kept running would take CPU time from a turn in the guests.
+      await Promise.all(this.#nodes.map(this.#lab.kill));
     }
   }
 

@@ -18,12 +18,27 @@ export interface Running {
   readonly nodes: readonly string[];
 }
 
-export interface Contender {
+/**
+ * What a product runs on. `ipmi`: lab nodes, fenced by `fence_ipmilan` through simulated BMCs. `drbd`: the same fencing and a
+ * DRBD volume, in user-mode Linux guests. `ideal`: lab nodes, fenced by the lab's own agent, a short shell script.
+ */
+export const STACKS = ['ipmi', 'drbd', 'ideal'] as const;
+export type Stack = (typeof STACKS)[number];
+
+/** Returns the stack that the last word of a contender's name selects. */
+export const stackOf = (name: string): Stack => STACKS.find((stack) => name.endsWith(`-${stack}`)) ?? 'ideal';
+
+/** One product in one configuration: a row of the results. */
+export interface Entrant {
   /** The name used in `--only` and in the JSON output. */
   readonly name: string;
   readonly system: System;
   /** The events that apply to this product. */
   readonly events: readonly EventName[];
+}
+
+/** An entrant that runs on the lab's nodes. */
+export interface Contender extends Entrant {
   /** The command that init keeps running on each node. */
   readonly service: readonly string[];
   /** The contents of /etc/nyx/nyx.yaml, if the product reads that file. */
@@ -37,3 +52,5 @@ export interface Contender {
   /** Returns a session for reading the event log, if the product has one. */
   session?(running: Running): ClusterSession;
 }
+
+export const runsInLab = (entrant: Entrant): entrant is Contender => 'service' in entrant;

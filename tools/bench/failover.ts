@@ -5,22 +5,22 @@
 import { isNyxError, NyxError } from '@nyx/foundation';
 import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
-import type { Contender } from './contender.ts';
+import { type Entrant, stackOf } from './contender.ts';
 import { measureInTurns } from './measure.ts';
 import { HELP, parseOptions } from './options.ts';
 import { reportLines, summaryOf } from './report.ts';
 
 const EXIT = { done: 0, failed: 1, usage: 2, unavailable: 3 } as const;
 
-/**
- * Returns the products that this user can benchmark. Other cluster managers need root, for installation and for their
- * system users.
- */
-function possible(contenders: readonly Contender[]): readonly Contender[] {
+/** True if the entrant is Nyx with the lab's own fence agent. The others need more packages, and root. */
+const needsOnlyLab = ({ name, system }: Entrant): boolean => system === 'nyx' && stackOf(name) === 'ideal';
+
+/** Returns the entrants that this user can benchmark. */
+function possible(contenders: readonly Entrant[]): readonly Entrant[] {
   if (process.getuid?.() === 0) return contenders;
-  const own = contenders.filter(({ system }) => system === 'nyx');
+  const own = contenders.filter(needsOnlyLab);
   if (own.length === contenders.length) return own;
-  const why = 'installing and running keepalived and Pacemaker requires root';
+  const why = 'installing and running keepalived, Pacemaker, the BMCs and the guests requires root';
   if (own.length === 0) throw new NyxError('NYX_LAB_NOT_PERMITTED', why, { remedy: 'Run the benchmark as root.' });
   process.stderr.write(`Measuring only Nyx: ${why}.\n`);
   return own;
@@ -34,7 +34,7 @@ async function main(words: readonly string[]): Promise<number> {
       return EXIT.done;
     }
     const contenders = possible(options.contenders);
-    await requirePackages({ ask: false, peers: contenders.some(({ system }) => system !== 'nyx') });
+    await requirePackages({ ask: false, peers: !contenders.every(needsOnlyLab) });
     const say = (line: string) => (options.json ? process.stderr : process.stdout).write(`${line}\n`);
     const summary = summaryOf(
       await withOwnLab('bench', (directory) => measureInTurns(directory, { ...options, contenders }, say)),

@@ -1,8 +1,9 @@
-/** Runs the benchmarked products in alternation in one lab, and collects every measurement. */
+/** Runs the benchmarked products in alternation, and collects every measurement. */
 import { loadavg } from 'node:os';
 import type { LabDirectory } from '../lab/lab-directory.ts';
 import { Bed, type Measurement } from './bed.ts';
-import type { EventName, System } from './contender.ts';
+import { type EventName, runsInLab, type System, stackOf } from './contender.ts';
+import { turnInGuests } from './guests.ts';
 import type { BenchOptions } from './options.ts';
 
 export interface Figure extends Measurement {
@@ -35,26 +36,31 @@ export async function measureInTurns(
   const figures: Figure[] = [];
   const broken: BrokenTurn[] = [];
   const untilMs = performance.now() + options.minutes * 60_000;
-  const bed = await Bed.begin(directory, options.devices);
+  const hasBmcs = options.contenders.some(({ name }) => stackOf(name) === 'ipmi');
+  let bed: Bed | undefined;
   for (let run = 1; run <= options.runs; run += 1) {
     // Reverse the order on every other run, so that a rising or falling load affects all products alike.
     for (const contender of run % 2 === 1 ? options.contenders : options.contenders.toReversed()) {
       if (run > 1 && performance.now() > untilMs) return { figures, broken };
       const { name, system } = contender;
       const events = contender.events.filter((event) => options.events.includes(event));
+      if (events.length === 0) continue;
       const onMeasurement = (event: EventName, measurement: Measurement) => {
         const load = Math.round(10 * (loadavg()[0] ?? 0)) / 10;
         figures.push({ contender: name, system, event, run, load, ...measurement });
         const fault = measurement.fault === null ? '' : `  ${measurement.fault}`;
         const outage = `${String(measurement.httpOutageMs).padStart(7)} ms HTTP outage`;
-        say(`${String(run).padStart(3)}  ${name.padEnd(22)}${event.padEnd(22)}${outage}  load ${load}${fault}`);
+        say(`${String(run).padStart(3)}  ${name.padEnd(27)}${event.padEnd(22)}${outage}  load ${load}${fault}`);
       };
       try {
-        await bed.turn(contender, events, onMeasurement);
+        if (runsInLab(contender)) {
+          bed ??= await Bed.begin(directory, options.devices, hasBmcs);
+          await bed.turn(contender, events, onMeasurement);
+        } else await turnInGuests(contender, events, onMeasurement, say);
       } catch (error) {
         const reason = error instanceof Error ? error.message : String(error);
         broken.push({ contender: name, system, run, reason });
-        say(`${String(run).padStart(3)}  ${name.padEnd(22)}run aborted: ${reason}`);
+        say(`${String(run).padStart(3)}  ${name.padEnd(27)}run aborted: ${reason}`);
       }
     }
   }

@@ -1,6 +1,6 @@
 /**
  * Benchmark setups for Nyx: the lab's default cluster with each timing profile, once with built-in agents and once with
- * the OCF scripts.
+ * the OCF scripts, and the same with `fence_ipmilan`.
  */
 import { clusterConfiguration } from '../lab/cluster-files.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
@@ -38,3 +38,12 @@ export const NYX: readonly Contender[] = [false, true].flatMap((scripts) =>
     ),
   ),
 );
+
+/** Only a failover uses the fence device, so the other events are not repeated. */
+export const NYX_IPMI: readonly Contender[] = [false, true].map((scripts) => ({
+  ...nyxWith(
+    scripts ? 'nyx-scripts-ipmi' : 'nyx-ipmi',
+    clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0, scripts, ipmi: true }),
+  ),
+  events: ['failover'],
+}));

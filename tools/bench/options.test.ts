@@ -9,10 +9,11 @@ function optionsOf(...words: readonly string[]): BenchOptions {
 const namesOf = (...words: readonly string[]) => optionsOf(...words).contenders.map(({ name }) => name);
 
 describe('the benchmark command line', () => {
-  it('selects whole products and single configurations with --only', () => {
+  it('selects whole products, stacks and single configurations with --only', () => {
     const systems = optionsOf('--only', 'nyx,keepalived').contenders.map(({ system }) => system);
     expect(new Set(systems)).toEqual(new Set(['nyx', 'keepalived']));
     expect(namesOf('--only', 'pacemaker-default,nyx-fast')).toEqual(['nyx-fast', 'pacemaker-default']);
+    expect(namesOf('--only', 'drbd')).toEqual(['nyx-drbd', 'pacemaker-drbd']);
   });
 
   it('uses a single fence device when --fencing-takes is given', () => {

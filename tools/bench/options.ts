@@ -3,26 +3,29 @@ import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { NyxError } from '@nyx/foundation';
 import type { PowerDevices } from './bed.ts';
-import { type Contender, EVENTS, type EventName } from './contender.ts';
+import { type Entrant, EVENTS, type EventName, stackOf } from './contender.ts';
+import { WITH_DRBD } from './guests.ts';
 import { KEEPALIVED } from './keepalived.ts';
-import { NYX, nyxWith } from './nyx.ts';
-import { PACEMAKER } from './pacemaker.ts';
+import { NYX, NYX_IPMI, nyxWith } from './nyx.ts';
+import { PACEMAKER, PACEMAKER_IPMI } from './pacemaker.ts';
 
-const ALL: readonly Contender[] = [...NYX, ...KEEPALIVED, ...PACEMAKER];
+const GROUPS = [[...NYX_IPMI, ...PACEMAKER_IPMI], WITH_DRBD, NYX, KEEPALIVED, PACEMAKER];
+const ALL: readonly Entrant[] = GROUPS.flat();
 const RUNS = 3;
 const RUNS_MAX = 1000;
 const MINUTES_MAX = 10_000;
 export const DEVICES: PowerDevices = { usualMs: 20, slowMs: 2_000 };
 
-const namesIn = (contenders: readonly Contender[]): string =>
+const namesIn = (contenders: readonly Entrant[]): string =>
   `                      ${contenders.map(({ name }) => name).join(', ')}`;
 
 export const HELP = `pnpm bench:failover: measure service downtime with Nyx, keepalived and Pacemaker
 
   --runs N            Number of runs per configuration (default: ${RUNS})
   --minutes N         Start no new run after N minutes; every configuration still runs at least once
-  --only NAME,...     Measure only these products (nyx, keepalived, pacemaker) or configurations:
-${[NYX, KEEPALIVED, PACEMAKER].map(namesIn).join(',\n')}
+  --only NAME,...     Measure only these products (nyx, keepalived, pacemaker), stacks (ipmi, drbd, ideal)
+                      or configurations:
+${GROUPS.map(namesIn).join(',\n')}
   --events NAME,...   Measure only these events: link-cut, nginx-killed, switchover, failover, failover-slow-device
   --config FILE       Use this Nyx configuration instead of the lab's default
   --fencing-takes S   Use one fence device that takes S whole seconds (default: one of 20 ms and one of 2 s)
@@ -33,9 +36,12 @@ Each run cuts one cluster link, kills nginx, moves the service, and cuts the pow
 Downtime is the longest gap between valid HTTP responses. The client sends a request every 10 ms on a new
 connection, without waiting for earlier ones. A valid response names the node that served it. Ping is measured too.
 
-On a busy 2-CPU machine, one run of all configurations takes about 15 minutes, and one run of nyx-default about
-2 minutes. An idle machine is much faster. If keepalived, Corosync or Pacemaker is missing, its Debian package is
-installed, but its service is not started or enabled on this machine.
+The stack ipmi fences with fence_ipmilan through simulated BMCs. The stack drbd adds a DRBD volume, and runs in
+user-mode Linux guests. The stack ideal fences with the lab's own agent, which costs almost no time.
+
+On a busy 2-CPU machine, one run of all configurations takes about 20 minutes, and one run of nyx-default about
+2 minutes. An idle machine is much faster. Missing Debian packages are installed, but their services are not started or
+enabled on this machine.
 
 Exit status: 0 every Nyx failover passed its checks, 1 failure, 2 usage error, 3 missing packages.
 `;
@@ -43,7 +49,7 @@ Exit status: 0 every Nyx failover passed its checks, 1 failure, 2 usage error, 3
 export interface BenchOptions {
   readonly runs: number;
   readonly minutes: number;
-  readonly contenders: readonly Contender[];
+  readonly contenders: readonly Entrant[];
   readonly devices: PowerDevices;
   /** The events to measure. Each product runs only those that apply to it. */
   readonly events: readonly EventName[];
@@ -60,13 +66,14 @@ function wholeNumber(name: string, text: string | undefined, unless: number, min
   throw usage(`--${name} must be a whole number from ${min} to ${max}, not ${text}`);
 }
 
-/** Returns the contenders that `only` selects by name or by product, in the order of `all`. */
-function chosen(all: readonly Contender[], only: string | undefined): readonly Contender[] {
+/** Returns the contenders that `only` selects by name, product or stack, in the order of `all`. */
+function chosen(all: readonly Entrant[], only: string | undefined): readonly Entrant[] {
   if (only === undefined) return all;
   const names = only.split(',');
-  const unknown = names.find((name) => !all.some((each) => each.name === name || each.system === name));
+  const wordsFor = ({ name, system }: Entrant): readonly string[] => [name, system, stackOf(name)];
+  const unknown = names.find((name) => !all.flatMap(wordsFor).includes(name));
   if (unknown !== undefined) throw usage(`--only: unknown product or configuration ${unknown}`);
-  return all.filter(({ name, system }) => names.includes(name) || names.includes(system));
+  return all.filter((each) => wordsFor(each).some((word) => names.includes(word)));
 }
 
 /**

@@ -27,12 +27,15 @@ const standby = (node: string, value: readonly string[]): readonly string[] => [
   ...value,
 ];
 
-export const pacemakerWith = (name: string, options: Pick<PacemakerOptions, 'tokenMs' | 'dummies'>): Contender => {
+export const pacemakerWith = (
+  name: string,
+  options: Pick<PacemakerOptions, 'tokenMs' | 'dummies' | 'ipmi'>,
+): Contender => {
   const { corosync, cib } = pacemakerFiles({ nodes: 2, fencing: true, ...options });
   return {
     name,
     system: 'pacemaker',
-    events: EVENTS,
+    events: options.ipmi ? ['failover'] : EVENTS,
     service: ['sh', '-c', SERVICE, 'sh', corosync, cib],
     async settle(running) {
       await waitFor('both nodes online and the service running', SETTLE_DEADLINE_MS, () =>
@@ -48,10 +51,15 @@ export const pacemakerWith = (name: string, options: Pick<PacemakerOptions, 'tok
   };
 };
 
-/** The name of the baseline that all other results are compared with. */
+/** The name of Pacemaker with its default settings and the lab's own fence agent. */
 export const PACEMAKER_DEFAULT = 'pacemaker-default';
 
 export const PACEMAKER: readonly Contender[] = [
   pacemakerWith(PACEMAKER_DEFAULT, {}),
   pacemakerWith('pacemaker-token-1000', { tokenMs: 1000 }),
+];
+
+export const PACEMAKER_IPMI: readonly Contender[] = [
+  pacemakerWith('pacemaker-ipmi', { ipmi: true }),
+  pacemakerWith('pacemaker-token-1000-ipmi', { ipmi: true, tokenMs: 1000 }),
 ];

@@ -35,6 +35,16 @@ describe('the benchmark summary', () => {
     ]);
   });
 
+  it('compares a result only with Pacemaker on the same stack', () => {
+    const others = [
+      figure('nyx-drbd', 'failover', 10_000),
+      figure('pacemaker-drbd', 'failover', 20_000),
+      figure('nyx-ipmi', 'failover', 500),
+    ];
+    const { results } = summaryOf({ figures: [...figures, ...others], broken: [] });
+    expect(results.slice(-3).map(({ pacemakerTakesTimes }) => pacemakerTakesTimes)).toEqual([2, 1, null]);
+  });
+
   it('compares each target with the median', () => {
     const { promises } = summaryOf({ figures: [...figures, figure('nyx-fast', 'failover', 251)], broken: [] });
     expect(promises.map(({ contender, measuredMs, kept }) => [contender, measuredMs, kept])).toEqual([

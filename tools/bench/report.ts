@@ -1,5 +1,5 @@
 /** Summarizes the measurements of all benchmark runs, as data and as text. Does no I/O. */
-import { EVENTS, type EventName } from './contender.ts';
+import { EVENTS, type EventName, type Stack, stackOf } from './contender.ts';
 import type { BrokenTurn, Figure, Figures } from './measure.ts';
 import { PACEMAKER_DEFAULT } from './pacemaker.ts';
 import { type Spread, spreadOf } from './statistics.ts';
@@ -12,8 +12,8 @@ export interface Result {
   readonly httpOutageMs: Spread;
   readonly pingOutageMs: Spread;
   /**
-   * The speedup over Pacemaker: its median outage with default settings, divided by this product's. Null if Pacemaker
-   * was not measured or the event causes no outage.
+   * The speedup over Pacemaker: its median outage with default settings on the same stack, divided by this product's. Null
+   * if Pacemaker was not measured or the event causes no outage.
    */
   readonly pacemakerTakesTimes: number | null;
   /** The phases of the median outage. Empty except for failovers of Nyx. */
@@ -54,6 +54,12 @@ const ON_A_QUIET_MACHINE: readonly Promised[] = [
 ];
 /** Target at any load: a Nyx failover takes at most this fraction of the time of Pacemaker with default settings. */
 const PART_OF_PACEMAKER = 1 / 10;
+
+const BASELINES: Readonly<Record<Stack, string>> = {
+  ipmi: 'pacemaker-ipmi',
+  drbd: 'pacemaker-drbd',
+  ideal: PACEMAKER_DEFAULT,
+};
 
 function resultOf(contender: string, event: EventName, figures: readonly Figure[]): Result | null {
   const mine = figures
@@ -104,7 +110,8 @@ export function summaryOf({ figures, broken }: Figures): Summary {
     const { median } = result.httpOutageMs;
     // Losing one link causes no outage in any product. The measured gaps are only scheduling delays of the client, so a
     // ratio would be meaningless.
-    const pacemakerMs = result.event === 'link-cut' ? null : medianOf(PACEMAKER_DEFAULT, result.event);
+    const pacemakerMs =
+      result.event === 'link-cut' ? null : medianOf(BASELINES[stackOf(result.contender)], result.event);
     return {
       ...result,
       pacemakerTakesTimes: pacemakerMs === null ? null : Math.round((10 * pacemakerMs) / median) / 10,
@@ -171,7 +178,9 @@ export function reportLines(summary: Summary): readonly string[] {
   const hasPacemaker = results.some(({ pacemakerTakesTimes }) => pacemakerTakesTimes !== null);
   const lines = ['', 'Downtime in ms: median (minimum-maximum).'];
   if (hasPacemaker) {
-    lines.push('12x means that default Pacemaker takes 12 times as long. Compare only rows with a similar load.');
+    lines.push(
+      '12x means that default Pacemaker takes 12 times as long on the same stack. Compare only rows with a similar load.',
+    );
   }
   lines.push(`The load average of this machine was ${load.min} to ${load.max}.`, '', ...inColumns(tableOf(summary)));
   for (const { contender, event, parts, httpOutageMs } of results) {

@@ -1,8 +1,15 @@
 /** Formats the benchmark results, with their conditions, for `docs/reference/performance.md`. */
-import { type Result, type Summary, tableOf } from '../bench/report.ts';
+import type { Figure } from '../bench/measure.ts';
+import { type Result, summaryOf, tableOf } from '../bench/report.ts';
 import { type Spread, spreadOf } from '../bench/statistics.ts';
 
 const LABELS: Readonly<Record<string, string>> = {
+  'nyx-ipmi': '**Nyx**',
+  'nyx-scripts-ipmi': 'Nyx, OCF scripts',
+  'pacemaker-ipmi': 'Corosync and Pacemaker',
+  'pacemaker-token-1000-ipmi': 'Corosync and Pacemaker, token 1000',
+  'nyx-drbd': '**Nyx**',
+  'pacemaker-drbd': 'Corosync and Pacemaker',
   'nyx-default': '**Nyx**',
   'nyx-fast': '**Nyx**, `timing: fast`',
   'nyx-default-scripts': 'Nyx, OCF scripts',
@@ -19,21 +26,17 @@ const rowOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 const cellOf = ({ httpOutageMs: { min, median, max } }: Result): string =>
   min === max ? `${median}` : `${Math.round(median)} <sub>${min}–${max}</sub>`;
 
-export function figuresSection(summary: Summary, processors: number): readonly string[] {
-  const [headings = [], ...rows] = tableOf(summary, cellOf);
-  const byContender = [...Map.groupBy(summary.figures, ({ contender }) => contender).values()];
-  const runs = spreadOf(byContender.map((figures) => new Set(figures.map(({ run }) => run)).size));
+/** Returns the table of `figures`, which are from one stack, with the number of runs below it. */
+export function figuresSection(figures: readonly Figure[]): readonly string[] {
+  const [headings = [], ...rows] = tableOf(summaryOf({ figures, broken: [] }), cellOf);
+  const cells = Map.groupBy(figures, ({ contender, event }) => `${contender} ${event}`);
+  const runs = spreadOf([...cells.values()].map(({ length }) => length));
   return [
-    '',
-    `The table shows how long a client got no HTTP response, in milliseconds${runs.max > 1 ? ': the median, with the minimum and maximum' : ''}.`,
-    `Each product had ${rangeOf(runs)} ${runs.max > 1 ? 'runs' : 'run'} on the same two nodes, which share ${processors} cores with the client.`,
-    'The client sends a request every 10 ms, so a value near 10 means no outage.',
     '',
     rowOf(headings),
     rowOf(headings.map((_, column) => (column === 0 ? '---' : '--:'))),
-    ...rows.map(([name = '', ...cells]) => rowOf([LABELS[name] ?? name, ...cells])),
+    ...rows.map(([name = '', ...outages]) => rowOf([LABELS[name] ?? name, ...outages])),
     '',
-    'Nyx and Pacemaker first fence the dead node, with a device that answers in 20 ms (the slow device in 2 s). Then they start',
-    'the file system, the address and nginx. keepalived does not fence and moves only the address.',
+    `Each figure is from ${rangeOf(runs)} ${runs.max > 1 ? 'runs' : 'run'}.`,
   ];
 }

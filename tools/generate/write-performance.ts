@@ -1,19 +1,17 @@
 /**
  * `pnpm gen:performance` cuts the power of the active node of a lab cluster, and writes the event log and a graph of
- * the failover into `docs/reference/performance.md`.
+ * the failover into `docs/reference/performance.md`. Run it on an idle machine.
  *
- * `pnpm gen:performance --figures` runs the benchmark instead, with the options that follow, and writes its table.
- * Run both on an idle machine.
+ * `pnpm gen:performance --figures FILE` instead writes the tables of the results that `pnpm bench:failover --json` printed.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { JournalEntry } from '@nyx/contract';
+import { stackOf } from '../bench/contender.ts';
 import { type ColorScheme, drawFailover } from '../bench/failover-drawing.ts';
-import { measureInTurns } from '../bench/measure.ts';
-import { DEVICES, parseOptions } from '../bench/options.ts';
-import { reportLines, summaryOf } from '../bench/report.ts';
+import { DEVICES } from '../bench/options.ts';
+import type { Summary } from '../bench/report.ts';
 import { accountOf, outageTimesOf } from '../bench/time-account.ts';
 import { wrap } from '../demo/wrap.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
@@ -78,17 +76,13 @@ async function writeGraph(
   ];
 }
 
-async function measureFigures(words: readonly string[]): Promise<void> {
-  const options = parseOptions(words);
-  if (options === 'help') throw new Error('For the options, see pnpm bench:failover --help');
-  await requirePackages({ ask: false, peers: true });
-  const say = (line: string): void => void process.stderr.write(`${line}\n`);
-  const figures = await withOwnLab('performance', (directory) => measureInTurns(directory, options, say));
-  const summary = summaryOf(figures);
-  for (const line of reportLines(summary)) say(line);
+/** Replaces the table of each stack that the results in `file` cover. */
+function writeFigures(file: string): void {
+  const summary = JSON.parse(readFileSync(file, 'utf8')) as Summary;
   if (!summary.ok) throw new Error('a failover of Nyx failed its checks, so performance.md was not updated');
-  const section = figuresSection(summary, availableParallelism());
-  writeFileSync(PAGE, replaceSection(readFileSync(PAGE, 'utf8'), 'figures', section));
+  for (const [stack, figures] of Map.groupBy(summary.figures, ({ contender }) => stackOf(contender))) {
+    writeFileSync(PAGE, replaceSection(readFileSync(PAGE, 'utf8'), stack, figuresSection(figures)));
+  }
 }
 
 async function observe(directory: LabDirectory): Promise<void> {
@@ -118,9 +112,9 @@ async function observe(directory: LabDirectory): Promise<void> {
   writeFileSync(PAGE, document);
 }
 
-const [first, ...words] = process.argv.slice(2);
+const [first, file = ''] = process.argv.slice(2);
 if (first === '--figures') {
-  await measureFigures(words);
+  writeFigures(file);
 } else {
   await requirePackages({ ask: false });
   await withOwnLab('performance', observe);

@@ -1,10 +1,12 @@
 /**
  * A simulated BMC for a test machine. OpenIPMI's simulator speaks IPMI over the network, so tests can use the real
- * `fence_ipmilan` and `ipmitool`. It forwards power commands to `PowerControl`.
+ * `fence_ipmilan` and `ipmitool`. It forwards power commands to the lab's controller or to a test's `PowerControl`.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Lab } from './lab-client.ts';
+import { bridgeOf, ipmiParametersOf, machinesOf } from './topology.ts';
 
 const CHASSIS_CONTROL = join(import.meta.dirname, 'chassis-control');
 
@@ -19,7 +21,7 @@ export interface BmcOptions {
   readonly name: string;
   readonly address: string;
   readonly port: number;
-  /** The `curl` options and the URL for this machine at the `PowerControl` server. */
+  /** The `curl` options and the URL for this machine at the server that switches its power. */
   readonly power: string;
   /** A directory for the exclusive use of this BMC. */
   readonly directory: string;
@@ -61,5 +63,21 @@ export class SimulatedBmc {
 
   close(): void {
     this.#process.kill('SIGKILL');
+  }
+}
+
+/** Starts a BMC for each of the lab's nodes, at the address of {@link ipmiParametersOf}. The BMCs end with the lab. */
+export async function startLabBmcs(lab: Lab, nodes: number): Promise<void> {
+  const bridge = bridgeOf('service');
+  // Without a fixed MAC address, a bridge changes its address when the port of a dead node is removed.
+  await lab.execOnSwitch(['ip', 'link', 'set', bridge, 'address', '02:00:c0:a8:02:fe']);
+  for (const { name, id } of machinesOf(nodes).filter(({ kind }) => kind === 'node')) {
+    const { ip, username, password } = ipmiParametersOf(id);
+    await lab.execOnSwitch(['ip', 'address', 'add', `${ip}/24`, 'dev', bridge]);
+    new SimulatedBmc({
+      ...{ name, address: ip, port: 623, user: username, password, enter: lab.switchPrefix() },
+      power: `--unix-socket ${lab.directory.powerSocket} http://power/machines/${name}`,
+      directory: join(lab.directory.path, `bmc-${name}`),
+    });
   }
 }

@@ -3,7 +3,7 @@
  * web server.
  */
 import type { TimingProfile } from '@nyx/membership';
-import { machinesOf, SERVICE_ADDRESS } from './topology.ts';
+import { ipmiParametersOf, machinesOf, SERVICE_ADDRESS } from './topology.ts';
 
 export interface ClusterOptions {
   readonly nodes: number;
@@ -17,6 +17,8 @@ export interface ClusterOptions {
   readonly probes?: boolean;
   /** The number of PDUs that form a second fencing level. */
   readonly pdus?: 0 | 1 | 2;
+  /** If true, the fence agent is `fence_ipmilan`. It needs the BMCs of `startLabBmcs`. */
+  readonly ipmi?: boolean;
 }
 
 /** Returns a configuration with the lab's nodes and a fence device for each, but no resources. */
@@ -25,6 +27,7 @@ export function nodesConfiguration({
   fencingTakesSeconds,
   timing = 'default',
   pdus = 0,
+  ipmi = false,
 }: ClusterOptions): string {
   const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
   const linksOf = (member: (typeof members)[number]) =>
@@ -40,9 +43,10 @@ export function nodesConfiguration({
     `timing: ${timing}`,
     ...(nodes === 2 ? ['quorum: { two-node: true }'] : []),
     'fencing:',
-    ...members.map(
-      ({ name }) =>
-        `  power-${name}: { agent: fence_nyx_lab, targets: [${name}], parameters: { ip: /run/nyx-lab/power/socket${wait} } }`,
+    ...members.map(({ name, id }) =>
+      ipmi
+        ? `  power-${name}: { agent: fence_ipmilan, targets: [${name}], parameters: ${JSON.stringify(ipmiParametersOf(id))} }`
+        : `  power-${name}: { agent: fence_nyx_lab, targets: [${name}], parameters: { ip: /run/nyx-lab/power/socket${wait} } }`,
     ),
     ...(pdus === 1 ? [pdu('a')] : []),
     ...(pdus === 2 ? [pdu('a', ', with: [pdu-b]'), pdu('b')] : []),

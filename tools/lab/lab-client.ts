@@ -159,8 +159,13 @@ export class Lab {
 
   /** Runs a command on the lab's switch and returns its output. Rejects if it fails. */
   execOnSwitch(command: readonly string[], input = ''): Promise<string> {
-    const guard = onlyInNamespace(networkNamespaceOf(this.#switchPid()));
-    return requireCommand('nsenter', [...this.#switchNamespaces(), '--', ...guard, ...command], input);
+    const [program = '', ...words] = [...this.switchPrefix(), ...command];
+    return requireCommand(program, words, input);
+  }
+
+  /** Returns the command prefix that runs a program on the lab's switch. */
+  switchPrefix(): readonly string[] {
+    return ['nsenter', ...this.#switchNamespaces(), '--', ...onlyInNamespace(networkNamespaceOf(this.#switchPid()))];
   }
 
   /** Returns the host's PID of the first process in the lab's outer namespaces. */

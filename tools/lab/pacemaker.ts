@@ -1,5 +1,5 @@
 /** Configures Debian's Corosync and Pacemaker to run the lab's service on the lab's nodes. */
-import { machinesOf, SERVICE_ADDRESS } from './topology.ts';
+import { ipmiParametersOf, type Machine, machinesOf, SERVICE_ADDRESS } from './topology.ts';
 
 export interface PacemakerOptions {
   readonly nodes: number;
@@ -9,6 +9,8 @@ export interface PacemakerOptions {
    * If true, lost nodes are fenced through the lab's power controller. Otherwise Pacemaker assumes that they are off.
    */
   readonly fencing: boolean;
+  /** If true, the fence agent is `fence_ipmilan`. It needs the BMCs of `startLabBmcs`. */
+  readonly ipmi?: boolean;
   /** Runs these `ocf:heartbeat:Dummy` resources on the first node instead of the lab's service. */
   readonly dummies?: readonly string[];
 }
@@ -38,15 +40,16 @@ const primitive = (
     <operations><op id="${id}-monitor" name="monitor" interval="${interval}" timeout="60s"/></operations>
   </primitive>`;
 
-const fenceDevice = (node: string): string => `
-  <primitive id="power-${node}" class="stonith" type="fence_nyx_lab">
+/** Returns the XML of the fence device of `node`. */
+export const fenceDevice = (node: string, agent: string, parameters: Readonly<Record<string, string>>): string => `
+  <primitive id="power-${node}" class="stonith" type="${agent}">
     <instance_attributes id="power-${node}-parameters">
-      ${parametersOf(`power-${node}`, { plug: node, pcmk_host_list: node, pcmk_host_check: 'static-list' })}
+      ${parametersOf(`power-${node}`, { ...parameters, pcmk_host_list: node, pcmk_host_check: 'static-list' })}
     </instance_attributes>
   </primitive>`;
 
 /** Bans a fence device from its target node, so that the device need not be moved when that node fails. */
-const notOnItself = (node: string): string =>
+export const notOnItself = (node: string): string =>
   `<rsc_location id="power-${node}-elsewhere" rsc="power-${node}" node="${node}" score="-INFINITY"/>`;
 
 const SERVICE_GROUP = `<group id="web">
@@ -55,12 +58,25 @@ const SERVICE_GROUP = `<group id="web">
   ${primitive('server', 'nginx', '1s', { configfile: '/etc/nyx-lab/nginx.conf' })}
 </group>`;
 
-function cibOf({ nodes, fencing, dummies }: PacemakerOptions): string {
+function cibOf({ nodes, fencing, ipmi, dummies }: PacemakerOptions): string {
+  const deviceOf = ({ name, id }: Machine): string =>
+    ipmi
+      ? fenceDevice(name, 'fence_ipmilan', ipmiParametersOf(id))
+      : fenceDevice(name, 'fence_nyx_lab', { plug: name });
   const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
   const resources = dummies?.map((id) => primitive(id, 'Dummy', '60s', {})).join('') ?? SERVICE_GROUP;
   const locations = (dummies ?? []).map(
     (id) => `<rsc_location id="${id}-place" rsc="${id}" node="${members[0]?.name}" score="1000"/>`,
   );
+  return cibWith(
+    fencing,
+    `${fencing ? members.map(deviceOf).join('') : ''}${resources}`,
+    `${fencing ? members.map(({ name }) => notOnItself(name)).join('') : ''}${locations.join('')}`,
+  );
+}
+
+/** Returns an initial CIB with this XML in its sections `resources` and `constraints`. */
+export function cibWith(fencing: boolean, resources: string, constraints: string): string {
   const properties = {
     'stonith-enabled': String(fencing),
     'stonith-action': 'off',
@@ -70,8 +86,8 @@ function cibOf({ nodes, fencing, dummies }: PacemakerOptions): string {
 <configuration>
 <crm_config><cluster_property_set id="properties">${parametersOf('property', properties)}</cluster_property_set></crm_config>
 <nodes/>
-<resources>${fencing ? members.map(({ name }) => fenceDevice(name)).join('') : ''}${resources}</resources>
-<constraints>${fencing ? members.map(({ name }) => notOnItself(name)).join('') : ''}${locations.join('')}</constraints>
+<resources>${resources}</resources>
+<constraints>${constraints}</constraints>
 <rsc_defaults><meta_attributes id="defaults">${parametersOf('default', { 'resource-stickiness': '100' })}</meta_attributes></rsc_defaults>
 </configuration>
 <status/>
@@ -79,11 +95,26 @@ function cibOf({ nodes, fencing, dummies }: PacemakerOptions): string {
 `;
 }
 
-function corosyncConf({ nodes, tokenMs }: PacemakerOptions): string {
-  const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
-  const nodeOf = ({ name, id, interfaces }: (typeof members)[number]): string => {
-    const links = interfaces.filter(({ network }) => network !== 'service');
-    const addresses = links.map(({ address }, link) => `ring${link}_addr: ${address}`);
+interface CorosyncNode {
+  readonly name: string;
+  readonly id: number;
+  /** The node's address on each link. */
+  readonly links: readonly string[];
+}
+
+const labNodes = (nodes: number): readonly CorosyncNode[] =>
+  machinesOf(nodes)
+    .filter(({ kind }) => kind === 'node')
+    .map(({ name, id, interfaces }) => ({
+      name,
+      id,
+      links: interfaces.filter(({ network }) => network !== 'service').map(({ address }) => address),
+    }));
+
+/** Returns the contents of /etc/corosync/corosync.conf. Without `tokenMs`, Corosync's default applies. */
+export function corosyncConf(members: readonly CorosyncNode[], tokenMs?: number): string {
+  const nodeOf = ({ name, id, links }: CorosyncNode): string => {
+    const addresses = links.map((address, link) => `ring${link}_addr: ${address}`);
     return ['node {', `name: ${name}`, `nodeid: ${id}`, ...addresses, '}'].join('\n');
   };
   return [
@@ -100,7 +131,7 @@ function corosyncConf({ nodes, tokenMs }: PacemakerOptions): string {
     '}',
     'quorum {',
     'provider: corosync_votequorum',
-    `two_node: ${nodes === 2 ? 1 : 0}`,
+    `two_node: ${members.length === 2 ? 1 : 0}`,
     '}',
     'logging {',
     'to_stderr: no',
@@ -111,7 +142,7 @@ function corosyncConf({ nodes, tokenMs }: PacemakerOptions): string {
 }
 
 export const pacemakerFiles = (options: PacemakerOptions): PacemakerFiles => ({
-  corosync: corosyncConf(options),
+  corosync: corosyncConf(labNodes(options.nodes), options.tokenMs),
   cib: cibOf(options),
 });
 

@@ -53,6 +53,12 @@ const PACEMAKER: readonly Need[] = [
   { package: 'pacemaker-cli-utils', programs: ['crm_mon', 'crm_resource', 'crm_standby'] },
 ];
 
+const IPMI: readonly Need[] = [
+  { package: IS_DEBIAN_12 ? 'fence-agents' : 'fence-agents-ipmilan', programs: ['fence_ipmilan'] },
+  { package: 'ipmitool', programs: ['ipmitool'] },
+  { package: 'openipmi', programs: ['ipmi_sim'] },
+];
+
 /** Additional software that the tests need. See docs/guides/recipes.md. */
 const SOFTWARE: readonly Need[] = [
   { package: 'redis-server', programs: ['redis-server', 'redis-cli'] },
@@ -71,9 +77,7 @@ const SOFTWARE: readonly Need[] = [
   { package: 'systemd', programs: ['/lib/systemd/systemd'] },
   { package: 'dbus', programs: ['dbus-daemon'] },
   { package: 'kmod', programs: ['modprobe'] },
-  { package: IS_DEBIAN_12 ? 'fence-agents' : 'fence-agents-ipmilan', programs: ['fence_ipmilan'] },
-  { package: 'ipmitool', programs: ['ipmitool'] },
-  { package: 'openipmi', programs: ['ipmi_sim'] },
+  ...IPMI,
   // For the tests with disk images.
   { package: 'e2fsprogs', programs: ['mke2fs', 'mkfs.ext4'] },
   // For the DRBD tests.
@@ -104,8 +108,8 @@ const SOFTWARE: readonly Need[] = [
   { package: 'mmdebstrap', programs: ['mmdebstrap'] },
 ];
 
-/** The products that the benchmark compares Nyx with. */
-const PEERS: readonly Need[] = [{ package: 'keepalived', programs: ['keepalived'] }, ...PACEMAKER];
+/** The products that the benchmark compares Nyx with, and the fencing that it compares them on. */
+const PEERS: readonly Need[] = [{ package: 'keepalived', programs: ['keepalived'] }, ...PACEMAKER, ...IPMI];
 
 const SEARCH_PATH = [
   ...(process.env.PATH ?? '').split(':'),

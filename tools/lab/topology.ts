@@ -97,3 +97,7 @@ export function machinesOf(nodes: number): readonly Machine[] {
 
 /** Returns the name of the bridge for `network`. */
 export const bridgeOf = (network: NetworkName): string => `br-${network}`;
+
+/** Returns the parameters of `fence_ipmilan` for the simulated BMC of node `id`. They are the README's, with lab addresses. */
+export const ipmiParametersOf = (id: number) =>
+  ({ ip: `192.168.2.${200 + id}`, username: 'nyx', password: 'bmc-password', lanplus: '1', cipher: '3' }) as const;

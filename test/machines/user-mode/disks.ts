@@ -46,13 +46,17 @@ const FILES: Readonly<Record<string, string>> = {
 /** These paths are links to the product disk, which is mounted at `/opt`. */
 const PRODUCT_PATHS = ['usr/lib/nyx', 'usr/sbin/nyxd', 'usr/sbin/nyxctl'];
 
-/** Returns the path of a root disk on which root can log in with `sshKey`. The first build needs apt's mirror. */
-export function buildRootDisk(sshKey: string): string {
-  const [debian, disk] = [join(CACHE, 'user-mode-root'), join(CACHE, 'user-mode.ext4')];
+/**
+ * Returns the path of a root disk on which root can log in with `sshKey`, and which also has the Debian `packages`. The first
+ * build needs apt's mirror.
+ */
+export function buildRootDisk(sshKey: string, packages: readonly string[]): string {
+  const name = ['user-mode', ...packages].join('+');
+  const [debian, disk] = [join(CACHE, `${name}-root`), join(CACHE, `${name}.ext4`)];
   const files = { ...FILES, 'root/.ssh/authorized_keys': readFileSync(`${sshKey}.pub`, 'utf8') };
   once(disk, JSON.stringify([readFileSync(UNPACK_DEBIAN, 'utf8'), readdirSync(MODULES), files, PRODUCT_PATHS]), () => {
     rmSync(debian, { recursive: true, force: true });
-    run(UNPACK_DEBIAN, [debian]);
+    run(UNPACK_DEBIAN, [debian, ...packages]);
     cpSync(MODULES, join(debian, 'usr/lib/modules'), { recursive: true });
     for (const [path, text] of Object.entries(files)) {
       mkdirSync(dirname(join(debian, path)), { recursive: true });

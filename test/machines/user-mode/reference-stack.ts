@@ -72,6 +72,15 @@ function configurationFor(guests: Pair, sections: object): object {
   };
 }
 
+/** Installs the configuration, the cluster key and the units, and starts `nyxd`. */
+export async function startNyx(guest: Guest, configuration: string, key: Buffer): Promise<void> {
+  await guest.must('base64 -d | install -D -m 600 /dev/stdin /etc/nyx/cluster.key', key.toString('base64'));
+  await guest.write('/etc/nyx/nyx.yaml', configuration);
+  await guest.write('/etc/systemd/system/nyxd.service.d/slow.conf', `${SLOW_MACHINE}WatchdogSec=10min\n`);
+  await guest.must(`cp /opt/lib/systemd/system/*.service /lib/systemd/system &&
+    systemd-sysusers /opt/usr/lib/sysusers.d/nyx.conf && systemctl enable --now nyxd`);
+}
+
 /** Starts the cluster with additional configuration `sections` and `secrets`. Does not wait for the service. */
 export async function startReferenceStack(
   guests: Pair<Guest>,
@@ -80,19 +89,15 @@ export async function startReferenceStack(
 ): Promise<void> {
   listenToChat(CHAT_PORT, hostAddress('service'));
   const mattermost = `http://${hostAddress('service')}:${CHAT_PORT}/hooks/nyx`;
-  const key = clusterKey().toString('base64');
+  const key = clusterKey();
   const configuration = withLongTimeouts(stringify(configurationFor(guests, sections)), MONITOR_SECONDS);
   await Promise.all(
     guests.map(async (guest) => {
       for (const [name, secret] of Object.entries({ ...secrets, mattermost, bmc: BMC_PASSWORD }))
         await guest.write(`/etc/nyx/secrets/${name}`, secret, '600');
-      await guest.must('base64 -d | install -m 600 /dev/stdin /etc/nyx/cluster.key', key);
-      await guest.write('/etc/nyx/nyx.yaml', configuration);
       await guest.write(SITE, documentedBlock('guides/drbd.md', SITE));
       await guest.write('/etc/drbd.d/global_common.conf', DRBD_DEFAULTS);
-      await guest.write('/etc/systemd/system/nyxd.service.d/slow.conf', `${SLOW_MACHINE}WatchdogSec=10min\n`);
-      await guest.must(`cp /opt/lib/systemd/system/*.service /lib/systemd/system &&
-        systemd-sysusers /opt/usr/lib/sysusers.d/nyx.conf && systemctl enable --now nyxd`);
+      await startNyx(guest, configuration, key);
     }),
   );
   await addVolume(guests);

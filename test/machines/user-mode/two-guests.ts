@@ -36,16 +36,20 @@ function enterNamespaces(): never {
 }
 
 /**
- * Boots two guests and runs `scenario`. Returns the exit code: 0 on success, 1 if a check failed, 3 if a prerequisite is
- * missing. The calling program is started a second time, so it must have no side effects before this call.
+ * Boots two guests, which also have the Debian `packages`, and runs `scenario`. Returns the exit code: 0 on success, 1 if a
+ * check failed, 3 if a prerequisite is missing. The calling program is started a second time, so it must have no side effects
+ * before this call.
  */
-export async function runOnTwoGuests(scenario: (guests: Pair<Guest>) => Promise<void>): Promise<number> {
+export async function runOnTwoGuests(
+  scenario: (guests: Pair<Guest>) => Promise<void>,
+  packages: readonly string[] = [],
+): Promise<number> {
   const missing = missingPackages(TOOLS);
   if (missing.length > 0 && process.getuid?.() === 0) await installPackages(missing);
   if (!hasPrerequisites(missingPackages(TOOLS))) return 3;
   // The first build needs the host's network.
   const sshKey = ensureSshKey();
-  const cachedDisk = buildRootDisk(sshKey);
+  const cachedDisk = buildRootDisk(sshKey, packages);
   if (process.env.NYX_GUEST_NAMESPACES === undefined) enterNamespaces();
   run('mount', ['--mkdir', '-t', 'tmpfs', '-o', 'mode=755', 'guests', SCRATCH]);
   // The unprivileged kernels may have no access to the repository or to the host's /dev/net/tun.
