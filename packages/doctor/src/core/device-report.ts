@@ -23,6 +23,9 @@ type DeviceAnswer = HostFacts['devices'][number];
 export const isFalselyOff = ({ power, target }: DeviceAnswer, hosts: readonly AskingHost[]): boolean =>
   power === 'off' && hosts.some(({ node }) => node === target);
 
+/** A BMC refuses a login within this time, even if the node is overloaded. A query that fails later got no answer. */
+const REFUSAL_MAX_MS = 10_000;
+
 /** True if the device took longer to reply than all other steps of a failover take together. */
 export const isSlow = ({ durationMs }: DeviceAnswer): boolean => durationMs > 5000;
 
@@ -37,7 +40,7 @@ export function usualFix(answer: DeviceAnswer, configuration: ClusterConfigurati
     return t`If the guest names on the hypervisor differ from the node names, map them with the fence device's \`plugs\` setting.`;
   if (!IPMI_AGENTS.test(agent)) return null;
   const suites = t`Try nyxctl fence set ${device} cipher=17 (SHA-256), and cipher=3 (the older SHA-1) only if the BMC refuses 17. Both encrypt the session.`;
-  if (!isSlow(answer))
+  if (failure !== '' && answer.durationMs < REFUSAL_MAX_MS)
     return joinSentences([
       t`Check ip, username, password and lanplus=1. The BMC must also accept the cipher suite.`,
       suites,

@@ -100,7 +100,7 @@ export async function collectHostFacts(
       [],
     ),
     part(t`the host's stored secrets`, secretDigests(look, document, configuration), []),
-    lacksSecrets ? [] : deviceAnswers(look, configuration, self?.name ?? ''),
+    lacksSecrets ? [] : deviceAnswers(look, configuration),
     part(t`the host's ring process (membership layer)`, look.ringStatus(), null),
     part(t`the host's free disk space`, freeSpace(look.stateDirectory), null),
     part(t`the host's DRBD configuration`, pacemakerHandlersIn('/etc'), []),
@@ -185,16 +185,17 @@ function keyIn(path: string): Uint8Array | null {
 
 /**
  * Queries each fence device for the power status of each peer that it targets. The query runs on this host because this
- * host would do the fencing.
+ * host would do the fencing. With `only`, queries only that device. Never rejects.
  */
-async function deviceAnswers(
-  look: HostCheckContext,
+export async function deviceAnswers(
+  look: Omit<HostCheckContext, 'ringStatus'>,
   configuration: ClusterConfiguration | null,
-  self: string,
+  only?: string,
 ): Promise<HostFacts['devices']> {
+  const self = nodeOfHost(configuration?.nodes ?? [], look.host)?.name;
   const uses = (configuration?.fencing.devices ?? []).flatMap((device) =>
     device.targets
-      .filter((target) => target !== self)
+      .filter((target) => target !== self && (only === undefined || device.id === only))
       .map((target) => ({ target: target as string, use: configuration && useOf(configuration, device, target) })),
   );
   const defects = deviceDefects(configuration?.fencing.devices ?? []);
@@ -211,7 +212,7 @@ async function deviceAnswers(
 }
 
 async function askDevice(
-  { fencing, resolveSecret }: HostCheckContext,
+  { fencing, resolveSecret }: Pick<HostCheckContext, 'fencing' | 'resolveSecret'>,
   { device, agent, plug, targetId, parameters, secrets, timeoutMs }: DeviceUse,
   target: string,
 ): Promise<HostFacts['devices'][number]> {

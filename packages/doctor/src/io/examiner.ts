@@ -19,13 +19,13 @@ import type {
 } from '@nyx/contract';
 import { type Log, t, type WallClock, within } from '@nyx/foundation';
 import type { GroupHandle, RingClient } from '@nyx/membership/client';
-import { Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { deviceReport, deviceTest } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
 import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
 import type { OperationEvent } from '../core/stop-time.ts';
-import { collectHostFacts, type HostCheckContext, type Intent } from './collect-host-facts.ts';
+import { collectHostFacts, deviceAnswers, type HostCheckContext, type Intent } from './collect-host-facts.ts';
 import { GroupSurvey } from './group-survey.ts';
 
 export const DOCTOR_GROUP = 'nyx.doctor';
@@ -33,11 +33,15 @@ export const DOCTOR_GROUP = 'nyx.doctor';
 const ANSWERS_LIMIT_MS = 30_000;
 const RING_LIMIT_MS = 5000;
 
-const Question = Type.Object({});
+/** With `device`, each host only queries that fence device. The other checks can take many seconds. */
+const Question = Type.Object({ device: Type.Optional(Type.String()) });
 const Answer = Type.Object({
   /** The wall-clock time at which the request arrived. */
   clockMs: Type.Number(),
-  facts: HostFacts,
+  facts: Type.Union([
+    HostFacts,
+    Type.Object({ devices: HostFacts.properties.devices }, { additionalProperties: false }),
+  ]),
 });
 /** The replies, by node ID. */
 type Answers = Map<number, Pick<ExaminedHost, 'facts' | 'clockMs'>>;
@@ -67,7 +71,8 @@ export class Examiner implements Doctor {
   readonly #survey: GroupSurvey<typeof Question, typeof Answer>;
   #looking: Promise<HostFacts> | null = null;
   #read = intentOf('');
-  #asking: Promise<readonly ExaminedHost[]> | null = null;
+  /** The tests in progress, by device and configuration. Requests share them, because a BMC allows only a few sessions. */
+  readonly #testing = new Map<string, Promise<ReadonlyMap<number, Static<typeof Answer>>>>();
   #examination: Promise<Examination> | null = null;
 
   private constructor(options: ExaminerOptions, group: GroupHandle) {
@@ -76,7 +81,13 @@ export class Examiner implements Doctor {
       command: 'nyxctl doctor',
       question: Question,
       answer: Answer,
-      respond: async () => ({ clockMs: options.wallClock.epochMs(), facts: await this.#look() }),
+      respond: async ({ device }) => ({
+        clockMs: options.wallClock.epochMs(),
+        facts:
+          device === undefined
+            ? await this.#look()
+            : { devices: await deviceAnswers(options.look, this.configuration(), device) },
+      }),
       log: options.log,
     });
   }
@@ -106,25 +117,27 @@ export class Examiner implements Doctor {
   }
 
   /**
-   * Runs the checks on all hosts and returns the result for one fence device, as a report for the operator and as a
-   * record for the cluster. Never rejects.
+   * Has all hosts query one fence device, and returns the result as a report for the operator and as a record for the
+   * cluster. Never rejects.
    */
   async testDevice(
     device: string,
     targets: readonly string[],
   ): Promise<{ readonly report: TestReport; readonly test: DeviceTest | null }> {
-    const hosts = await this.#hosts();
+    const key = `${device}\n${this.#intent().document}`;
+    const asked =
+      this.#testing.get(key) ?? this.#survey.ask({ device }, ANSWERS_LIMIT_MS).finally(() => this.#testing.delete(key));
+    this.#testing.set(key, asked);
+    const answers = await asked;
+    const configuration = this.configuration();
+    const hosts = (configuration?.nodes ?? []).flatMap(({ id, name }) => {
+      const facts = answers.get(id)?.facts;
+      return facts ? [{ node: name, facts }] : [];
+    });
     return {
-      report: deviceReport(device, targets, hosts, this.configuration()),
+      report: deviceReport(device, targets, hosts, configuration),
       test: deviceTest(device, targets, hosts),
     };
-  }
-
-  #hosts(): Promise<readonly ExaminedHost[]> {
-    this.#asking ??= this.#askHosts().finally(() => {
-      this.#asking = null;
-    });
-    return this.#asking;
   }
 
   async #askHosts(): Promise<readonly ExaminedHost[]> {
@@ -132,7 +145,8 @@ export class Examiner implements Doctor {
     // A network that drops large packets also blocks the replies, including this node's own. Collect the local facts
     // directly, so that this node can still report the problem.
     const own = this.#look();
-    const answers: Answers = await asked;
+    const answers: Answers = new Map();
+    for (const [id, { facts, clockMs }] of await asked) if ('hostName' in facts) answers.set(id, { facts, clockMs });
     const { node } = this.#survey;
     if (!answers.has(node)) answers.set(node, { facts: await own, clockMs: null });
     return hostsOf(answers, this.configuration());
@@ -141,7 +155,7 @@ export class Examiner implements Doctor {
   async #examine(): Promise<Examination> {
     const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, warnings, events, wallClock, look } =
       this.#options;
-    const hosts = await this.#hosts();
+    const hosts = await this.#askHosts();
     const configuration = this.configuration();
     const status = await within(ring.status(), RING_LIMIT_MS);
     const present = new Set(status?.membership.configuration.members.map(({ name }): string => name));
