@@ -24,11 +24,16 @@ describe('a configuration', () => {
       `cluster: nyx\nnodes:\n${lines(65, (index) => `  n${index}: { id: ${index + 1}, links: [10.0.0.${index + 1}] }`)}\nfencing: unfenced`,
       '`nodes` has 65 entries',
     ],
-    ['resources', HEAD + resources(LIMITS.resources + 1), '`resources` has 2001 entries'],
+    ['resources', HEAD + resources(LIMITS.resources + 1), '`resources` has 1001 entries'],
     [
       'members of groups',
       `${HEAD}resources:\n  g:\n    group:\n${lines(LIMITS.resources, (index) => `      m${index}: { agent: ocf:a:b }`)}`,
-      '`resources` has 2001 resources',
+      '`resources` has 1001 resources',
+    ],
+    [
+      'instances of clones',
+      `${HEAD}resources:\n${lines(2, (index) => `  c${index}: { clone: { instances: 501, per-node: 501 }, primitive: { agent: ocf:a:b } }`)}`,
+      '`resources` has 1002 resources',
     ],
     [
       'constraints',
@@ -47,17 +52,17 @@ describe('a configuration', () => {
     ['misspelled names', orders(2000, (index) => `res_${index}x, res_${index}y`)],
     [
       'circles',
-      `${orders(1999, (index) => `res_${index}, res_${index + 1}`)}${lines(900, (index) => `  - order: [res_${1999 - index}, res_${index}]`)}`,
+      `${orders(999, (index) => `res_${index}, res_${index + 1}`)}${lines(450, (index) => `  - order: [res_${999 - index}, res_${index}]`)}`,
     ],
   ])('with %s everywhere yields 100 errors in a response of bounded size', (_, constraints) => {
-    const { problems } = check(HEAD + resources(2000) + constraints);
+    const { problems } = check(HEAD + resources(LIMITS.resources) + constraints);
     expect(problems).toHaveLength(100);
     expect(JSON.stringify(problems).length).toBeLessThan(1_000_000);
   });
 
   it('of the maximum size is accepted', () => {
     expect(
-      check(HEAD + resources(LIMITS.resources) + orders(1999, (index) => `res_${index}, res_${index + 1}`)),
+      check(HEAD + resources(LIMITS.resources) + orders(999, (index) => `res_${index}, res_${index + 1}`)),
     ).toEqual({ valid: true, featureLevel: 1, problems: [] });
   });
 });

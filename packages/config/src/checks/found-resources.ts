@@ -42,6 +42,17 @@ export function resourceIds(document: PartialDocument): readonly string[] {
   ]);
 }
 
+/** Counts groups, their members and primitives. Those of a clone count once for each instance. */
+export function countResources(document: PartialDocument): number {
+  const instancesOf = (clone: PartialClone): number =>
+    ('promotable' in clone ? clone.promotable : 'clone' in clone ? clone.clone : undefined)?.instances ??
+    Object.keys(document.nodes ?? {}).length;
+  return Object.entries(document.resources ?? {}).reduce((sum, [id, resource]) => {
+    const copies = resource && isCloneEntry(resource) ? instancesOf(resource) : 1;
+    return sum + copies * (1 + membersOf(document, id).length);
+  }, 0);
+}
+
 /** Returns the IDs of a group's members in order, or an empty list if the resource is not a group. */
 export function membersOf(document: PartialDocument, id: string): readonly string[] {
   const resource = document.resources?.[id];

@@ -8,12 +8,12 @@ import { checkClone } from './clones.ts';
 import { nodesInCondition } from './constraints.ts';
 import { nodeProblem } from './fencing.ts';
 import {
+  countResources,
   type FoundPrimitive,
   isCloneEntry,
   isGroup,
   monitorsOf,
   readPrimitives,
-  resourceIds,
 } from './found-resources.ts';
 import { checkRoles, checkTargetRole } from './roles.ts';
 
@@ -66,13 +66,13 @@ function checkNodesOfParameters(
   }
 }
 
-/** The schema limits only top-level resources. Group members also cost scheduler time, so count them too. */
+/** The schema limits only top-level resources. Group members and clone instances cost as much, so count them too. */
 function checkCount({ document, places, problems }: CheckContext): void {
-  const count = resourceIds(document).length;
+  const count = countResources(document);
   if (count <= LIMITS.resources || Object.keys(document.resources ?? {}).length > LIMITS.resources) return;
   problems.report(places.key(['resources']), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: t`\`resources\` has ${count} resources, including group members`,
+    message: t`\`resources\` has ${count} resources, including group members and clone instances`,
     allowed: t`at most ${LIMITS.resources}`,
     remedy: t`Remove resources, or run them in another cluster.`,
   });

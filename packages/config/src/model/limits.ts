@@ -1,6 +1,6 @@
 /**
  * Size limits for the configuration. Every node parses it on the manager's main thread, so the cost must be bounded.
- * The limits are far above realistic sizes and are the same on every node.
+ * The limits are the same on every node.
  */
 export const LIMITS = {
   /** The maximum size of the configuration file in characters, or in bytes if the input is not decoded yet. */
@@ -15,8 +15,11 @@ export const LIMITS = {
   nodes: 64,
   fenceDevices: 256,
   concurrentStarts: 256,
-  /** The maximum number of resources. A group and each of its members count as one resource each. */
-  resources: 2000,
+  /**
+   * The maximum number of resources, which is the largest number that has run on real daemons. A group and each of its
+   * members count as one resource each. A cloned resource counts once for each instance.
+   */
+  resources: 1000,
   constraints: 5000,
   /** The maximum number of constrained resources and resource pairs, after constraints with lists are expanded. */
   constrainedPairs: 20_000,
