@@ -136,6 +136,8 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return this.#status.resources.some((each) => each.id === id && each.activeOn.includes(this.#status.seenBy));
   }
 
+  readonly sample = () => ({ nodesOnline: 2, resourcesStarted: 0, failures: 0, links: [] });
+
   monitoring(): MonitoringView {
     return monitoringOf(this.#status);
   }

@@ -21,7 +21,7 @@ import type { Recovery } from './recovery.ts';
 import type { ResourceDefinition } from './resource-details.ts';
 import type { RingOperations } from './ring-operations.ts';
 import type { Simulation, SimulationRequest } from './simulation.ts';
-import type { StatusView } from './status-view.ts';
+import type { LinkStatus, StatusView } from './status-view.ts';
 
 /**
  * `host`, the default, also validates against this host's files and agents and the stored configurations. `document` starts
@@ -37,8 +37,19 @@ export interface ServiceCheck {
   readonly acceptsUnmonitored: boolean;
 }
 
+/** The numbers that the console draws over time. */
+export interface TrendSample {
+  readonly nodesOnline: number;
+  readonly resourcesStarted: number;
+  readonly failures: number;
+  /** The links of this node. */
+  readonly links: readonly LinkStatus[];
+}
+
 export interface ClusterQueries {
   status(): StatusView;
+  /** Unlike `status`, this is cheap enough to call periodically without a client. Does not run the scheduler. */
+  sample(): TrendSample;
   monitoring(): MonitoringView;
   /** True if the service runs on this node, the node is quorate and its ring responds. Does not run the scheduler. */
   isServing(check: ServiceCheck): boolean;

@@ -1,6 +1,13 @@
 export type { Registry, RegistryEntry, RegistryType, RegistryWatch } from '@nyx/membership/client';
 export { AuditListing, AuditQuery, AuditRecord, LocalAction, NodeAuditRecords } from './audit.ts';
-export type { CheckScope, ClusterCommands, ClusterQueries, ClusterService, ServiceCheck } from './cluster-service.ts';
+export type {
+  CheckScope,
+  ClusterCommands,
+  ClusterQueries,
+  ClusterService,
+  ServiceCheck,
+  TrendSample,
+} from './cluster-service.ts';
 export {
   ClusterCommand,
   CommandAcceptance,

@@ -5,7 +5,7 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { CommandOutcome, Recovery, StatusView } from '@nyx/contract';
+import type { CommandOutcome, Recovery, StatusView, TrendSample } from '@nyx/contract';
 import { forAnyReader } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
@@ -39,6 +39,7 @@ import { renderEntry } from './reporting/catalog.ts';
 import { clusterModel, wallClock } from './scheduling/cluster-model.ts';
 import { localStatus, type StatusSources, statusInputOf } from './status/local-status.ts';
 import { recoveryView } from './status/recovery-view.ts';
+import { countsOf } from './status/trend-sample.ts';
 import type { StatusInput } from './status/view-input.ts';
 
 export class ManagerCore {
@@ -464,6 +465,10 @@ export class ManagerCore {
   /** The status as this node sees it, at the time of the last input. */
   status(): StatusView {
     return localStatus(this.#statusSources());
+  }
+
+  sample(): TrendSample {
+    return { ...countsOf(this.#replica.state, this.#replica.inSync), links: this.#ring.links };
   }
 
   /** What an operator must know before confirming that absent nodes are off. The shell adds their reachability. */

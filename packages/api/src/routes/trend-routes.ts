@@ -8,9 +8,9 @@ export const trendRoutes: RoutePlugin = async (app, { service }) => {
   const trends = new LinkTrends();
   let samples: ClusterSample[] = [];
   const sampling = setInterval(() => {
-    const status = service.status();
-    trends.take(status);
-    samples = withSample(samples, status);
+    const { links, ...counts } = service.sample();
+    trends.take(links);
+    samples = withSample(samples, counts);
   }, SAMPLE_EVERY_MS).unref();
   app.addHook('onClose', async () => clearInterval(sampling));
   app.get(

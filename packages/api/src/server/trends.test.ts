@@ -4,34 +4,22 @@ import { LinkTrends, withSample } from './trends.ts';
 
 const link = (number: number, roundTripUs: number, state: LinkStatus['state'] = 'up') =>
   ({ peer: 'beta', link: number, roundTripUs, state }) as LinkStatus;
-const seen = (...links: LinkStatus[]) => ({ nodes: [{ links }] }) as never;
 
 it('keeps one hour of counts of online nodes, started resources and failures', () => {
-  const status = {
-    nodes: [{ state: 'online' }, { state: 'lost' }],
-    resources: [
-      { state: 'started' },
-      { state: 'unknown', activeOn: ['a'] },
-      { state: 'unknown', activeOn: [] },
-      { state: 'blocked' },
-      { state: 'maintenance', node: 'a' },
-      { state: 'maintenance', node: null },
-    ],
-    failures: [],
-  } as never;
+  const latest = { nodesOnline: 1, resourcesStarted: 3, failures: 0 };
   const hour = Array.from({ length: 360 }, (_, failures) => ({ nodesOnline: 2, resourcesStarted: 3, failures }));
-  expect(withSample(hour, status)).toEqual([...hour.slice(1), { nodesOnline: 1, resourcesStarted: 3, failures: 0 }]);
+  expect(withSample(hour, latest)).toEqual([...hour.slice(1), latest]);
 });
 
 it('keeps one hour of samples per link, with gaps while the link was down or did not exist', () => {
   const trends = new LinkTrends();
-  trends.take(seen(link(0, 100)));
-  trends.take(seen(link(0, 110, 'down'), link(1, 500)));
+  trends.take([link(0, 100)]);
+  trends.take([link(0, 110, 'down'), link(1, 500)]);
   expect(trends.all()).toEqual([
     { peer: 'beta', link: 0, roundTripUs: [100, null] },
     { peer: 'beta', link: 1, roundTripUs: [null, 500] },
   ]);
-  for (let sample = 0; sample < 400; sample++) trends.take(seen(link(1, sample)));
+  for (let sample = 0; sample < 400; sample++) trends.take([link(1, sample)]);
   expect(trends.all()).toMatchObject([{ link: 1, roundTripUs: { length: 360 } }]);
   expect(trends.all()[0]?.roundTripUs.at(-1)).toBe(399);
 });

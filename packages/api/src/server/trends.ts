@@ -2,39 +2,22 @@
  * Samples of the cluster and of this node's links over the last hour, for the console's charts. Longer history belongs
  * in a metrics system.
  */
-import type { ResourceStatus, StatusView } from '@nyx/contract';
+import type { LinkStatus } from '@nyx/contract';
 import type { ClusterSample, LinkTrend } from '../http/schemas.ts';
 
 export const SAMPLE_EVERY_MS = 10_000;
 const SAMPLES_MAX = 360;
 
-/**
- * Just after the loss of a node, resources that still run on the other nodes can be unknown too. In maintenance mode, a
- * resource counts as it was last seen.
- */
-const isStarted = ({ state, activeOn, node }: ResourceStatus): boolean =>
-  state === 'started' || (state === 'unknown' && activeOn.length > 0) || (state === 'maintenance' && node !== null);
-
-/** Appends a sample of the current status and returns the last hour of samples, oldest first. */
-export function withSample(
-  samples: readonly ClusterSample[],
-  { nodes, resources, failures }: StatusView,
-): ClusterSample[] {
-  const now = {
-    nodesOnline: nodes.filter(({ state }) => state === 'online').length,
-    resourcesStarted: resources.filter(isStarted).length,
-    failures: failures.length,
-  };
-  return [...samples, now].slice(-SAMPLES_MAX);
-}
+/** Appends a sample and returns the last hour of samples, oldest first. */
+export const withSample = (samples: readonly ClusterSample[], latest: ClusterSample): ClusterSample[] =>
+  [...samples, latest].slice(-SAMPLES_MAX);
 
 export class LinkTrends {
   readonly #links = new Map<string, { peer: string; link: number; roundTripUs: (number | null)[] }>();
   #count = 0;
 
   /** Records one sample for each link. */
-  take({ nodes }: Pick<StatusView, 'nodes'>): void {
-    const links = nodes.flatMap((node) => node.links);
+  take(links: readonly LinkStatus[]): void {
     for (const { peer, link } of links) {
       const key = `${peer} ${link}`;
       // Pad a new link with nulls, so that all links have the same number of samples.

@@ -355,6 +355,8 @@ class Manager implements RunningManager {
     return this.#core.status();
   }
 
+  readonly sample: ClusterService['sample'] = () => this.#core.sample();
+
   isServing(check: ServiceCheck): boolean {
     const { state, configuration, quorate } = this.#core;
     if (this.#over || !configuration || !quorate || !this.#session.isCurrent) return false;
