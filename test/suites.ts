@@ -20,6 +20,8 @@ const SLOW: readonly string[] = [
   'packages/membership/test/packed-client.test.ts',
   // Every routine procedure runs in dozens of simulated clusters.
   'packages/simulator/test/managed/no-disturbance.test.ts',
+  // Counts the work of a large simulated cluster.
+  'packages/simulator/test/managed/many-resources.test.ts',
   // The model checker needs a C compiler.
   'test/model/*.test.ts',
   // Slow tests that fuzz the membership protocol or run the simulator's command line.

@@ -115,7 +115,7 @@ export { isHostName, linkNames, withLinkAddresses } from './model/link-names.ts'
 export { isListenAddress, listenAddresses } from './model/listen-addresses.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './model/local-differences.ts';
 export { type LocalSettings, settingsOfNode } from './model/local-settings.ts';
-export { isExcludedFrom } from './model/node-exclusion.ts';
+export { isExcludedFrom, locationsOf } from './model/node-exclusion.ts';
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
 export { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './model/replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './model/requirements.ts';

@@ -33,6 +33,7 @@ export {
   type ResourceId,
   resourceId,
 } from './identifiers.ts';
+export { indexBy } from './index-by.ts';
 export {
   forAnyReader,
   inEnglish,

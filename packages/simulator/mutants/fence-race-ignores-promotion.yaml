@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/promoted-on-the-higher-id.t
 edits:
   - file: packages/crm/src/replicated/state/instance-queries.ts
     find: |
-      isPromoted(instance.state) ?
+      if (isPromoted(instance.state))
     replace: |
-      false ?
+      if (false)

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/final-check-before-start.tx
 edits:
   - file: packages/crm/src/dc/cycle.ts
     find: |
-      isExclusive(input, action, passed)
+      isExclusive(input, action, alongside)
     replace: |
       true

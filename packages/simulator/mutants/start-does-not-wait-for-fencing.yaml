@@ -8,6 +8,6 @@ edits:
       action.kind === 'start'
   - file: packages/crm/src/dc/cycle.ts
     find: |
-      isExclusive(input, action, passed)
+      isExclusive(input, action, alongside)
     replace: |
       action !== null

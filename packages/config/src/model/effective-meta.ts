@@ -1,4 +1,5 @@
 /** Resolves a resource's effective meta attributes: its own, then its group's or clone's, then the defaults. */
+import { indexBy } from '@nyx/foundation';
 import type {
   CloneConfiguration,
   ClusterConfiguration,
@@ -14,6 +15,12 @@ export interface PlacedPrimitive {
   readonly meta: ResourceMeta;
 }
 
+const resourcesWithId = indexBy(({ id }: { readonly id: string }): string | null => id);
+
+/** Returns the clone, or else the group, that contains the primitive. */
+export const parentOf = ({ resources }: ClusterConfiguration, { clone, group }: PlacedPrimitive) =>
+  clone ?? resourcesWithId(resources, group)[0];
+
 /**
  * True if the configuration lets the cluster manage at least one resource, or has no resources. Always false in
  * cluster-wide maintenance mode.
@@ -28,19 +35,21 @@ export function managesSomething(configuration: ClusterConfiguration): boolean {
  * True if the primitive is not cloned and its `multiple-active` policy is `stop-start`, including in all time-dependent
  * overrides.
  */
-export function restartsIfTwice({ defaults, resources }: ClusterConfiguration, placed: PlacedPrimitive): boolean {
-  const group = resources.find(({ id }) => id === placed.group);
-  const conditional = [defaults, group?.meta, placed.primitive.meta].flatMap((meta) => meta?.when ?? []);
+export function restartsIfTwice(configuration: ClusterConfiguration, placed: PlacedPrimitive): boolean {
+  const conditional = conditionalSettings(configuration, placed);
   const all = [placed.meta, ...conditional.map(({ settings }) => settings)];
   return placed.clone === null && all.every(({ multipleActive = 'stop-start' }) => multipleActive === 'stop-start');
 }
 
 /** True if live migration is enabled for the primitive, always or under some time condition. */
-export function mayMigrate({ defaults, resources }: ClusterConfiguration, placed: PlacedPrimitive): boolean {
-  const top = placed.clone ?? resources.find(({ id }) => id === placed.group);
-  const conditional = [defaults, top?.meta, placed.primitive.meta].flatMap((meta) => meta?.when ?? []);
-  return placed.meta.liveMigration || conditional.some(({ settings }) => settings.liveMigration === true);
-}
+export const mayMigrate = (configuration: ClusterConfiguration, placed: PlacedPrimitive): boolean =>
+  placed.meta.liveMigration ||
+  conditionalSettings(configuration, placed).some(({ settings }) => settings.liveMigration === true);
+
+const conditionalSettings = (configuration: ClusterConfiguration, placed: PlacedPrimitive) =>
+  [configuration.defaults, parentOf(configuration, placed)?.meta, placed.primitive.meta].flatMap(
+    (meta) => meta?.when ?? [],
+  );
 
 interface Placed {
   readonly all: readonly PlacedPrimitive[];

@@ -1,9 +1,20 @@
 /** Determines from the configuration alone which resources cannot run on a node. */
+import { indexBy } from '@nyx/foundation';
 import { type Condition, holds } from '@nyx/scheduler/rules';
-import { type ClusterConfiguration, SCORE_INFINITY } from './cluster-configuration.ts';
+import { type ClusterConfiguration, type ConstraintConfiguration, SCORE_INFINITY } from './cluster-configuration.ts';
 import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
 
 const idsOf = ({ primitive, group, clone }: PlacedPrimitive) => [primitive.id, group, clone?.id];
+
+const locating = indexBy((each: ConstraintConfiguration): string | null =>
+  each.kind === 'location' ? each.resource : null,
+);
+
+/** Returns the location constraints of the primitive, then those of its group and its clone. */
+export const locationsOf = ({ constraints }: ClusterConfiguration, placed: PlacedPrimitive) =>
+  [...new Set(idsOf(placed))]
+    .flatMap((id) => (id ? locating(constraints, id) : []))
+    .filter((constraint) => constraint.kind === 'location');
 
 /**
  * Returns the resources whose software the node does not need: those that a location keeps off it, and those that must
@@ -43,11 +54,10 @@ export function isExcludedFrom(
   node: string,
   fixed: readonly string[] = [],
 ): boolean {
-  const ids = idsOf(placed);
-  const locations = configuration.constraints
-    .filter((constraint) => constraint.kind === 'location')
-    .filter(({ resource }) => ids.includes(resource))
-    .map((location) => ({ ...location, applies: includesNode(configuration, location.nodes, node, fixed) }));
+  const locations = locationsOf(configuration, placed).map((location) => ({
+    ...location,
+    applies: includesNode(configuration, location.nodes, node, fixed),
+  }));
   const isBan = ({ role, score, scoreAttribute, applies }: (typeof locations)[number]): boolean =>
     applies === true && role === null && scoreAttribute === null && score <= -SCORE_INFINITY;
   if (locations.some(isBan)) return true;
@@ -60,9 +70,8 @@ export function isExcludedFrom(
 export function isNeverProbedOn(configuration: ClusterConfiguration, placed: PlacedPrimitive, node: string): boolean {
   const fixed = configuration.nodes.flatMap(({ attributes }) => Object.keys(attributes));
   const matchesOf = (setting: 'never' | 'exclusive') =>
-    configuration.constraints
-      .filter((constraint) => constraint.kind === 'location')
-      .filter(({ resource, discovery }) => discovery === setting && idsOf(placed).includes(resource))
+    locationsOf(configuration, placed)
+      .filter(({ discovery }) => discovery === setting)
       .map(({ nodes }) => includesNode(configuration, nodes, node, fixed));
   const exclusive = matchesOf('exclusive');
   return exclusive.length > 0 ? exclusive.every((applies) => applies === false) : matchesOf('never').includes(true);

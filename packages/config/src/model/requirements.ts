@@ -11,7 +11,7 @@ import type {
   ResourceMeta,
   WrittenMeta,
 } from './cluster-configuration.ts';
-import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
+import { type PlacedPrimitive, parentOf, placedPrimitives } from './effective-meta.ts';
 import { primitiveOf } from './instances.ts';
 
 /** The `requires` values that do not wait for fencing. */
@@ -29,12 +29,11 @@ export interface UnsafeRequirement {
  * `null` if the primitive always waits for fencing.
  */
 export function writtenRequirement(
-  { defaults, resources }: ClusterConfiguration,
-  { primitive, group, clone }: PlacedPrimitive,
+  configuration: ClusterConfiguration,
+  placed: PlacedPrimitive,
 ): WeakRequirement | null {
-  const parent = clone ?? (group === null ? undefined : resources.find(({ id }) => id === group));
   const values: WrittenMeta['requires'][] = [];
-  for (const meta of [primitive.meta, parent?.meta, defaults]) {
+  for (const meta of [placed.primitive.meta, parentOf(configuration, placed)?.meta, configuration.defaults]) {
     values.push(meta?.requires, ...(meta?.when ?? []).map(({ settings }) => settings.requires));
     if (meta?.requires) break;
   }

@@ -28,6 +28,8 @@ export interface ServiceLayout {
   readonly services: readonly ServiceDefinition[];
   /** The primitives of each top-level resource. */
   readonly members: ReadonlyMap<string, readonly PlacedPrimitive[]>;
+  /** The services that each top-level resource is a part of. */
+  readonly usersOf: ReadonlyMap<string, readonly string[]>;
   /** The direct needs, by the primitive that is needed. */
   readonly neededBy: ReadonlyMap<string, readonly Need[]>;
 }
@@ -66,7 +68,9 @@ function buildLayout(configuration: ClusterConfiguration): ServiceLayout {
   // In a cycle of colocations, every resource supports another.
   for (const id of members.keys()) if (!covered.has(id)) define(id);
   const services = [...members.keys()].flatMap((id) => defined.get(id) ?? []);
-  return { services, members, neededBy: Map.groupBy(needs, ({ needed }) => needed) };
+  const usersOf = new Map([...members.keys()].map((id): [string, string[]] => [id, []]));
+  for (const { id, parts } of services) for (const part of parts) usersOf.get(part)?.push(id);
+  return { services, members, usersOf, neededBy: Map.groupBy(needs, ({ needed }) => needed) };
 }
 
 function reachable(start: string, next: (id: string) => readonly string[]): ReadonlySet<string> {

@@ -5,11 +5,19 @@
 import type { ClusterConfiguration, OrderedStep } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
 
+const orders = new WeakMap<ClusterConfiguration, (primitive: string) => readonly string[]>();
+
 /**
  * Returns a function that lists the primitives that must stop before a given one, directly or transitively. Primitives
  * that form a cycle with the given one are omitted.
  */
 export function stoppingBefore(configuration: ClusterConfiguration): (primitive: string) => readonly string[] {
+  const order = orders.get(configuration) ?? stopOrderOf(configuration);
+  orders.set(configuration, order);
+  return order;
+}
+
+function stopOrderOf(configuration: ClusterConfiguration): (primitive: string) => readonly string[] {
   const direct = Map.groupBy([...inGroups(configuration), ...inOrders(configuration)], ({ later }) => later);
   const known = new Map<string, ReadonlySet<string>>();
   const allBefore = (primitive: string): ReadonlySet<string> => {

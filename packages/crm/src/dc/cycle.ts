@@ -37,6 +37,7 @@ import { awaitsAccess, isBeingUnfenced } from '../replicated/rules/access.ts';
 import { may, type Partition } from '../replicated/rules/authority.ts';
 import { isMembershipDurableFor } from '../replicated/rules/durability.ts';
 import {
+  actionsFor,
   awaitsFirstProbes,
   expiredStops,
   hasNoProbeToRun,
@@ -63,7 +64,7 @@ import {
   makesRun,
   mayRunAt,
   mayRunOn,
-  operationsInFlight,
+  operationsOf,
   operationsOnOnlineNodes,
   stateOf,
 } from '../replicated/state/instance-queries.ts';
@@ -85,6 +86,7 @@ import { readyActions, type Shortcut } from './planning/next-steps.ts';
 import { stepNotifications } from './planning/notifications.ts';
 import { OperationWatch } from './planning/operation-watch.ts';
 import { PlanPause } from './planning/plan-pause.ts';
+import { PlanSpacing } from './planning/plan-spacing.ts';
 import { inOrderOfRemoval } from './planning/removal-order.ts';
 import { awaitsReprobe } from './planning/reprobe-waits.ts';
 import { withinStartLimit } from './planning/start-queue.ts';
@@ -148,6 +150,7 @@ export class Controller {
   readonly #watch = new OperationWatch();
   readonly #shutdownAlerts = new ShutdownAlert();
   readonly #pause = new PlanPause();
+  readonly #spacing = new PlanSpacing();
   readonly #targetStops = new TargetStops();
   #inTransit = 0;
   #operationCount = 0;
@@ -166,7 +169,7 @@ export class Controller {
   }
 
   takeTimer(view: ControllerView | null, id: string, effects: Effects): void {
-    const waiting = [this.#unfencing, this.#alerts, this.#pause, this.#targetStops];
+    const waiting = [this.#unfencing, this.#alerts, this.#pause, this.#spacing, this.#targetStops];
     if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) return this.noteChange(view, effects);
     const before = effects.send.length;
     const fencingView = view && may(view, 'fence') ? view : null;
@@ -212,6 +215,7 @@ export class Controller {
     this.#watch.reset(effects);
     this.#alerts.reset(effects);
     this.#pause.end(effects);
+    this.#spacing.end(effects);
     this.#take('EPOCH', effects);
   }
 
@@ -229,11 +233,15 @@ export class Controller {
     if (!view) return this.#take('NOTHING_READY', effects);
     const before = effects.send.length;
     if (view.isFrozen) this.#decideWhileFrozen(view, effects);
-    else if (!this.#pause.holdsPlan(view.state, effects) && agentsAreDescribed(view.state, view.configuration))
+    else if (!this.#isHeld(view, effects) && agentsAreDescribed(view.state, view.configuration))
       this.#decide(view, effects);
     this.#watch.reconcile(view.state, effects);
     this.#inTransit = effects.send.slice(before).filter(isDecision).length;
     this.#take(this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY', effects);
+  }
+
+  #isHeld(view: ControllerView, effects: Effects): boolean {
+    return this.#pause.holdsPlan(view.state, effects) || this.#spacing.holdsPlan(view.state, effects);
   }
 
   #decide(view: ControllerView, effects: Effects): void {
@@ -250,6 +258,7 @@ export class Controller {
       const blocked = blockedResources(state, view.configuration, model, plan);
       effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
     }
+    this.#spacing.begin(view, dispatch, effects);
     // The review would delay the next step of a transition. The plan at the end of the pause does it instead.
     if (!(dispatch?.announce === null && this.#pause.isActive)) this.#alerts.reviewServices(view, model, plan, effects);
     armRecheck([plan, ...drainPlans], epochMs, effects);
@@ -310,9 +319,7 @@ export class Controller {
       // An operation in flight may make another probe unnecessary.
       unconfirmed: unconfirmed.filter(
         ({ resource, node }) =>
-          !operationsInFlight(state).some(
-            (each) => each.resource === resource && [each.node, each.migration?.target].includes(node),
-          ),
+          !operationsOf(state, [resource]).some((each) => [each.node, each.migration?.target].includes(node)),
       ),
       attributeChanges: placementAttributeChanges(this.#knownAttributes, state.agentAttributes, model),
     };
@@ -408,9 +415,13 @@ export const GATES = {
     awaitsFirstProbes(state, plan) ? actions.filter(({ kind }) => !makesRun(kind) && kind !== 'migrateTo') : actions,
   // The instance records prove that the resource is not active, or promoted, on too many other nodes.
   exclusivity: (actions, input) => {
-    const passed: GraphAction[] = [];
-    for (const action of actions) if (isExclusive(input, action, passed)) passed.push(action);
-    return passed;
+    const passed = new Map<string | null, readonly GraphAction[]>();
+    return actions.filter((action) => {
+      const alongside = passed.get(action.recordedAs) ?? [];
+      const mayBegin = isExclusive(input, action, alongside);
+      if (mayBegin) passed.set(action.recordedAs, [...alongside, action]);
+      return mayBegin;
+    });
   },
   // The node has access to the shared devices.
   unfencing: (actions, { state, configuration }) =>
@@ -515,7 +526,7 @@ function monitorsBehindWithheldProbes(
     const { kind, recordedAs, node } = action;
     if (kind !== 'monitor' || recordedAs === null || node === null || isWithheld(state, action)) return false;
     const isRunning = ['started', 'promoted'].includes(stateOf(state, recordedAs, node));
-    return isRunning && !passed.some((other) => other.recordedAs === recordedAs && other.node === node);
+    return isRunning && !actionsFor(passed, recordedAs).some((other) => other.node === node);
   });
 }
 

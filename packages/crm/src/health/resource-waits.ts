@@ -12,10 +12,9 @@ import {
   placedPrimitives,
   placesOf,
   primitiveOf,
-  stoppingBefore,
-  withoutNumber,
 } from '@nyx/config';
 import { type ClusterModel, placementWords, type Schedule } from '@nyx/scheduler';
+import { assignmentsOf } from '@nyx/scheduler/replay';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { BlockedResource } from '../replicated/messages/messages.ts';
 import { awaitsProbe, isDiscoveryDisabled } from '../replicated/rules/discovery.ts';
@@ -27,13 +26,14 @@ import {
 } from '../replicated/rules/launch-reports.ts';
 import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { isCatchingUpUncertain } from '../replicated/rules/safety.ts';
-import { type ClusterState, onlineNames } from '../replicated/state/cluster-state.ts';
+import { type ClusterState, isNodeOnline, onlineNames } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
+import { instancesOf } from '../replicated/state/instance.ts';
 import {
+  dependentNames,
   hasLaunchFailure,
   isConfirmedUnpromoted,
-  operationsInFlight,
-  operationsOnOnlineNodes,
+  operationsOf,
   stateOf,
 } from '../replicated/state/instance-queries.ts';
 import { isKeptStopped } from '../replicated/state/overrides.ts';
@@ -83,8 +83,8 @@ function describeOtherWait(
   }
   if (!state.nodes.some((node) => isOnline(node) && isMembershipDurableFor(state, configuration, node.name)))
     return phrase('membership-not-durable');
-  const unlaunchable = reportedLaunchFailures(state, configuration).find(
-    (instance) => names.includes(instance.resource) && instance.state !== 'stopped',
+  const unlaunchable = reportedLaunchFailures(state, configuration, instancesOf(state, names)).find(
+    (instance) => instance.state !== 'stopped',
   );
   if (unlaunchable) {
     const { code, parameters } = launchFailureEvent(unlaunchable);
@@ -95,7 +95,7 @@ function describeOtherWait(
   );
   if (unprobed.length === 0) return describeWaitForDependent(state, configuration, names);
   const nodes = unprobed.map((node) => node.name);
-  const kinds = operationsInFlight(state).flatMap((each) => (names.includes(each.resource) ? each.kind : []));
+  const kinds = operationsOf(state, names).map(({ kind }) => kind);
   return kinds.includes('migrateTo') && !kinds.includes('probe')
     ? phrase('probe-after-migration', { nodes })
     : phrase('being-probed', { nodes });
@@ -107,13 +107,13 @@ function describeWaitForDependent(
   configuration: ClusterConfiguration,
   names: readonly string[],
 ): Phrase | null {
-  const stops = operationsOnOnlineNodes(state).filter(({ kind }) => kind === 'stop');
   const [name] = names;
-  if (stops.length === 0 || name === undefined) return null;
+  if (name === undefined) return null;
   const role = placesOf(configuration, name).promoted > 0 ? 'promoted' : 'started';
-  if (state.instances.some((each) => names.includes(each.resource) && each.state === role)) return null;
-  const dependents = stoppingBefore(configuration)(withoutNumber(name));
-  const stop = stops.find(({ resource }) => dependents.includes(withoutNumber(resource)));
+  if (instancesOf(state, names).some((each) => each.state === role)) return null;
+  const stop = operationsOf(state, dependentNames(configuration, name)).find(
+    ({ kind, node }) => kind === 'stop' && isNodeOnline(state, node),
+  );
   return stop ? phrase('on-dependent', { resource: stop.resource, node: stop.node }) : null;
 }
 
@@ -148,8 +148,7 @@ export function blockedResources(
   return placedPrimitives(configuration).flatMap((placed) => {
     const { primitive, clone, meta } = placed;
     const { id } = primitive;
-    const instances = plan.assignment.resources.filter((entry) => withoutNumber(entry.resource) === id);
-    const running = instances.filter(
+    const running = assignmentsOf(plan, id).filter(
       ({ resource, blocked, currentNodes }) =>
         !blocked &&
         currentNodes.some(

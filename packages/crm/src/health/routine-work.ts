@@ -5,6 +5,7 @@ import type { ClusterModel } from '@nyx/scheduler';
 import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
 import { assumingUnchanged } from '../replicated/model/instance-model.ts';
 import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
+import { instancesOf } from '../replicated/state/instance.ts';
 
 /** Like `activityIn`, but an instance that was healthy until a cleanup keeps its role while it is probed again. */
 export function reportedActivity(
@@ -26,7 +27,7 @@ export function awaitsFirstStart(
 ): boolean {
   if (!state.transition.added.includes(placed.primitive.id)) return false;
   const names = namesInState(configuration, placed);
-  const own = state.instances.filter((each) => names.includes(each.resource) && each.node === (node ?? each.node));
+  const own = instancesOf(state, names).filter((each) => each.node === (node ?? each.node));
   if (own.some(({ failures }) => failures.length > 0)) return false;
   if (node !== undefined) return own.every(({ history }) => history.every(({ operation }) => operation !== 'start'));
   const places = placed.clone?.promotion ? state.lastPromoted : state.lastNode;

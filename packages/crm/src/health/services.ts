@@ -26,10 +26,11 @@ import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { isCatchingUpUncertain } from '../replicated/rules/safety.ts';
 import { suspendedVolume } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
-import { findEntry, isFault, originOf } from '../replicated/state/causes.ts';
+import { isFault, originOf } from '../replicated/state/causes.ts';
 import {
   type ClusterState,
   type ConfiguredState,
+  findBlocked,
   findNode,
   isNodeOnline,
   type NodeRecord,
@@ -42,8 +43,9 @@ import {
   isRestartedByHost,
   makesRun,
   mayRunAt,
-  operationsInFlight,
+  operationsOf,
 } from '../replicated/state/instance-queries.ts';
+import { entriesAbout, entriesOfKind, findEntry } from '../replicated/state/journal.ts';
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../replicated/state/overrides.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
@@ -116,7 +118,10 @@ export function assessServices(
   assessments: ReadonlyMap<string, ResourceAssessment>,
 ): ReadonlyMap<string, ServiceHealth> {
   const changes = new Map(state.transition.changes.map((change) => [change.service, change]));
-  const ongoing = state.alerting.incidents.filter(({ isSudden, endedMs }) => isSudden && endedMs === null);
+  const ongoing = new Set(
+    state.alerting.incidents.flatMap(({ subject, isSudden, endedMs }) => (isSudden && endedMs === null ? subject : [])),
+  );
+  const justStopped = new Set(state.transition.stopped.map(({ resource }) => resource));
   const healthOf = (
     id: string,
     { health, isCritical, stopped, unplannedOutage, nodes, probe }: ResourceAssessment,
@@ -127,9 +132,8 @@ export function assessServices(
     const change = changes.get(id);
     if (health.is === 'down' && isCritical) return withCause(state, health, change);
     if (health.is !== 'down' && health.is !== 'stopped') return health;
-    if (health.is === 'stopped' && unplannedOutage && ongoing.some(({ subject }) => subject === id))
-      return unplannedOutage;
-    const hasStopped = nodes.length === 0 || state.transition.stopped.some(({ resource }) => stopped.has(resource));
+    if (health.is === 'stopped' && unplannedOutage && ongoing.has(id)) return unplannedOutage;
+    const hasStopped = nodes.length === 0 || [...stopped.keys()].some((each) => justStopped.has(each));
     return { is: 'stopped', ...(change?.wasRunning && hasStopped && { stop: { causeSeq: change.causeSeq } }) };
   };
   return new Map([...assessments].map(([id, assessment]) => [id, healthOf(id, assessment)]));
@@ -197,7 +201,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     };
   };
   const probed = new Set<string>(configuration.clients.map(({ service }) => service));
-  const { services, members: tops } = serviceLayout(configuration);
+  const { services, usersOf, members: tops } = serviceLayout(configuration);
   const placesOf = (id: string): readonly string[] => {
     const { promotedOn = [], activeOn = [] } = activities.get(tops.get(id)?.[0]?.primitive.id ?? '') ?? {};
     return promotedOn.length > 0 ? promotedOn : activeOn;
@@ -207,8 +211,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
   // A resource that only supports services which answer, such as their disk, is not down for any client either.
   for (const id of services.flatMap(({ id, parts }) => (all.get(id)?.fault ? parts : []))) {
     const own = all.get(id);
-    if (own && services.every((each) => !each.parts.includes(id) || all.get(each.id)?.fault))
-      all.set(id, asServed(own, placesOf(id)));
+    if (own && usersOf.get(id)?.every((user) => all.get(user)?.fault)) all.set(id, asServed(own, placesOf(id)));
   }
   return all;
 }
@@ -266,13 +269,12 @@ function nodesOf(state: ClusterState, health: ServiceHealth, activity?: Primitiv
 function assessMembers(view: ServiceView, activities: ReadonlyMap<string, PrimitiveActivity>) {
   const { state, configuration } = view;
   const overrides = effectiveOverrides(state, configuration);
-  // The queries search these lists. Giving each primitive only its own records keeps the total cost linear.
+  // The list of failures reads all records. Giving each primitive only its own keeps the total cost linear.
   const instances = Map.groupBy(state.instances, ({ resource }) => withoutNumber(resource));
-  const blocked = Map.groupBy(state.blocked, ({ resource }) => resource);
   return new Map<string, ServiceHealth>(
     placedPrimitives(configuration).map((placed) => {
       const { id } = placed.primitive;
-      const own = { ...state, instances: instances.get(id) ?? [], blocked: blocked.get(id) ?? [] };
+      const own = { ...state, instances: instances.get(id) ?? [] };
       return [id, assessMember({ ...view, state: own }, placed, activities.get(id), overrides)];
     }),
   );
@@ -389,7 +391,7 @@ function unreachableAddressOutage(
   const networkFailure = findNode(state, node)?.networkFailure;
   if (!networkFailure || !isUnreachableForClients(state.agentAttributes, node)) return null;
   if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
-  const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
+  const causeSeq = entriesOfKind(state, 'network').findLast((entry) => entry.node === node)?.seq ?? null;
   const cause: OutageCause = { type: 'unreachable', node, reason: networkFailure.reason };
   return { ...OUTAGE, node, causeSeq, lastUpAgoMs: epochMs - networkFailure.sinceMs, cause };
 }
@@ -425,7 +427,9 @@ function assessDownMember(
   const ranBefore = names.some((name) => state.transition.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
   const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(failure);
-  const restartSeq = ranBefore ? (state.journal.findLast(({ data }) => data.fromDisk === true)?.seq ?? null) : null;
+  const restartSeq = ranBefore
+    ? (entriesOfKind(state, 'quorum').findLast(({ data }) => data.fromDisk === true)?.seq ?? null)
+    : null;
   // The primary partition may have started the resource after this one stopped it.
   const mayRunElsewhere =
     view.partitionRole === 'non-primary' && state.nodes.some(({ condition }) => condition === 'lost');
@@ -441,31 +445,25 @@ function assessDownMember(
 }
 
 /** False if the resource had been stopped before its last node was fenced. */
-function wasLostWithNode(
-  { journal }: ClusterState,
-  names: readonly string[],
-  { name, condition }: NodeRecord,
-): boolean {
+function wasLostWithNode(state: ClusterState, names: readonly string[], { name, condition }: NodeRecord): boolean {
   if (condition !== 'fenced') return condition === 'lost';
-  const last = journal.findLast(
-    ({ kind, node, resource }) =>
-      (kind === 'operation-started' || kind === 'operation-finished' || kind === 'operation-failed') &&
-      node === name &&
-      names.includes(resource ?? ''),
+  const last = entriesAbout(state, names).findLast(
+    ({ kind, node }) =>
+      (kind === 'operation-started' || kind === 'operation-finished' || kind === 'operation-failed') && node === name,
   );
   return last?.kind !== 'operation-finished' || last.data.operation !== 'stop';
 }
 
 /** Returns how long a node had been unreachable when it was declared lost. The result of fencing can come before that. */
-function silenceOf({ journal }: ClusterState, { name, conditionSeq }: NodeRecord): number | null {
-  const last = journal.findLast(({ node, kind }) => node === name && (kind === 'node-lost' || kind === 'node-joined'));
-  const fencing = journal.findLast(({ seq }) => seq === conditionSeq);
+function silenceOf(state: ClusterState, { name, conditionSeq }: NodeRecord): number | null {
+  const last = entriesOfKind(state, 'node-lost', 'node-joined').findLast(({ node }) => node === name);
+  const fencing = findEntry(state, conditionSeq);
   const silentMs = last?.kind === 'node-lost' ? last.data.silentMs : fencing?.data.agentMs;
   return typeof silentMs === 'number' ? silentMs : null;
 }
 
-const lastFailure = ({ journal }: ClusterState, names: readonly string[]): StoredEntry | undefined =>
-  journal.findLast(({ kind, resource }) => kind === 'failure' && names.includes(resource ?? ''));
+const lastFailure = (state: ClusterState, names: readonly string[]): StoredEntry | undefined =>
+  entriesAbout(state, names).findLast(({ kind }) => kind === 'failure');
 
 /**
  * A failed resource was last known to be healthy one monitor interval ago, unless a kernel event reported the failure.
@@ -490,10 +488,8 @@ function unrecoveredFailure(state: ClusterState, { isFailed, placed, names }: Ab
   if (!failure || isFailed) return failure;
   const recovery = placed.clone?.promotion ? 'promote' : 'start';
   // Fencing and probes discard the history that shows a recovery, but keep the failure.
-  const last = state.journal.findLast(
-    ({ kind, resource, node, data }) =>
-      names.includes(resource ?? '') &&
-      (kind === 'failure' ? node === failure.node : kind === 'operation-finished' && data.operation === recovery),
+  const last = entriesAbout(state, names).findLast(({ kind, node, data }) =>
+    kind === 'failure' ? node === failure.node : kind === 'operation-finished' && data.operation === recovery,
   );
   return last?.kind === 'failure' ? failure : undefined;
 }
@@ -512,10 +508,10 @@ function outageCause({ state, configuration }: ServiceView, absence: Absence): O
   }
   const nodes = unavailableNodes(state, state.nodes);
   if (nodes.length === state.nodes.length) return { type: 'no-node', nodes };
-  const start = operationsInFlight(state).find(({ resource, kind }) => names.includes(resource) && makesRun(kind));
+  const start = operationsOf(state, names).find(({ kind }) => makesRun(kind));
   // The recorded reason is from the last time that the cluster settled, and may have ended since.
   const wait = state.settled
-    ? state.blocked.find(({ resource }) => resource === placed.primitive.id)
+    ? findBlocked(state, placed.primitive.id)
     : resourceWait(state, configuration, placed.primitive.id);
   return {
     type: 'stopped',

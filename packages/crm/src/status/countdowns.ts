@@ -7,7 +7,7 @@ import { fencingObstacle } from '../health/readiness.ts';
 import { eventMs } from '../history/event-subjects.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { mayRunSomething } from '../replicated/state/instance-queries.ts';
-import { isoTime } from '../replicated/state/journal.ts';
+import { findEntry, isoTime } from '../replicated/state/journal.ts';
 import { selfFencingMs } from '../replicated/state/witness-terms.ts';
 import type { StatusInput } from './view-input.ts';
 import { awaitsWatchdogOf } from './witness-status.ts';
@@ -16,7 +16,7 @@ import { awaitsWatchdogOf } from './witness-status.ts';
 export function countdownFor(input: StatusInput, name: string): Countdown | null {
   const { state, configuration, isCurrent } = input;
   const node = findNode(state, name);
-  const absence = node && state.journal.findLast(({ seq }) => seq === node.conditionSeq);
+  const absence = node && findEntry(state, node.conditionSeq);
   if (!node || !absence || !configuration || !isCurrent) return null;
   const noticedMs = eventMs(absence);
   if (node.condition === 'manager-gone' && mayRunSomething(state, configuration, name)) {

@@ -22,16 +22,16 @@ import { resourceWait } from '../health/resource-waits.ts';
 import { awaitsFirstStart, reportedActivity } from '../health/routine-work.ts';
 import type { PrimitiveActivity } from '../replicated/model/activity.ts';
 import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
-import { type ClusterState, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { type ClusterState, findBlocked, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
-import { findInstance, type Instance, type OperationInFlight } from '../replicated/state/instance.ts';
+import { findInstance, type Instance, instancesOf, type OperationInFlight } from '../replicated/state/instance.ts';
 import {
   hasLaunchFailure,
   instanceHistory,
   isRestartedByHost,
-  operationsInFlight,
+  operationsOf,
 } from '../replicated/state/instance-queries.ts';
-import { isoTime } from '../replicated/state/journal.ts';
+import { entriesAbout, entriesOfKind, isoTime } from '../replicated/state/journal.ts';
 import { effectiveOverrides, maintenanceOf, stopOf } from '../replicated/state/overrides.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
@@ -81,9 +81,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
       maintenance: maintenanceOf(overrides, placed, place),
       stop: stopOf(state.committed.overrides, placed),
       awaited: wait && renderPhrase(wait),
-      operation: operationsInFlight(state).find(
-        ({ resource, intervalMs, kind }) => names.includes(resource) && intervalMs === 0 && kind !== 'notify',
-      ),
+      operation: operationsOf(state, names).find(({ intervalMs, kind }) => intervalMs === 0 && kind !== 'notify'),
     };
     const lost = lostAfterFailover(input, configuration, subject);
     if (!activity || lost.length === 0) return resourceStatus(input, configuration, model, placed, subject);
@@ -123,7 +121,7 @@ function resourceStatus(
     subject.monitoredOn.includes(node) && isRecordCurrent(input, subject, node);
   const activeOn = seenOn.filter(isKnown);
   const promotedOn = activity?.promotedOn.filter(isKnown) ?? [];
-  const instances = state.instances.filter(({ resource }) => names.includes(resource));
+  const instances = instancesOf(state, names);
   const active = instances.filter(({ node }) => activeOn.includes(node));
   const detections = active.flatMap(({ detection }) => detection ?? []);
   const implementations = active.flatMap(({ implementation }) => implementation ?? []);
@@ -253,7 +251,7 @@ function resourceState(input: StatusInput, configuration: ClusterConfiguration, 
   if (restartingNodes(input, subject).length > 0) return 'starting';
   const isUnlaunchable = (name: string): boolean => subject.names.some((each) => hasLaunchFailure(state, each, name));
   if (activity && activity.activeOn.length > 0 && activity.activeOn.every(isUnlaunchable)) return 'blocked';
-  const isStuck = state.blocked.some((entry) => entry.resource === id);
+  const isStuck = findBlocked(state, id) !== undefined;
   if (activity && activity.activeOn.length > 0) return subject.isClone && isStuck ? 'blocked' : 'started';
   if (waitReason !== null) return subject.isNew && !subject.stop ? 'starting' : 'unknown';
   return isStuck || activity?.instances.some(({ blocked }) => blocked) ? 'blocked' : 'stopped';
@@ -290,15 +288,13 @@ function activeSince(state: ClusterState, names: readonly string[], node: string
     .flatMap(({ lastChangeMs }) => lastChangeMs ?? []);
   if (begins.length > 0) return isoTime(Math.max(...begins));
   // A cleanup, the end of maintenance mode and a restart of the manager discard the history, but not the event log.
-  const last = state.journal.findLast((entry) => entry.node === node && beginsOrEnds(entry, names));
-  return last?.kind === 'operation-finished' && BEGINS.includes(last.data.operation) ? last.at : null;
+  const last = entriesAbout(state, names).findLast((entry) => entry.node === node && beginsOrEnds(entry));
+  if (last?.kind !== 'operation-finished' || !BEGINS.includes(last.data.operation)) return null;
+  const isFencedSince = entriesOfKind(state, 'fencing-succeeded').some(
+    (each) => each.node === node && each.seq > last.seq,
+  );
+  return isFencedSince ? null : last.at;
 }
 
-function beginsOrEnds(
-  { kind, resource, data: { operation, exitCode } }: StoredEntry,
-  names: readonly string[],
-): boolean {
-  if (kind === 'fencing-succeeded') return true;
-  if (resource === null || !names.includes(resource)) return false;
-  return BEGINS.includes(operation) || ENDS.includes(operation) || exitCode === NOT_RUNNING;
-}
+const beginsOrEnds = ({ data: { operation, exitCode } }: StoredEntry): boolean =>
+  BEGINS.includes(operation) || ENDS.includes(operation) || exitCode === NOT_RUNNING;

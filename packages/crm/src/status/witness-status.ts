@@ -7,6 +7,7 @@ import { witnessReadiness } from '../health/readiness.ts';
 import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { findNode, isNodeOnline, type NodeRecord } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
+import { findEntry } from '../replicated/state/journal.ts';
 import { type Arbitration, isSame, promiseOf, selfFencingMs, usesWitness } from '../replicated/state/witness-terms.ts';
 import { hasCode, phraseText, renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
@@ -124,7 +125,7 @@ export function describeSelfFenced(
   node: NodeRecord | undefined,
 ): string | null {
   if (!isCurrent || !usesWitness(state) || node?.condition !== 'fenced') return null;
-  const entry = state.journal.findLast(({ seq }) => seq === node.conditionSeq);
+  const entry = findEntry(state, node.conditionSeq);
   // The event may have left the journal. The text is true of any fenced node that has not rejoined.
   if (entry && entry.code !== 'self-fenced') return null;
   return configuration?.resources.some(({ kind }) => kind === 'clone')

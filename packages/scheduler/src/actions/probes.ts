@@ -2,6 +2,7 @@
 
 import { compareNumbers } from '../assign/instance-order.ts';
 import { order } from '../constraints/order.ts';
+import { listsInstance } from '../replay/lookups.ts';
 import { clearFlag, has, operationKey } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, primitivesOf, type Resource, ROLE, topOf } from '../state/cluster.ts';
@@ -30,7 +31,7 @@ function probe(cluster: Cluster, resource: Resource, node: Node): void {
 
 function probeClone(cluster: Cluster, clone: Resource, node: Node): void {
   const isExcluded = clone.exclusiveDiscovery && clone.scores.get(node)?.probe !== 'exclusive';
-  if (isExcluded && !primitivesOf(clone).some((each) => isSuspected(cluster, each, node))) return;
+  if (isExcluded && !primitivesOf(clone).some((each) => listsInstance(cluster.model.suspected, each, node))) return;
   clone.children.sort(compareNumbers);
   if (clone.unique) {
     for (const instance of clone.children) probe(cluster, instance, node);
@@ -60,12 +61,9 @@ function mayProbe(cluster: Cluster, resource: Resource, node: Node): boolean {
   if (!cluster.model.options.enableStartupProbes) return false;
   if (resource.container) return false;
   if (resource.removed || resource.known.has(node)) return false;
-  if (isSuspected(cluster, resource, node)) return true;
+  if (listsInstance(cluster.model.suspected, resource, node)) return true;
   return !node.model.runsNothingElse && isDiscoveryAllowed(resource, node);
 }
-
-const isSuspected = ({ model: { suspected = [] } }: Cluster, { id, baseId }: Resource, node: Node): boolean =>
-  suspected.some((each) => each.node === node.name && (each.resource === id || each.resource === baseId));
 
 /** True if the `discovery` settings of the resource's location constraints allow probing it on the node. */
 export function isDiscoveryAllowed(resource: Resource, node: Node): boolean {

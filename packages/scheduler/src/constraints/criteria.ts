@@ -1,4 +1,5 @@
 import { INFINITY } from '../model/score.ts';
+import { entriesNaming } from '../replay/lookups.ts';
 import { type Cluster, type Node, type Resource, topOf } from '../state/cluster.ts';
 import { thresholdReached } from '../state/failures.ts';
 import { addToScore, ban, scoreNode } from '../state/node-scores.ts';
@@ -33,7 +34,7 @@ function applyStickiness(cluster: Cluster, resource: Resource): void {
 }
 
 function justStoppedOn({ model, nodeByName }: Cluster, { id }: Resource): Node | undefined {
-  const [stopped, ...others] = model.justStopped?.filter(({ resource }) => resource === id) ?? [];
+  const [stopped, ...others] = entriesNaming(model.justStopped ?? [], id);
   // A resource that was active on several nodes had no stickiness to begin with.
   return stopped && others.length === 0 ? nodeByName.get(stopped.node) : undefined;
 }

@@ -3,6 +3,8 @@
  * `docs/reference/configuration.md` gives them. `ordering/keep-order.ts` enforces the relations.
  */
 
+import { indexBy } from '@nyx/foundation';
+import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OrderConstraint, OrderedOperation, OrderSetConstraint } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
 import { type Cluster, primitivesOf, type Resource, topOf, wholeTree } from '../state/cluster.ts';
@@ -114,19 +116,27 @@ const runsBeside = (resource: Resource, clones: readonly Resource[]): boolean =>
         score >= INFINITY && nodeAttribute === '#uname' && clones.includes(primary),
     );
 
+const orderedThen = indexBy((order: ClusterModel['constraints']['orders'][number]) =>
+  'sets' in order ? null : order.then,
+);
+
+/** Returns the orders, other than those of sets, that name the clone or a resource in it second. */
+const ordersBefore = (cluster: Cluster, clone: Resource) =>
+  [...new Set(wholeTree(clone).map(({ baseId }) => baseId))]
+    .filter((id) => namedResource(cluster, id) === clone)
+    .flatMap((id) => orderedThen(cluster.model.constraints.orders, id));
+
 /**
  * Returns the dependencies by which an instance of the clone is placed only beside an instance of another clone. As in
  * Pacemaker, a symmetrical order does that even if it names only the promotion of the instance.
  */
 export const pairingsOf = (cluster: Cluster, clone: Resource): readonly (Dependency & { readonly id: string })[] =>
-  cluster.model.constraints.orders
-    .filter((order) => !('sets' in order) && namedResource(cluster, order.then) === clone)
-    .flatMap((order) =>
-      linksOf(cluster, order)
-        .flatMap(ofLink)
-        .filter(({ isLocal, isSymmetric, then }) => isLocal && (isSymmetric || then === 'start'))
-        .map((dependency) => ({ ...dependency, id: order.id })),
-    );
+  ordersBefore(cluster, clone).flatMap((order) =>
+    linksOf(cluster, order)
+      .flatMap(ofLink)
+      .filter(({ isLocal, isSymmetric, then }) => isLocal && (isSymmetric || then === 'start'))
+      .map((dependency) => ({ ...dependency, id: order.id })),
+  );
 
 /** The cluster starts a group without its unmanaged members, so they count only if there are no others. */
 function membersThatCount(resource: Resource): readonly Resource[] {

@@ -1,25 +1,63 @@
-/** Maps a configured resource ID to the primitives and instances that represent it in a plan. */
+/** Maps a configured resource ID to its parents, and to the primitives and instances that represent it in a plan. */
+import { indexBy } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import { configuredTree } from '../model/resource-tree.ts';
-import type { Schedule } from '../plan/schedule.ts';
+import type { ResourceModel } from '../model/resource.ts';
+import { partsOf, primitivesIn } from '../model/resource-tree.ts';
+import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
+import { assignmentsOf, entriesNaming } from '../replay/lookups.ts';
 import { stripInstance } from '../state/names.ts';
 
-/** Returns the plan's IDs for the primitives and instances that make up a resource. Empty if there are none. */
-export type Members = (plan: Schedule, resource: string) => ReadonlySet<string>;
+interface Lineages {
+  readonly ofResources: ReadonlyMap<string, readonly ResourceModel[]>;
+  /** Kept apart because a clone may have the same ID as its primitive. */
+  readonly ofPrimitives: ReadonlyMap<string, readonly ResourceModel[]>;
+}
+
+/** Cached because the status explains every resource of the same model. */
+const known = new WeakMap<ClusterModel['resources'], Lineages>();
+
+function lineagesOf(resources: ClusterModel['resources']): Lineages {
+  const ofResources = new Map<string, readonly ResourceModel[]>();
+  const ofPrimitives = new Map<string, readonly ResourceModel[]>();
+  const add = (resource: ResourceModel, around: readonly ResourceModel[]): void => {
+    const lineage = [resource, ...around];
+    for (const child of partsOf(resource)) add(child, lineage);
+    ofResources.set(resource.id, lineage);
+    if (resource.kind === 'primitive') ofPrimitives.set(resource.id, lineage);
+  };
+  for (const resource of resources) add(resource, []);
+  return { ofResources, ofPrimitives };
+}
 
 /**
- * Returns a function that maps a resource ID to the primitives and clone instances that make it up. An instance ID such
- * as `web:1` maps to just that instance.
+ * Returns the configured resource (for an instance, the cloned resource), followed by its parents from innermost to
+ * outermost.
  */
-export function membersIn(model: ClusterModel): Members {
-  const below = new Map<string, ReadonlySet<string>>();
-  for (const resource of model.resources.flatMap(configuredTree)) {
-    below.set(resource.id, new Set(configuredTree(resource).map(({ id }) => id)));
-  }
-  return (plan, asked) => {
-    const ids = below.get(asked);
-    const belongs = ({ resource, top }: Schedule['assignment']['resources'][number]): boolean =>
-      resource === asked || top === asked || (ids?.has(stripInstance(resource)) ?? false);
-    return new Set(plan.assignment.resources.filter(belongs).map(({ resource }) => resource));
-  };
+export function lineageOf({ resources }: ClusterModel, resource: string): readonly ResourceModel[] {
+  const lineages = known.get(resources) ?? lineagesOf(resources);
+  known.set(resources, lineages);
+  const base = stripInstance(resource);
+  return (base === resource ? undefined : lineages.ofPrimitives.get(base)) ?? lineages.ofResources.get(base) ?? [];
+}
+
+const underTop = indexBy(({ top }: ResourceAssignment) => top);
+
+/**
+ * Returns the primitives and clone instances that make up a resource, in the order of the plan. An instance ID such as
+ * `web:1` maps to just that instance.
+ */
+export function membersOf(model: ClusterModel, plan: Schedule, asked: string): readonly ResourceAssignment[] {
+  const { resources } = plan.assignment;
+  const lineage = stripInstance(asked) === asked ? lineageOf(model, asked) : [];
+  const below = new Set<string>(
+    lineage
+      .slice(0, 1)
+      .flatMap(primitivesIn)
+      .map(({ id }) => id),
+  );
+  const tops = new Set([asked, ...entriesNaming(resources, asked).map(({ top }) => top)]);
+  for (const id of below) for (const { top } of assignmentsOf(plan, id)) tops.add(top);
+  return [...tops]
+    .flatMap((top) => underTop(resources, top))
+    .filter(({ resource, top }) => resource === asked || top === asked || below.has(stripInstance(resource)));
 }

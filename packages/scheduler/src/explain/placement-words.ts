@@ -8,6 +8,7 @@ import { resultWords } from '../history/result-words.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { formatScore } from '../model/score.ts';
 import type { ResourceAssignment, Schedule, ScoreContribution } from '../plan/schedule.ts';
+import { assignmentsOf, entriesNaming } from '../replay/lookups.ts';
 import type { PresentFailure } from '../replay/resource-activity.ts';
 import { stripInstance } from '../state/names.ts';
 import { type Cause, causesToReasons } from './diagnosis/cause.ts';
@@ -17,6 +18,7 @@ import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
 import { plannedNodes } from './diagnosis/root-causes.ts';
 import { whyUnmanaged } from './diagnosis/unmanaged.ts';
+import { lineageOf } from './members.ts';
 import { contributionWords, operationWords } from './words.ts';
 
 /**
@@ -24,7 +26,7 @@ import { contributionWords, operationWords } from './words.ts';
  * stands for all its instances.
  */
 export function placementWords(model: ClusterModel, plan: Schedule, resource: string): string {
-  const assignment = plan.assignment.resources.find((each) => each.resource === resource);
+  const [assignment] = entriesNaming(plan.assignment.resources, resource);
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
   if (blocked) return withCauses(t`the resource is blocked`, whyUnmanaged(new PlanIndex(model, plan), assignment));
@@ -42,7 +44,7 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
 
 /** Describes the planned change of a resource that is not simply running. Its scores would not say why it is down. */
 function changeWords(model: ClusterModel, plan: Schedule, resource: string, node: string): string | null {
-  const entry = plan.summary.find((each) => each.resource === resource);
+  const [entry] = entriesNaming(plan.summary, resource);
   if (entry?.verb === 'Stop')
     return withCauses(t`the resource must be stopped`, whyChanged(new PlanIndex(model, plan), resource));
   if (!entry || !['Start', 'Recover', 'Restart', 'Move'].includes(entry.verb)) return null;
@@ -82,10 +84,9 @@ function heldBackWords(
   members: readonly ResourceAssignment[],
   resource: string,
 ): string | null {
-  const entry = plan.summary.find(
-    ({ blocked, verb, resource: id }) =>
-      blocked && (verb === 'Start' || verb === 'Promote') && members.some((each) => each.resource === id),
-  );
+  const entry = members
+    .flatMap((each) => entriesNaming(plan.summary, each.resource))
+    .find(({ blocked, verb }) => blocked && (verb === 'Start' || verb === 'Promote'));
   const causes = entry ? whyChanged(new PlanIndex(model, plan), resource) : [];
   if (causes.length === 0) return null;
   return withCauses(
@@ -101,14 +102,14 @@ const awaitsQuorum = (model: ClusterModel, plan: Schedule, { resource, currentNo
   !model.quorate &&
   model.options.noQuorumPolicy !== 'ignore' &&
   currentNodes.length === 0 &&
-  plan.blocked.some((each) => each.resource === resource);
+  entriesNaming(plan.blocked, resource).length > 0;
 
 /**
  * Describes where the instances of a cloned primitive are assigned and, for a promotable clone, where it is promoted or
  * why it is not.
  */
 function instancesWords(model: ClusterModel, plan: Schedule, primitive: string): string {
-  const instances = plan.assignment.resources.filter(({ resource }) => stripInstance(resource) === primitive);
+  const instances = assignmentsOf(plan, primitive);
   const [first] = instances;
   if (!first) return t`it has not been scheduled yet`;
   const placed = instances.filter(({ nextNode }) => nextNode !== null);
@@ -119,7 +120,7 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   const held = heldBackWords(model, plan, placed, primitive);
   if (held !== null) return held;
   const nodesOf = (all: readonly ResourceAssignment[]): string => listed(all.flatMap(({ nextNode }) => nextNode ?? []));
-  const clone = model.resources.find(({ id }) => id === first.top);
+  const clone = lineageOf(model, first.top).at(-1);
   if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true')
     return t`the resource is assigned to ${nodesOf(placed)}`;
   const promoted = placed.filter(({ nextRole }) => nextRole === 'Promoted');
@@ -143,7 +144,7 @@ export function failureWords({ node, operation, ignored }: PresentFailure): stri
 
 function nowhereWords(model: ClusterModel, plan: Schedule, { resource }: ResourceAssignment): string {
   const before = memberBefore(model, resource);
-  const predecessor = plan.assignment.resources.find((each) => each.resource === before);
+  const [predecessor] = entriesNaming(plan.assignment.resources, before);
   if (predecessor?.nextNode === null)
     return t`the resource must run with ${stripInstance(predecessor.resource)}, which runs nowhere`;
   return causeWords(whyNowhere(new PlanIndex(model, plan), resource)) || t`no node can run the resource`;
@@ -152,11 +153,7 @@ function nowhereWords(model: ClusterModel, plan: Schedule, { resource }: Resourc
 /** Returns the group member that precedes the primitive, or `null`. */
 function memberBefore(model: ClusterModel, resource: string): string | null {
   const id = stripInstance(resource);
-  for (const top of model.resources) {
-    const group = top.kind === 'clone' ? top.child : top;
-    if (group.kind !== 'group') continue;
-    const before = group.members[group.members.findIndex((member) => member.id === id) - 1];
-    if (before) return before.id + resource.slice(id.length);
-  }
-  return null;
+  const group = lineageOf(model, resource).find((each) => each.kind === 'group');
+  const before = group?.members[group.members.findIndex((member) => member.id === id) - 1];
+  return before ? before.id + resource.slice(id.length) : null;
 }

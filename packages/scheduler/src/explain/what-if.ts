@@ -4,7 +4,7 @@ import type { Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import { withPresentSettings } from '../state/present-settings.ts';
 import { assume } from './assumption.ts';
-import { type Members, membersIn } from './members.ts';
+import { membersOf } from './members.ts';
 import { predictPlacements } from './predicted-placements.ts';
 import type { WhatIfAnswer } from './reasons.ts';
 import { changeWords, nextWords, reasonWords, runsAfterPlan } from './words.ts';
@@ -17,10 +17,9 @@ export function whatIf(written: ClusterModel, assumptions: readonly string[]): W
   const { model: assumed, sentences } = assume(model, assumptions);
   const before = schedule(model);
   const after = schedule(assumed);
-  const members = membersIn(model);
   return {
     assumed: sentences,
-    differences: topResources(before, after).flatMap((resource) => difference(resource, before, after, members)),
+    differences: topResources(before, after).flatMap((resource) => difference(resource, before, after, model)),
     placements: predictPlacements(model, assumed),
     lostNodes: assumed.nodes.filter(({ presence }) => presence === 'lost').map(({ name }) => name),
     changes: after.summary.map(changeWords),
@@ -37,11 +36,12 @@ function difference(
   resource: string,
   before: Schedule,
   after: Schedule,
-  members: Members,
+  model: ClusterModel,
 ): WhatIfAnswer['differences'] {
-  const was = nextWords(before, members(before, resource));
-  const willBe = nextWords(after, members(after, resource));
+  const members = (plan: Schedule) => new Set(membersOf(model, plan, resource).map((each) => each.resource));
+  const was = nextWords(before, members(before));
+  const willBe = nextWords(after, members(after));
   if (was === willBe) return [];
-  const runs = (plan: Schedule): boolean => runsAfterPlan(plan, members(plan, resource));
+  const runs = (plan: Schedule): boolean => runsAfterPlan(plan, members(plan));
   return [{ resource, before: was, after: willBe, runsBefore: runs(before), runsAfter: runs(after) }];
 }

@@ -25,6 +25,7 @@ import {
 import { invert } from '../constraints/order.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { awaitedProbe } from '../replay/in-flight.ts';
+import { listsInstance } from '../replay/lookups.ts';
 import { actionsOn, clearFlag, has, orderActions } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, primitivesOf, type Resource, ROLE, topOf } from '../state/cluster.ts';
@@ -309,5 +310,4 @@ function orderAll(
 }
 
 const isListed = (instances: ClusterModel['suspected'], { resource, node }: Action): boolean =>
-  instances?.some((each) => each.node === node?.name && [resource?.id, resource?.baseId].includes(each.resource)) ??
-  false;
+  resource !== null && node !== null && listsInstance(instances, resource, node);

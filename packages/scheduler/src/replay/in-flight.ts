@@ -60,8 +60,12 @@ export function withPendingRecords(model: ClusterModel): readonly ResourceHistor
     ];
   });
   const merged = [...model.history];
+  const keyOf = ({ node, resource }: ResourceHistory): string => `${node} ${resource}`;
+  // Reversed, so that the first entry of an instance wins.
+  const places = new Map(merged.map((entry, place) => [keyOf(entry), place] as const).reverse());
   for (const entry of pending) {
-    const place = merged.findIndex(({ node, resource }) => node === entry.node && resource === entry.resource);
+    const place = places.get(keyOf(entry)) ?? merged.length;
+    places.set(keyOf(entry), place);
     const known = merged[place];
     if (!known) merged.push(entry);
     else if (!entry.operations.some((record) => continuesMigration(known, record)))
@@ -83,6 +87,8 @@ function continuesMigration({ operations }: ResourceHistory, { operation }: Oper
 
 /** Marks the planned actions that are in flight, and adds the in-flight operations that the plan lacks. */
 export function markInFlight(cluster: Cluster): void {
+  if (cluster.model.inFlight.length === 0) return;
+  const byBaseId = Map.groupBy(cluster.byId.values(), ({ baseId }) => baseId);
   for (const action of cluster.model.inFlight) {
     const node = cluster.nodeByName.get(action.node);
     if (!node) continue;
@@ -93,7 +99,7 @@ export function markInFlight(cluster: Cluster): void {
       continue;
     }
     const task = OPERATIONS[action.kind];
-    const resource = task === null ? null : resourceOf(cluster, action);
+    const resource = task === null ? null : resourceOf(cluster, action, byBaseId);
     if (!resource || task === null) continue;
     const key = operationKey(resource.id, task, action.kind === 'monitor' ? (action.intervalMs ?? 0) : 0);
     const planned = actionsWithKey(resource, key).find((each) => each.node === node);
@@ -129,14 +135,18 @@ function mark(action: Action): void {
  * Returns the resource of an in-flight operation. For an anonymous clone, this is the instance that is active on or
  * assigned to the operation's node.
  */
-function resourceOf(cluster: Cluster, action: InFlightAction): Resource | null {
+function resourceOf(
+  cluster: Cluster,
+  action: InFlightAction,
+  byBaseId: ReadonlyMap<string, readonly Resource[]>,
+): Resource | null {
   const id = action.resource as string;
   const named = cluster.byId.get(id);
   const exact = named?.kind === 'primitive' ? named : undefined;
   const base = stripInstance(id);
   const sample = exact ?? cluster.byId.get(`${base}:0`) ?? null;
   if (!sample || sample.unique || sample.kind !== 'primitive') return exact ?? sample;
-  const members = [...cluster.byId.values()].filter((each) => each.kind === 'primitive' && each.baseId === base);
+  const members = (byBaseId.get(base) ?? []).filter((each) => each.kind === 'primitive');
   const isThere = (each: Resource): boolean =>
     each.runningOn.some((node) => node.name === action.node) || each.assignedTo?.name === action.node;
   return members.find(isThere) ?? exact ?? sample;

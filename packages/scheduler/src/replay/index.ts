@@ -13,4 +13,5 @@ export { DEFAULT_OPTIONS } from '../model/options.ts';
 export { INFINITY } from '../model/score.ts';
 export { calendarFields, parseMoment } from '../rules/calendar.ts';
 export { holds } from '../rules/evaluate.ts';
+export { assignmentsOf } from './lookups.ts';
 export { resourceActivity } from './resource-activity.ts';

@@ -85,8 +85,9 @@ function beginnings({ state }: ConfiguredState, review: IncidentReview, healths:
 }
 
 function endings(view: MeasuringView, review: IncidentReview, healths: Facts['healths']): Entries {
+  const reported = new Set(review.recoveriesToReport);
   const { alerted = [], silent = [] } = Object.groupBy(review.ended.filter(isOfService), (incident) =>
-    review.recoveriesToReport.includes(incident) ? 'alerted' : 'silent',
+    reported.has(incident) ? 'alerted' : 'silent',
   );
   const back = alerted
     .map((each) => measured(view, each))
@@ -100,8 +101,8 @@ function endings(view: MeasuringView, review: IncidentReview, healths: Facts['he
 
 /** A resource that only supports a service, such as its disk, has no clients of its own. */
 function serviceOf({ configuration }: ConfiguredState, resource: string): string {
-  const users = serviceLayout(configuration).services.filter(({ parts }) => parts.includes(resource));
-  return users.length === 1 ? (users[0]?.id ?? resource) : resource;
+  const [user, ...others] = serviceLayout(configuration).usersOf.get(resource) ?? [];
+  return user && others.length === 0 ? user : resource;
 }
 
 /** Completes an outage that has ended with the downtime that this node's probe measured, if it did. */

@@ -77,15 +77,17 @@ export function reviewIncidents(
   const isFirst = ({ incident, isOver }: OpenIncident): boolean =>
     !isOver && !incident.isAlerted && !incident.isStopped;
   // Services that went down together are reported in one alert.
-  const due = open.filter((each) => isFirst(each) && isDue(each));
-  const outages = due.map(({ incident }) => incident).filter(({ subject }) => isService(subject));
+  const due = new Set(open.filter((each) => isFirst(each) && isDue(each)));
+  const outages = [...due].map(({ incident }) => incident).filter(({ subject }) => isService(subject));
+  const dueCauses = new Set(outages.map(({ causeSeq }) => causeSeq));
   const isWithOthers = ({ subject, isSudden, causeSeq }: ServiceIncident): boolean =>
-    isService(subject) && outages.some((other) => isSudden || (causeSeq !== null && other.causeSeq === causeSeq));
-  const begun = open.filter((each) => due.includes(each) || (isFirst(each) && isWithOthers(each.incident)));
+    isService(subject) && outages.length > 0 && (isSudden || (causeSeq !== null && dueCauses.has(causeSeq)));
+  const begun = new Set(open.filter((each) => due.has(each) || (isFirst(each) && isWithOthers(each.incident))));
   // One fault can stop services one after the other. The first alert has told the operator about it.
-  const isTold = ({ causeSeq }: ServiceIncident): boolean =>
-    causeSeq !== null &&
-    known.some((other) => other.isAlerted && other.endedMs === null && other.causeSeq === causeSeq);
+  const toldCauses = new Set(
+    known.filter((each) => each.isAlerted && each.endedMs === null).map((each) => each.causeSeq),
+  );
+  const isTold = ({ causeSeq }: ServiceIncident): boolean => causeSeq !== null && toldCauses.has(causeSeq);
   const over = open.filter((each) => each.isOver && isDue(each));
   const isNearEnd = ({ incident, dueMs, isOver }: OpenIncident): boolean =>
     isService(incident.subject) && dueMs !== null && dueMs > 0 && (isOver || incident.isSudden);
@@ -98,17 +100,22 @@ export function reviewIncidents(
   const awaitsOthers = awaitsChain || open.some(isNearEnd);
   const settled = over.filter(({ incident }) => !isService(incident.subject) || !awaitsOthers);
   const markReported = (each: OpenIncident): ServiceIncident =>
-    begun.includes(each) ? { ...each.incident, isAlerted: true } : each.incident;
-  const rest = open.filter((each) => !settled.includes(each));
+    begun.has(each) ? { ...each.incident, isAlerted: true } : each.incident;
+  const rest = without(open, settled);
   const waits = rest.flatMap(({ dueMs }) => (dueMs === null || dueMs <= 0 ? [] : [dueMs]));
   if (awaitsChain) waits.push(STEADY_MS);
   return {
-    incidents: rest.map(markReported).filter((incident) => !known.includes(incident)),
+    incidents: without(rest.map(markReported), known),
     ended: [...ended, ...settled.map(({ incident }) => incident)],
-    outagesToReport: begun.map(({ incident }) => incident).filter((incident) => !isTold(incident)),
+    outagesToReport: [...begun].map(({ incident }) => incident).filter((incident) => !isTold(incident)),
     recoveriesToReport: [...interrupted, ...settled.map(({ incident }) => incident).filter(needsRecoveryAlert)],
     nextReviewMs: waits.length === 0 ? null : Math.min(...waits),
   };
+}
+
+function without<Item>(items: readonly Item[], others: readonly Item[]): Item[] {
+  const omitted = new Set(others);
+  return items.filter((item) => !omitted.has(item));
 }
 
 function updatedIncidents(

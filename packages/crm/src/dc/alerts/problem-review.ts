@@ -5,7 +5,7 @@ import { kindOfProblem } from '@nyx/contract/problems';
 import type { NyxErrorCode } from '@nyx/foundation';
 import { OUTAGE, type ServiceHealth } from '../../health/services.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
-import { isService, nodesOfSubject, problemSubject } from '../../replicated/state/incidents.ts';
+import { findIncident, isService, nodesOfSubject, problemSubject } from '../../replicated/state/incidents.ts';
 import { isRestartedByHost } from '../../replicated/state/instance-queries.ts';
 
 /** A restart of a manager or of a resource hides some problems for a moment, although their causes last. */
@@ -42,7 +42,7 @@ function needsAlert({ alerting }: ClusterState, problem: HealthProblem): boolean
   if (problem.nextStep === null || problem.code === ('NYX_CLUSTER_MULTIPLY_ACTIVE' satisfies NyxErrorCode))
     return false;
   if (isOutage(problem))
-    return !alerting.incidents.some(({ subject, isStopped }) => problem.services.includes(subject) && !isStopped);
+    return problem.services.map((id) => findIncident(alerting.incidents, id)).every((each) => !each || each.isStopped);
   // An operator has chosen these states, and Nyx has recovered from a remembered failure.
   if (kind === 'stop' || kind === 'maintenance' || kind === 'unfenced') return false;
   return (kind !== 'standby' && kind !== 'failure') || problem.state === 'no-redundancy';
@@ -68,12 +68,11 @@ export function assessProblems(view: ConfiguredState, problems: readonly HealthP
   const healths = new Map<string, ServiceHealth>();
   const isVisible = problems?.every((each) => kindOfProblem(each) !== 'quorum') && !isInFlux(state);
   const isBlocked = problems?.some((each) => kindOfProblem(each) === 'fencing' && each.nextStep !== null);
+  const hasOutage = problems?.some(isOutage) ?? false;
   for (const { subject, isAlerted } of state.alerting.incidents) {
     if (isService(subject)) continue;
     // A problem that the blocked fencing has covered gets a new grace period, and not an alert during the recovery.
-    const hasEnded = isAlerted
-      ? isVisible && !mayBeHidden(view, subject, problems?.some(isOutage) ?? false)
-      : isVisible || isBlocked;
+    const hasEnded = isAlerted ? isVisible && !mayBeHidden(view, subject, hasOutage) : isVisible || isBlocked;
     healths.set(subject, hasEnded ? { is: 'up', node: null } : { is: 'unknown' });
   }
   const alertable = new Map<string, HealthProblem>();

@@ -6,9 +6,11 @@
  * waits if the plan would not contain it once the nodes have returned and the probes have found everything unchanged.
  * An action for any other reason does not wait.
  */
+
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { hasDeadline } from '../../replicated/machines/node-machine.ts';
 import { assumingUnchanged } from '../../replicated/model/instance-model.ts';
+import { actionsFor } from '../../replicated/rules/safety.ts';
 import type { ClusterState } from '../../replicated/state/cluster-state.ts';
 import { mayRunAt, mayRunOn } from '../../replicated/state/instance-queries.ts';
 
@@ -43,8 +45,8 @@ export function awaitsReprobe(
     const isOnAnyNode = kind === 'start' || kind === 'promote';
     if (!isOnAnyNode && !ENDING_KINDS.includes(kind)) return false;
     unchanged ??= schedule(assumingUnchanged({ ...model, nodes }, state, probed));
-    return !unchanged.graph.actions.some(
-      (other) => other.kind === kind && other.recordedAs === recordedAs && (isOnAnyNode || other.node === node),
+    return !actionsFor(unchanged.graph.actions, recordedAs).some(
+      (other) => other.kind === kind && (isOnAnyNode || other.node === node),
     );
   };
 }

@@ -5,6 +5,7 @@ import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import {
   ALERT_MAX_AGE_MS,
   alertedElsewhere,
+  findIncident,
   hasAlert,
   PENDING_ALERTS_MAX,
   type PendingAlert,
@@ -17,7 +18,7 @@ import type { ApplyContext } from './context.ts';
 export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'incidents'>): void {
   const { state, partitionRole, writer } = context;
   const changed = update.incidents.map((incident): ServiceIncident => {
-    const before = state.alerting.incidents.find(({ subject }) => subject === incident.subject);
+    const before = findIncident(state.alerting.incidents, incident.subject);
     const isFirstAlert = incident.isAlerted && before?.isAlerted !== true;
     return {
       ...incident,

@@ -1,7 +1,7 @@
 /** Translates the instance records into the scheduler's model. See `docs/internals/scheduler/model.md`. */
 
 import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
-import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
+import { assert, indexBy, isNyxError, parseAgentName } from '@nyx/foundation';
 import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import {
@@ -85,6 +85,8 @@ const failCountModels = ({ resource, node, failures }: Instance): readonly FailC
       lastFailureMs: lastChangeMs,
     }));
 
+const entriesOf = indexBy(({ resource }: InstanceKey): string | undefined => resource);
+
 /** Returns the model in which the probes of `instances` have found each in the role that it last had. */
 export function assumingUnchanged(
   model: ClusterModel,
@@ -92,9 +94,9 @@ export function assumingUnchanged(
   instances: readonly InstanceKey[],
 ): ClusterModel {
   const isAssumed = ({ resource, node }: Partial<InstanceKey>): boolean =>
-    instances.some((key) => key.resource === resource && key.node === node);
+    entriesOf(instances, resource).some((key) => key.node === node);
   const assumed = instances.map(({ resource, node }): ResourceHistory => {
-    const entry = model.history.find((each) => each.resource === resource && each.node === node);
+    const entry = entriesOf(model.history, resource).find((each) => each.node === node);
     const assumedRole = findInstance(state, resource, node)?.wasPromoted ? 'Promoted' : 'Started';
     return { ...entry, resource, node, operations: [], assumedRole };
   });

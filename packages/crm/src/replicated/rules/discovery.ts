@@ -3,7 +3,7 @@
  * there, so no action may wait for one. The scheduler decides which probes run.
  */
 
-import { type ClusterConfiguration, isExcludedFrom, primitiveOf } from '@nyx/config';
+import { type ClusterConfiguration, isExcludedFrom, locationsOf, primitiveOf } from '@nyx/config';
 import type { Condition } from '@nyx/scheduler';
 import { holds } from '@nyx/scheduler/replay';
 import { plannedValues } from '../state/agent-attributes.ts';
@@ -30,10 +30,9 @@ export function isDiscoveryDisabled(
     isExcludedFrom(configuration, placed, node)
   )
     return true;
-  const ids = [placed?.primitive.id, placed?.group, placed?.clone?.id];
-  const locations = configuration.constraints
-    .filter((constraint) => constraint.kind === 'location')
-    .filter((location) => location.discovery !== 'always' && ids.includes(location.resource));
+  const locations = (placed ? locationsOf(configuration, placed) : []).filter(
+    ({ discovery }) => discovery !== 'always',
+  );
   if (locations.length === 0) return false;
   if (stateOf(state, resource, node) !== 'unknown' || mayRunAt(state, resource, node)) return false;
   const attributes = attributesOf(state, configuration, node);

@@ -1,10 +1,10 @@
 /** Describes launch failures to the operator: in events, in warnings and as the reason for a resource's state. */
-import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
+import { type ClusterConfiguration, namesInState, primitiveOf, serviceLayout, topLevelOf } from '@nyx/config';
 import { type ClusterEvent, messageOf } from '../../reporting/catalog.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import type { Instance } from '../state/instance.ts';
-import { launchFailures, mayRun } from '../state/instance-queries.ts';
+import { type Instance, instancesOf } from '../state/instance.ts';
+import { mayRun } from '../state/instance-queries.ts';
 import { isDiscoveryDisabled } from './discovery.ts';
 
 /** Returns the cause of an instance's launch failure and its consequence, as an event. */
@@ -17,11 +17,15 @@ export function launchFailureEvent(instance: Instance): Extract<ClusterEvent, { 
 
 export const describeLaunchFailure = (instance: Instance): string => messageOf(launchFailureEvent(instance));
 
-/** Returns the instances with a launch failure, except those on nodes where the resource is not meant to run. */
-export const reportedLaunchFailures = (state: ClusterState, configuration: ClusterConfiguration): readonly Instance[] =>
-  launchFailures(state).filter(
+/** Returns the `instances` with a launch failure, except those on nodes where the resource is not meant to run. */
+export const reportedLaunchFailures = (
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  instances: readonly Instance[] = state.instances,
+): readonly Instance[] =>
+  instances.filter(
     ({ resource, node, launchFailure }) =>
-      !launchFailure?.probe || !isDiscoveryDisabled(state, configuration, resource, node),
+      launchFailure !== null && !(launchFailure.probe && isDiscoveryDisabled(state, configuration, resource, node)),
   );
 
 /** Explains why a stopped group member does not start, if a launch failure keeps another member from moving. Else `null`. */
@@ -30,10 +34,10 @@ export function describeWaitForMember(
   configuration: ClusterConfiguration,
   resource: string,
 ): Phrase | null {
-  const group = primitiveOf(configuration, resource)?.group ?? null;
-  if (group === null || state.instances.some((each) => each.resource === resource && mayRun(each))) return null;
-  const member = launchFailures(state).find(
-    (each) => mayRun(each) && primitiveOf(configuration, each.resource)?.group === group,
-  );
+  const placed = primitiveOf(configuration, resource);
+  if (!placed?.group || instancesOf(state, [resource]).some(mayRun)) return null;
+  const members = serviceLayout(configuration).members.get(topLevelOf(placed)) ?? [];
+  const names = members.flatMap((each) => namesInState(configuration, each));
+  const member = instancesOf(state, names).find((each) => each.launchFailure !== null && mayRun(each));
   return member ? phrase('awaits-group-member', { resource: member.resource, node: member.node }) : null;
 }

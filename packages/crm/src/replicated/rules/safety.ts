@@ -9,23 +9,31 @@ import {
   type ClusterConfiguration,
   nameInState,
   placesOf,
-  stoppingBefore,
   unfencingDevices,
   weakRequirementOf,
   withoutNumber,
 } from '@nyx/config';
+import { indexBy } from '@nyx/foundation';
 import type { GraphAction, OperationRecord, Schedule } from '@nyx/scheduler';
+import { assignmentsOf } from '@nyx/scheduler/replay';
 import type { Denial } from '../../reporting/denials.ts';
 import { isLeaving, isOnline } from '../machines/node-machine.ts';
-import { type ClusterState, isNodeFabricFenced, isNodeOnline, type NodeRecord } from '../state/cluster-state.ts';
-import { findInstance, type InstanceKey } from '../state/instance.ts';
 import {
+  type ClusterState,
+  isNodeFabricFenced,
+  isNodeOnline,
+  lostNames,
+  type NodeRecord,
+} from '../state/cluster-state.ts';
+import { findInstance, type InstanceKey, instancesOf } from '../state/instance.ts';
+import {
+  dependentNames,
   hasLaunchFailure,
   instanceNames,
   isConfirmedUnpromoted,
   mayBePromotedAt,
+  mayRun,
   mayRunAt,
-  mayRunOn,
   operationsInFlight,
   stateOf,
 } from '../state/instance-queries.ts';
@@ -163,10 +171,10 @@ export function restartsInPlace(
 
 /** A dependent on a lost node cannot be stopped first. If that node returned, the dependent would miss its restart. */
 function hasLostDependent(state: ClusterState, configuration: ClusterConfiguration, resource: string): boolean {
-  const dependents = stoppingBefore(configuration)(withoutNumber(resource));
-  return state.nodes
-    .filter(({ condition }) => condition === 'lost')
-    .some(({ name }) => mayRunOn(state, name).some((each) => dependents.includes(withoutNumber(each))));
+  const lost = lostNames(state);
+  return instancesOf(state, dependentNames(configuration, resource)).some(
+    (each) => lost.includes(each.node) && mayRun(each),
+  );
 }
 
 /**
@@ -223,16 +231,17 @@ export const expiredStops = (
     )
     .filter(({ resource, node }) => isNodeOnline(state, node) && !stopsOrDemotes(plan, resource, node))
     .filter(({ resource, node }) =>
-      plan.assignment.resources
+      assignmentsOf(plan, withoutNumber(resource))
         .filter((each) => each.managed && !each.blocked && each.nextNode === node && each.currentNodes.includes(node))
         .some((each) => nameInState(configuration, each.resource) === resource),
     )
     .map(({ resource, node }) => ({ resource, node }));
 
+/** Returns those of a plan's actions that are for the resource with this name in the state. */
+export const actionsFor = indexBy(({ recordedAs }: GraphAction) => recordedAs);
+
 const stopsOrDemotes = ({ graph }: Schedule, resource: string, on: string): boolean =>
-  graph.actions.some(
-    ({ kind, recordedAs, node }) => (kind === 'stop' || kind === 'demote') && recordedAs === resource && node === on,
-  );
+  actionsFor(graph.actions, resource).some(({ kind, node }) => (kind === 'stop' || kind === 'demote') && node === on);
 
 /** Whether the resource certainly does not have the requested role on `other`. */
 function isSurelyIdle(

@@ -11,7 +11,7 @@ import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-e
 import { AVOIDED, UNREACHED } from './agent-attributes.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { OperationInFlight } from './instance.ts';
-import { entriesAfter } from './journal.ts';
+import { entriesAfter, entriesOfKind, findEntry } from './journal.ts';
 
 /** The events that only follow from others. */
 const CONSEQUENCES: readonly string[] = [
@@ -21,9 +21,6 @@ const CONSEQUENCES: readonly string[] = [
   'fencing-started',
   'fencing-succeeded',
 ];
-
-export const findEntry = ({ journal }: ClusterState, seq: number | null): StoredEntry | undefined =>
-  seq === null ? undefined : journal.findLast((entry) => entry.seq === seq);
 
 /** Whether no operator asked for what the event reports. */
 export const isFault = ({ kind, code, data }: StoredEntry): boolean =>
@@ -42,11 +39,15 @@ export function originOf(state: ClusterState, seq: number | null): number | null
 }
 
 /** A node that Nyx powers off stops responding before the fence agent has returned. */
-function fencingBefore({ journal }: ClusterState, loss: StoredEntry): StoredEntry | undefined {
-  const last = journal.findLast(
-    ({ seq, node, kind }) =>
-      seq < loss.seq && node === loss.node && (kind === 'node-joined' || kind.startsWith('fencing-')),
-  );
+function fencingBefore(state: ClusterState, loss: StoredEntry): StoredEntry | undefined {
+  const last = entriesOfKind(
+    state,
+    'node-joined',
+    'fencing-delayed',
+    'fencing-started',
+    'fencing-succeeded',
+    'fencing-failed',
+  ).findLast(({ seq, node }) => seq < loss.seq && node === loss.node);
   return last?.kind === 'fencing-started' || last?.kind === 'fencing-succeeded' ? last : undefined;
 }
 
@@ -67,12 +68,13 @@ export function noteDecided(state: ClusterState, configuration: ClusterConfigura
   const known = new Set<string | null>([null, ...transition.changes.map(({ service }) => service)]);
   // Several faults can arrive between two plans, and only the last is the trigger.
   const faults = entriesAfter(state, transition.announcedTriggerSeq ?? lastSettledSeq(state)).filter(isFault);
+  const faultsOf = Map.groupBy(faults, ({ resource }) => serviceOf(configuration, resource));
   const origin = originOf(state, transition.triggerSeq);
   for (const [service, steps] of Map.groupBy(plan.steps, ({ resource }) => serviceOf(configuration, resource))) {
     if (service === null || known.has(service)) continue;
-    const own = faults.find(({ resource, node }) =>
-      resource === null ? steps.some(({ from }) => from === node) : serviceOf(configuration, resource) === service,
-    );
+    const ofNode = faultsOf.get(null)?.find(({ node }) => steps.some(({ from }) => from === node));
+    const [ofService] = faultsOf.get(service) ?? [];
+    const own = ofNode && ofNode.seq < (ofService?.seq ?? Infinity) ? ofNode : ofService;
     const wasRunning = steps.some(({ from, action }) => from !== null && !['start', 'promote'].includes(action));
     transition.changes.push({ service, causeSeq: own ? originOf(state, own.seq) : origin, wasRunning });
   }

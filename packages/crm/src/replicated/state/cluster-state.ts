@@ -8,6 +8,7 @@
 
 import type { ClusterConfiguration } from '@nyx/config';
 import { Grants, NO_GRANTS, Override, UserCredentials } from '@nyx/contract';
+import { indexBy } from '@nyx/foundation';
 import Type, { type Static } from 'typebox';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { CommandSummary } from '../../reporting/command-events.ts';
@@ -367,7 +368,8 @@ export const ClusterState = Type.Object({
 export type ClusterState = Static<typeof ClusterState>;
 
 export const LINEAGE_MAX = 256;
-export const JOURNAL_MAX = 2000;
+/** A failover logs four events for each resource. Its cause must outlast them, also in the largest permitted cluster. */
+export const JOURNAL_MAX = 5000;
 
 /** The transition of a cluster that has no work in progress. */
 export const noTransition = (): Transition => ({
@@ -447,6 +449,12 @@ export const withCommitted = (state: ClusterState, changes: Partial<CommittedSta
   ...state,
   committed: { ...state.committed, ...changes },
 });
+
+const blockedAs = indexBy(({ resource }: BlockedResource) => resource);
+
+/** Returns why the primitive was blocked when the cluster last settled, if it was. */
+export const findBlocked = ({ blocked }: ClusterState, id: string): BlockedResource | undefined =>
+  blockedAs(blocked, id)[0];
 
 export const findNode = (state: ClusterState, name: string): NodeRecord | undefined =>
   state.nodes.find((node) => node.name === name);

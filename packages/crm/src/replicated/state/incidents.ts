@@ -4,6 +4,7 @@
  * It is replicated, so that a new DC continues where the previous one stopped and does not repeat an alert.
  */
 
+import { indexBy } from '@nyx/foundation';
 import type { Static } from 'typebox';
 import type { OutagePeriod } from '../../reporting/service-events.ts';
 import { Count, Flag, Num, ReadonlyFields, Text } from '../../schema-parts.ts';
@@ -95,3 +96,9 @@ export const StoredAcknowledgment = ReadonlyFields({
   seq: Count,
 });
 export type StoredAcknowledgment = Static<typeof StoredAcknowledgment>;
+
+const incidentsAbout = indexBy(({ subject }: ServiceIncident) => subject);
+
+/** Returns the incident of a top-level resource or a problem. Each subject has at most one. */
+export const findIncident = (incidents: readonly ServiceIncident[], subject: string): ServiceIncident | undefined =>
+  incidentsAbout(incidents, subject)[0];

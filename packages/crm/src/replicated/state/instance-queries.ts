@@ -3,7 +3,14 @@
  * commands use the scheduler's view (`model/activity.ts`).
  */
 
-import { type ClusterConfiguration, namesInState, placedPrimitives, primitiveOf } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  namesInState,
+  placedPrimitives,
+  primitiveOf,
+  stoppingBefore,
+  withoutNumber,
+} from '@nyx/config';
 import type { GraphAction, OperationRecord } from '@nyx/scheduler';
 import { OCF } from '@nyx/scheduler/replay';
 import type { InstanceState } from '../machines/instance-machine.ts';
@@ -13,6 +20,7 @@ import {
   DETECTION_SUSPENDED,
   findInstance,
   type Instance,
+  instancesOf,
   instancesOn,
   type OperationInFlight,
   type StartParameters,
@@ -29,6 +37,16 @@ export function operationsInFlight({ instances }: ClusterState): readonly Operat
   for (const { pending } of instances) if (pending.length > 0) operations.push(...pending);
   return operations;
 }
+
+/** The operations in flight for the resources with these names. */
+export const operationsOf = (state: ClusterState, names: readonly string[]): readonly OperationInFlight[] =>
+  instancesOf(state, names).flatMap(({ pending }) => pending);
+
+/** The names in the state of the instances that must stop before the resource does. */
+export const dependentNames = (configuration: ClusterConfiguration, resource: string): readonly string[] =>
+  stoppingBefore(configuration)(withoutNumber(resource))
+    .flatMap((id) => primitiveOf(configuration, id) ?? [])
+    .flatMap((placed) => namesInState(configuration, placed));
 
 /** The operations whose results can be expected, because their nodes are online. */
 export const operationsOnOnlineNodes = (state: ClusterState): readonly OperationInFlight[] =>
@@ -92,15 +110,16 @@ export function hasMigratedAway(history: readonly OperationRecord[]): boolean {
  * promoted only there. Operations in flight do not count, because their dispatch may have reached only one side.
  */
 export function fenceRaceWeights(state: ClusterState): ReadonlyMap<string, number> {
-  const roles = state.instances.flatMap((instance) => {
+  // This runs after every message, so it creates no object for each instance. `null` stands for several nodes.
+  const [running, promoted] = [new Map<string, string | null>(), new Map<string, string | null>()];
+  for (const instance of state.instances) {
     const { resource, node } = instance;
-    const running = mayRun(instance) && instance.state !== 'starting' ? [{ role: resource, node }] : [];
-    return isPromoted(instance.state) ? [...running, { role: `promoted ${resource}`, node }] : running;
-  });
-  const held = new Map<string, number>();
-  for (const [only, ...others] of Map.groupBy(roles, ({ role }) => role).values()) {
-    if (only && others.length === 0) held.set(only.node, (held.get(only.node) ?? 0) + 1);
+    if (mayRun(instance) && instance.state !== 'starting') running.set(resource, running.has(resource) ? null : node);
+    if (isPromoted(instance.state)) promoted.set(resource, promoted.has(resource) ? null : node);
   }
+  const held = new Map<string, number>();
+  for (const node of [...running.values(), ...promoted.values()])
+    if (node !== null) held.set(node, (held.get(node) ?? 0) + 1);
   return held;
 }
 

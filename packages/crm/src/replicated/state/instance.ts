@@ -3,6 +3,7 @@
  * record is the same as a blank one: the state is `unknown`, and Nyx has never started the resource there.
  */
 
+import { indexBy } from '@nyx/foundation';
 import type { OperationRecord, ParameterDigests } from '@nyx/scheduler';
 import { forgetFailures, judgeResult } from '@nyx/scheduler/replay';
 import Type, { type Static } from 'typebox';
@@ -156,13 +157,19 @@ export type Instance = Static<typeof Instance>;
 /** The `detection` of an instance that is down while its monitor waits for work that the cluster did not order. */
 export const DETECTION_SUSPENDED = 'suspended';
 
-/** The part of the replicated state that holds the records. */
+/** The part of the replicated state that holds the records. The list is indexed: append to it, or replace it. */
 interface WithInstances {
   instances: Instance[];
 }
 
+const recordsOf = indexBy(({ resource }: Instance) => resource);
+
+/** Returns the records, on all nodes, of the resources with these names. */
+export const instancesOf = (state: WithInstances, names: readonly string[]): readonly Instance[] =>
+  names.flatMap((name) => recordsOf(state.instances, name));
+
 export const findInstance = (state: WithInstances, resource: string, node: string): Instance | undefined =>
-  state.instances.find((instance) => instance.resource === resource && instance.node === node);
+  recordsOf(state.instances, resource).find((instance) => instance.node === node);
 
 export const instancesOn = (state: WithInstances, node: string): readonly Instance[] =>
   state.instances.filter((instance) => instance.node === node);

@@ -3,6 +3,7 @@
  */
 
 import type { JournalEntry } from '@nyx/contract';
+import { indexBy } from '@nyx/foundation';
 import { calendarFields } from '@nyx/scheduler/replay';
 import { type ClusterEvent, kindOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
@@ -55,6 +56,31 @@ export function writeEntry(state: ClusterState, writer: Writer, draft: EntryDraf
 /** Returns the entries with a number above `seq`, oldest first. Reads only the end of the log. */
 export const entriesAfter = ({ journal }: ClusterState, seq: number): StoredEntry[] =>
   journal.slice(journal.findLastIndex((entry) => entry.seq <= seq) + 1);
+
+const aboutResource = indexBy(({ resource }: StoredEntry) => resource);
+const ofKind = indexBy(({ kind }: StoredEntry): string => kind);
+const inOrder = (entries: StoredEntry[]): readonly StoredEntry[] => entries.sort((one, other) => one.seq - other.seq);
+
+/** Returns the entries about the resources with these names, oldest first. */
+export const entriesAbout = ({ journal }: ClusterState, names: readonly string[]): readonly StoredEntry[] =>
+  inOrder(names.flatMap((name) => aboutResource(journal, name)));
+
+/** Returns the entries of these kinds, oldest first. */
+export const entriesOfKind = ({ journal }: ClusterState, ...kinds: StoredEntry['kind'][]): readonly StoredEntry[] =>
+  inOrder(kinds.flatMap((kind) => ofKind(journal, kind)));
+
+/** Returns the entry with the number `seq`, if the log has it. The log can skip numbers. */
+export function findEntry({ journal }: ClusterState, seq: number | null): StoredEntry | undefined {
+  let [low, high] = [0, journal.length - 1];
+  while (seq !== null && low <= high) {
+    const middle = (low + high) >> 1;
+    const entry = journal[middle];
+    if (!entry || entry.seq === seq) return entry;
+    if (entry.seq < seq) low = middle + 1;
+    else high = middle - 1;
+  }
+  return undefined;
+}
 
 /**
  * Returns the number up to which the `written` log can be kept when it is replaced by the `adopted` one. Either log can

@@ -4,6 +4,7 @@
 
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
 import type { Override } from '@nyx/contract';
+import { indexBy } from '@nyx/foundation';
 import { BY_CONFIGURATION } from '../../reporting/template.ts';
 import type { ClusterState } from './cluster-state.ts';
 
@@ -15,6 +16,8 @@ const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string
   group,
   clone?.id,
 ];
+
+const inMaintenance = indexBy(({ meta }: PlacedPrimitive) => meta.maintenance);
 
 /** The overrides that operators have set, plus the maintenance modes that the configuration sets. */
 export function effectiveOverrides(
@@ -33,9 +36,7 @@ export function effectiveOverrides(
     ...overrides,
     ...(configuration.maintenance ? [written(null, null)] : []),
     ...configuration.nodes.flatMap(({ name, maintenance }) => (maintenance ? [written(name, null)] : [])),
-    ...placedPrimitives(configuration).flatMap(({ primitive, meta }) =>
-      meta.maintenance ? [written(null, primitive.id)] : [],
-    ),
+    ...inMaintenance(placedPrimitives(configuration), true).map(({ primitive }) => written(null, primitive.id)),
   ];
 }
 

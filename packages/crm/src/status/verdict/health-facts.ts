@@ -52,23 +52,19 @@ export function collectHealthFacts(
   warnings: readonly DetailedWarning[],
 ): HealthFacts {
   const { state, configuration, epochMs, isCurrent, partitionRole } = input;
-  const services = configuration ? serviceLayout(configuration).services : [];
+  const layout = configuration && serviceLayout(configuration);
   const view = configuration && isCurrent ? { state, configuration, epochMs, partitionRole } : null;
   const assessments = view
     ? assessResources(view, clusterModel({ ...view, quorate: status.quorum.quorate }))
     : new Map<string, ResourceAssessment>();
   const placed = configuration ? placedPrimitives(configuration) : [];
   const tops = new Map<string, string>(placed.map((each) => [each.primitive.id, topLevelOf(each)]));
-  const users = Map.groupBy(
-    services.flatMap(({ id, parts }) => parts.map((part) => ({ id, part }))),
-    ({ part }) => part,
-  );
   // The English message identifies the cause of a warning.
   const english = warnings.length === 0 ? [] : inEnglish(() => warningsOf(input, status.resources));
   return {
     status,
     isCurrent,
-    services,
+    services: layout?.services ?? [],
     assessments,
     takeovers: view
       ? currentTakeovers(view, assessments, status.takeoverGaps !== null)
@@ -81,7 +77,7 @@ export function collectHealthFacts(
     links: view ? linkOutages(view) : [],
     acknowledgments: isCurrent ? state.alerting.acknowledgments : [],
     servicesWith: (resources) => [
-      ...new Set(resources.flatMap((each) => users.get(tops.get(each) ?? each)?.map(({ id }) => id) ?? [])),
+      ...new Set(resources.flatMap((each) => layout?.usersOf.get(tops.get(each) ?? each) ?? [])),
     ],
     conditionOf: (node) => findNode(state, node)?.condition,
     hasPeerWon: hasPeerWon(input),

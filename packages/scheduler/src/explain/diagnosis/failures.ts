@@ -6,6 +6,7 @@ import { resultWords } from '../../history/result-words.ts';
 import type { OperationRecord } from '../../model/history.ts';
 import { INFINITY, parseScore } from '../../model/score.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
+import { entriesOf } from '../../replay/lookups.ts';
 import { allRecordsOf } from '../../state/history-index.ts';
 import { metaDurationMs } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
@@ -28,11 +29,12 @@ const isBad = (record: OperationRecord): boolean => ['failed', 'cannot-run'].inc
 /** Returns the failures of a primitive on a node, or `null` if none is recorded. */
 export function failureOn({ model }: PlanIndex, resource: string, node: string): NodeFailure | null {
   const base = stripInstance(resource);
-  const isOwn = (entry: { readonly node: string; readonly resource: string }): boolean =>
-    entry.node === node && stripInstance(entry.resource) === base;
-  const records = model.history.filter(isOwn).flatMap(allRecordsOf).filter(isBad);
+  const isOwn = (entry: { readonly node: string }): boolean => entry.node === node;
+  const records = entriesOf(model.history, base).filter(isOwn).flatMap(allRecordsOf).filter(isBad);
   const last = records.toSorted((left, right) => right.callId - left.callId)[0] ?? null;
-  const count = model.failCounts.filter(isOwn).reduce((sum, each) => Math.min(INFINITY, sum + each.count), 0);
+  const count = entriesOf(model.failCounts, base)
+    .filter(isOwn)
+    .reduce((sum, each) => Math.min(INFINITY, sum + each.count), 0);
   return last === null && count === 0 ? null : { resource: base, node, count, last };
 }
 
@@ -69,8 +71,8 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
   const threshold = parseScore(lookup.setting(resource, 'migration-threshold')?.value ?? '') ?? INFINITY;
   const timeout = lookup.setting(resource, 'failure-timeout')?.value ?? '0';
   const timeoutMs = metaDurationMs({ timeout }, 'timeout');
-  const last = lookup.model.failCounts
-    .filter((each) => each.node === node && stripInstance(each.resource) === resource)
+  const last = entriesOf(lookup.model.failCounts, resource)
+    .filter((each) => each.node === node)
     .reduce((latest, { lastFailureMs }) => Math.max(latest, lastFailureMs), 0);
   const failed =
     threshold < INFINITY && count < INFINITY
@@ -90,8 +92,7 @@ function stoppedByFailure(lookup: PlanIndex, resource: string): readonly Cause[]
   const [own] = lookup.lineage(resource);
   const stopping = own?.kind === 'primitive' ? own.operations.filter(({ onFail }) => onFail === 'stop') : [];
   return stopping.flatMap(({ name, intervalMs }) =>
-    lookup.model.history
-      .filter((entry) => stripInstance(entry.resource) === own?.id)
+    entriesOf(lookup.model.history, stripInstance(resource))
       .filter((entry) =>
         allRecordsOf(entry).some((each) => each.operation === name && each.intervalMs === intervalMs && isBad(each)),
       )

@@ -3,18 +3,16 @@
  * attributes.
  */
 
-import { t } from '@nyx/foundation';
+import { indexBy, t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { NodeModel } from '../../model/node.ts';
 import type { ResourceModel } from '../../model/resource.ts';
-import { partsOf } from '../../model/resource-tree.ts';
 import type { NodeVerdict, ResourceAssignment, Schedule } from '../../plan/schedule.ts';
 import { attributesOf } from '../../replay/build-nodes.ts';
 import { schedule } from '../../schedule.ts';
 import { metaFlag } from '../../state/meta.ts';
-import { stripInstance } from '../../state/names.ts';
 import { withPresentSettings } from '../../state/present-settings.ts';
-import { type Members, membersIn } from '../members.ts';
+import { lineageOf, membersOf } from '../members.ts';
 import { nameInFile } from '../setting-names.ts';
 import { Questions } from './questions.ts';
 
@@ -27,52 +25,32 @@ export interface Setting {
   readonly owner: string | null;
 }
 
+const withId = indexBy(({ id }: { readonly id: string }) => id);
+
 export class PlanIndex {
   readonly model: ClusterModel;
   readonly plan: Schedule;
   readonly questions = new Questions();
-  readonly #members: Members;
-  /** For each resource ID: the resource itself, followed by its parents from innermost to outermost. */
-  readonly #lineage = new Map<string, readonly ResourceModel[]>();
-  /**
-   * For each primitive ID: the primitive, followed by its parents. Kept apart from `#lineage` because a clone may have
-   * the same ID as its primitive.
-   */
-  readonly #ofPrimitives = new Map<string, readonly ResourceModel[]>();
   readonly #found = new Map<string, readonly ResourceAssignment[]>();
   readonly #attributes = new Map<string, ReadonlyMap<string, string>>();
 
   constructor(model: ClusterModel, plan: Schedule) {
     this.model = model;
     this.plan = plan;
-    this.#members = membersIn(model);
-    const add = (resource: ResourceModel, around: readonly ResourceModel[]): void => {
-      const lineage = [resource, ...around];
-      for (const child of partsOf(resource)) add(child, lineage);
-      this.#lineage.set(resource.id, lineage);
-      if (resource.kind === 'primitive') this.#ofPrimitives.set(resource.id, lineage);
-    };
-    for (const resource of model.resources) add(resource, []);
   }
 
   /** Returns the primitives and instances that make up the resource. */
   members(resource: string): readonly ResourceAssignment[] {
     const known = this.#found.get(resource);
     if (known) return known;
-    const ids = this.#members(this.plan, resource);
-    const members = this.plan.assignment.resources.filter((each) => ids.has(each.resource));
+    const members = membersOf(this.model, this.plan, resource);
     this.#found.set(resource, members);
     return members;
   }
 
-  /**
-   * Returns the configured resource (for an instance, the cloned resource), followed by its parents from innermost to
-   * outermost.
-   */
+  /** See {@link lineageOf}. */
   lineage(resource: string): readonly ResourceModel[] {
-    const base = stripInstance(resource);
-    const known = base === resource ? this.#lineage : this.#ofPrimitives;
-    return known.get(base) ?? this.#lineage.get(base) ?? [];
+    return lineageOf(this.model, resource);
   }
 
   /** True if `id` names the resource or one of its parents, so that a constraint on `id` applies to the resource. */
@@ -84,10 +62,8 @@ export class PlanIndex {
    * Returns the colocations with this ID that involve the resource. One constraint may expand to several dependents.
    */
   colocations(id: string, resource: string): ClusterModel['constraints']['colocations'] {
-    return this.model.constraints.colocations.filter(
-      (each) =>
-        each.id === id &&
-        ('sets' in each || this.refersTo(each.dependent, resource) || this.refersTo(each.primary, resource)),
+    return withId(this.model.constraints.colocations, id).filter(
+      (each) => 'sets' in each || this.refersTo(each.dependent, resource) || this.refersTo(each.primary, resource),
     );
   }
 

@@ -8,7 +8,8 @@
 
 import { type ClusterConfiguration, namesInState, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
 import { activityOf, type PrimitiveActivity } from '../../model/activity.ts';
-import { type ClusterState, onlineNames } from '../../state/cluster-state.ts';
+import { type ClusterState, findBlocked, onlineNames } from '../../state/cluster-state.ts';
+import { instancesOf } from '../../state/instance.ts';
 import { mayRunAt, stateOf } from '../../state/instance-queries.ts';
 import type { WallClock } from '../../state/journal.ts';
 import { isKeptStopped, unmanagedBy } from '../../state/overrides.ts';
@@ -57,7 +58,7 @@ function resourceLocationOf(
     promoted,
     unreachableOn,
     idle: isUp ? null : unreachableOn.length > 0 ? 'unreachable' : idleReasonOf(state, configuration, placed),
-    isBlocked: state.blocked.some(({ resource }) => resource === placed.primitive.id),
+    isBlocked: findBlocked(state, placed.primitive.id) !== undefined,
     hasFailed: hasFailed(state, names),
   };
 }
@@ -67,8 +68,8 @@ function idleReasonOf(state: ClusterState, configuration: ClusterConfiguration, 
   return unmanagedBy(state, configuration, placed, null) === null ? 'blocked' : 'unmanaged';
 }
 
-const hasFailed = ({ instances }: ClusterState, names: readonly string[]): boolean =>
-  instances.some(({ resource, failures }) => failures.length > 0 && names.includes(resource));
+const hasFailed = (state: ClusterState, names: readonly string[]): boolean =>
+  instancesOf(state, names).some(({ failures }) => failures.length > 0);
 
 /** Returns the online nodes on which a resource that was removed from the configuration may still be running. */
 export const nodesStillRunning = (

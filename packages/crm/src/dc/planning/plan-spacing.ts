@@ -1,0 +1,64 @@
+/**
+ * Limits how often the DC of a large cluster plans while operations are in flight.
+ *
+ * The cost of a plan grows with the number of resources, and so does the number of results in a failover. A plan for
+ * each result would take most of the time of the thread that launches the agents. So the next plan waits until a node
+ * has run out of work, but at most for a time that grows with the resources. No guarantee depends on when a plan is made.
+ */
+import { placedPrimitives } from '@nyx/config';
+import type { Effects } from '../../effects.ts';
+import type { Dispatch } from '../../replicated/messages/messages.ts';
+import type { ClusterState, ConfiguredState } from '../../replicated/state/cluster-state.ts';
+import { operationsInFlight, operationsOnOnlineNodes } from '../../replicated/state/instance-queries.ts';
+
+const TIMER = 'controller/plan-spacing';
+/** With fewer resources, a plan takes less time than an agent. */
+const RESOURCES_MIN = 50;
+/** Several times the cost of a plan. */
+const GAP_PER_RESOURCE_MS = 0.5;
+
+export class PlanSpacing {
+  /** The ids of the operations that each busy node had after the last plan. Empty outside a gap. */
+  #work: readonly (readonly string[])[] = [];
+  #isPlanHeld = false;
+
+  /** Begins the gap after a plan, which has made `dispatch`. */
+  begin({ state, configuration }: ConfiguredState, dispatch: Dispatch | null, effects: Effects): void {
+    const resources = placedPrimitives(configuration).length;
+    if (resources < RESOURCES_MIN) return;
+    const byNode = Map.groupBy(
+      [...operationsOnOnlineNodes(state), ...(dispatch?.operations ?? [])],
+      ({ node }) => node,
+    );
+    this.#work = [...byNode.values()].map((operations) => {
+      // The next starts must not wait for the first monitors of the previous ones.
+      const others = operations.filter(({ kind }) => kind !== 'monitor');
+      return (others.length > 0 ? others : operations).map(({ operationId }) => operationId);
+    });
+    if (byNode.size > 0) effects.timers.push({ type: 'arm', id: TIMER, delayMs: GAP_PER_RESOURCE_MS * resources });
+  }
+
+  /** Whether a due plan has to wait. */
+  holdsPlan(state: ClusterState, effects: Effects): boolean {
+    if (this.#work.length === 0) return false;
+    const inFlight = new Set(operationsInFlight(state).map(({ operationId }) => operationId));
+    this.#isPlanHeld = this.#work.every((ids) => ids.some((id) => inFlight.has(id)));
+    if (!this.#isPlanHeld) this.end(effects);
+    return this.#isPlanHeld;
+  }
+
+  /** Handles a timer, and returns true if a plan has waited for it. */
+  takeTimer(id: string): boolean {
+    if (id !== TIMER) return false;
+    const isDue = this.#isPlanHeld;
+    this.#work = [];
+    this.#isPlanHeld = false;
+    return isDue;
+  }
+
+  end(effects: Effects): void {
+    if (this.#work.length > 0) effects.timers.push({ type: 'cancel', id: TIMER });
+    this.#work = [];
+    this.#isPlanHeld = false;
+  }
+}
