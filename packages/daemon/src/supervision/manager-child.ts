@@ -17,6 +17,11 @@ const MANAGER_PROGRAM = fileURLToPath(new URL('../nyx-manager.ts', import.meta.u
  * memory without slowing the manager.
  */
 const YOUNG_HEAP = '--max-semi-space-size=4';
+/**
+ * By default the old generation grows to four times its live objects before V8 collects it. With hundreds of resources,
+ * the discarded plans would take most of the manager's memory.
+ */
+const OLD_HEAP = '--heap-growing-percent=100';
 
 /** The name under which the manager registers for supervision. */
 export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
@@ -81,7 +86,7 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
   };
 
   const spawnManager = () => {
-    const process_ = spawn(process.execPath, [YOUNG_HEAP, MANAGER_PROGRAM, ...commandLine], {
+    const process_ = spawn(process.execPath, [YOUNG_HEAP, OLD_HEAP, MANAGER_PROGRAM, ...commandLine], {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
     child = process_;

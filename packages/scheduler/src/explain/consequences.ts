@@ -108,8 +108,12 @@ interface Step {
 function byService(steps: readonly Step[], services: readonly (readonly string[])[]) {
   const byTop = Map.groupBy(steps, ({ top }) => top);
   const changed = services.filter(([id = '']) => byTop.has(id));
-  const serviceOf = (top: string): string =>
-    services.some(([id]) => id === top) ? top : (changed.find((parts) => parts.includes(top))?.[0] ?? top);
+  // Later entries win: a service stands for itself, and otherwise the first changed service that has the part.
+  const owners = new Map([
+    ...changed.toReversed().flatMap((parts) => parts.map((part) => [part, parts[0]] as const)),
+    ...services.map(([id]) => [id, id] as const),
+  ]);
+  const serviceOf = (top: string): string => owners.get(top) ?? top;
   return [...Map.groupBy(steps, ({ top }) => serviceOf(top))].map(([id, all]) => ({ own: byTop.get(id) ?? [], all }));
 }
 

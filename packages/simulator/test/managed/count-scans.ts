@@ -5,7 +5,10 @@
  * A list that grows with the resources has at least PARTS items. Linear code scans such a list a fixed number of times,
  * and quadratic code once for each part or more. Counting replaces the methods of all arrays, so it needs its own process.
  */
+
 import { ManagerCore } from '@nyx/crm/core';
+import { clusterHistory } from '../../../crm/src/history/cluster-history.ts';
+import { queryHandlers } from '../../../crm/src/query-worker/query-handlers.ts';
 import { mixedDocument } from './mixed-resources.ts';
 import { Scene } from './scene.ts';
 
@@ -63,7 +66,10 @@ function lookAfter(durationMs: number): void {
 
 scene.boot();
 scene.settle();
-scene.ask('node-2', { type: 'configure', document: mixedDocument(parts + 1), origin: 'new.yaml' });
+const change = { document: mixedDocument(parts + 1), origin: 'new.yaml' };
+const basis = structuredClone(scene.core('node-2').dryRunBasis());
+counted('preview', () => queryHandlers({}).plan(basis, change, null));
+scene.ask('node-2', { type: 'configure', ...change });
 lookAfter(500);
 scene.submit('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });
 // The stops are in flight.
@@ -79,4 +85,5 @@ lookAfter(15_000);
 scene.host('node-2').unlaunchable.add('all');
 scene.ask('node-2', { type: 'cleanup', resource: null, node: null });
 lookAfter(8000);
+counted('history', () => clusterHistory(scene.core('node-2'), []).outagesToSave(1));
 process.stdout.write(JSON.stringify(most));

@@ -16,7 +16,17 @@ it('no status, plan, dispatch or command scans a list of all resources for each 
   const command = [join(import.meta.dirname, 'count-scans.ts'), String(PARTS)];
   const counts: ScanCounts = JSON.parse(execFileSync(process.execPath, command, { encoding: 'utf8' }));
   const activities = new Set(Object.keys(counts).map((key) => key.split(':')[0]));
-  expect([...activities].sort()).toEqual(['command', 'dispatch', 'durable', 'incidents', 'plan', 'settled', 'status']);
+  expect([...activities].sort()).toEqual([
+    'command',
+    'dispatch',
+    'durable',
+    'history',
+    'incidents',
+    'plan',
+    'preview',
+    'settled',
+    'status',
+  ]);
   expect(Object.entries(counts).filter(([, scans]) => scans >= PARTS)).toEqual([]);
 });
 

@@ -3,9 +3,10 @@
  *
  * The cost of a plan grows with the number of resources, and so does the number of results in a failover. A plan for
  * each result would take most of the time of the thread that launches the agents. So the next plan waits until a node
- * has run out of work, but at most for a time that grows with the resources. No guarantee depends on when a plan is made.
+ * has ended its operations of one priority, but at most for a time that grows with the resources.
+ * No guarantee depends on when a plan is made.
  */
-import { placedPrimitives } from '@nyx/config';
+import { placedPrimitives, primitiveOf } from '@nyx/config';
 import type { Effects } from '../../effects.ts';
 import type { Dispatch } from '../../replicated/messages/messages.ts';
 import type { ClusterState, ConfiguredState } from '../../replicated/state/cluster-state.ts';
@@ -15,10 +16,10 @@ const TIMER = 'controller/plan-spacing';
 /** With fewer resources, a plan takes less time than an agent. */
 const RESOURCES_MIN = 50;
 /** Several times the cost of a plan. */
-const GAP_PER_RESOURCE_MS = 0.5;
+const GAP_PER_RESOURCE_MS = 1;
 
 export class PlanSpacing {
-  /** The ids of the operations that each busy node had after the last plan. Empty outside a gap. */
+  /** The ids of the operations after the last plan, for each node and priority. Empty outside a gap. */
   #work: readonly (readonly string[])[] = [];
   #isPlanHeld = false;
 
@@ -26,16 +27,18 @@ export class PlanSpacing {
   begin({ state, configuration }: ConfiguredState, dispatch: Dispatch | null, effects: Effects): void {
     const resources = placedPrimitives(configuration).length;
     if (resources < RESOURCES_MIN) return;
-    const byNode = Map.groupBy(
+    const priorityOf = (resource: string) => primitiveOf(configuration, resource)?.meta.priority;
+    // The next step of an important service must not wait for the operations of the others.
+    const batches = Map.groupBy(
       [...operationsOnOnlineNodes(state), ...(dispatch?.operations ?? [])],
-      ({ node }) => node,
+      ({ node, resource }) => `${node} ${priorityOf(resource)}`,
     );
-    this.#work = [...byNode.values()].map((operations) => {
+    this.#work = [...batches.values()].map((operations) => {
       // The next starts must not wait for the first monitors of the previous ones.
       const others = operations.filter(({ kind }) => kind !== 'monitor');
       return (others.length > 0 ? others : operations).map(({ operationId }) => operationId);
     });
-    if (byNode.size > 0) effects.timers.push({ type: 'arm', id: TIMER, delayMs: GAP_PER_RESOURCE_MS * resources });
+    if (batches.size > 0) effects.timers.push({ type: 'arm', id: TIMER, delayMs: GAP_PER_RESOURCE_MS * resources });
   }
 
   /** Whether a due plan has to wait. */
