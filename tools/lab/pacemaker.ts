@@ -82,7 +82,8 @@ export function cibWith(fencing: boolean, resources: string, constraints: string
     'stonith-action': 'off',
     'dc-deadtime': '2s',
     // All nodes see the load of the whole machine, and would throttle themselves to one operation at a time.
-    ...(dummies && { 'load-threshold': '10000%' }),
+    // Only the adoption test runs without fencing, and it imports this CIB.
+    ...(fencing && { 'load-threshold': '10000%' }),
   };
   return `<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">
 <configuration>
