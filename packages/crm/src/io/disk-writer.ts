@@ -20,12 +20,18 @@ export class DiskWriter {
   }
 
   write(write: Write): void {
-    // A new state write replaces the last queued state write, unless the manager core is waiting for that write to be
-    // acknowledged.
-    const last = this.#waiting.at(-1);
-    if (write.type === 'state' && last?.type === 'state' && last.token === null) this.#waiting.pop();
+    if (write.type === 'state') this.#dropSupersededStates();
     this.#waiting.push(write);
     this.#running ??= this.#drain();
+  }
+
+  /**
+   * Drops the queued states that no acknowledgment waits for, because a newer one follows. Otherwise a slow disk would
+   * fill the memory with them. The first stays if other writes follow it, so that new events cannot postpone all states.
+   */
+  #dropSupersededStates(): void {
+    const first = this.#waiting.slice(0, -1).find(({ type }) => type === 'state');
+    this.#waiting = this.#waiting.filter((each) => each.type !== 'state' || each.token !== null || each === first);
   }
 
   async #drain(): Promise<void> {
