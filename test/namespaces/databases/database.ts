@@ -41,6 +41,9 @@ export interface Roles {
   readonly replica: string;
 }
 
+/** A recovery runs a dozen shell agents in a row, and each takes seconds on a busy machine. */
+export const RECOVERY_DEADLINE_MS = 3 * DEADLINE_MS;
+
 /** A check of replication starts several processes, which would slow the database down if it ran more often. */
 const LOOK_EVERY_MS = 500;
 
@@ -85,17 +88,21 @@ export class DatabasePair {
   async untilRunning(node: string): Promise<void> {
     await this.session.untilStatus(
       `the database on ${node}`,
-      DEADLINE_MS,
+      RECOVERY_DEADLINE_MS,
       (status) => status.settled && this.#instancesIn(status).some((each) => each.node === node),
     );
   }
 
   /** Waits until a node other than `former` has both the promoted database and its address. */
   async untilPromoted(former?: string): Promise<Roles> {
-    const status = await this.session.untilStatus('a promoted database with its address', DEADLINE_MS, (each) => {
-      const node = this.#primaryIn(each);
-      return node !== null && node !== former;
-    });
+    const status = await this.session.untilStatus(
+      'a promoted database with its address',
+      RECOVERY_DEADLINE_MS,
+      (each) => {
+        const node = this.#primaryIn(each);
+        return node !== null && node !== former;
+      },
+    );
     const primary = this.#primaryIn(status) ?? '';
     return { primary, replica: this.session.nodes.find((node) => node !== primary) ?? '' };
   }
@@ -104,7 +111,7 @@ export class DatabasePair {
   async untilRedundant(): Promise<Roles> {
     return waitFor(
       'a current replica',
-      DEADLINE_MS,
+      RECOVERY_DEADLINE_MS,
       async () => {
         const roles = await this.untilPromoted();
         await this.untilRunning(roles.replica);

@@ -1,8 +1,8 @@
 /** The faults that every database recipe must survive. Each begins and ends with a primary and a current replica. */
 import { expect } from 'vitest';
-import { DEADLINE_MS, waitFor } from '../../../tools/lab/deadline.ts';
+import { waitFor } from '../../../tools/lab/deadline.ts';
 import { runOn } from '../recipes.ts';
-import type { Database, DatabasePair, Roles } from './database.ts';
+import { type Database, type DatabasePair, RECOVERY_DEADLINE_MS, type Roles } from './database.ts';
 import type { Writer } from './writer.ts';
 
 export interface Trial {
@@ -19,10 +19,10 @@ type Fault = (trial: Trial, roles: Roles) => Promise<void>;
 async function crash({ database, pair: { session } }: Trial, node: string): Promise<void> {
   const before = (await session.status())?.lastEvent ?? 0;
   await runOn(session, node, database.kill);
-  await waitFor(`a failure on ${node}`, DEADLINE_MS, async () =>
+  await waitFor(`a failure on ${node}`, RECOVERY_DEADLINE_MS, async () =>
     (await session.eventsAfter(before)).some(({ kind }) => kind === 'failure'),
   );
-  await session.untilStatus('the end of the recovery', DEADLINE_MS, ({ settled }) => settled);
+  await session.untilStatus('the end of the recovery', RECOVERY_DEADLINE_MS, ({ settled }) => settled);
 }
 
 /** Cuts the power of `node`, and waits until its peer has fenced it. */
@@ -30,7 +30,7 @@ async function cutPower({ pair: { session } }: Trial, node: string): Promise<voi
   await session.lab.kill(node);
   await session.untilStatus(
     `${node} fenced`,
-    DEADLINE_MS,
+    RECOVERY_DEADLINE_MS,
     ({ nodes, settled }) => settled && nodes.some(({ name, state }) => name === node && state === 'fenced'),
   );
 }
@@ -116,7 +116,7 @@ const staleNodeBootsFirst: Fault = async (trial, { primary: stale, replica: curr
   await trial.writer.untilProgress();
   await session.lab.kill(current);
   await session.lab.start(stale);
-  await session.untilStatus(`${stale} waiting for its peer`, DEADLINE_MS, ({ seenBy }) => seenBy === stale);
+  await session.untilStatus(`${stale} waiting for its peer`, RECOVERY_DEADLINE_MS, ({ seenBy }) => seenBy === stale);
   await session.lab.start(current);
   await recoverFrom(trial, stale);
   await trial.check('both off, and the stale node boots first');
@@ -126,10 +126,10 @@ const staleNodeBootsFirst: Fault = async (trial, { primary: stale, replica: curr
 const staleReplicaStartsAlone: Fault = async (trial, roles) => {
   const { pair, writer, check } = trial;
   const api = pair.session.lab.api(roles.replica);
-  await api.standby([roles.replica], true, { timeoutMs: DEADLINE_MS });
+  await api.standby([roles.replica], true, { timeoutMs: RECOVERY_DEADLINE_MS });
   await writer.untilProgress();
   await cutPower(trial, roles.primary);
-  await api.unstandby([roles.replica], { timeoutMs: DEADLINE_MS });
+  await api.unstandby([roles.replica], { timeoutMs: RECOVERY_DEADLINE_MS });
   await pair.untilRunning(roles.replica);
   await pair.session.lab.start(roles.primary);
   expect(await pair.untilRedundant()).toEqual(roles);

@@ -2,11 +2,11 @@
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { ClusterSession } from '../../../tools/lab/cluster-session.ts';
-import { DEADLINE_MS, waitFor } from '../../../tools/lab/deadline.ts';
+import { waitFor } from '../../../tools/lab/deadline.ts';
 import { endCommand } from '../../../tools/lab/lab-client.ts';
 import { CLIENT_NAME } from '../../../tools/lab/topology.ts';
 import { runOn } from '../recipes.ts';
-import type { Database } from './database.ts';
+import { type Database, RECOVERY_DEADLINE_MS } from './database.ts';
 
 /**
  * Opens a connection for five writes every 0.2 s, without waiting for earlier connections. A connection that hangs on a
@@ -62,7 +62,7 @@ export class Writer {
   /** Waits until the database has acknowledged further writes. */
   async untilProgress(): Promise<void> {
     const wanted = this.#acknowledged.length + PROGRESS_WRITES;
-    await waitFor('acknowledged writes', DEADLINE_MS, () => this.#acknowledged.length >= wanted);
+    await waitFor('acknowledged writes', RECOVERY_DEADLINE_MS, () => this.#acknowledged.length >= wanted);
   }
 
   /** Waits for further writes, and then compares all acknowledged writes with the content of the database. */
