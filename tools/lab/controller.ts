@@ -197,7 +197,8 @@ class Controller {
     if (machine.pid === null) return void connection.destroy();
     const onward = connect(`/proc/${machine.pid}/root/run/nyx/api.sock`);
     onward.on('error', () => connection.destroy());
-    onward.on('close', () => connection.destroy());
+    // The end of a long response may still be waiting to be sent.
+    onward.on('close', () => connection.destroySoon());
     connection.on('close', () => onward.destroy());
     onward.pipe(connection).pipe(onward);
   }
