@@ -4,7 +4,7 @@
  */
 
 import type { ClusterConfiguration, NodeConfiguration } from '@nyx/config';
-import { DEFAULT_KEY_FILE, DEFAULTS, LIMITS, PORTS } from '@nyx/config';
+import { DEFAULT_KEY_FILE, DEFAULTS, LIMITS, mayMigrate, PORTS, placedPrimitives } from '@nyx/config';
 import { hasSecret, nodeId, nodeName } from '@nyx/foundation';
 import { type ClusterModel, type ResourceModel, withPresentSettings, type XmlElement } from '@nyx/scheduler';
 import { convertAlerts } from './convert-alerts.ts';
@@ -64,7 +64,6 @@ export function convertCluster(
     cluster: clusterName(valueAt(corosync, 'totem.cluster_name') ?? model.clusterName),
     nodes,
     fencing: convertFencing({ ...conversion, model, members }),
-    concurrentStarts: convertJobLimits(written),
   });
   const subjects = subjectsOf(model.resources, configuration, conversion.nameOf);
   const constraints = convertConstraints(
@@ -79,8 +78,9 @@ export function convertCluster(
     },
     model.constraints,
   );
+  const defaults = { ...configuration.defaults, concurrentStarts: convertJobLimits(written, configuration) };
   return {
-    configuration: { ...configuration, constraints, alerts: convertAlerts(conversion, written) },
+    configuration: { ...configuration, defaults, constraints, alerts: convertAlerts(conversion, written) },
     nameOf: conversion.nameOf,
     nodeNameOf: conversion.nodeNameOf,
     decisions,
@@ -126,10 +126,7 @@ function withoutConstraints(
   conversion: ResourceConversion,
   model: ClusterModel,
   { fencingGracePeriodMs, ...membership }: MembershipSettings,
-  {
-    concurrentStarts,
-    ...converted
-  }: Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'fencing'> & { readonly concurrentStarts: number },
+  converted: Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'fencing'>,
 ): ClusterConfiguration {
   const { options } = model;
   return {
@@ -150,7 +147,6 @@ function withoutConstraints(
       operationTimeoutMs: model.operationDefaults?.timeoutMs || options.defaultOperationTimeoutMs,
       fencingGracePeriodMs,
       startFailureIsFatal: options.startFailureIsFatal,
-      concurrentStarts,
       withoutQuorum: options.noQuorumPolicy === 'fence' ? 'stop' : options.noQuorumPolicy,
     },
     alerts: [],
@@ -168,11 +164,12 @@ function limitsIn({ name, attributes, children }: XmlElement, option: string): r
 }
 
 /** Only `node-action-limit` can raise the limit. The other two are no reason to run more starts on one node. */
-function convertJobLimits(written: XmlElement | undefined): number {
+function convertJobLimits(written: XmlElement | undefined, configuration: ClusterConfiguration): number {
   const limits = (option: string): readonly number[] => (written ? limitsIn(written, option) : []);
   const perNode = limits('node-action-limit');
   const ceiling = perNode.length > 0 ? LIMITS.concurrentStarts : DEFAULTS.concurrentStarts;
-  return Math.min(ceiling, ...perNode, ...limits('batch-limit'), ...limits('migration-limit'));
+  const migrates = placedPrimitives(configuration).some((placed) => mayMigrate(configuration, placed));
+  return Math.min(ceiling, ...perNode, ...limits('batch-limit'), ...(migrates ? limits('migration-limit') : []));
 }
 
 const convertPlacement = (options: ClusterModel['options']): ClusterConfiguration['placement'] => ({

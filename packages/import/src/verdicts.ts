@@ -23,7 +23,7 @@ const NO_NETWORK_DELAY = changed('Nyx has no setting for how long the DC waits f
 const NO_TRANSITION_DELAY = changed('Nyx has no setting that delays the start of a transition');
 const NO_DC_TIMEOUTS = changed('Nyx has no timeout settings for electing the DC or for nodes joining the DC');
 const START_LIMIT = changed(
-  'the lowest of batch-limit, node-action-limit and migration-limit becomes `concurrent-starts`. It limits the starts, promotions and live migrations on each node, but not stops, probes or monitors',
+  'the lowest of batch-limit, node-action-limit and (with live migration) migration-limit becomes `concurrent-starts`. It limits the starts, promotions and live migrations on each node, but not stops, probes or monitors',
 );
 const WATCHDOG_UNUSED = changed('watchdog fencing is disabled, so the option is left out');
 const BY_AGENTS = changed(

@@ -125,7 +125,9 @@ export class HostAlertSender implements AlertSender {
     if (!(await this.#succeeds('test', ['-x', file], timeoutMs))) {
       return t`${file} is missing or not executable on this host`;
     }
-    const asUser = user === null ? {} : { file: 'runuser', args: ['-u', user, '--', 'env', file, ...args] };
+    // Only a program that is given by its path loses the manager's protection from the OOM killer.
+    const asUser =
+      user === null ? {} : { file: '/usr/bin/env', args: ['runuser', '-u', user, '--', 'env', file, ...args] };
     const process = await startAgentProcess({ ...request, ...asUser }, this.#surroundings);
     return process.outcome;
   }

@@ -97,7 +97,7 @@ const recurringKey = (resource: string, action: string, intervalMs: number): str
 export class NodeAgentExecutor implements AgentExecutor {
   readonly #parts: AgentExecutorParts;
   readonly #lanes = new Map<string, Lane>();
-  /** One for each kind of operation, so that a stop never waits behind probes or monitors. */
+  /** One for each kind of operation, so that a stop does not queue behind the probes and monitors of other resources. */
   readonly #pacers = new Map<string, LaunchPacer>();
   readonly #singles = new Map<string, Single>();
   readonly #recurring = new Map<string, Recurring>();
