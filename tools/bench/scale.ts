@@ -72,6 +72,8 @@ if (values.resources !== undefined) {
   }
   await requirePackages({ ask: false, peers: values.only === undefined });
   const installed = await layOutInstalled();
+  // Each lab adds its own exit handlers.
+  process.setMaxListeners(0);
   const missed: string[] = [];
   for (const count of counts) missed.push(...(await compareWith(count, installed)));
   for (const target of missed) process.stderr.write(`Missed the target: ${target}\n`);
