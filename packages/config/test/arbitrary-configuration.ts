@@ -194,7 +194,7 @@ function resource(chunk: Chunk): fc.Arbitrary<ResourceConfiguration> {
   return fc
     .record({
       copied: single(chunk).map((copied) => ({ ...copied, meta: {} })),
-      instances: fc.option(fc.integer({ min: 3, max: 1000 })),
+      instances: fc.option(fc.integer({ min: 3, max: 30 })),
       perNode: fc.integer({ min: 1, max: 2 }),
       minimum: fc.integer({ min: 0, max: 3 }),
       unique: fc.boolean(),

@@ -3,7 +3,7 @@ import type { AgentLogLine } from '../contract.ts';
 
 /** An optional tag and timestamp, then the severity. A severity later in the line is only quoted by the message. */
 const PREFIX =
-  /^(?:\S+\[\d+\]:\s+)?(?:\S+ +\d+ [\d:]{8} |\d{4}[-/][\d/_: -]+)?(crit(?:ical)?|fatal|err(?:or)?|ocf-exit-reason|warn(?:ing)?|notice|info|debug):(?!:) ?/i;
+  /^(?:\S+\[\d+\]:\s+)?(?:\S+ +\d+ [\d:]{8} +|\d{4}[-/][\d/_: -]+)?(crit(?:ical)?|fatal|err(?:or)?|ocf-exit-reason|warn(?:ing)?|notice|info|debug):(?!:) ?/i;
 
 /** Returns the level of the line, `info` if it has none, and its text without the prefix. */
 export function parseOutputLine(line: string): Pick<AgentLogLine, 'level' | 'message'> {

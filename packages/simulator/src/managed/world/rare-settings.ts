@@ -119,6 +119,7 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   forEach('defaults.without-quorum', (policy) => ({ defaults: `without-quorum: ${policy}` })),
   [{ defaults: 'start-failure-is-fatal: false' }],
   [{ defaults: 'concurrent-starts: 1' }, { defaults: 'concurrent-starts: 2' }],
+  [{ document: 'time-zone: Asia/Tokyo' }],
   [{ devices: 'delay: 2s' }],
   [
     ...forEach('placement.strategy', (strategy) => ({
