@@ -16,8 +16,8 @@ const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0, t
     primitive: { agent: ocf:heartbeat:Stateful }
   slow:
     agent: ocf:heartbeat:Delay
-    parameters: { startdelay: 0, stopdelay: 0, mondelay: 3 }
-    operations: { monitor: { interval: 100ms, timeout: 20s } }
+    parameters: { startdelay: 0, stopdelay: 600, mondelay: 3 }
+    operations: { monitor: { interval: 100ms, timeout: 20s }, stop: { timeout: 15min } }
 constraints:
   - { locate: promoted data, prefer: ${PRIMARY} }
   - { locate: nyx-service, prefer: ${PRIMARY} }
@@ -81,10 +81,11 @@ describe.skipIf(!canMakeNodes)('a cluster with the timing profile vm', () => {
   });
 
   it('fails health checks while the service is stopping', async () => {
-    await sh(PRIMARY, 'kill -STOP $(cat /run/nginx.pid)');
-    const stop = sh(PRIMARY, 'nyxctl stop nyx-service');
-    await health(PRIMARY, 'nyx-service?unmonitored=last-known').toBe('503');
-    await sh(PRIMARY, 'kill -CONT $(cat /run/nginx.pid)');
+    await health(PRIMARY, 'slow?unmonitored=last-known').toBe('200');
+    const stop = sh(PRIMARY, 'nyxctl stop slow');
+    await expect.poll(() => sh(PRIMARY, "pgrep -cfx 'sleep 600' || true"), { timeout: DEADLINE_MS }).toBe('1');
+    expect(await check(PRIMARY, 'slow?unmonitored=last-known')).toBe('503');
+    await sh(PRIMARY, "pkill -fx 'sleep 600'");
     await stop;
   });
 
