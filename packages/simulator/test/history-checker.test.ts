@@ -184,6 +184,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['', `${TOLD}; managers-lost; pre-stop told@2; post-stop told@2`, 'false-notification'],
   ['', `${TOLD}; promote told@1; promote told@2; post-promote told@1; pre-promote told@1; post-promote told@1`],
   ['', `${TOLD}; promote told@1; post-promote told@1; pre-promote told@1; post-promote told@1`, 'false-notification'],
+  ['', 'start told@2 (; start told@1; start told@2 ); post-start told@2; pre-start told@2; post-start told@2'],
+  ['', 'start told@1; start told@2; post-start told@2; pre-start told@2; post-start told@2', 'false-notification'],
   ['', `${TOLD}; pre-stop told@2; lose 1; post-stop told@2`],
   ['', `${TOLD}; pre-demote told@2; lose 1; post-demote told@2`],
   ['', `${TOLD}; pre-demote told@2; post-demote told@2`, 'false-notification'],

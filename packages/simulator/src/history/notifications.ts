@@ -52,7 +52,8 @@ export class Notifications {
     if (!NOTIFIED.includes(operation) || !(clone?.notify ?? this.#notified.has(this.#parentOf(subject)))) return;
     const result = { isReported: false };
     const due = this.#peersOf(subject)
-      .filter((recipient) => seemsUpAs(recipient, 'started'))
+      // An instance that is still starting may be told too, if the cluster learns of the result only afterward.
+      .filter((recipient) => seemsUpAs(recipient, 'started') || recipient.operation === 'start')
       .map((recipient) => {
         const isRequired = isUpAs(recipient, 'started') && !this.#forgotten.has(subject);
         const period = isRequired ? recipient.periods.started : null;
