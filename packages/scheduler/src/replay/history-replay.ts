@@ -110,7 +110,9 @@ function replayPending(cluster: Cluster, { resource, node, lastFailure }: Replay
     return;
   }
   if (record.operation === 'start') {
-    resource.startPending = true;
+    // A pending start is planned again. If its node is lost and need not be fenced first, that would repeat the start on
+    // the node that has taken over.
+    if (!(cluster.model.keepsOrder && node.unclean && !resource.needsFencing)) resource.startPending = true;
     setActive(resource);
   } else if (record.operation === 'promote') {
     resource.role = ROLE.promoted;
