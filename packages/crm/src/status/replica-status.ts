@@ -2,6 +2,7 @@
 
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ReplicaStatus, Warning } from '@nyx/contract';
+import type { DetailedWarning } from '@nyx/contract/problems';
 import { listedInFull, t } from '@nyx/foundation';
 import { hasLostDisk } from '../replicated/apply/nodes/observations.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
@@ -23,7 +24,7 @@ const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>
 export const replicaStatuses = (input: StatusInput): ReplicaStatus[] =>
   disksOf(input).flatMap((disk) => replicasOf(input, disk));
 
-export const replicaWarnings = (input: StatusInput): Warning[] =>
+export const replicaWarnings = (input: StatusInput): DetailedWarning[] =>
   disksOf(input).flatMap((disk) => {
     const copies = replicasOf(input, disk);
     return [
@@ -51,14 +52,13 @@ function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly
   ];
 }
 
-function lostDiskWarnings({ name }: ReplicatedDisk, copy: ReplicaStatus): Warning[] {
+function lostDiskWarnings({ name }: ReplicatedDisk, copy: ReplicaStatus): DetailedWarning[] {
   if (!hasLostDisk(copy)) return [];
   const { resource, node } = copy;
-  return [
-    warning(
-      'NYX_CLUSTER_DATA_DISK_LOST',
-      t`${node} has lost the backing disk of ${resource} and has no local copy of the data`,
-      t`Replace the disk, then run on ${node}: drbdadm create-md ${name}; drbdadm attach ${name}`,
-    ),
-  ];
+  const lost = warning(
+    'NYX_CLUSTER_DATA_DISK_LOST',
+    t`${node} has lost the backing disk of ${resource} and has no local copy of the data`,
+    t`Replace the disk, then run on ${node}: drbdadm create-md ${name}; drbdadm attach ${name}`,
+  );
+  return [{ ...lost, problem: { identity: [lost.code, resource], nodes: [node] } }];
 }

@@ -4,6 +4,7 @@ import type { HealthProblem } from '@nyx/contract';
 import { kindOfProblem } from '@nyx/contract/problems';
 import type { NyxErrorCode } from '@nyx/foundation';
 import { OUTAGE, type ServiceHealth } from '../../health/services.ts';
+import { isOnline } from '../../replicated/machines/node-machine.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
 import { findIncident, isService, nodesOfSubject, problemSubject } from '../../replicated/state/incidents.ts';
 import { isRestartedByHost } from '../../replicated/state/instance-queries.ts';
@@ -21,7 +22,7 @@ export function endedAcknowledgments(state: ClusterState, problems: readonly Hea
 }
 
 /** Unlike the id of a problem, its subject stays the same while the fault develops, as from a lost node to a fenced one. */
-export function subjectOf(problem: HealthProblem): string {
+function subjectOf(problem: HealthProblem): string {
   const { code, failure, nodes } = problem;
   const kind = kindOfProblem(problem);
   if (kind === 'node' || kind === 'fencing' || kind === 'standby') return problemSubject('node', nodes);
@@ -29,6 +30,38 @@ export function subjectOf(problem: HealthProblem): string {
   if (kind === 'failover' || kind === 'quorum') return problemSubject(kind, []);
   return problemSubject(`${kind}:${code ?? failure?.resource ?? ''}`, nodes);
 }
+
+/** The problem that only one node has up-to-date data. The other problems with data are warnings, and have a code. */
+const isAboutOutdatedReplica = (problem: HealthProblem): boolean => kindOfProblem(problem) === 'data' && !problem.code;
+
+/**
+ * Groups the problems by the subject of their incident, each cause before its consequence. A replica is outdated because
+ * its node was absent, its disk has failed or its replication has stopped. It then belongs to the incident of that
+ * fault, and keeps it open until the replica has been synchronized.
+ */
+function problemsBySubject({ alerting, nodes }: ClusterState, problems: readonly HealthProblem[]) {
+  const outdated = problems.filter(isAboutOutdatedReplica);
+  const others = problems.filter((problem) => !isAboutOutdatedReplica(problem));
+  const alerted = alerting.incidents.flatMap(({ subject, isAlerted }) => (isAlerted ? subject : []));
+  const subjects = [...alerted, ...others.map(subjectOf)];
+  const subjectOfCause = (problem: HealthProblem): string | undefined => {
+    const peers = nodes.filter(({ name }) => !problem.nodes.includes(name));
+    const reporting = peers.filter((node) => isOnline(node) && node.replicas.length > 0);
+    const faults = (reporting.length > 0 ? reporting : peers).flatMap(({ name }) => [
+      problemSubject('node', [name]),
+      dataSubject('NYX_CLUSTER_DATA_DISK_LOST', [name]),
+    ]);
+    const own = subjectOf(problem);
+    if (alerted.includes(own)) return own;
+    return subjects.find((each) => faults.includes(each) || each === dataSubject('NYX_CLUSTER_DATA_PARTED', []));
+  };
+  return Map.groupBy(
+    [...others, ...outdated],
+    (problem) => (isAboutOutdatedReplica(problem) && subjectOfCause(problem)) || subjectOf(problem),
+  );
+}
+
+const dataSubject = (code: NyxErrorCode, nodes: readonly string[]): string => problemSubject(`data:${code}`, nodes);
 
 const isOutage = ({ state }: HealthProblem): boolean => state === 'down' || state === 'unknown';
 
@@ -76,7 +109,7 @@ export function assessProblems(view: ConfiguredState, problems: readonly HealthP
     healths.set(subject, hasEnded ? { is: 'up', node: null } : { is: 'unknown' });
   }
   const alertable = new Map<string, HealthProblem>();
-  for (const [subject, all] of Map.groupBy(problems ?? [], subjectOf)) {
+  for (const [subject, all] of problemsBySubject(state, problems ?? [])) {
     const open = all.filter(({ acknowledgment }) => acknowledgment === null);
     const problem = open.find((each) => needsAlert(state, each));
     if (problem) alertable.set(subject, problem);
