@@ -1,11 +1,22 @@
-/** Tests that an operation in flight on a lost node causes no loop for a resource that starts without fencing. */
-import { expect, it } from 'vitest';
+/** Tests that an operation in flight on a lost node neither blocks nor disturbs a resource that starts without fencing. */
+import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
-it.each(['quorum', 'nothing'].flatMap((requires) => ['start', 'stop'].map((operation) => ({ requires, operation }))))(
-  'with `requires: $requires`, the loss of a node during the $operation is followed by one start',
-  ({ requires, operation }) => {
+const COMMANDS = {
+  restart: { type: 'restart', resource: 'floating' },
+  move: { type: 'move', resource: 'floating', node: 'node-3' },
+} as const;
+
+/** Longer than the DC waits for the result of an operation. */
+const OBSERVED_MS = 120_000;
+
+describe.each(['quorum', 'nothing'])('with `requires: %s`', (requires) => {
+  it.each([
+    ['stop', 'move'],
+    ['stop', 'restart'],
+    ['start', 'restart'],
+  ] as const)('the loss of a node during the %s of a %s is followed by one start', (operation, command) => {
     let isSlow = false;
     const resource = `  floating: { agent: ocf:heartbeat:Dummy, requires: ${requires} }\n`;
     const cluster = Scene.started({
@@ -17,12 +28,14 @@ it.each(['quorum', 'nothing'].flatMap((requires) => ['start', 'stop'].map((opera
     });
     isSlow = true;
     const from = cluster.log.length;
-    if (operation === 'start') cluster.ask('node-1', { type: 'restart', resource: 'floating' });
-    else cluster.ask('node-1', { type: 'move', resource: 'floating', node: 'node-3' });
+    cluster.ask('node-1', COMMANDS[command]);
     cluster.runUntil(() => cluster.log.slice(from).includes(`${operation} floating node-2`));
     cluster.runFor(500);
     cluster.kill('node-2');
-    cluster.runFor(20_000);
-    expect(cluster.log.slice(from).filter((line) => /^start floating node-[13]/.test(line))).toHaveLength(1);
-  },
-);
+    for (const durationMs of [20_000, OBSERVED_MS]) {
+      cluster.runFor(durationMs);
+      const onSurvivors = cluster.log.slice(from).filter((line) => /^(start|stop) floating node-[13]/.test(line));
+      expect(onSurvivors).toEqual([expect.stringMatching(/^start/)]);
+    }
+  });
+});

@@ -3,10 +3,10 @@
  * requester disconnects in between. It starts on the same node again, if that node can run it.
  */
 
-import { isPromotable, namesInState } from '@nyx/config';
+import { isPromotable, namesInState, weakRequirementOf } from '@nyx/config';
 import { refusalFor } from '../../../reporting/refusals.ts';
 import { activityOf } from '../../model/activity.ts';
-import type { RestartRequest } from '../../state/cluster-state.ts';
+import { lostNames, type RestartRequest } from '../../state/cluster-state.ts';
 import { mayRunAt, operationsInFlight } from '../../state/instance-queries.ts';
 import type { ApplyContext, CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 import { startAgain } from '../instances/moves.ts';
@@ -43,13 +43,18 @@ export function decideRestart(
 export function followRestarts(context: ApplyContext): void {
   const { state, configuration } = context;
   if (state.transition.restarts.length === 0 || !configuration) return;
+  const lost = lostNames(state);
   const hasStopped = ({ resource }: RestartRequest): boolean => {
     const names = primitivesNamed(configuration, resource).flatMap((placed) => namesInState(configuration, placed));
-    return (
-      !operationsInFlight(state).some(
-        (operation) => names.includes(operation.resource) && operation.kind !== 'monitor',
-      ) && !state.nodes.some((node) => names.some((name) => mayRunAt(state, name, node.name)))
+    // With `requires: quorum` or `nothing`, a start does not wait for the fencing of a lost node, so a restart must not.
+    const counts = (name: string, node: string): boolean =>
+      !lost.includes(node) || !weakRequirementOf(configuration, name);
+    const isBusy = operationsInFlight(state).some(
+      ({ resource: name, node, kind }) => names.includes(name) && kind !== 'monitor' && counts(name, node),
     );
+    const mayRun = (name: string): boolean =>
+      state.nodes.some((node) => mayRunAt(state, name, node.name) && counts(name, node.name));
+    return !isBusy && !names.some(mayRun);
   };
   startAgain(context, state.transition.restarts.filter(hasStopped));
 }
