@@ -6,6 +6,17 @@ import { errorMessage, type Log } from '@nyx/foundation';
 import type { InputBody, Write } from '../effects.ts';
 import type { StateStore } from './state-store.ts';
 
+/**
+ * Returns the queue with a new write. A new state drops the queued states that no acknowledgment waits for. Otherwise a
+ * slow disk would fill the memory with them. The first stays if other writes follow it, so that new events cannot
+ * postpone all states.
+ */
+export function withWrite(waiting: readonly Write[], write: Write): Write[] {
+  if (write.type !== 'state') return [...waiting, write];
+  const first = waiting.slice(0, -1).find(({ type }) => type === 'state');
+  return [...waiting.filter((each) => each.type !== 'state' || each.token !== null || each === first), write];
+}
+
 export class DiskWriter {
   readonly #store: StateStore;
   readonly #feed: (input: InputBody) => void;
@@ -20,18 +31,8 @@ export class DiskWriter {
   }
 
   write(write: Write): void {
-    if (write.type === 'state') this.#dropSupersededStates();
-    this.#waiting.push(write);
+    this.#waiting = withWrite(this.#waiting, write);
     this.#running ??= this.#drain();
-  }
-
-  /**
-   * Drops the queued states that no acknowledgment waits for, because a newer one follows. Otherwise a slow disk would
-   * fill the memory with them. The first stays if other writes follow it, so that new events cannot postpone all states.
-   */
-  #dropSupersededStates(): void {
-    const first = this.#waiting.slice(0, -1).find(({ type }) => type === 'state');
-    this.#waiting = this.#waiting.filter((each) => each.type !== 'state' || each.token !== null || each === first);
   }
 
   async #drain(): Promise<void> {

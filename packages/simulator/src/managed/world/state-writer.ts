@@ -2,7 +2,7 @@
  * Performs a simulated manager's disk writes in order, as production does. Reports the result of each write that
  * carries a completion token.
  */
-import type { InputBody, Write } from '@nyx/crm/core';
+import { type InputBody, type Write, withWrite } from '@nyx/crm/core';
 import type { StateDisk } from './state-disk.ts';
 
 export interface WriterPorts {
@@ -14,7 +14,7 @@ export interface WriterPorts {
 export class StateWriter {
   readonly #disk: StateDisk;
   readonly #ports: WriterPorts;
-  readonly #waiting: Write[] = [];
+  #waiting: Write[] = [];
   #isWriting = false;
 
   constructor(disk: StateDisk, ports: WriterPorts) {
@@ -23,11 +23,7 @@ export class StateWriter {
   }
 
   write(write: Write): void {
-    // A newer state replaces the state that is waiting to be written, unless the manager expects a completion report
-    // for that write.
-    const last = this.#waiting.at(-1);
-    if (write.type === 'state' && last?.type === 'state' && last.token === null) this.#waiting.pop();
-    this.#waiting.push(write);
+    this.#waiting = withWrite(this.#waiting, write);
     if (!this.#isWriting) this.#next();
   }
 
