@@ -8,6 +8,11 @@ const LIMIT = 3;
 const MINOR = ['m1', 'm2', 'm3', 'm4', 'm5', 'm6', 'm7', 'm8'];
 const dummy = (settings = ''): string => `{ agent: ocf:heartbeat:Dummy, ${settings} }`;
 const VITAL = `vital: { priority: 10, group: { volume: ${dummy()}, db: ${dummy()} } }`;
+const DATA = 'data: { promotable: { notify: true }, primitive: { agent: ocf:heartbeat:Stateful } }';
+const PROMOTED_ON = [
+  'locate: promoted data, prefer: node-1, score: 500',
+  'locate: promoted data, prefer: node-2, score: 200',
+];
 
 /**
  * Returns a settled cluster in which node-1 runs everything. On node-2, each minor resource takes most of its timeout to
@@ -54,6 +59,12 @@ describe('in a failover of more resources than may start at once', () => {
     expect(ended).toContain('db');
   });
 
+  it('a start of the highest priority uses the place that is kept for it, and not another one', () => {
+    const { cluster, running } = started([VITAL], [], 2);
+    cluster.kill('node-1');
+    cluster.runUntil(() => running.has('volume') && running.size === 2);
+  });
+
   it('no start times out while it waits, even if the manager restarts', () => {
     const { cluster, untilFull, untilStarted } = started([]);
     cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
@@ -84,12 +95,27 @@ describe('in a failover of more resources than may start at once', () => {
     expect(ended.filter((id) => MINOR.includes(id))).toEqual([]);
   });
 
+  it('a stopped resource of a higher priority does not take the kept place away', () => {
+    const { cluster, ended, untilFull } = started([VITAL, `old: ${dummy('priority: 20, target-role: Stopped')}`]);
+    cluster.kill('node-1');
+    untilFull();
+    cluster.runUntil(() => ended.includes('db'));
+    expect(ended.filter((id) => MINOR.includes(id))).toEqual([]);
+  });
+
+  it('slow starts on one node do not delay a promotion, even without priorities', () => {
+    const { cluster, ended, untilFull } = started([DATA], PROMOTED_ON);
+    cluster.ask('node-1', { type: 'stop', resource: 'data' });
+    cluster.settle();
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
+    untilFull();
+    cluster.ask('node-1', { type: 'start', resource: 'data' });
+    cluster.runUntil(() => ended.filter((id) => id === 'data').length === 2);
+    expect(ended.filter((id) => MINOR.includes(id))).toEqual([]);
+  });
+
   it('a promotion is announced only once', () => {
-    const data = 'data: { promotable: { notify: true }, primitive: { agent: ocf:heartbeat:Stateful } }';
-    const { cluster, notifications, untilStarted } = started(
-      [data],
-      ['locate: promoted data, prefer: node-1, score: 500', 'locate: promoted data, prefer: node-2, score: 200'],
-    );
+    const { cluster, notifications, untilStarted } = started([DATA], PROMOTED_ON);
     cluster.kill('node-1');
     untilStarted();
     cluster.settle();
@@ -98,4 +124,25 @@ describe('in a failover of more resources than may start at once', () => {
       'post-promote node-2',
     ]);
   });
+});
+
+it('a start that waits for the notifications of its clone takes no place', () => {
+  const resources = [
+    `first: ${dummy('priority: 10, target-role: Stopped')}`,
+    `last: ${dummy('target-role: Stopped')}`,
+    'data: { clone: { notify: true }, priority: 5, target-role: Stopped, primitive: { agent: ocf:heartbeat:Dummy } }',
+  ];
+  const stopped = document(
+    `${resources.map((each) => `  ${each}\n`).join('')}defaults: { concurrent-starts: 1 }\n` +
+      'constraints: [{ locate: first, prefer: node-1 }, { locate: last, prefer: node-1 }]\n',
+  );
+  const cluster = Scene.started({
+    document: stopped,
+    agent: ({ kind, resource }, node) =>
+      kind === 'start' && resource === 'data' && node === 'node-2' ? { durationMs: START_MS } : null,
+  });
+  cluster.ask('node-1', { type: 'configure', document: stopped.replaceAll('Stopped', 'Started'), origin: 'new.yaml' });
+  cluster.runFor(START_MS / 2);
+  expect(cluster.log).not.toContain('start data node-1');
+  expect(cluster.log).toContain('start last node-1');
 });
