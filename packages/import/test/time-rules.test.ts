@@ -20,6 +20,12 @@ it.each([
   ['operation="date_spec"', '<date_spec id="s" hours="9-16"/>', 'avoid: hours 9-16', true],
   ['operation="gt" start="2030-01-31 12:00:00"', '', 'after 2030-01-31T12:00:00', true],
   ['operation="in_range" start="2030-01-31T12:00:00"', '<duration id="d" hours="12"/>', 'until 2030-02-01', true],
+  [
+    'operation="in_range" start="2030-03-01 00:00 +09:00"',
+    '<duration id="d" months="1"/>',
+    'until 2030-03-31T15:00:00Z',
+    false,
+  ],
   ['operation="gt" start="2030-01-31"', '', 'after 2030-01-31T00:00:00Z', false],
   ['operation="lt" end="2030-01-31 12:00:00 +01:00"', '', 'before 2030-01-31T11:00:00Z', false],
 ])('imports %s%s as "%s", with a time zone: %s', (attributes, content, condition, needsZone) => {

@@ -112,13 +112,13 @@ function readExpression(element: XmlElement): Condition {
 }
 
 /** As in Pacemaker, a time without an offset is local time, but a date without a time is midnight UTC. */
-function readMoment(element: XmlElement, name: 'start' | 'end'): { ms: number; isLocal: boolean } | undefined {
+function readMoment(element: XmlElement, name: 'start' | 'end') {
   const text = element.attributes[name];
   if (text === undefined) return undefined;
   const date = parseDate(text);
   if (date === null)
     throw errorAt(element, `"${text}" is not a date; use a format such as 2030-01-31 or 2030-01-31T08:00:00Z`);
-  return { ms: date.ms, isLocal: date.hasTime && !date.hasOffset };
+  return { ms: date.ms, offsetMs: date.offsetMs, isLocal: date.hasTime && !date.hasOffset };
 }
 
 /** Reads a `<date_expression>`. Throws `NYX_SCHEDULER_INVALID_CIB` if a date or a range is invalid. */
@@ -126,7 +126,9 @@ export function readDate(element: XmlElement): DateCondition {
   const start = readMoment(element, 'start');
   let end = readMoment(element, 'end');
   const duration = childOf(element, 'duration');
-  if (duration && start && !end) end = { ...start, ms: addDuration(start.ms, readDuration(duration)) };
+  // Months count from the date as written, which may be in another month than the date in UTC.
+  if (duration && start && !end)
+    end = { ...start, ms: addDuration(start.ms + start.offsetMs, readDuration(duration)) - start.offsetMs };
   const written = (element.attributes.operation ?? 'in_range').replace('_', '-');
   const operation = written === 'gt' || written === 'lt' || written === 'date-spec' ? written : 'in-range';
   const spec = childOf(element, 'date_spec');

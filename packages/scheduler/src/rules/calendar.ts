@@ -80,8 +80,9 @@ function parseDateDays(text: string): number | null {
   return daysFromCivil(year, 1, 1) + Number(match[6] ?? 1) - 1;
 }
 
-function parseTimeMs(text: string): number | null {
-  if (text === '') return 0;
+/** Returns the time of day as written, and by how much it is ahead of UTC. */
+function parseTime(text: string): { readonly ms: number; readonly offsetMs: number } | null {
+  if (text === '') return { ms: 0, offsetMs: 0 };
   const match = TIME.exec(text);
   if (!match) return null;
   const offset = match[4];
@@ -92,7 +93,7 @@ function parseTimeMs(text: string): number | null {
     if (offset.startsWith('-')) offsetMinutes = -offsetMinutes;
   }
   const seconds = Number(match[1]) * 3600 + Number(match[2]) * 60 + Number(match[3] ?? 0);
-  return (seconds - offsetMinutes * 60) * 1000;
+  return { ms: seconds * 1000, offsetMs: offsetMinutes * 60_000 };
 }
 
 export interface WrittenDate {
@@ -100,17 +101,20 @@ export interface WrittenDate {
   readonly ms: number;
   readonly hasTime: boolean;
   readonly hasOffset: boolean;
+  /** By how much the written time is ahead of UTC. */
+  readonly offsetMs: number;
 }
 
 /** Parses an ISO 8601 calendar, ordinal or week date, with optional time and offset. Returns `null` if it is invalid. */
 export function parseDate(text: string): WrittenDate | null {
   const trimmed = text.trim();
-  if (trimmed === 'epoch') return { ms: 0, hasTime: true, hasOffset: true };
+  if (trimmed === 'epoch') return { ms: 0, hasTime: true, hasOffset: true, offsetMs: 0 };
   const [, date = '', time = ''] = /^(\S+?)(?:[T\s]+(.+))?$/.exec(trimmed) ?? [];
   const days = parseDateDays(date);
-  const timeMs = parseTimeMs(time);
-  if (days === null || timeMs === null) return null;
-  return { ms: days * DAY_MS + timeMs, hasTime: time !== '', hasOffset: /[Z+-]/.test(time) };
+  const clock = parseTime(time);
+  if (days === null || clock === null) return null;
+  const { ms, offsetMs } = clock;
+  return { ms: days * DAY_MS + ms - offsetMs, hasTime: time !== '', hasOffset: /[Z+-]/.test(time), offsetMs };
 }
 
 /** Like {@link parseDate}, but returns only the milliseconds. */
