@@ -21,7 +21,7 @@ it.each([
   ['constraints: []', [2, 4, 6, 8], 0],
 ])('names the right indentation for "%s"', (line, wrong, right) => {
   for (const spaces of wrong) {
-    const remedy = expect.stringContaining(right === 0 ? 'Remove the spaces' : `with ${right} spaces`);
+    const remedy = expect.stringContaining(right === 0 ? 'top-level key' : `with ${right} spaces`);
     expect(errorsOf(' '.repeat(spaces) + line), `${spaces} spaces`).toMatchObject([{ remedy }]);
   }
 });

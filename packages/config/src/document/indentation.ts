@@ -81,7 +81,7 @@ export const indentationHints = (text: string, root: ParsedNode) => (path: Path)
     message: t`the key ${quoted(key)} is not valid at this indentation`,
     remedy:
       home.path.length === 0
-        ? t`Remove the spaces before the key.`
+        ? t`It is a top-level key of the file, so its line must not begin with spaces.`
         : t`If it belongs in ${`\`${showPath(home.path)}\``}, start its line with ${spaces} spaces.`,
   };
 };

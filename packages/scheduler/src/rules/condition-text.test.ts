@@ -35,10 +35,10 @@ const date: fc.Arbitrary<Condition> = fc.oneof(
     .tuple(moment, fc.constantFrom(1, 86_400_000))
     .map(([ms, step]): Condition => ({ kind: 'date', operation: 'lt', endMs: ms - (ms % step), isEndLocal: true })),
   fc.constant<Condition>({ kind: 'date', operation: 'lt', endMs: 86_400_000 }),
-  fc.tuple(fc.nat({ max: 23 }), fc.nat({ max: 23 })).map(([from, to]) => ({
+  fc.tuple(fc.nat({ max: 23 }), fc.nat({ max: 23 })).map((ends) => ({
     kind: 'date' as const,
     operation: 'date-spec' as const,
-    spec: { hours: { from, to } },
+    spec: { hours: { from: Math.min(...ends), to: Math.max(...ends) } },
   })),
 );
 const single: fc.Arbitrary<Condition> = fc.oneof(comparison, presence, date);
@@ -76,6 +76,7 @@ describe('the text syntax of conditions', () => {
     ['not a = 1', '`defined` after `not`', 'a'],
     ['after noon', 'a date such as 2030-01-31 or 2030-01-31T18:00Z', 'noon'],
     ['hours late', 'a number or a range such as 9-17', 'late'],
+    ['hours 22-6', 'an ascending range (for a night, write hours 22-23 or hours 0-5)', '22-6'],
   ])('%s: reports what was expected', (text, expected, found) => {
     expect(readCondition(text)).toEqual({ ok: false, expected, found });
   });

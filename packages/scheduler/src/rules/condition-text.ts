@@ -177,6 +177,9 @@ class ConditionReader {
   #range(): NonNullable<DateSpec['hours']> {
     const [, from = '', dash = '', to = ''] = /^(\d*)(-?)(\d*)$/.exec(this.#tokens[this.#next]?.text ?? '') ?? [];
     if (from === '' && to === '') return this.#fail(t`a number or a range such as 9-17`);
+    // A descending range would never match.
+    if (to !== '' && Number(from) > Number(to))
+      return this.#fail(t`an ascending range (for a night, write hours 22-23 or hours 0-5)`);
     this.#next += 1;
     return {
       ...(from === '' ? {} : { from: Number(from) }),
