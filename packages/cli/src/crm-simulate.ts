@@ -76,7 +76,5 @@ function problemOf({ code, signal, path, stdout = '' }: Failure, program: string
   if (code === 'ENOENT' && path === program)
     return `${program} is not installed. Repeat the import on a host with Pacemaker 2.1 or later.`;
   const meaning = /<status code="\d+" message="([^"]*)"/.exec(stdout)?.[1];
-  return meaning === undefined
-    ? `crm_simulate failed (${code ?? signal}). Check that it belongs to Pacemaker 2.1 or later.`
-    : `crm_simulate failed (${meaning}). For details, run it on the CIB: crm_simulate --simulate --xml-file FILE`;
+  return `crm_simulate failed (${meaning ?? code ?? signal}). It must belong to Pacemaker 2.1 or later. For details, run it on the CIB: crm_simulate --simulate --xml-file FILE`;
 }

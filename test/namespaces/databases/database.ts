@@ -31,6 +31,8 @@ export interface Database {
   rejoin?(pair: DatabasePair, roles: Roles): Promise<void>;
   /** Runs the commands, if the recipe has any, that promote a crashed primary again while its replica is away. */
   resumeAlone?(pair: DatabasePair, primary: string): Promise<void>;
+  /** Runs the commands, if the recipe has any, that promote a stale replica whose primary will not return. */
+  promoteStale?(pair: DatabasePair, replica: string): Promise<void>;
   /** Runs the recipe's commands that give `replica` a new copy of the data, if only this tests them. */
   rebuild?(pair: DatabasePair, roles: Roles): Promise<void>;
 }

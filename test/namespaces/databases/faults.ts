@@ -123,17 +123,30 @@ const staleNodeBootsFirst: Fault = async (trial, { primary: stale, replica: curr
 };
 
 /** The stale node stays a member and may run resources alone, so only the agent can prevent its promotion. */
-const staleReplicaStartsAlone: Fault = async (trial, roles) => {
-  const { pair, writer, check } = trial;
+const leaveStaleReplicaAlone: Fault = async (trial, roles) => {
+  const { pair, writer } = trial;
   const api = pair.session.lab.api(roles.replica);
   await api.standby([roles.replica], true, { timeoutMs: RECOVERY_DEADLINE_MS });
   await writer.untilProgress();
   await cutPower(trial, roles.primary);
   await api.unstandby([roles.replica], { timeoutMs: RECOVERY_DEADLINE_MS });
   await pair.untilRunning(roles.replica);
-  await pair.session.lab.start(roles.primary);
-  expect(await pair.untilRedundant()).toEqual(roles);
-  await check('stale replica starts while the primary is off');
+};
+
+const staleReplicaStartsAlone: Fault = async (trial, roles) => {
+  await leaveStaleReplicaAlone(trial, roles);
+  await trial.pair.session.lab.start(roles.primary);
+  expect(await trial.pair.untilRedundant()).toEqual(roles);
+  await trial.check('stale replica starts while the primary is off');
+};
+
+/** This loses writes on purpose, so it must be the last fault. */
+const abandonedPrimary: Fault = async (trial, roles) => {
+  if (!trial.database.promoteStale) return;
+  await leaveStaleReplicaAlone(trial, roles);
+  await trial.database.promoteStale(trial.pair, roles.replica);
+  await trial.pair.untilPromoted(roles.primary);
+  await trial.writer.untilProgress();
 };
 
 const rebuiltReplica: Fault = async ({ database, pair, check }, roles) => {
@@ -160,4 +173,5 @@ export const FURTHER_FAULTS: readonly Fault[] = [
   staleReplicaStartsAlone,
   rebuiltReplica,
   switchover,
+  abandonedPrimary,
 ];

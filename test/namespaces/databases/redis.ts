@@ -35,4 +35,8 @@ export const redis: Database = {
   async switchOver(pair, { primary }) {
     await pair.runLine(primary, 'nyxctl move redis');
   },
+
+  async promoteStale(pair, replica) {
+    await pair.runBlock(replica, '--promotion');
+  },
 };

@@ -6,7 +6,7 @@
  * all.
  */
 
-import { placedPrimitives } from '@nyx/config';
+import { isPromotable, placedPrimitives } from '@nyx/config';
 import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
 import { durationInWords, joinSentences, listed, t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
@@ -157,9 +157,12 @@ export function describeRecoveryRisk(input: StatusInput, absent: readonly NodeRe
     ? t`If ${names} is still running, ${twice}.`
     : t`If one of ${names} is still running, ${twice}.`;
   if (input.partitionRole !== 'non-primary' && !lacksWin(input)) return risk;
+  const { configuration } = input;
+  const replicated = configuration?.resources.flatMap(({ id }) => (isPromotable(configuration, id) ? id : [])) ?? [];
   return [
     ...(hasPeerWon(input) ? [t`${names} has continued alone and is probably running the services.`] : []),
     t`${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden.`,
+    ...(replicated.length > 0 ? [t`Data that ${listed(replicated)} stored only there can be lost for good.`] : []),
     isSingle ? risk : t`If one of them is still running, ${twice}.`,
     ...(lacksWin(input) ? [t`Afterwards, keep ${names} off until the witness has recorded the recovery.`] : []),
   ].join(' ');
