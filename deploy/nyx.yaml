@@ -10,7 +10,7 @@ nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
   nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
 
-# Create the key once with `nyxctl keygen`, and copy it to the other node with mode 0600.
+# Create the key once with `nyxctl key generate`, and copy it to the other node with mode 0600.
 key: /etc/nyx/cluster.key
 
 # fast, default, wide-area or vm.

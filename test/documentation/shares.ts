@@ -8,10 +8,10 @@ import { documentedLines } from './command-lines.ts';
 /** The lines that each test must run, by the test's file name in `test/namespaces`. */
 const SHARES = {
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
-  replacing: /^nyxctl (invite --replace |fence set power-beta )/,
+  replacing: /^nyxctl (invitation create --replace |fence set power-beta )/,
   'getting-started':
-    /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
-  joining: /^nyxctl (setup|join|remove|backup|restore)\b/,
+    /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
+  joining: /^nyxctl (setup|join|node remove|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,
   databases: /^nyxctl (\w+ (postgresql|mariadb|redis)\b|standby NODE --yes|(un)?standby "\$\(hostname)/,
   report: /^nyxctl (report\b|.* --report )/,
@@ -42,7 +42,7 @@ export const RUN_SEPARATELY = [
 export const NAMES: readonly string[] = [
   'nyxctl alert add',
   'nyxctl config apply',
-  'nyxctl fence',
+  'nyxctl node fence',
   'nyxctl fence add',
   'nyxctl fence measure',
   'nyxctl fence test',
@@ -50,7 +50,7 @@ export const NAMES: readonly string[] = [
   'nyxctl logs',
   'nyxctl move',
   'nyxctl recover --confirm',
-  'nyxctl remove',
+  'nyxctl node remove',
   'nyxctl replicate',
   'nyxctl restore',
   'nyxctl stop',

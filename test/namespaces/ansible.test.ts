@@ -187,7 +187,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     await expectStop(/may already exist on host2/, 'cluster.yml', '-e', closedPort);
     await expectStop(/NYX_CLUSTER_NODE_EXISTS/, 'cluster.yml');
     await first.must('test ! -e /etc/nyx/nyx.yaml');
-    const invitation = await second.must(`nyxctl invite --replace ${first.name} 2>/dev/null`);
+    const invitation = await second.must(`nyxctl invitation create --replace ${first.name} 2>/dev/null`);
     await first.must(`echo ${invitation} | nyxctl join 10.77.1.2`);
     await play('cluster.yml');
     expect((await untilRedundant()).fencing.devices).toHaveLength(2);

@@ -33,7 +33,7 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     await pressInPanel(page, 'node/nyx-5', 'Put in standby');
     await page.getByLabel('Type nyx-5 to confirm').waitFor();
     await page.getByLabel('Reason').fill("Ann's patch");
-    await page.getByText(`nyxctl standby nyx-5 --yes --message='Ann'\\''s patch'`).waitFor();
+    await page.getByText(`nyxctl standby nyx-5 --yes --reason='Ann'\\''s patch'`).waitFor();
   });
 
   it('shows a link that is down between two other nodes on both of their cards', async () => {

@@ -133,7 +133,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     expect((await add('another')).stderr).toContain('already exists');
     for (const each of session.nodes)
       expect((await session.lab.exec(each, ['cat', `/etc/nyx/secrets/${secret}`])).stdout).toBe(password);
-    await session.nyxctl(node, 'config', 'restore', String(version));
+    await session.nyxctl(node, 'config', 'rollback', String(version));
   });
 
   it('is accessible on every screen: dark, in Japanese', async () => {

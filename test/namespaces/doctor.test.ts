@@ -226,7 +226,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('nyxctl doctor on hosts with s
 
   it('prints working fixes for host problems before nyxd has started', async () => {
     await site().first.must(`cp /mnt/shared/alone.yaml /etc/nyx/nyx.yaml
-      nyxctl keygen
+      nyxctl key generate
       for unit in squid pcsd keepalived; do cp /mnt/shared/any.service /etc/systemd/system/$unit.service; done
       systemctl daemon-reload
       ${PACKAGES}`);

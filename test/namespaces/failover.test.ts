@@ -78,7 +78,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
       shell(
         `curl -sS -m 30 -H 'accept: application/json' -H 'accept-language: ${language}' --unix-socket /run/nyx/api.sock 'http://nyx/api/v1/{${paths}}'`,
       );
-    await shell(`nyxctl standby ${other} -m 'fence repair'`);
+    await shell(`nyxctl standby ${other} --reason 'fence repair'`);
     const paths = 'status,events?after=0,incidents,outages,ring,resources/unknown';
     const [english, japanese] = [await read('en', paths), await read('ja', paths)];
     expect(english).toContain(': fence repair)');

@@ -25,7 +25,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a removed node that believes 
     const { hosts, first: former, second: staying } = site();
     await installUnconfigured(site());
     await former.must('nyxctl setup web --protection none && nyxctl resource add web systemd:web --yes');
-    await staying.must(`echo ${await former.must('nyxctl invite 2>/dev/null')} | nyxctl join 10.77.1.1`);
+    await staying.must(`echo ${await former.must('nyxctl invitation create 2>/dev/null')} | nyxctl join 10.77.1.1`);
     await former.until(`test "$(nyxctl status --json | grep -c '"state": "online"')" = 2`);
     for (const [index, { name }] of hosts.entries()) {
       const bmc = `ip=10.0.9.${index + 1} username=${BMC_USER.user} password=${BMC_USER.password} lanplus=1 cipher=3`;
@@ -40,7 +40,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a removed node that believes 
     await staying.must('systemctl start nyxd');
     await staying.until(`nyxctl recover --confirm=${former.name}`);
     await staying.until(SERVES);
-    await staying.must(`nyxctl remove ${former.name} --yes`);
+    await staying.must(`nyxctl node remove ${former.name} --yes`);
     await staying.until(`! grep -q '${former.name}: {' /etc/nyx/nyx.yaml`);
   });
 

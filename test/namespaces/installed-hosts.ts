@@ -50,7 +50,7 @@ export async function installOnHosts(site: HostSite, built: string, disk = '/srv
   writeFileSync(join(site.shared, 'bmc'), BMC_USER.password, { mode: 0o600 });
   writeFileSync(join(site.shared, 'mattermost'), WEBHOOK_URL, { mode: 0o600 });
   await Promise.all(site.hosts.map((host) => install(host, disk)));
-  await site.first.must('nyxctl keygen && cp -p /etc/nyx/cluster.key /mnt/shared');
+  await site.first.must('nyxctl key generate && cp -p /etc/nyx/cluster.key /mnt/shared');
   await site.second.must('cp -p /mnt/shared/cluster.key /etc/nyx');
   await Promise.all(site.hosts.map((host) => host.must('systemctl start nyxd')));
   await untilServed(site);

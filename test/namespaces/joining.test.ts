@@ -34,7 +34,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     if (!host) throw new Error(`there is no host ${name}`);
     return host;
   };
-  const invite = (name: (typeof NAMES)[number]): Promise<string> => on(name).must('nyxctl invite 2>/dev/null');
+  const invite = (name: (typeof NAMES)[number]): Promise<string> =>
+    on(name).must('nyxctl invitation create 2>/dev/null');
   const webProcess = (): Promise<string> =>
     on('nyx-primary').must('systemctl show --value --property=MainPID web.service');
   const untilOnline = (count: number): Promise<string> =>
@@ -47,7 +48,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     expect((await alpha.run('nyxctl setup web')).stderr).toContain('Pass --protection');
     await alpha.must('install -D -m 600 /etc/hostname /etc/nyx/cluster.key');
     expect((await alpha.run('nyxctl setup web --protection none')).stderr).toMatch(/could not start.*is too short/s);
-    await alpha.must(`rm /etc/nyx/cluster.key && nyxctl keygen
+    await alpha.must(`rm /etc/nyx/cluster.key && nyxctl key generate
       echo 'resources: { app: { agent: "systemd:absent" } }' >>/etc/nyx/nyx.yaml`);
     expect((await alpha.run('nyxctl setup web')).stderr).toMatch(/manager exited.*systemd:absent/s);
     await alpha.must("sed -i '$d' /etc/nyx/nyx.yaml");
@@ -160,13 +161,13 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
 
   it('removes a node that has left, and lets it join again with a new id', async () => {
     const [alpha, gamma] = [on('nyx-primary'), on('nyx-3')];
-    expect((await alpha.run(pages.take('nyxctl remove NODE', { NODE: 'nyx-3' }))).stderr).toContain(
+    expect((await alpha.run(pages.take('nyxctl node remove NODE', { NODE: 'nyx-3' }))).stderr).toContain(
       'nyx-3 is still a member',
     );
     await gamma.must('systemctl disable --now nyxd');
     await alpha.must('nyxctl constraint add locate web avoid nyx-3 score must');
     const earlier = await invite('nyx-primary');
-    const removed = await alpha.must(pages.take('nyxctl remove beta', { beta: 'nyx-3' }));
+    const removed = await alpha.must(pages.take('nyxctl node remove beta', { beta: 'nyx-3' }));
     expect(removed).toContain('Deleted the constraint: locate web avoid nyx-3');
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
     await on('nyx-secondary').until('! grep -q nyx-3 /etc/nyx/nyx.yaml');
@@ -216,7 +217,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     await untilOnline(2);
     // Retry: the dead node's links stay up briefly after it leaves the membership, and the confirmation is refused
     // until they are down.
-    await alpha.until(pages.take('nyxctl remove beta --confirm=beta', { beta: 'nyx-3' }));
+    await alpha.until(pages.take('nyxctl node remove beta --confirm=beta', { beta: 'nyx-3' }));
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
   });
 

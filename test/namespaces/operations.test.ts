@@ -43,7 +43,7 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
   it('presents a certificate of the new CA on every address after a key rotation', async () => {
     const session = cluster();
     const [first = '', second = ''] = session.nodes;
-    const authorityOf = (node: string): Promise<string> => outputOf(session, node, 'nyxctl', 'certificate');
+    const authorityOf = (node: string): Promise<string> => outputOf(session, node, 'nyxctl', 'certificate', 'show');
     const former = await authorityOf(first);
     const presented = () =>
       outputOf(session, first, 'sh', '-c', 'openssl s_client -connect localhost:2224 </dev/null | openssl x509');

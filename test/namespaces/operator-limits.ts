@@ -36,7 +36,7 @@ const INPUTS: Readonly<Record<string, string | object>> = {
   'why-not': `?node=${NODE}`,
   check: { document: GUESS },
   'what-if': { assume: ['cleanup leaky'] },
-  simulate: { changes: [{ kind: 'cleanup', resource: 'leaky' }], failures: [], fencingFails: [], run: true },
+  simulate: { assume: ['cleanup leaky'], failures: [], fencingFails: [], run: true },
   plan: { type: 'maintenance', begins: true, nodes: [], resources: [] },
   refusals: { commands: [{ type: 'restart', resource: 'leaky' }] },
   maintenance: { on: false },

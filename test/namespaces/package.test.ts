@@ -72,7 +72,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.must(`mkdir -p /etc/nyx
       cp /mnt/shared/nyx.yaml /etc/nyx/
       cp /mnt/shared/web.service /etc/systemd/system/
-      nyxctl keygen
+      nyxctl key generate
       systemctl daemon-reload
       systemctl start nyxd.service`);
     await host.until('systemctl is-active web.service');

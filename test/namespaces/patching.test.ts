@@ -128,7 +128,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('patching a host', () => {
         systemctl set-environment NYX_RESTART_WITHIN=2min`);
     }
     await active.must(`pg_createcluster --start-conf=manual 15 test -- --no-sync &&
-      nyxctl keygen && cp -p /etc/nyx/cluster.key /mnt/shared`);
+      nyxctl key generate && cp -p /etc/nyx/cluster.key /mnt/shared`);
     await standby.must('cp -p /mnt/shared/cluster.key /etc/nyx');
     await Promise.all(hosts.map((host) => host.must('systemctl enable --now nyxd')));
     await untilWatched();

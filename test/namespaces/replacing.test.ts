@@ -36,7 +36,7 @@ async function expectPassive(old: SystemdHost, report: RegExp): Promise<void> {
 describe.skipIf(!canMakeNodes || reason !== null)('replacing a host', () => {
   const site = useHosts(4);
   const host = (id: number): SystemdHost => site().hosts[id - 1] as SystemdHost;
-  const invite = (): string => pages.take('nyxctl invite --replace beta', { beta: NODE });
+  const invite = (): string => pages.take('nyxctl invitation create --replace beta', { beta: NODE });
 
   /** Replaces the host `from` by the host `to`, which has another name and other addresses. */
   async function replace(from: number, to: number): Promise<void> {
@@ -62,7 +62,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('replacing a host', () => {
     const { first, second } = site();
     await installUnconfigured(site());
     await first.must('nyxctl setup web --protection fence-device --link 10.77.1.1 --link 12.0.1.1');
-    await second.must(`echo ${await first.must('nyxctl invite 2>/dev/null')} | nyxctl join 10.77.1.1`);
+    await second.must(`echo ${await first.must('nyxctl invitation create 2>/dev/null')} | nyxctl join 10.77.1.1`);
     for (const [index, { name }] of [first, second].entries()) {
       const bmc = `ip=10.0.9.${index + 1} username=${BMC_USER.user} password=${BMC_USER.password} lanplus=1 cipher=3`;
       await first.must(`nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ${bmc} action=off --yes`);
@@ -79,7 +79,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('replacing a host', () => {
   it('changes only the addresses of the node, and locks the old host out', async () => {
     await replace(2, 3);
     await expectPassive(host(2), /nyx-primary/);
-    const again = await host(3).must(`${pages.take('nyxctl invite --replace NODE', { NODE: 'other' })} 2>&1; true`);
+    const again = await host(3).must(
+      `${pages.take('nyxctl invitation create --replace NODE', { NODE: 'other' })} 2>&1; true`,
+    );
     expect(again).toContain('cannot replace other');
     expect(JSON.parse(await host(3).must('nyxctl join 10.77.1.1 --json'))).toMatchObject({ changed: false });
     await host(2).must(ERASE);

@@ -45,7 +45,7 @@ describe.skipIf(!canMakeNodes)('nyxctl report', () => {
     const hook = `${WEBHOOK_URL}?${INLINE.hook}`;
     const generated = await sh(
       survivor,
-      `{ echo a-long-console-password | nyxctl passwd alice
+      `{ echo a-long-console-password | nyxctl user password alice
         nyxctl alert add pager ocf program=/bin/true parameters.password=${INLINE.old}
         nyxctl alert set pager parameters.password=${INLINE.current}
         nyxctl resource set res_mattermost 'webhook=${hook}' --yes; } >&2
@@ -111,11 +111,11 @@ describe.skipIf(!canMakeNodes)('nyxctl report', () => {
   it('saves a state in which a redacted parameter causes no restart', async () => {
     const offline = (line: string) => sh(survivor, `${line} --socket /nonexistent`);
     expect(await offline(pages.take('nyxctl why res_nginx --report outage.tar.gz'))).toContain(survivor);
-    const line = pages.take('nyxctl simulate --report outage.tar.gz --node-unclean nyx-primary --run', {
+    const line = pages.take('nyxctl what-if node nyx-primary lost --report outage.tar.gz --run', {
       'nyx-primary': survivor,
     });
     expect(await offline(line)).toMatch(new RegExp(`res_nginx.*${failed}`));
-    const { actions } = JSON.parse(await offline('nyxctl simulate --report unpacked/state.json --graph json'));
+    const { actions } = JSON.parse(await offline('nyxctl what-if --report unpacked/state.json --graph json'));
     expect(actions).not.toContainEqual(expect.objectContaining({ kind: 'stop' }));
   });
 

@@ -82,7 +82,8 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     const session = cluster();
     const { lab } = session;
     const said = (...words: readonly string[]) => outputOf(session, 'nyx-primary', 'nyxctl', 'token', ...words);
-    const fingerprint = (await said('fingerprint')).split(/\s/, 1)[0] ?? '';
+    const fingerprint =
+      (await outputOf(session, 'nyx-primary', 'nyxctl', 'certificate', 'fingerprint')).split(/\s/, 1)[0] ?? '';
     for (const role of ['viewer', 'administrator']) {
       const token = await said('create', role, '--role', role);
       await outputOf(session, 'client', 'sh', '-c', `umask 077; echo ${token} > /tmp/${role}.token`);
@@ -156,7 +157,7 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     await apply('listener: { addresses: none }');
     await reachable().toEqual([false, false]);
     await expect
-      .poll(async () => (await session.nyxctl(node, 'invite')).stderr, { timeout: DEADLINE_MS })
+      .poll(async () => (await session.nyxctl(node, 'invitation', 'create')).stderr, { timeout: DEADLINE_MS })
       .toContain('listener.addresses');
     await apply('');
     await reachable().toEqual([true, true]);

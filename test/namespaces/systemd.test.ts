@@ -99,7 +99,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
       cp /mnt/shared/*.service /etc/systemd/system/
       install -D /mnt/shared/hold /etc/systemd/system-generators/hold
       install -D /mnt/shared/systemctl /usr/local/sbin/systemctl
-      nyxctl keygen
+      nyxctl key generate
       systemctl daemon-reload
       systemctl start nyxd.service`);
   });

@@ -112,11 +112,11 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl why data', 'promoted on');
     await says('nyxctl why RESOURCE', /^res_ip runs on nyx-primary/, { RESOURCE: 'res_ip' });
     await says('nyxctl why WEB', /^web runs on/, { WEB: 'web' });
-    await says('nyxctl why-not RESOURCE NODE', SECONDARY, { RESOURCE: 'nyx-service', NODE: SECONDARY });
+    await says('nyxctl why RESOURCE NODE', SECONDARY, { RESOURCE: 'nyx-service', NODE: SECONDARY });
     await says('nyxctl what-if CHANGE...', SECONDARY, { 'CHANGE...': 'node nyx-primary lost' });
-    await says('nyxctl simulate', 'No changes');
-    await says('nyxctl simulate --help', '--node-unclean');
-    await says('nyxctl simulate --node-unclean nyx-primary --run', /res_nginx .*Started nyx-secondary/);
+    await says('nyxctl what-if', 'No changes');
+    await says('nyxctl what-if --help', '--op-fail');
+    await says('nyxctl what-if node nyx-primary lost --run', /res_nginx .*Started nyx-secondary/);
     expect(await placeOf('res_nginx')).toBe(PRIMARY);
   });
 
@@ -148,10 +148,10 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl config check FILE', 'is valid', { FILE: 'nyx.yaml' });
     await says('nyxctl config plan nyx.yaml', /^\+.*threshold: 4/m);
     await says('nyxctl config plan FILE', /^\+.*threshold: 4/m, { FILE: 'nyx.yaml' });
-    await type('nyxctl config apply nyx.yaml -m "more memory for nginx"');
+    await type('nyxctl config apply nyx.yaml --reason "more memory for nginx"');
     await says('nyxctl config plan nyx.yaml --json', '"changed": false');
     await says('nyxctl config apply nyx.yaml --json', '"changed": false');
-    await shell(`EDITOR="${change(4, 5)}" ${pages.take('nyxctl edit')}`);
+    await shell(`EDITOR="${change(4, 5)}" ${pages.take('nyxctl config edit')}`);
     await says('nyxctl config history', 'more memory for nginx');
     await says('nyxctl config diff 4', /^\+.*threshold: 5/m);
     await says('nyxctl config diff VERSION', /^-.*threshold: 3/m, { VERSION: '1' });
@@ -160,9 +160,9 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   });
 
   it('restore earlier configuration versions', async () => {
-    await type('nyxctl config restore 4');
+    await type('nyxctl config rollback 4');
     expect(await currentDocument()).toContain('vip');
-    await type('nyxctl config restore VERSION', { VERSION: '1' });
+    await type('nyxctl config rollback VERSION', { VERSION: '1' });
     expect(await currentDocument()).toBe(configuration);
   });
 
@@ -231,7 +231,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     expect(await placeOf('home')).toBeNull();
     await type('nyxctl start RESOURCE', { RESOURCE: 'web' });
     await says('nyxctl restart RESOURCE', /home +restarted/, { RESOURCE: 'web' });
-    await type('nyxctl maintenance on -m "upgrade of the database"');
+    await type('nyxctl maintenance on --reason "upgrade of the database"');
     await says('nyxctl status', /^[^\n]*maintenance.*upgrade\s+of\s+the\s+database/s);
     await type('nyxctl maintenance off');
     expect((await api().status()).overrides).toEqual([]);
@@ -248,15 +248,15 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     expect((await api().status()).failures).toEqual([]);
     await type('nyxctl cleanup RESOURCE', { RESOURCE: 'web' });
     await type('nyxctl cleanup [RESOURCE]', { '[RESOURCE]': 'data' });
-    await goesOn('nyxctl events --follow', 'on trial', `${pages.take('nyxctl cleanup')} -m 'on trial'`);
+    await goesOn('nyxctl events --follow', 'on trial', `${pages.take('nyxctl cleanup')} --reason 'on trial'`);
     await says('nyxctl events --since 1min', 'on trial');
   });
 
   it('add, sign out and delete users', async () => {
     const setPassword = (line: string, here: Words = {}) => shell(`echo 'long enough' | ${pages.take(line, here)}`);
-    await setPassword('nyxctl passwd');
-    await setPassword('nyxctl passwd alice --role viewer');
-    await setPassword('nyxctl passwd [USER]', { '[USER]': 'bob' });
+    await setPassword('nyxctl user password');
+    await setPassword('nyxctl user password alice --role viewer');
+    await setPassword('nyxctl user password [USER]', { '[USER]': 'bob' });
     await says('nyxctl console', 'https://nyx-primary:2224/');
     await says('nyxctl console [USER]', 'https://nyx-primary:2224/', { '[USER]': 'bob' });
     await type('nyxctl user sign-out USER', { USER: 'alice' });
@@ -268,7 +268,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   });
 
   it('withdraw an invitation that another node has created', async () => {
-    const { id } = JSON.parse(await shell('nyxctl invite --json', SECONDARY));
+    const { id } = JSON.parse(await shell('nyxctl invitation create --json', SECONDARY));
     await says('nyxctl invitation list', id);
     await type('nyxctl invitation withdraw ID', { ID: id });
     await says('nyxctl invitation list', 'no invitations');
@@ -276,13 +276,13 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
 
   it('give a remote client access with a token', async () => {
     await type('(umask 077; nyxctl token create alice --role administrator > alice.token)');
-    const fingerprint = (await type('nyxctl token fingerprint')).split(' ')[0] ?? '';
+    const fingerprint = (await type('nyxctl certificate fingerprint')).split(' ')[0] ?? '';
     await shell(`echo ${(await shell('cat alice.token')).trim()} >alice.token`, CLIENT_NAME);
     const line = 'nyxctl status --url https://nyx-primary:2224 --token-file alice.token --fingerprint 667C8F7C…';
     expect(await type(line, { '667C8F7C…': fingerprint }, CLIENT_NAME)).toContain('res_nginx');
     const token = (await type('nyxctl token create prometheus --role viewer')).trim();
-    await says('nyxctl certificate', 'BEGIN CERTIFICATE');
-    await type('nyxctl certificate > nyx-authority.pem');
+    await says('nyxctl certificate show', 'BEGIN CERTIFICATE');
+    await type('nyxctl certificate show > nyx-authority.pem');
     const scrape = `curl -sSf --cacert nyx-authority.pem -H 'Authorization: Bearer ${token}' --connect-to ::${PRIMARY}: https://nyx.invalid:2224/metrics`;
     expect(await shell(scrape)).toContain('nyx_');
     await type('nyxctl token revoke NAME', { NAME: 'alice' });
@@ -312,7 +312,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   });
 
   it('create a key, and rotate the cluster key', async () => {
-    await type('nyxctl keygen', {}, CLIENT_NAME);
+    await type('nyxctl key generate', {}, CLIENT_NAME);
     expect(await shell('stat --format=%a /etc/nyx/cluster.key', CLIENT_NAME)).toBe('600\n');
     const before = await shell('cat /etc/nyx/cluster.key', SECONDARY);
     await type('nyxctl key rotate');
@@ -358,7 +358,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   });
 
   it('fence a node', async () => {
-    await type('nyxctl fence NODE --confirm=NODE', { NODE: SECONDARY });
+    await type('nyxctl node fence NODE --confirm=NODE', { NODE: SECONDARY });
     expect(await cluster().lab.machine(SECONDARY)).toMatchObject({ power: 'off' });
     await cluster().bringBack(SECONDARY);
   });

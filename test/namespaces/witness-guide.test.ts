@@ -60,7 +60,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
   it('leads from fresh hosts to a service with a witness and armed watchdogs', async () => {
     const { first, second } = site();
     await first.must(pages.take('nyxctl setup web --protection witness'));
-    const invitation = await first.must('nyxctl invite 2>/dev/null');
+    const invitation = await first.must('nyxctl invitation create 2>/dev/null');
     expect(await second.must(`echo ${invitation} | nyxctl join 10.77.1.1`)).toContain('nyxctl witness add');
     await third().must('systemctl enable --now nyx-witness');
     await third().until('curl --silent --insecure https://192.168.2.123:2225');

@@ -32,17 +32,17 @@ test('extracts command lines from inline code, tables and code blocks', () => {
   const page = [
     'Type `nyxctl a`, or `nyxctl` alone.',
     '| `nyxctl b NODE` | `docker exec one nyxctl c` |',
-    '    nyxctl d -m "why"   # a comment',
+    '    nyxctl d --reason "why"   # a comment',
     '    nyxctl e     an explanation',
     '```',
     '$ nyxctl f',
     'Next: nyxctl g',
     '(umask 077; nyxctl h > file)',
-    'key: value # made by nyxctl keygen',
+    'key: value # made by nyxctl key generate',
     '```',
   ];
   expect(commandLinesIn(page.join('\n'))).toEqual([
-    ...['a', 'b NODE', 'c', 'd -m "why"', 'e', 'f', 'g'].map((words) => `nyxctl ${words}`),
+    ...['a', 'b NODE', 'c', 'd --reason "why"', 'e', 'f', 'g'].map((words) => `nyxctl ${words}`),
     '(umask 077; nyxctl h > file)',
   ]);
 });

@@ -141,7 +141,7 @@ async function takeAll(session: ClusterSession, studio: Studio): Promise<void> {
   await take(studio, orphans, { stale: (page) => page.locator('.old').waitFor() });
   for (const page of orphans) await page.close();
   await take(studio, pages, OUTAGE_SCENES);
-  await session.nyxctl('nyx-secondary', 'recover', '--confirm=nyx-primary', '-m', 'checked in the server room');
+  await session.nyxctl('nyx-secondary', 'recover', '--confirm=nyx-primary', '--reason', 'checked in the server room');
   await session.lab.request({ command: 'fencing', works: true });
   await session.lab.start('nyx-primary');
   await untilWhole(session);

@@ -73,7 +73,7 @@ export class Visitor {
   /** Opens the console and signs in with the link that `nyxctl console` prints. */
   async enter(node: string, options: BrowserContextOptions = {}): Promise<Page> {
     // Set the password only once, because changing it would end the existing sessions.
-    if (!this.#hasUser) await this.#session.lab.exec(node, ['nyxctl', 'passwd'], `${PASSWORD}\n`);
+    if (!this.#hasUser) await this.#session.lab.exec(node, ['nyxctl', 'user', 'password'], `${PASSWORD}\n`);
     this.#hasUser = true;
     // A node can run services before its HTTPS port is open.
     const url = await waitFor(`a sign-in link from ${node}`, DEADLINE_MS, async () => {

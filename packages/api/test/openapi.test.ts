@@ -88,7 +88,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
     method: 'POST',
     url: '/api/v1/simulate',
     payload: {
-      changes: [{ kind: 'node', node: 'nyx-primary', state: 'unclean' }],
+      assume: ['node nyx-primary lost'],
       failures: [],
       fencingFails: [],
       run: true,

@@ -222,7 +222,7 @@ export const lostUnfencedStatus = (): StatusView =>
         {
           code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
           message: 'Failover is blocked: nyx-secondary is lost and has no fence device.',
-          remedy: 'Make sure that it is off, then: nyxctl fence nyx-secondary --confirm=nyx-secondary',
+          remedy: 'Make sure that it is off, then: nyxctl node fence nyx-secondary --confirm=nyx-secondary',
         },
       ],
     },

@@ -19,7 +19,7 @@ import { UsageError } from './usage-error.ts';
 export const TIMEOUT_DEFAULT_MS = 120_000;
 
 export const CHANGE_OPTIONS: OptionDescriptions = {
-  message: { value: 'TEXT', help: 'Reason to record in the event log (short form: -m)' },
+  reason: { value: 'TEXT', help: 'Reason to record in the event log' },
   'no-wait': { help: 'Return as soon as the change is accepted' },
   timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
 };

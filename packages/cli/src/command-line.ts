@@ -25,7 +25,7 @@ interface Split {
   readonly options: GivenOptions;
 }
 
-const SHORT_FORMS: Readonly<Record<string, string>> = { h: 'help', V: 'version', m: 'message' };
+const SHORT_FORMS: Readonly<Record<string, string>> = { h: 'help', V: 'version' };
 
 function unknownOption(rawName: string, known: OptionDescriptions): UsageError {
   const name = rawName.replace(/^-+/, '');
@@ -120,9 +120,7 @@ export function findCommand(argv: readonly string[]): FoundCommand | null {
   const start = commandStart(argv);
   const noun = argv[start];
   if (noun === undefined) return null;
-  const named = ENTRIES.filter((entry) => wordsOf(entry).every((word, index) => argv[start + index] === word));
-  // The longest match wins: `fence add` must not fence a node named "add".
-  const [entry] = named.toSorted((left, right) => wordsOf(right).length - wordsOf(left).length);
+  const entry = ENTRIES.find((each) => wordsOf(each).every((word, index) => argv[start + index] === word));
   const known = translate(argv.slice(start));
   // A longer match with another tool's command takes precedence: pcs's `quorum unblock` prints a hint instead of
   // running `nyxctl quorum`.

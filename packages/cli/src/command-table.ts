@@ -83,26 +83,14 @@ export const COMMANDS: readonly TableSection[] = [
       {
         words: 'why',
         kind: 'query',
-        summary: 'Explain where a resource runs and why',
+        summary: 'Explain where a resource runs, or why not on a node',
         load: async () => (await import('./commands/why.ts')).whyCommand,
-      },
-      {
-        words: 'why-not',
-        kind: 'query',
-        summary: 'Explain why a resource does not run on a node',
-        load: async () => (await import('./commands/why.ts')).whyNotCommand,
       },
       {
         words: 'what-if',
         kind: 'query',
         summary: 'Predict the effect of a failure or change',
         load: async () => (await import('./commands/what-if.ts')).whatIfCommand,
-      },
-      {
-        words: 'simulate',
-        kind: 'query',
-        summary: 'Simulate the actions that the cluster would take',
-        load: async () => (await import('./commands/simulate.ts')).simulateCommand,
       },
       {
         words: 'config show',
@@ -236,7 +224,7 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/resource.ts')).cleanup,
       },
       {
-        words: 'fence',
+        words: 'node fence',
         kind: 'action',
         summary: 'Fence a node immediately',
         load: async () => (await import('./commands/fence.ts')).fence,
@@ -260,7 +248,7 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/recover.ts')).recover,
       },
       {
-        words: 'edit',
+        words: 'config edit',
         kind: 'action',
         summary: 'Edit the configuration in a text editor',
         load: async () => (await import('./commands/edit.ts')).edit,
@@ -272,10 +260,10 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/config-apply.ts')).configApply,
       },
       {
-        words: 'config restore',
+        words: 'config rollback',
         kind: 'state',
         summary: 'Roll back to a previous configuration version',
-        load: async () => (await import('./commands/config-history.ts')).configRestore,
+        load: async () => (await import('./commands/config-history.ts')).configRollback,
       },
       {
         words: 'leave',
@@ -363,8 +351,8 @@ export const COMMANDS: readonly TableSection[] = [
       {
         words: 'node remove',
         kind: 'state',
-        summary: 'Remove a node from the configuration',
-        load: async () => (await import('./commands/entries.ts')).nodeRemove,
+        summary: 'Permanently remove a node from the cluster',
+        load: async () => (await import('./commands/remove.ts')).nodeRemove,
       },
       {
         words: 'node set',
@@ -462,7 +450,7 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/setup.ts')).setup,
       },
       {
-        words: 'invite',
+        words: 'invitation create',
         kind: 'action',
         summary: 'Create an invitation for a new node',
         load: async () => (await import('./commands/invite.ts')).invite,
@@ -486,12 +474,6 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/join.ts')).join,
       },
       {
-        words: 'remove',
-        kind: 'state',
-        summary: 'Permanently remove a node from the cluster',
-        load: async () => (await import('./commands/remove.ts')).remove,
-      },
-      {
         words: 'backup',
         kind: 'state',
         summary: 'Back up the configuration, cluster key and secrets',
@@ -504,7 +486,7 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/backup.ts')).restore,
       },
       {
-        words: 'keygen',
+        words: 'key generate',
         kind: 'state',
         summary: 'Generate a cluster key',
         load: async () => (await import('./commands/keygen.ts')).keygen,
@@ -552,7 +534,7 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/completion.ts')).completion,
       },
       {
-        words: 'passwd',
+        words: 'user password',
         kind: 'state',
         summary: "Create a user or change a user's password",
         load: async () => (await import('./commands/user.ts')).passwd,
@@ -600,13 +582,13 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/token.ts')).tokenRevoke,
       },
       {
-        words: 'token fingerprint',
+        words: 'certificate fingerprint',
         kind: 'query',
         summary: 'Show the certificate fingerprint for --fingerprint',
-        load: async () => (await import('./commands/token.ts')).tokenFingerprint,
+        load: async () => (await import('./commands/certificate.ts')).certificateFingerprint,
       },
       {
-        words: 'certificate',
+        words: 'certificate show',
         kind: 'query',
         summary: "Print the cluster's CA certificate",
         load: async () => (await import('./commands/certificate.ts')).certificate,

@@ -42,7 +42,7 @@ async function candidatesAfter(before: Words, written: string, api: Place['api']
 async function argumentsOf(command: Command, place: Place, written: string): Promise<Words> {
   const options: OptionDescriptions = { ...command.options, ...GLOBAL_OPTIONS };
   const valueAfter = (word = ''): string | undefined =>
-    word.startsWith('-') ? options[word === '-m' ? 'message' : word.slice(2)]?.value : undefined;
+    word.startsWith('-') ? options[word.slice(2)]?.value : undefined;
   const expectedValue = valueAfter(place.given.at(-1));
   if (expectedValue !== undefined) return wordsFor(expectedValue, place);
   const [, option] = /^(--.+)=/.exec(written) ?? [];

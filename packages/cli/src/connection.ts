@@ -86,7 +86,7 @@ export function connectionOf(
   let client: ApiClient | null = null;
   return {
     api() {
-      client ??= createApiClient(endpoint, options.value('reason') ?? options.value('message') ?? '');
+      client ??= createApiClient(endpoint, options.value('reason') ?? '');
       return client;
     },
     async ringStatus(): Promise<RingStatus> {

@@ -59,6 +59,6 @@ export async function retireKeys(context: CommandContext, timeoutMs: number): Pr
   rmSync(RETIRED_KEYS_FILE, { force: true });
   const { terminal, program } = context;
   terminal.print('The cluster key was rotated, so no replaced host can join again. All sessions have ended.');
-  terminal.print(`Make a new backup, and give the new CA certificate to remote clients: ${program} certificate`);
+  terminal.print(`Make a new backup, and give the new CA certificate to remote clients: ${program} certificate show`);
   return true;
 }

@@ -19,6 +19,10 @@ export const FILE_OPTIONS: OptionDescriptions = {
   at: { value: 'TIME', help: 'Evaluate time-based rules as of this time, such as 2026-11-22T14:30:00Z' },
 };
 
+export const FILE_HELP =
+  'Without --cib, --config or --report, uses the state of the live cluster. Nothing is changed, and a read-only token is enough. ' +
+  'Use - as FILE to read from stdin.';
+
 /**
  * Returns `--at` in milliseconds since the Unix epoch, or `null` if it was not given. Throws a {@link UsageError} for
  * an invalid time.

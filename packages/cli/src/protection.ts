@@ -4,7 +4,7 @@ import { hangingText } from './screens/text.ts';
 import { UsageError } from './usage-error.ts';
 
 export const WITNESS_PRICE =
-  'If the witness and the standby node fail at the same moment, the active node stops its services. Do not let those two share a host, a power outlet or a switch.';
+  'If the witness and the idle node fail at the same moment, the active node stops its services. Do not let those two share a host, a power outlet or a switch.';
 
 export const WATCHDOG_LIMITS =
   'A paused virtual machine pauses its watchdog, and softdog needs a running kernel. Prefer a hardware watchdog, and fence virtual machines through the hypervisor.';

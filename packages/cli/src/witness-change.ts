@@ -13,7 +13,7 @@ import { witnessScreen } from './screens/witness-screen.ts';
 /** There is no `--no-wait`, because an operator relies on the change as soon as the command returns. */
 export const WITNESS_OPTIONS: OptionDescriptions = {
   yes: { help: 'Do not ask for confirmation' },
-  ...Object.fromEntries(Object.entries(CHANGE_OPTIONS).filter(([name]) => name === 'message' || name === 'timeout')),
+  ...Object.fromEntries(Object.entries(CHANGE_OPTIONS).filter(([name]) => name === 'reason' || name === 'timeout')),
 };
 
 /** Returns the parsed configuration, or throws its first error. */

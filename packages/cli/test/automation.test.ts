@@ -14,10 +14,10 @@ import { nyxctlBed, runHere } from './nyxctl-bed.ts';
 
 /** Command lines in the order in which they run. `@` is the test's directory. Each declaration makes a change. */
 const LINES =
-  `keygen @cluster.key; backup @backup; config check @new.yaml; config plan @new.yaml; config apply @new.yaml
-  backup @backup; config restore 1; config show; config history; config diff 1; config schema; edit; completion
+  `key generate @cluster.key; backup @backup; config check @new.yaml; config plan @new.yaml; config apply @new.yaml
+  backup @backup; config rollback 1; config show; config history; config diff 1; config schema; config edit; completion
   status; events; outages; logs web; audit; doctor; agents; attributes; ring; links; quorum; groups; recover; witness status
-  why web; why-not web beta; what-if node alpha lost; simulate
+  why web; why web beta; what-if node alpha lost; what-if --run
   standby alpha; unstandby --all; move service alpha; stop web; ack PROBLEM --reason planned; unack PROBLEM
   start service; restart web; cleanup
   maintenance on web beta; maintenance on; maintenance off
@@ -31,19 +31,17 @@ const LINES =
   fence test spare; fence remove spare
   alert add chat webhook webhook=https://chat.example.org/x; alert set chat timeout=30s; alert unset chat timeout
   alert test chat; alert remove chat
-  passwd alice; passwd alice --role viewer; user role alice operator; user list; console alice; user sign-out alice; user remove alice
-  token create deploy --expires 90d; token list; token fingerprint; token revoke deploy
-  invite; invitation list; invitation withdraw INVITATION
-  certificate; certificate install --cert @site.pem --key @site.pem; certificate remove
+  user password alice; user password alice --role viewer; user role alice operator; user list; console alice; user sign-out alice; user remove alice
+  token create deploy --expires 90d; token list; certificate fingerprint; token revoke deploy
+  invitation create; invitation list; invitation withdraw INVITATION
+  certificate show; certificate install --cert @site.pem --key @site.pem; certificate remove
   registry set a.n u8 1; registry inc a.n; registry get a.n; registry list a.; registry delete a.n
   node set beta attributes.rack=b; node unset beta attributes.rack; node list
-  node add gamma id=3 links=[10.1.0.3,10.2.0.3]; node remove gamma; node add delta id=4 links=[10.1.0.4,10.2.0.4]; remove delta`.split(
-    /\s*[;\n]\s*/,
-  );
+  node add gamma id=3 links=[10.1.0.3,10.2.0.3]; node remove gamma`.split(/\s*[;\n]\s*/);
 
 /** These need a whole nyxd, a witness or another host to succeed, or do not end. `test/namespaces` runs them. */
 const NEEDS_MORE = [
-  'fence beta --confirm=beta',
+  'node fence beta --confirm=beta',
   'fence measure beta',
   'failover test',
   'leave',
@@ -61,7 +59,7 @@ const NEEDS_MORE = [
 ];
 /** These act on the host that runs the test, so only their usage errors are checked here. */
 const USES_HOST = ['setup', 'join', 'restore', 'replicate', 'import', 'report'];
-const WORKS_OFFLINE = ['keygen', 'config check', 'config schema', 'completion', 'doctor'];
+const WORKS_OFFLINE = ['key generate', 'config check', 'config schema', 'completion', 'doctor'];
 const STREAMS = ['events', 'outages'];
 
 const bed = nyxctlBed();
@@ -175,7 +173,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
 
   it('notices a different password, inline secret or token, and shows no secret', async () => {
     for (const password of ['hunter2-first', 'hunter2-second']) {
-      expect((await jsonOf('passwd bob', 0, password)).changed).toBe(true);
+      expect((await jsonOf('user password bob', 0, password)).changed).toBe(true);
       expect((await jsonOf(`resource set web password=${password}`)).changed).toBe(true);
     }
     for (const line of ['resource show web', 'resource show service --json'])
@@ -204,7 +202,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
       expect((await jsonOf(`backup ${file}`, 4)).error.code).toBe('NYX_CLI_FILE_EXISTS');
   });
 
-  it('is refused while the peer is lost, and remove --confirm reports the failover', async () => {
+  it('is refused while the peer is lost, and node remove --confirm reports the failover', async () => {
     await jsonOf('fence remove power-alpha');
     await cluster.kill('alpha');
     await until(() => manager().status().nodes[0]?.state === 'lost');
@@ -217,7 +215,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
           .status()
           .nodes[0]?.links.every(({ state }) => state === 'down') === true,
     );
-    const { stdout, stderr } = await run('remove alpha --confirm=alpha');
+    const { stdout, stderr } = await run('node remove alpha --confirm=alpha');
     expect(stdout, stderr).toMatch(/web +alpha → beta/);
     expect(stdout).not.toContain('no resources moved');
   });

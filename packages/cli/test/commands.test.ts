@@ -58,7 +58,7 @@ describe('a command that changes the cluster', () => {
     [['cleanup'], { type: 'cleanup', resource: null, node: null }],
     [['cleanup', 'res_ip', '--node', 'nyx-primary'], { type: 'cleanup', resource: 'res_ip', node: 'nyx-primary' }],
     [
-      ['fence', 'nyx-secondary', '--confirm=nyx-secondary'],
+      ['node', 'fence', 'nyx-secondary', '--confirm=nyx-secondary'],
       { type: 'fence', node: 'nyx-secondary', confirm: 'nyx-secondary' },
     ],
     [
@@ -164,7 +164,7 @@ describe('a command that changes the cluster', () => {
       ],
       restarted: [{ resource: 'res_nginx', on: here }],
     };
-    const { code, stdout } = await bed.ask('config', 'restore', '2');
+    const { code, stdout } = await bed.ask('config', 'rollback', '2');
     expect(code).toBe(0);
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-removed.txt');
   });
@@ -221,9 +221,9 @@ describe('a command that changes the cluster', () => {
   });
 });
 
-describe('fence', () => {
+describe('node fence', () => {
   it('rejects a mismatched --confirm without contacting the cluster', async () => {
-    const { code, stderr } = await bed.ask('fence', 'nyx-secondary', '--confirm=nyx-primary');
+    const { code, stderr } = await bed.ask('node', 'fence', 'nyx-secondary', '--confirm=nyx-primary');
     expect(code).toBe(4);
     expect(stderr).toContain('NYX_CLUSTER_CONFIRMATION');
     expect(bed.service.commands).toEqual([]);
@@ -324,10 +324,10 @@ describe('events', () => {
   });
 });
 
-describe('keygen', () => {
+describe('key generate', () => {
   it('writes a valid key that only its owner can read, and does not print it', async () => {
     const path = join(bed.directory, 'etc', 'cluster.key');
-    const { code, stdout } = await runHere('keygen', '--out', path);
+    const { code, stdout } = await runHere('key', 'generate', '--out', path);
     expect(code).toBe(0);
     expect(statSync(path).mode & 0o777).toBe(0o600);
     const [key] = readKeyFile(path);
@@ -337,7 +337,7 @@ describe('keygen', () => {
   it('suggests a copy command that works if the target directory is missing', async () => {
     const path = join(bed.directory, 'cluster.key');
     const there = join(bed.directory, 'other', 'etc', 'cluster.key');
-    const [, remote = 'false'] = (await runHere('keygen', path)).stdout.split('ssh root@NODE ');
+    const [, remote = 'false'] = (await runHere('key', 'generate', path)).stdout.split('ssh root@NODE ');
     execSync(remote.replace(path, there));
     expect([readKeyFile(there), statSync(there).mode & 0o777]).toEqual([readKeyFile(path), 0o600]);
   });
@@ -346,11 +346,11 @@ describe('keygen', () => {
     const path = join(bed.directory, 'cluster.key');
     writeFileSync(path, 'old');
     chmodSync(path, 0o644);
-    const refused = await runHere('keygen', path);
+    const refused = await runHere('key', 'generate', path);
     expect(refused.code).toBe(4);
     expect(refused.stderr).toContain('NYX_CLI_FILE_EXISTS');
     expect(readFileSync(path, 'utf8')).toBe('old');
-    expect(await runHere('keygen', path, '--force')).toMatchObject({ code: 0 });
+    expect(await runHere('key', 'generate', path, '--force')).toMatchObject({ code: 0 });
     expect(readKeyFile(path)).toHaveLength(1);
   });
 });
@@ -431,9 +431,9 @@ describe('config', () => {
     await expect(history.stdout).toMatchFileSnapshot('golden/config-history.txt');
     expect((await bed.ask('config', 'diff', '1')).stdout).toBe('line 1:\n-cluster: old\n+cluster: nyx\n');
     expect((await bed.ask('config', 'diff', '2', '3')).stdout).toBe('No differences.\n');
-    expect(await bed.ask('config', 'restore', '1', '-m', 'it was better')).toMatchObject({ code: 0 });
+    expect(await bed.ask('config', 'rollback', '1', '--reason', 'it was better')).toMatchObject({ code: 0 });
     expect(bed.service.commands).toEqual([
-      { type: 'configure', document: 'cluster: old\n', origin: 'nyxctl config restore 1' },
+      { type: 'configure', document: 'cluster: old\n', origin: 'nyxctl config rollback 1' },
     ]);
     expect(bed.service.requesters).toMatchObject([{ reason: 'it was better' }]);
   });
@@ -509,10 +509,10 @@ describe('config', () => {
   });
 });
 
-describe('edit', () => {
+describe('config edit', () => {
   const editWith = (editor: string, answers: readonly boolean[]) => {
     vi.stubEnv('VISUAL', editor);
-    return bed.answer(answers, 'edit').finally(() => vi.unstubAllEnvs());
+    return bed.answer(answers, 'config', 'edit').finally(() => vi.unstubAllEnvs());
   };
   const kept = (stderr: string): string => /saved in (\S+)/.exec(stderr)?.[1] ?? '';
 
@@ -600,8 +600,10 @@ describe('remote access', () => {
     const revoked = await bed.run('status', ...remote);
     expect(revoked.code).toBe(4);
     expect(revoked.stderr).toContain('NYX_API_UNAUTHENTICATED');
-    expect((await bed.run('--socket', path, 'token', 'fingerprint')).stdout).toContain(api.certificate().fingerprint);
-    expect((await bed.run('--socket', path, 'certificate')).stdout).toBe(api.certificate().authority);
+    expect((await bed.run('--socket', path, 'certificate', 'fingerprint')).stdout).toContain(
+      api.certificate().fingerprint,
+    );
+    expect((await bed.run('--socket', path, 'certificate', 'show')).stdout).toBe(api.certificate().authority);
   });
 });
 

@@ -292,6 +292,7 @@ describe('editing the configuration', () => {
   it('leaves a valid configuration after removing a node from the packaged example', async () => {
     const document = readFileSync(new URL('../../../deploy/nyx.yaml', import.meta.url), 'utf8');
     bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
+    bed.service.show({ nodes: [] });
     await bed.ask('node', 'remove', 'nyx-secondary');
     const [command] = bed.service.commands;
     expect(readConfiguration(command?.type === 'configure' ? command.document : '', 'nyx.yaml').ok).toBe(true);
@@ -299,7 +300,7 @@ describe('editing the configuration', () => {
 });
 
 describe('removing an unreachable node', () => {
-  const words = ['remove', 'gamma', '--confirm=gamma'];
+  const words = ['node', 'remove', 'gamma', '--confirm=gamma'];
   beforeEach(() => {
     bed.service.show({
       nodes: [{ name: 'gamma', id: 3, state: 'lost', standby: false, dc: false, links: [], pending: null }],

@@ -1,5 +1,5 @@
 /**
- * Golden tests for `why`, `why-not` and `what-if`. Each golden file contains the commands run against one cluster and
+ * Golden tests for `why` and `what-if`. Each golden file contains the commands run against one cluster and
  * their output. Review a changed file by reading it as an operator would.
  *
  * The scenarios in `questions/` define their own small clusters. Scenarios from real users are read from a directory
@@ -45,10 +45,15 @@ describe('small clusters', () => {
   });
 });
 
-/** Extracts the commands from a case's README, without their `--cib` option. */
+/** Extracts the commands from a case's README, without their `--cib` option. The cases use other names for two commands. */
 const askedIn = (readme: string): readonly (readonly string[])[] =>
   [...readme.matchAll(/^ {4}nyxctl (.*) --cib cib\.xml$/gm)].map(([, line = '']) =>
-    (line.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', '')),
+    (
+      line
+        .replace(/^why-not/, 'why')
+        .replace(/^simulate/, 'what-if')
+        .match(/"[^"]*"|\S+/g) ?? []
+    ).map((word) => word.replaceAll('"', '')),
   );
 
 describe.skipIf(!hasCases)('real-world cases', () => {

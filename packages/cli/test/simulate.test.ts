@@ -1,4 +1,4 @@
-/** Tests `simulate` on a CIB, a configuration file and a live cluster, and its errors. */
+/** Tests the transitions of `what-if` on a CIB, a configuration file and a live cluster, and its errors. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -21,26 +21,35 @@ const golden = (name: string): string => `golden/simulate-${name}.txt`;
 
 describe('simulating from a file', () => {
   it.each([
-    ['a node lost', ['--node-unclean', 'east', '--run'], 'node-lost'],
-    ['a fencing that fails', ['--node-unclean', 'east', '--fencing-fail', 'east', '--run'], 'fencing-fails'],
-    ['a monitor that failed', ['--op-inject', 'web_monitor_10s@east=not-running', '--scores'], 'monitor-failed'],
-    ['a start that fails once', ['--node-standby', 'east', '--op-fail', 'web_start_0@west=1', '--run'], 'start-fails'],
+    ['a node lost', ['node east unclean', '--run'], 'node-lost'],
+    ['a fencing that fails', ['node east unclean', '--fencing-fail', 'east', '--run'], 'fencing-fails'],
+    ['a monitor that failed', ['web_monitor_10s@east=not-running', '--scores'], 'monitor-failed'],
+    ['a start that fails once', ['node east standby', '--op-fail', 'web_start_0@west=1', '--run'], 'start-fails'],
     ['nothing', [], 'nothing'],
   ])('%s', async (_what, argv, name) => {
-    const { code, stdout, stderr } = await runHere('simulate', '--cib', cib, '--at', '2026-01-01T00:00:00Z', ...argv);
+    const { code, stdout, stderr } = await runHere('what-if', '--cib', cib, '--at', '2026-01-01T00:00:00Z', ...argv);
     expect(stderr).toBe('');
     expect(code).toBe(name === 'fencing-fails' ? 1 : 0);
     await expect(stdout).toMatchFileSnapshot(golden(name));
   });
 
   it('starts with no resources running for a configuration file', async () => {
-    const { code, stdout } = await runHere('simulate', '--config', configuration, '--run');
+    const { code, stdout } = await runHere('what-if', '--config', configuration, '--run');
     expect(code).toBe(0);
     await expect(stdout).toMatchFileSnapshot(golden('configuration'));
   });
 
+  it.each([
+    ['set east rack=b', 'rack of east is b'],
+    ['unset east rack', 'east has no attribute rack'],
+    ['utilization east cpu=4', 'cpu of east is 4'],
+    ['move service to west', /Move +web/],
+  ])('takes the same changes as the summary: %s', async (change, said) => {
+    expect((await runHere('what-if', '--cib', cib, change, '--transition')).stdout).toMatch(said);
+  });
+
   it('draws a graph in which every name is quoted', async () => {
-    const { stdout } = await runHere('simulate', '--cib', cib, '--node-standby', 'east', '--graph', 'dot');
+    const { stdout } = await runHere('what-if', '--cib', cib, 'node east standby', '--graph', 'dot');
     await expect(stdout).toMatchFileSnapshot('golden/simulate-graph.dot');
     for (const line of stdout.trim().split('\n').slice(1, -1)) {
       expect(line).toMatch(/^ {2}"[^"]+" (?:-> "[^"]+"|\[ .* \])$/);
@@ -48,7 +57,7 @@ describe('simulating from a file', () => {
   });
 
   it('prints the same plan as JSON', async () => {
-    const { stdout } = await runHere('simulate', '--cib', cib, '--node-standby', 'east', '--json');
+    const { stdout } = await runHere('what-if', '--cib', cib, 'node east standby', '--transition', '--json');
     expect(JSON.parse(stdout)).toMatchObject({
       settled: null,
       after: null,
@@ -67,13 +76,13 @@ describe('simulating from a file', () => {
 describe('a live cluster', () => {
   it('is simulated through its API, with the same output format as a file', async () => {
     await bed.startApi();
-    const { code, stdout } = await bed.ask('simulate', '--node-unclean', 'nyx-primary', '--run');
+    const { code, stdout } = await bed.ask('what-if', 'node nyx-primary unclean', '--run');
     expect(code).toBe(0);
     await expect(stdout).toMatchFileSnapshot(golden('live'));
   });
 
   it('rejects an unknown node', async () => {
-    const { code, stderr } = await bed.ask('simulate', '--node-down', 'nyx-primry');
+    const { code, stderr } = await bed.ask('what-if', 'node nyx-primry down', '--transition');
     expect(code).toBe(4);
     expect(stderr).toContain('there is no node "nyx-primry"');
     expect(stderr).toContain('Did you mean "nyx-primary"?');
@@ -82,22 +91,23 @@ describe('a live cluster', () => {
 
 describe('invalid input is rejected with a clear message', () => {
   it.each([
-    [['--op-fail', 'web@east=1'], 2],
-    [['--op-inject', 'web_start_0@east=crashed'], 2],
-    [['--attribute', 'east=1'], 2],
-    [['--utilization', 'east:cpu=many'], 2],
-    [['--quorum', 'maybe'], 2],
+    [['--op-fail', 'web@east=1'], 1],
+    [['web_start_0@east=crashed'], 1],
+    [['unset eest rack'], 1],
+    [['utilization east cpu=many'], 1],
     [['--at', 'tomorrow'], 2],
     [['--graph', 'svg'], 2],
     [['--graph', 'dot', '--json'], 2],
     [['--config', 'draft.yaml'], 2],
-    [['--node-down', 'eest'], 1],
+    [['node eest down'], 1],
     [['--op-fail', 'wbe_start_0@east=1'], 1],
-    [['--ticket-grant', 'paris'], 1],
+    [['ticket paris granted'], 1],
   ])('%j', async (argv, exit) => {
-    const { code, stdout, stderr } = await runHere('simulate', '--cib', cib, ...argv);
+    const { code, stdout, stderr } = await runHere('what-if', '--cib', cib, ...argv);
     expect([code, stdout]).toEqual([exit, argv.includes('--json') ? expect.stringContaining('NYX_CLI_USAGE') : '']);
-    await expect(stderr).toMatchFileSnapshot(golden(`refused-${argv[0]?.slice(2)}-${argv.length}-${exit}`));
+    await expect(stderr).toMatchFileSnapshot(
+      golden(`refused-${/[a-z][a-z-]+/.exec(argv[0] ?? '')?.[0]}-${argv.length}-${exit}`),
+    );
   });
 
   it.each([
@@ -108,7 +118,7 @@ describe('invalid input is rejected with a clear message', () => {
   ])('%s', async (what, text) => {
     const path = join(bed.directory, 'damaged.xml');
     writeFileSync(path, text);
-    const { code, stdout, stderr } = await runHere('simulate', '--cib', path);
+    const { code, stdout, stderr } = await runHere('what-if', '--cib', path);
     expect([code, stdout]).toEqual([1, '']);
     await expect(timeless(stderr, bed)).toMatchFileSnapshot(golden(`refused-${what.replaceAll(' ', '-')}`));
   });

@@ -44,7 +44,7 @@ describe('an invalid command line exits with 2 and suggests a correction', () =>
     [['move', 'res_ip', '--no-wait', '--timeout', '1s'], '--no-wait and --timeout cannot be used together.'],
     [['status', '--json=yes'], '--json does not take a value.'],
     [['events', '--since', 'yesterday'], 'Invalid value for --since: yesterday.'],
-    [['fence', 'nyx-secondary'], 'To confirm: nyxctl fence nyx-secondary --confirm=nyx-secondary'],
+    [['node', 'fence', 'nyx-secondary'], 'To confirm: nyxctl node fence nyx-secondary --confirm=nyx-secondary'],
     [['token', 'create', 'x', '--role', 'root'], 'Use viewer, operator or administrator.'],
     [['status', '--url', 'https://a:2224'], '--url requires --token-file and --fingerprint.'],
     [['status', '--url', 'http://a:2224'], 'Use the form https://NODE:2224'],

@@ -9,32 +9,34 @@ const signIn = (name: string, password: string) => api().signIn({ name, password
 beforeAll(() => bed.startApi({ tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) }));
 afterAll(() => bed.remove());
 
-describe('passwd', () => {
+describe('user password', () => {
   it('accepts a password that is typed identically twice, and never prints it', async () => {
-    const { code, stdout, stderr } = await bed.answer(['correct horse', 'correct horse'], 'passwd');
+    const { code, stdout, stderr } = await bed.answer(['correct horse', 'correct horse'], 'user', 'password');
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('console');
     expect(stdout).not.toContain('correct horse');
     expect(await signIn('hacluster', 'correct horse')).toMatchObject({ role: 'administrator' });
-    const differing = await bed.answer(['battery staple', 'battery stable'], 'passwd');
+    const differing = await bed.answer(['battery staple', 'battery stable'], 'user', 'password');
     expect(differing).toMatchObject({ code: 2, stderr: expect.stringContaining('The passwords do not match') });
     expect(await signIn('hacluster', 'correct horse')).toMatchObject({ role: 'administrator' });
   });
 
   it("reads one line from stdin and keeps an existing user's role", async () => {
-    expect(await bed.pipe('correct horse\n', 'passwd', 'alice', '--role', 'viewer')).toMatchObject({ code: 0 });
-    expect(await bed.pipe('battery staple\nmore\n', 'passwd', 'alice')).toMatchObject({ code: 0 });
+    expect(await bed.pipe('correct horse\n', 'user', 'password', 'alice', '--role', 'viewer')).toMatchObject({
+      code: 0,
+    });
+    expect(await bed.pipe('battery staple\nmore\n', 'user', 'password', 'alice')).toMatchObject({ code: 0 });
     expect(await signIn('alice', 'battery staple')).toMatchObject({ role: 'viewer' });
-    expect(await bed.pipe('', 'passwd', 'alice')).toMatchObject({ code: 2 });
-    const short = await bed.pipe('short\n', 'passwd', 'alice');
+    expect(await bed.pipe('', 'user', 'password', 'alice')).toMatchObject({ code: 2 });
+    const short = await bed.pipe('short\n', 'user', 'password', 'alice');
     expect(short).toMatchObject({ code: 2, stderr: expect.stringContaining('must have at least 10 characters') });
-    expect(await bed.ask('passwd', 'alice', 'battery staple')).toMatchObject({ code: 2 });
+    expect(await bed.ask('user', 'password', 'alice', 'battery staple')).toMatchObject({ code: 2 });
   });
 });
 
 describe('user', () => {
   it('lists users, ends their sessions and deletes them', async () => {
-    await bed.pipe('correct horse', 'passwd', 'bob', '--role', 'viewer');
+    await bed.pipe('correct horse', 'user', 'password', 'bob', '--role', 'viewer');
     expect((await bed.ask('user', 'list')).stdout).toMatch(/^bob +viewer /m);
     expect((await bed.ask('completion', '--', 'user', 'remove', 'bo')).stdout).toBe('bob\n');
     const secret = () => bed.service.users.known().find(({ name }) => name === 'bob')?.sessionSecret;
@@ -52,7 +54,7 @@ describe('user', () => {
 
 describe('console', () => {
   it('prints a one-time sign-in link and the certificate fingerprint', async () => {
-    await bed.pipe('correct horse', 'passwd');
+    await bed.pipe('correct horse', 'user', 'password');
     const { stdout, stderr } = await bed.ask('console');
     const [, code = ''] = /^https:\/\/127.0.0.1:\d+\/#code=([\w-]+)\n$/.exec(stdout) ?? [];
     expect(await api().signIn({ code })).toMatchObject({ name: 'hacluster' });
@@ -60,6 +62,6 @@ describe('console', () => {
     const { node } = await api().certificate();
     expect(stderr.replaceAll(/\s/g, '')).toContain(node?.fingerprint);
     const unknown = await bed.ask('console', 'mallory');
-    expect(unknown).toMatchObject({ code: 4, stderr: expect.stringContaining('nyxctl passwd mallory') });
+    expect(unknown).toMatchObject({ code: 4, stderr: expect.stringContaining('nyxctl user password mallory') });
   });
 });

@@ -34,9 +34,9 @@ describe('on a file', () => {
     ['why-recover', () => ['why', 'web', '--actions', '--cib', files.failed]],
     ['why-fenced', () => ['why', 'service', '--cib', files.fenced]],
     ['why-draft', () => ['why', 'service', '--config', files.draft]],
-    ['why-not', () => ['why-not', 'service', 'west', '--cib', files.plain]],
-    ['why-not-member', () => ['why-not', 'web', 'west', '--cib', files.plain]],
-    ['why-not-there', () => ['why-not', 'service', 'east', '--cib', files.plain]],
+    ['why-not', () => ['why', 'service', 'west', '--cib', files.plain]],
+    ['why-not-member', () => ['why', 'web', 'west', '--cib', files.plain]],
+    ['why-not-there', () => ['why', 'service', 'east', '--cib', files.plain]],
     ['what-if-lost', () => ['what-if', 'node', 'east', 'lost', '--cib', files.plain]],
     ['what-if-removed', () => ['what-if', 'remove constraint prefer-west', '--cib', files.preferring]],
     ['what-if-both', () => ['what-if', 'node east standby and node west standby', '--cib', files.plain]],
@@ -62,7 +62,7 @@ describe('a live cluster', () => {
     await bed.startApi();
     for (const [name, argv] of [
       ['why-live', ['why', 'res_ip']],
-      ['why-not-live', ['why-not', 'res_ip', 'nyx-secondary']],
+      ['why-not-live', ['why', 'res_ip', 'nyx-secondary']],
       ['what-if-live', ['what-if', 'node', 'nyx-primary', 'lost']],
     ] as const) {
       const { code, stdout, stderr } = await bed.ask(...argv);
@@ -129,8 +129,8 @@ describe('a live cluster', () => {
 describe('invalid input is rejected with a clear message', () => {
   it.each([
     [['why', 'wbe'], 'Did you mean "web"?'],
-    [['why-not', 'web', 'wst'], 'Did you mean "west"?'],
-    [['why-not', 'web', 'west', '--role', 'king'], 'Use --role promoted'],
+    [['why', 'web', 'wst'], 'Did you mean "west"?'],
+    [['why', 'web', 'west', '--role', 'king'], 'Use --role promoted'],
     [['what-if', 'node', 'east', 'lots'], 'Did you mean "lost"?'],
     [['what-if', 'remove', 'constraint', 'x'], 'none is configured'],
   ])('%j', async (argv, words) => {

@@ -5,79 +5,22 @@ import { Nullable } from './nullable.ts';
 
 export type { Simulation } from '@nyx/scheduler';
 
-const Text = (description: string) => Type.String({ minLength: 1, maxLength: 256, description });
-const Node = Text('The name of a node.');
-const Resource = Text('The id of a primitive resource.');
+const Text = Type.String({ minLength: 1, maxLength: 500 });
 const words = (...all: readonly string[]) => Type.Union(all.map((word) => Type.Literal(word)));
 const CLOSED = { additionalProperties: false } as const;
 const LISTED_MAX = 1000;
 
-const OUTCOME = {
-  resource: Resource,
-  operation: Text('The agent action: `start`, `stop`, `monitor`, `promote`, ...'),
-  intervalMs: Type.Integer({
-    minimum: 0,
-    description: 'The interval of the operation; 0 for a one-off operation. A `monitor` with interval 0 is a probe.',
-  }),
-  node: Node,
-  exitCode: Type.Integer({ description: 'The OCF exit code that the agent is assumed to return in the simulation.' }),
-  status: Type.Optional(words('done', 'timed-out', 'error', 'not-installed')),
-};
-
-const SimulatedChange = Type.Union([
-  Type.Object(
-    {
-      kind: Type.Literal('node'),
-      node: Node,
-      state: words('up', 'down', 'unclean', 'standby', 'online', 'maintenance', 'managed', 'shutdown', 'fence'),
-    },
-    CLOSED,
-  ),
-  Type.Object({ kind: Type.Literal('quorum'), quorate: Type.Boolean() }, CLOSED),
-  Type.Object(
-    {
-      kind: Type.Literal('ticket'),
-      ticket: Text('The id of a ticket.'),
-      state: words('granted', 'revoked', 'standby', 'active'),
-    },
-    CLOSED,
-  ),
-  Type.Object(
-    {
-      kind: Type.Literal('attribute'),
-      node: Node,
-      name: Text('The name of a node attribute.'),
-      value: Type.Union([Type.String(), Type.Null()], {
-        description: 'The value to assume for the attribute, or null to assume that it is unset.',
-      }),
-      permanent: Type.Optional(Type.Boolean()),
-    },
-    CLOSED,
-  ),
-  Type.Object(
-    {
-      kind: Type.Literal('utilization'),
-      of: Text('The node whose capacity, or the primitive whose utilization, is set for the simulation.'),
-      name: Text('The name of the utilization attribute.'),
-      value: Type.Integer(),
-    },
-    CLOSED,
-  ),
-  Type.Object({ kind: Type.Literal('operation'), ...OUTCOME }, CLOSED),
-  Type.Object({ kind: Type.Literal('cleanup'), resource: Resource, node: Type.Optional(Node) }, CLOSED),
-]);
-
 export const SimulationRequest = Type.Object(
   {
-    changes: Type.Array(SimulatedChange, {
+    assume: Type.Array(Text, {
       maxItems: LISTED_MAX,
-      description: 'The hypothetical changes to the cluster, which the simulation applies in order.',
+      description: 'The hypothetical changes to the cluster, applied in order, as for `what-if`.',
     }),
-    failures: Type.Array(Type.Object(OUTCOME, CLOSED), {
+    failures: Type.Array(Text, {
       maxItems: LISTED_MAX,
-      description: 'Operations that are made to fail in the simulation. Each entry causes one failure.',
+      description: 'Operations that fail once in the simulation, such as `web_start_0@node1=timeout`.',
     }),
-    fencingFails: Type.Array(Node, {
+    fencingFails: Type.Array(Text, {
       maxItems: LISTED_MAX,
       description: 'Nodes whose fencing is made to fail in the simulation.',
     }),
@@ -192,6 +135,7 @@ const Transition = Type.Object(
 
 export const SimulationSchema = Type.Object(
   {
+    assumed: Type.Array(Type.String(), { description: 'One sentence for each assumption.' }),
     before: ClusterStatus,
     remarks: Type.Array(Type.String(), {
       description: 'Constraints that have no effect, and why. Also the actions that the DC would hold back.',

@@ -4,7 +4,7 @@ export { parseXml } from './cib/parse-xml.ts';
 export { type ReadCibOptions, readCib } from './cib/read-cib.ts';
 export { readDate } from './cib/read-rules.ts';
 export type { XmlElement } from './cib/xml-tree.ts';
-export { ASSUMPTION_FORMS } from './explain/assumption.ts';
+export { assume } from './explain/assumption.ts';
 export { type Consequences, consequences } from './explain/consequences.ts';
 export { failureWords, noTakeoverWords, placementWords } from './explain/placement-words.ts';
 export type {
@@ -94,7 +94,7 @@ export { isKnownTimeZone, utcOffsetMs } from './rules/time-zone.ts';
 export { schedule } from './schedule.ts';
 export { type Applied, type ApplyOptions, applyPlan, type Execution } from './simulate/apply-plan.ts';
 export { inject } from './simulate/inject.ts';
-export type { InjectedNodeState, Injection, OperationName, OperationOutcome } from './simulate/injection.ts';
+export type { InjectedNodeState, Injection } from './simulate/injection.ts';
 export { withMaskedDigests } from './simulate/mask-digests.ts';
 export { type Round, type Settled, settle } from './simulate/settle.ts';
 export { withPresentSettings } from './state/present-settings.ts';

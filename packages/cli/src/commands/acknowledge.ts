@@ -9,7 +9,6 @@ import { UsageError } from '../usage-error.ts';
 
 const OPTIONS = {
   reason: { value: 'TEXT', help: 'Reason to show in the status and to record in the event log' },
-  message: { value: 'TEXT', help: 'Same as --reason (short form: -m)' },
 };
 
 function noteOn({ acknowledgment, acknowledgeable }: HealthProblem): string {
@@ -44,7 +43,7 @@ export const ack: Command = {
   examples: ['nyxctl ack', 'nyxctl ack link-0k3f9a --reason "the switch is replaced on Friday"'],
   async run(context, [id], options) {
     if (id === undefined) return listProblems(context);
-    if (!(options.value('reason') ?? options.value('message'))?.trim())
+    if (!options.value('reason')?.trim())
       throw new UsageError('An acknowledgment needs a reason.', 'Pass --reason TEXT.');
     return printAnswer(context, await context.api().acknowledge(id));
   },

@@ -259,7 +259,7 @@ function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): s
       `This host (${hostname()}) is not in the backup, which contains ${listed(names)}.`,
       {
         remedy:
-          'Give this host the link addresses of its node. If the cluster is running, use nyxctl invite and nyxctl join instead.',
+          'Give this host the link addresses of its node. If the cluster is running, use nyxctl invitation create and nyxctl join instead.',
       },
     );
   }
@@ -294,7 +294,7 @@ export const restore: Command = {
     'Run this on a host that has no cluster configuration and whose name is in the backup. If the cluster is still running, the host ' +
       'joins it and receives the current state. Otherwise the cluster is re-created once all of its hosts have been restored.',
     'The old host of the node must be off. Once all nodes are online, the command rotates the cluster key, which locks the old ' +
-      'hosts out. To replace a host of a running cluster, prefer nyxctl invite --replace, which checks that the old host is off.',
+      'hosts out. To replace a host of a running cluster, prefer nyxctl invitation create --replace, which checks that the old host is off.',
     PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl restore web.nyx-backup', 'gpg --decrypt web.nyx-backup.gpg | nyxctl restore -'],

@@ -13,7 +13,7 @@ export const certificate: Command = {
     'The certificate goes to stdout and all other output to stderr. Pass it to Prometheus or curl, together with the server name ' +
       'nyx.invalid. Do not import it into a browser or a system trust store. All nodes share one CA. `nyxctl key rotate` replaces it.',
   ],
-  examples: ['nyxctl certificate > nyx-authority.pem'],
+  examples: ['nyxctl certificate show > nyx-authority.pem'],
   async run(context, _given, options) {
     const { terminal } = context;
     const { authority, fingerprint, expires, address, node } = await context.api().certificate();
@@ -27,6 +27,25 @@ export const certificate: Command = {
     }
     terminal.print(authority.trimEnd());
     terminal.note(`SHA-256 ${fingerprint}`);
+    return EXIT.done;
+  },
+};
+
+export const certificateFingerprint: Command = {
+  argumentsUsage: '',
+  argumentCount: [0, 0],
+  options: {},
+  details: [
+    "Pass the fingerprint to nyxctl --fingerprint on another host. It is the fingerprint of the cluster's CA certificate.",
+  ],
+  examples: [],
+  async run(context) {
+    const certificate = await context.api().certificate();
+    context.result(certificate);
+    if (certificate.fingerprint === null) {
+      context.terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
+      return EXIT.failed;
+    } else context.terminal.print(`${certificate.fingerprint}  ${certificate.address}`);
     return EXIT.done;
   },
 };

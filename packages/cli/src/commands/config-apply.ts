@@ -48,7 +48,7 @@ export const configApply: Command = {
     'A file based on an older version is refused if the configuration has changed since that version. In a two-node cluster, ' +
       'all changes are refused while the other node is absent and is not known to be fenced or shut down.',
   ],
-  examples: ['nyxctl config apply nyx.yaml', 'nyxctl config apply nyx.yaml --yes -m "more memory for nginx"'],
+  examples: ['nyxctl config apply nyx.yaml', 'nyxctl config apply nyx.yaml --yes --reason "more memory for nginx"'],
   async run(context, [path = ''], options) {
     return submitDraft(context, options, await changeIn(context, path, true), async ({ changed, acceptance }) => {
       if (changed && path !== '-') await noteVersion(path, acceptance.version);

@@ -1,4 +1,4 @@
-/** `config history`, `config diff` and `config restore`: list, compare and roll back to previous configurations. */
+/** `config history`, `config diff` and `config rollback`: list, compare and roll back to previous configurations. */
 
 import { printable } from '@nyx/foundation';
 import type { Command } from '../command.ts';
@@ -21,7 +21,7 @@ export const configHistory: Command = {
   argumentCount: [0, 0],
   options: {},
   details: [
-    'Every node keeps a limited number of versions. The WHY column shows the --message of the change, or else its source.',
+    'Every node keeps a limited number of versions. The WHY column shows the --reason of the change, or else its source.',
     'Version numbers have gaps because turning standby, stop or maintenance mode on or off also creates a version. To see those changes: nyxctl events',
   ],
   examples: ['nyxctl config history'],
@@ -66,15 +66,15 @@ export const configDiff: Command = {
   },
 };
 
-export const configRestore: Command = {
+export const configRollback: Command = {
   argumentsUsage: 'VERSION',
   argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
   details: ['The old configuration is applied as a new version, so the rollback can be undone too.'],
-  examples: ['nyxctl config restore 4', 'nyxctl config restore 4 -m "the new address was wrong"'],
+  examples: ['nyxctl config rollback 4', 'nyxctl config rollback 4 --reason "the new address was wrong"'],
   async run(context, [given = ''], options) {
     const version = versionIn(given);
     const { document } = await context.api().configurationAt(version);
-    return submitDraft(context, options, { document, origin: `nyxctl config restore ${version}` });
+    return submitDraft(context, options, { document, origin: `nyxctl config rollback ${version}` });
   },
 };

@@ -1,5 +1,5 @@
 /**
- * `edit`: opens the current configuration in an editor, and reopens it until the result is valid or the user gives up.
+ * `config edit`: opens the current configuration in an editor, and reopens it until the result is valid or the user gives up.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -68,7 +68,7 @@ export const edit: Command = {
     'Opens $VISUAL, $EDITOR or vi. When the editor exits, shows any errors, or else shows the plan and asks for confirmation. ' +
       'If the change is not applied, your edits are saved in a file.',
   ],
-  examples: ['nyxctl edit', 'EDITOR=nano nyxctl edit'],
+  examples: ['nyxctl config edit', 'EDITOR=nano nyxctl config edit'],
   async run(context, _given, options) {
     const { document: before, version } = await context.api().configuration();
     const directory = mkdtempSync(join(tmpdir(), 'nyx-edit-'));

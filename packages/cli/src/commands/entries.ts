@@ -214,9 +214,6 @@ export const nodeAdd: Command = {
   examples: ['nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]'],
   run: adding('node'),
 };
-export const nodeRemove = removing(NODE, [
-  'The node must have left the cluster or been fenced. Constraints that refer to it, and fence devices with no other target, are removed too.',
-]);
 export const nodeSet = setting(NODE);
 export const nodeUnset = unsetting(NODE);
 

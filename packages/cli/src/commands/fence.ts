@@ -1,4 +1,4 @@
-/** `fence`: fences a node manually. Fencing cannot be undone, so the node name must be given twice. */
+/** `node fence`: fences a node manually. Fencing cannot be undone, so the node name must be given twice. */
 import { NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
@@ -11,15 +11,14 @@ export const fence: Command = {
   details: [
     'The node immediately loses power or access, without stopping its resources first. The resources fail over ' +
       'once the fencing is verified. For a node that still responds, use standby instead.',
-    'To manage fence devices, use nyxctl fence add, fence set and fence remove.',
   ],
-  examples: ['nyxctl fence nyx-secondary --confirm=nyx-secondary'],
+  examples: ['nyxctl node fence nyx-secondary --confirm=nyx-secondary'],
   async run(context, [node = ''], options) {
     const confirm = options.value('confirm');
     if (confirm === null) {
       throw new UsageError(
         `Fencing ${node} takes effect immediately, without stopping its resources first.`,
-        `To confirm: nyxctl fence ${node} --confirm=${node}`,
+        `To confirm: nyxctl node fence ${node} --confirm=${node}`,
       );
     }
     if (confirm !== node) {

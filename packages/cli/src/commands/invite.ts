@@ -1,4 +1,4 @@
-/** `invite` and `invitation`: manage the invitations with which other hosts can join the cluster. */
+/** `invitation`: manage the invitations with which other hosts can join the cluster. */
 import { hostname } from 'node:os';
 import { listed } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
@@ -19,7 +19,7 @@ export const invite: Command = {
     'With --replace, the new host gets the name, constraints, parameters and fence devices of the node, and its join ends with a ' +
       'key rotation. The node must be fenced, confirmed off or shut down.',
   ],
-  examples: ['nyxctl invite', 'nyxctl invite --replace beta'],
+  examples: ['nyxctl invitation create', 'nyxctl invitation create --replace beta'],
   async run(context, _given, options) {
     const { terminal } = context;
     const created = await context.api().invite(options.value('replace') ?? undefined);

@@ -35,7 +35,7 @@ function urlOf(address: string): string {
  * host can see command lines.
  */
 async function readInvitation({ terminal }: CommandContext): Promise<Invitation> {
-  return parseInvitation(await terminal.askSecret('Invitation (from nyxctl invite): '));
+  return parseInvitation(await terminal.askSecret('Invitation (from nyxctl invitation create): '));
 }
 
 async function askToJoin(
@@ -68,7 +68,7 @@ async function askToJoin(
 /** Rewords API errors for a joining host. Their default remedies are about API tokens and would not help. */
 function toJoinError(error: unknown, address: string): unknown {
   if (!isNyxError(error)) return error;
-  const again = 'create a new invitation with: nyxctl invite';
+  const again = 'create a new invitation with: nyxctl invitation create';
   switch (error.code) {
     case 'NYX_API_UNAUTHENTICATED':
       return new NyxError('NYX_API_INVITATION_OVER', `${address} does not recognize this invitation.`, {
@@ -104,7 +104,7 @@ async function installNode(
   } catch (error) {
     if (!isNyxError(error)) throw error;
     const { code, message, remedy, data } = error;
-    const cancel = isReplacement ? '' : ` To cancel the join instead, run on ${address}: nyxctl remove ${name}`;
+    const cancel = isReplacement ? '' : ` To cancel the join instead, run on ${address}: nyxctl node remove ${name}`;
     const goOn = `Then run nyxctl join ${address} again with the same invitation.${cancel}`;
     throw new NyxError(code, message, { remedy: `${remedy}. ${goOn}`.replace('..', '.'), data, cause: error });
   }
@@ -163,7 +163,7 @@ export const join: Command = {
     'ADDRESS is the address of the node that created the invitation. The command prompts for the invitation or reads it from stdin, ' +
       'then fetches the cluster key, secrets and configuration from that node. Links use the networks that all nodes share. ' +
       'Existing files are never overwritten. If the command is interrupted, run it again to resume.',
-    'With an invitation from nyxctl invite --replace, this host takes the place of that node, and then rotates the cluster key.',
+    'With an invitation from nyxctl invitation create --replace, this host takes the place of that node, and then rotates the cluster key.',
     PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl join 10.77.1.1', 'nyxctl join 10.77.1.1 < invitation'],

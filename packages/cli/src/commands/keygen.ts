@@ -1,4 +1,4 @@
-/** `keygen`: generates the cluster key that all nodes share. The key is written to a file and never printed. */
+/** `key generate`: generates the cluster key that all nodes share. The key is written to a file and never printed. */
 
 import { dirname, resolve } from 'node:path';
 import { NyxError } from '@nyx/foundation';
@@ -49,7 +49,7 @@ export const keygen: Command = {
     'Nodes use this key to authenticate each other and encrypt their traffic. Generate it on one node and copy it securely to the ' +
       'same path on the other nodes. Anyone who has the key can join the cluster.',
   ],
-  examples: ['nyxctl keygen', 'nyxctl keygen --out ./cluster.key'],
+  examples: ['nyxctl key generate', 'nyxctl key generate --out ./cluster.key'],
   async run(context, [named], options) {
     const out = options.value('out');
     if (named !== undefined && out !== null) throw new UsageError('Specify either FILE or --out, not both.');

@@ -71,7 +71,7 @@ export const keyRotate: Command = reportingCommand(
   [
     'All sessions, sign-in links and invitations have ended.',
     'Passwords, API tokens and secrets are still valid. If the old key was exposed, replace them too.',
-    'Remote clients need the new fingerprint: nyxctl token fingerprint',
+    'Remote clients need the new fingerprint: nyxctl certificate fingerprint',
   ],
 );
 

@@ -31,7 +31,7 @@ export const stop: Command = overrideCommand(
       'RESOURCE is a resource, a group member, a group or a clone. Resources that depend on it stop too. It stays stopped across ' +
         'restarts and configuration changes until you start it. The status shows who stopped it.',
     ],
-    examples: ['nyxctl stop res_nginx -m "the disk is being copied"'],
+    examples: ['nyxctl stop res_nginx --reason "the disk is being copied"'],
   },
   (resource) => ({ next: `start ${resource}`, stopsOnPurpose: true }),
 );
@@ -103,7 +103,7 @@ export const maintenanceOn: Command = maintenance(true, {
     'While the whole cluster, or every resource, is in maintenance mode, lost nodes are not fenced automatically. A node that is ' +
       'still lost when maintenance mode ends is fenced then. Resources in maintenance mode keep running when nyxd is stopped.',
   ],
-  examples: ['nyxctl maintenance on -m "upgrade of the database"', 'nyxctl maintenance on nyx-secondary'],
+  examples: ['nyxctl maintenance on --reason "upgrade of the database"', 'nyxctl maintenance on nyx-secondary'],
 });
 
 export const maintenanceOff: Command = maintenance(false, {

@@ -1,4 +1,4 @@
-/** `remove`: permanently removes a node that has left the cluster or is powered off. */
+/** `node remove`: permanently removes a node that has left the cluster or is powered off. */
 
 import type { CommandAnswer } from '@nyx/api/client';
 import { editDocument, readValue } from '@nyx/config';
@@ -25,7 +25,7 @@ function refuseUnlessOff(node: NodeStatus, confirmed: string | null): void {
   }
   if (confirmed !== name) {
     throw new NyxError('NYX_CLUSTER_CONFIRMATION', `${name} is unreachable and may still be running resources.`, {
-      remedy: `If you have verified that the node is powered off: nyxctl remove ${name} --confirm=${name}`,
+      remedy: `If you have verified that the node is powered off: nyxctl node remove ${name} --confirm=${name}`,
     });
   }
 }
@@ -65,19 +65,19 @@ function printDeleted({ terminal }: CommandContext, name: string, before: string
     terminal.print(`Deleted the fence device ${device}.`);
 }
 
-export const remove: Command = {
+export const nodeRemove: Command = {
   argumentsUsage: 'NODE',
   argumentCount: [1, 1],
   options: { confirm: { value: 'NODE', help: 'Confirm that you have verified the node is off' }, ...DRAFT_OPTIONS },
   details: [
     'The node must have left the cluster (run systemctl disable --now nyxd on it) or be powered off. Constraints that refer to it, ' +
       'and fence devices with no other target, are removed too.',
-    'To replace a host and keep those settings, use nyxctl invite --replace instead.',
+    'To replace a host and keep those settings, use nyxctl invitation create --replace instead.',
   ],
-  examples: ['nyxctl remove beta', 'nyxctl remove beta --confirm=beta'],
+  examples: ['nyxctl node remove beta', 'nyxctl node remove beta --confirm=beta'],
   async run(context, [name = ''], options) {
     const { document, version } = await context.api().configuration();
-    const origin = `nyxctl remove ${name}`;
+    const origin = `nyxctl node remove ${name}`;
     if (!entriesIn(document, 'node').has(name)) {
       context.terminal.note(unknownEntry(document, 'node', name));
       return submitDraft(context, options, { document, origin, base: version });
@@ -101,7 +101,7 @@ export const remove: Command = {
     );
     terminal.print('  1. Replace the cluster key: nyxctl key rotate');
     terminal.print('  2. Change the secrets, such as the passwords of fence devices.');
-    terminal.print('  3. Set a new password for every user: nyxctl passwd USER');
+    terminal.print('  3. Set a new password for every user: nyxctl user password USER');
     terminal.print(`  4. Replace the API tokens that clients have sent to ${name}: nyxctl token list`);
     // Warn unless the node left gracefully. If it last ran the cluster alone, it can restart the services from its
     // stored state when it finds its peer powered off, and the cluster can no longer fence it. The cluster guards

@@ -61,7 +61,7 @@ export const setup: Command = {
     'Link 0 carries DRBD by default, so the network of the BMCs comes last. It is recognized by the address of the local BMC, or by an interface name such as bmc0, ipmi or mgmt.',
     'Without --protection, the command asks for one of the following. You can combine the first two later.',
     ...Object.entries(PROTECTIONS).map(([name, { description }]) => `${name}: ${description}`),
-    'To add more hosts, run nyxctl invite.',
+    'To add more hosts, run nyxctl invitation create.',
   ],
   examples: ['nyxctl setup web --protection witness', 'nyxctl setup web --link 10.77.1.1 --link 192.168.2.121'],
   async run(context, [cluster], options) {
@@ -93,7 +93,7 @@ export const setup: Command = {
     const { terminal, program } = context;
     const names = status.nodes.map(({ name }) => name);
     terminal.print(`Cluster ${status.cluster} is running on ${listed(names)}.`);
-    terminal.print(terminal.styles.dim(`Next: ${program} ${names.length === 1 ? 'invite' : 'status'}`));
+    terminal.print(terminal.styles.dim(`Next: ${program} ${names.length === 1 ? 'invitation create' : 'status'}`));
     return EXIT.done;
   },
 };

@@ -1,7 +1,4 @@
-/**
- * `token`: manages the tokens for remote access to the API, and shows the fingerprint with which clients verify
- * the node.
- */
+/** `token`: manages the tokens for remote access to the API. */
 
 import type { TokenSummary } from '@nyx/api/client';
 import type { Command, CommandContext } from '../command.ts';
@@ -102,25 +99,6 @@ export const tokenRevoke: Command = {
     const { changed } = await context.api().revokeToken(name);
     context.result({ changed });
     context.terminal.print(changed ? `Revoked token ${name}.` : `unchanged: there is no token named ${name}`);
-    return EXIT.done;
-  },
-};
-
-export const tokenFingerprint: Command = {
-  argumentsUsage: '',
-  argumentCount: [0, 0],
-  options: {},
-  details: [
-    "Pass the fingerprint to nyxctl --fingerprint on another host. It is the fingerprint of the cluster's CA certificate.",
-  ],
-  examples: [],
-  async run(context) {
-    const certificate = await context.api().certificate();
-    context.result(certificate);
-    if (certificate.fingerprint === null) {
-      context.terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
-      return EXIT.failed;
-    } else context.terminal.print(`${certificate.fingerprint}  ${certificate.address}`);
     return EXIT.done;
   },
 };

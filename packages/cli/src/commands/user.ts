@@ -1,4 +1,4 @@
-/** `passwd` and `user`: manage the users who can sign in, for example to the web console. */
+/** `user`: manages the users who can sign in, for example to the web console. */
 import { type ApiClient, type CommandAnswer, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
@@ -38,7 +38,11 @@ export const passwd: Command = {
       'password. The command prompts for the password or reads one line from stdin; the minimum length is 10 characters. ' +
       "Changing the password ends the user's sessions.",
   ],
-  examples: ['nyxctl passwd', 'nyxctl passwd alice --role viewer', 'pass show cluster | nyxctl passwd'],
+  examples: [
+    'nyxctl user password',
+    'nyxctl user password alice --role viewer',
+    'pass show cluster | nyxctl user password',
+  ],
   async run(context, [name = USER_DEFAULT], options) {
     const { terminal, program } = context;
     const api = context.api();
@@ -62,7 +66,7 @@ export const userList: Command = {
     const { terminal, program } = context;
     const users = await context.api().users();
     context.result(users);
-    if (users.length === 0) terminal.print(`There are no users. To create one: ${program} passwd`);
+    if (users.length === 0) terminal.print(`There are no users. To create one: ${program} user password`);
     else {
       const rows = users.map(({ name, role, hasPassword, createdBy }) => [
         name,
@@ -141,7 +145,7 @@ export const userSignOut: Command = {
   argumentCount: [1, 1],
   options: {},
   details: [
-    'Sign a user out when a signed-in device is lost, for example. The password is not changed. To change it too: nyxctl passwd USER',
+    'Sign a user out when a signed-in device is lost, for example. The password is not changed. To change it too: nyxctl user password USER',
   ],
   examples: ['nyxctl user sign-out alice'],
   async run(context, [name = '']) {

@@ -1,22 +1,14 @@
 /**
- * `why` and `why-not`: explain the placement of a resource. A live cluster is queried through its API. A file is
+ * `why`: explains the placement of a resource. A live cluster is queried through its API. A file is
  * evaluated locally with the same scheduler and needs no daemon.
  */
 import { arrivalsOf } from '@nyx/api/client';
 import type { ResourceArrival, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
+import { FILE_HELP, FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
 import { arrivalLines, whyLines, whyNotLines } from '../screens/reason-lines.ts';
 import { UsageError } from '../usage-error.ts';
-
-const SHOWN_OPTIONS = {
-  scores: { help: "Show what contributes to each node's score" },
-} as const;
-
-const WHERE_FROM =
-  'Without --cib, --config or --report, uses the state of the live cluster. Nothing is changed, and a read-only token is enough. ' +
-  'Use - as FILE to read from stdin.';
 
 function show(context: CommandContext, document: unknown, lines: () => readonly string[]): ExitCode {
   context.result(document);
@@ -42,27 +34,6 @@ async function lastArrival(context: CommandContext, resource: string): Promise<r
   return arrivalsOf((await context.api().events(0)).events, members).slice(-1);
 }
 
-export const whyCommand: Command = {
-  argumentsUsage: 'RESOURCE',
-  argumentCount: [1, 1],
-  options: {
-    ...FILE_OPTIONS,
-    actions: { help: 'Show the planned actions and what each one waits for' },
-    ...SHOWN_OPTIONS,
-  },
-  details: ['For a healthy resource, prints where it runs, since when, and which event put it there.', WHERE_FROM],
-  examples: ['nyxctl why res_nginx', 'nyxctl why nyx-service --actions', 'nyxctl why web --cib cib.xml'],
-  async run(context, [resource = ''], options) {
-    const answer = await askWhy(context, options, resource);
-    const { terminal, program } = context;
-    const files = filesGiven(options);
-    const place = { program, files, scores: options.has('scores'), actions: options.has('actions') };
-    const isLive = files === '' && !options.has('json');
-    const arrival = isLive ? arrivalLines(await lastArrival(context, resource), terminal) : [];
-    return show(context, answer, () => [...whyLines(answer, terminal, place), ...arrival]);
-  },
-};
-
 function roleOption(options: GivenOptions): 'Promoted' | null {
   const text = options.value('role');
   if (text === null || text.toLowerCase() === 'promoted') return text === null ? null : 'Promoted';
@@ -82,23 +53,38 @@ async function askWhyNot(
   return whyNotHere(model, resource, node, role);
 }
 
-export const whyNotCommand: Command = {
-  argumentsUsage: 'RESOURCE NODE',
-  argumentCount: [2, 2],
+export const whyCommand: Command = {
+  argumentsUsage: 'RESOURCE [NODE]',
+  argumentCount: [1, 2],
   options: {
     ...FILE_OPTIONS,
-    role: { value: 'promoted', help: 'Explain why the resource is not promoted on NODE' },
-    ...SHOWN_OPTIONS,
+    actions: { help: 'Show the planned actions and what each one waits for' },
+    scores: { help: "Show what contributes to each node's score" },
+    role: { value: 'promoted', help: 'With NODE: explain why the resource is not promoted there' },
   },
   details: [
-    'If the resource already runs on NODE, or is about to start there, why-not reports that instead of a reason.',
-    WHERE_FROM,
+    'For a healthy resource, prints where it runs, since when, and which event put it there. With NODE, explains why the resource does not run there.',
+    FILE_HELP,
   ],
-  examples: ['nyxctl why-not nyx-service nyx-secondary', 'nyxctl why-not nyx-data nyx-secondary --role promoted'],
-  async run(context, [resource = '', node = ''], options) {
-    const answer = await askWhyNot(context, options, resource, node);
+  examples: [
+    'nyxctl why res_nginx',
+    'nyxctl why nyx-service nyx-secondary',
+    'nyxctl why nyx-data nyx-secondary --role promoted',
+    'nyxctl why web --cib cib.xml',
+  ],
+  async run(context, [resource = '', node], options) {
     const { terminal, program } = context;
-    const place = { program, files: filesGiven(options), scores: options.has('scores') };
-    return show(context, answer, () => whyNotLines(answer, terminal, place));
+    const files = filesGiven(options);
+    const place = { program, files, scores: options.has('scores'), actions: options.has('actions') };
+    if (node !== undefined) {
+      if (place.actions) throw new UsageError('--actions cannot be combined with a node.');
+      const answer = await askWhyNot(context, options, resource, node);
+      return show(context, answer, () => whyNotLines(answer, terminal, place));
+    }
+    if (options.has('role')) throw new UsageError('--role requires a node.');
+    const answer = await askWhy(context, options, resource);
+    const isLive = files === '' && !options.has('json');
+    const arrival = isLive ? arrivalLines(await lastArrival(context, resource), terminal) : [];
+    return show(context, answer, () => [...whyLines(answer, terminal, place), ...arrival]);
   },
 };

@@ -3,67 +3,20 @@
  * status.
  */
 import type { Simulation, SimulationRequest } from '@nyx/contract';
-import { assertNever, formatDuration, printable } from '@nyx/foundation';
-import type { Injection, SimulatedAction, SimulatedTransition, SummaryEntry } from '@nyx/scheduler';
+import { printable } from '@nyx/foundation';
+import type { SimulatedAction, SimulatedTransition, SummaryEntry } from '@nyx/scheduler';
 import type { Styles } from '../terminal.ts';
 import { clusterStatusLines } from './cluster-status-lines.ts';
 import { alignColumns } from './table.ts';
 
-const NODE_WORDS = {
-  up: (node: string) => `${node} is online`,
-  down: (node: string) => `${node} has shut down cleanly`,
-  unclean: (node: string) => `${node} is lost (unclean)`,
-  standby: (node: string) => `${node} is in standby`,
-  online: (node: string) => `${node} is not in standby`,
-  maintenance: (node: string) => `${node} is in maintenance mode`,
-  managed: (node: string) => `${node} is not in maintenance mode`,
-  shutdown: (node: string) => `${node} requests a shutdown`,
-  fence: (node: string) => `${node} is to be fenced`,
-} as const;
-
-function assumptionLine(change: Injection): string {
-  switch (change.kind) {
-    case 'node':
-      return NODE_WORDS[change.state](change.node);
-    case 'quorum':
-      return change.quorate ? 'this partition has quorum' : 'this partition has no quorum';
-    case 'ticket':
-      return `ticket ${change.ticket} is ${change.state}`;
-    case 'attribute':
-      return change.value === null
-        ? `${change.node} has no attribute ${change.name}`
-        : `${change.node} has ${change.name}=${change.value}`;
-    case 'utilization':
-      return `${change.of} has utilization ${change.name}=${change.value}`;
-    case 'operation':
-      return `${operationWords(change)} has ended with ${codeWords(change)}`;
-    case 'cleanup':
-      return `failures of ${change.resource}${change.node === undefined ? '' : ` on ${change.node}`} are cleared`;
-    default:
-      return assertNever(change, 'unhandled kind of assumption');
-  }
-}
-
-const operationWords = ({
-  resource,
-  operation,
-  intervalMs,
-  node,
-}: {
-  readonly resource: string;
-  readonly operation: string;
-  readonly intervalMs: number;
-  readonly node: string;
-}): string => `${operation}${intervalMs > 0 ? ` every ${formatDuration(intervalMs)}` : ''} of ${resource} on ${node}`;
-
-const codeWords = ({ exitCode, status }: { readonly exitCode: number; readonly status?: string }): string =>
-  status === 'timed-out' ? 'a timeout' : `exit code ${exitCode}`;
-
 /** Formats the request's assumptions. Returns no lines if there are none. */
-export function assumptionLines({ changes, failures, fencingFails }: SimulationRequest): readonly string[] {
+export function assumptionLines(
+  { failures, fencingFails }: SimulationRequest,
+  { assumed }: Simulation,
+): readonly string[] {
   const lines = [
-    ...changes.map(assumptionLine),
-    ...failures.map((failure) => `the next ${operationWords(failure)} ends with ${codeWords(failure)}`),
+    ...assumed,
+    ...failures.map((failure) => `the next result is ${failure}`),
     ...fencingFails.map((node) => `fencing of ${node} fails`),
   ];
   return lines.length === 0 ? [] : ['Assumed:', ...lines.map((line) => `  * ${printable(line)}`), ''];
@@ -160,3 +113,27 @@ export function simulationLines(simulation: Simulation, { scores, styles }: Simu
     ...(settled === false ? ['', styles.bad('Actions still remain after the last simulated transition.')] : []),
   ];
 }
+
+const quoted = (text: string): string => `"${printable(text).replaceAll('\\', '\\\\').replaceAll('"', '\\"')}"`;
+
+const COLORS: Readonly<Record<string, string>> = {
+  pseudo: 'color="orange" fontcolor="orange"',
+  fence: 'color="red" fontcolor="red"',
+  shutdown: 'color="blue" fontcolor="blue"',
+};
+
+const nodeLine = ({ id, kind, reason }: SimulatedAction): string => {
+  const tooltip = reason === null ? '' : ` tooltip=${quoted(reason)}`;
+  return `  ${quoted(id)} [ ${COLORS[kind] ?? 'color="green" fontcolor="black"'}${tooltip} ]`;
+};
+
+/** Returns the actions and their ordering as a Graphviz graph. Names are escaped, so that none can break the syntax. */
+export const graphDot = (
+  actions: readonly SimulatedAction[],
+  edges: SimulatedTransition['edges'],
+): readonly string[] => [
+  'digraph "plan" {',
+  ...actions.map(nodeLine),
+  ...edges.map(({ first, then }) => `  ${quoted(first)} -> ${quoted(then)}`),
+  '}',
+];

@@ -39,8 +39,8 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     cluster: { nodes: TWO, resources: web, runs: { web: ['alpha'] } },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'beta'],
+      ['why', 'web', 'alpha'],
     ],
   },
   'cluster in maintenance': {
@@ -81,7 +81,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
+      ['why', 'web', 'beta'],
     ],
   },
   'failure stops': {
@@ -94,7 +94,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
+      ['why', 'web', 'beta'],
     ],
   },
   'not managed': {
@@ -105,7 +105,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
+      ['why', 'web', 'beta'],
       ['what-if', 'node alpha lost'],
     ],
   },
@@ -113,7 +113,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     cluster: { nodes: TWO, options: { 'stop-all-resources': 'true' }, resources: web },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
     ],
   },
   'no quorum': {
@@ -141,7 +141,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
     ],
   },
   'ticket elsewhere': {
@@ -164,7 +164,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
     ],
   },
   'unhealthy node': {
@@ -176,7 +176,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
     ],
   },
   'started nowhere': {
@@ -190,14 +190,14 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
+      ['why', 'web', 'beta'],
     ],
   },
   'moved back': {
     cluster: { nodes: TWO, resources: web, runs: { web: ['beta'] }, constraints: home('alpha', 100) },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
+      ['why', 'web', 'beta'],
     ],
   },
   'does not move back': {
@@ -210,7 +210,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
     ],
   },
   'colocated resource is stopped': {
@@ -221,7 +221,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
     ],
   },
   'dependency cannot start': {
@@ -247,7 +247,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web-clone'],
-      ['why-not', 'web-clone', 'gamma'],
+      ['why', 'web-clone', 'gamma'],
     ],
   },
   'another is promoted': {
@@ -259,7 +259,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'db-clone'],
-      ['why-not', 'db-clone', 'beta', '--role', 'promoted'],
+      ['why', 'db-clone', 'beta', '--role', 'promoted'],
     ],
   },
   'promotion score forbids promotion': {
@@ -270,14 +270,14 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'db-clone'],
-      ['why-not', 'db-clone', 'beta', '--role', 'promoted'],
+      ['why', 'db-clone', 'beta', '--role', 'promoted'],
     ],
   },
   'opt-in cluster': {
     cluster: { nodes: TWO, options: { 'symmetric-cluster': 'false' }, resources: web },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
+      ['why', 'web', 'beta'],
     ],
   },
   'exclusive resource discovery': {
@@ -289,7 +289,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
+      ['why', 'web', 'beta'],
     ],
   },
   'too few prerequisite instances': {
@@ -379,7 +379,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'beta'],
+      ['why', 'web', 'beta'],
     ],
   },
   'constraints without effect': {
@@ -391,7 +391,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
         <rsc_location id="vip-home" rsc="vip"><rule id="r" score="500">
           <expression id="e" attribute="site" operation="eq" value="paris"/></rule></rsc_location>`,
     },
-    asked: [['why', 'vip'], ['why-not', 'web-clone', 'alpha', '--role', 'promoted'], ['simulate']],
+    asked: [['why', 'vip'], ['why', 'web-clone', 'alpha', '--role', 'promoted'], ['what-if']],
   },
   'misspelt names': {
     cluster: {
@@ -401,7 +401,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       constraints: `<rsc_colocation id="web-with-vip" rsc="web" with-rsc="vipp" score="INFINITY"/>
         <rsc_location id="web-home" rsc="web" node="alhpa" score="100"/>`,
     },
-    asked: [['why', 'web'], ['why-not', 'web', 'alpha'], ['simulate']],
+    asked: [['why', 'web'], ['why', 'web', 'alpha'], ['what-if']],
   },
   'failures of some hours ago': {
     cluster: {
@@ -414,7 +414,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
       ['why', 'web', '--at', '2026-01-01T18:00:00Z'],
     ],
   },
@@ -438,7 +438,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     asked: [
       ['why', 'db-clone'],
       ['why', 'vip'],
-      ['why-not', 'vip', 'alpha'],
+      ['why', 'vip', 'alpha'],
     ],
   },
   'not migrated live': {
@@ -520,8 +520,8 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
         <date_expression id="d" operation="lt" end="2026-01-01 13:00:00Z"/></rule></rsc_location>`,
     },
     asked: [
-      ['why-not', 'web', 'alpha'],
-      ['why-not', 'web', 'alpha', '--at', '2026-01-01T14:00:00Z'],
+      ['why', 'web', 'alpha'],
+      ['why', 'web', 'alpha', '--at', '2026-01-01T14:00:00Z'],
     ],
   },
   'started outside the cluster': {
@@ -537,7 +537,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
     ],
   },
   'gateway is not pinged': {
@@ -550,7 +550,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [
       ['why', 'web'],
-      ['why-not', 'web', 'alpha'],
+      ['why', 'web', 'alpha'],
     ],
   },
 };

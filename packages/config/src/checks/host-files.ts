@@ -29,7 +29,7 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   const path = document.key ?? DEFAULT_KEY_FILE;
   const facts = surroundings.files?.inspect(path) ?? null;
   const place = places.value(['key']);
-  const remedy = t`Generate a key with \`nyxctl keygen\` on one node, and copy it to ${path} on the others.`;
+  const remedy = t`Generate a key with \`nyxctl key generate\` on one node, and copy it to ${path} on the others.`;
   if (facts === null || facts.kind !== 'file') {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_MISSING',

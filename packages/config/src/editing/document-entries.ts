@@ -222,7 +222,7 @@ function refuseLastDevice(root: unknown, node: string): void {
     `Removing ${node} would remove the last fence device, and no resource starts without one.`,
     {
       remedy:
-        'First add a device for a remaining node: nyxctl fence add. Or remove the node and set `fencing: unfenced` in a single change: nyxctl edit',
+        'First add a device for a remaining node: nyxctl fence add. Or remove the node and set `fencing: unfenced` in a single change: nyxctl config edit',
     },
   );
 }

@@ -10,7 +10,7 @@ export interface FirstNode {
 }
 
 export const initialDocument = ({ cluster, node, links, isUnfenced }: FirstNode): string => `\
-# Cluster configuration. Change it with nyxctl edit on any node; Nyx then updates this file automatically.
+# Cluster configuration. Change it with nyxctl config edit on any node; Nyx then updates this file automatically.
 # For the available keys, see man nyxctl. For editor completion, see nyxctl config schema.
 cluster: ${cluster}
 

@@ -27,7 +27,7 @@ const documentAt = async (version: number): Promise<string> =>
   (await get<RevisionWithDocument>(`configuration/versions/${version}`)).document;
 
 function Restore({ version, close }: { readonly version: number; readonly close: () => void }) {
-  const origin = `nyxctl config restore ${version}`;
+  const origin = `nyxctl config rollback ${version}`;
   const [draft, setDraft] = useState<{ document: string; plan: ConfigurationPlan } | null>(null);
   const [error, setError] = useState<ApiError | null>(null);
   const [result, setResult] = useState<AppliedChange | null>(null);

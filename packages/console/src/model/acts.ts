@@ -50,7 +50,7 @@ export const isPermitted = ({ name }: Act, role: UserRole | undefined): boolean 
 
 /** Appends the reason, if there is one, to a `nyxctl` command line. */
 export const withReason = (command: string, reason: string): string =>
-  reason.trim() === '' ? command : `${command} --message=${shellWord(reason.trim())}`;
+  reason.trim() === '' ? command : `${command} --reason=${shellWord(reason.trim())}`;
 
 const at = (collection: 'nodes' | 'resources', name: string, verb: string): string =>
   `${collection}/${encodeURIComponent(name)}/${verb}`;
@@ -138,7 +138,7 @@ export const ACTS = {
       planned: { type: 'fence', node, confirm: node },
       path: at('nodes', node, 'fence'),
       body: { confirm: node },
-      command: `nyxctl fence ${node} --confirm=${node}`,
+      command: `nyxctl node fence ${node} --confirm=${node}`,
     }),
   confirmOff: (...nodes: string[]): Act =>
     act('confirm-off', 'grave', nodes.join(), {

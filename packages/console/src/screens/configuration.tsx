@@ -99,7 +99,7 @@ function Follows({ draft, version, plan, revert }: FollowsProperties) {
       {mayConfigure() ? (
         <ApplyForm
           change={draft && ready?.consequences ? { document: draft.text, origin: ORIGIN, base: ready.version } : null}
-          command="nyxctl edit"
+          command="nyxctl config edit"
           onApplied={setResult}
         >
           {draft ? (

@@ -143,7 +143,7 @@ function Certificate() {
     </CardRow>
   );
   return (
-    <Card title={t.certificate} command="nyxctl certificate --json" empty="">
+    <Card title={t.certificate} command="nyxctl certificate show --json" empty="">
       {[row]}
     </Card>
   );

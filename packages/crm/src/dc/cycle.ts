@@ -403,7 +403,7 @@ type Gate = (
 
 /**
  * The scheduler says which actions are ready; each gate can hold some of them back, for a reason that the scheduler's
- * model does not contain. They run in this order. Gates are pure, so `nyxctl simulate` runs them too.
+ * model does not contain. They run in this order. Gates are pure, so `nyxctl what-if` runs them too.
  */
 export const GATES = {
   // This partition may start and promote, and the node's membership is on enough disks.

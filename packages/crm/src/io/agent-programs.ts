@@ -67,7 +67,7 @@ export class AgentPrograms {
       submitWithRetry: (command) => parts.promotionClaims.forHandler(() => this.#submitWithRetry(command)),
       fence: (node, toleranceMs) => this.#fence(node, toleranceMs),
       fencingRecords: () => this.#fencingRecords(),
-      plan: () => service.simulate({ changes: [], failures: [], fencingFails: [], run: false }, 'agents'),
+      plan: () => service.simulate({ assume: [], failures: [], fencingFails: [], run: false }, 'agents'),
     };
   }
 

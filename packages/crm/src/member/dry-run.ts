@@ -92,7 +92,7 @@ function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterComma
   return context.consequences.find((each) => each.type === 'refused')?.refusal ?? null;
 }
 
-/** A real move only refers to `why-not`, which is too slow for the manager's own thread. */
+/** A real move only refers to `why`, which is too slow for the manager's own thread. */
 function withPlacementReason(
   refusal: Refusal,
   command: ClusterCommand,

@@ -120,7 +120,7 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
       .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
   const assignedNodes = assignedNodesIn(plan);
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
-  const remedy = t`To see why, run: nyxctl ${to === null ? `why ${resource}` : `why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
+  const remedy = t`To see why, run: nyxctl ${to === null ? `why ${resource}` : `why ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
   if (to === null && assignedNodes.length === 0)
     return {
       code,

@@ -38,7 +38,7 @@ import type {
   SimulationRequest,
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
-import { type ClusterModel, inject, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
+import { assume, type ClusterModel, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { runGates } from '../dc/cycle.ts';
 import { forecastGates } from '../dc/forecast.ts';
 import { cachingEnvironment, readDocument } from '../environment.ts';
@@ -81,13 +81,17 @@ function planCommand(basis: DryRunBasis, command: PlannedCommand, by: string): C
 }
 
 /** Describes the actions of the next plan that the DC would hold back. `base` is the model without the assumptions. */
-function heldActions(base: ClusterModel, { at, changes }: SimulationRequest, basis: DryRunBasis): readonly string[] {
+function heldActions(
+  base: ClusterModel,
+  { at, assume: assumptions }: SimulationRequest,
+  basis: DryRunBasis,
+): readonly string[] {
   const reading = readDocument(basis.state.committed.document, '');
   if (!reading.ok) return [];
-  const model = inject(base, changes);
+  const { model, injections } = assume(base, assumptions);
   const current = { ...basis, configuration: reading.configuration, model, plan: schedule(model), schedule };
-  const heldNow = at === undefined && changes.length === 0 ? runGates(current).held : [];
-  const { input, held } = forecastGates({ ...current, state: structuredClone(basis.state) }, changes);
+  const heldNow = at === undefined && assumptions.length === 0 ? runGates(current).held : [];
+  const { input, held } = forecastGates({ ...current, state: structuredClone(basis.state) }, injections);
   return [...new Set([...heldActionSentences(current, heldNow), ...heldActionSentences(input, held)])];
 }
 

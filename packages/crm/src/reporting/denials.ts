@@ -45,6 +45,6 @@ export function denialRefusal(denial: Denial, lost: Names, isFencingSuspended: b
   return {
     code,
     message: t`${message}; automatic fencing is suspended while all resources are unmanaged or in maintenance mode`,
-    remedy: t`Fence it with: nyxctl fence ${peer} --confirm=${peer}. A change that makes any resource managed again also fences it.`,
+    remedy: t`Fence it with: nyxctl node fence ${peer} --confirm=${peer}. A change that makes any resource managed again also fences it.`,
   };
 }

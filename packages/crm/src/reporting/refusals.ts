@@ -173,7 +173,7 @@ const REFUSALS = {
       mayRun.length === 0
         ? t`cannot remove ${node} from the configuration: it has neither left the cluster nor been fenced`
         : t`cannot remove ${node} from the configuration: it may be running ${listed(mayRun)}`,
-    remedy: t`On ${node}, run: nyxctl leave. If it does not respond, run: nyxctl fence ${node}`,
+    remedy: t`On ${node}, run: nyxctl leave. If it does not respond, run: nyxctl node fence ${node}`,
   }),
   'no-majority-after-change': ({ present }: { present: Names }) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
@@ -227,7 +227,7 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: t`cannot start or stop ${resource} while ${target ?? t`the cluster`} is in maintenance mode`,
     remedy: isConfigured
-      ? t`Remove maintenance: true from the configuration first: nyxctl edit`
+      ? t`Remove maintenance: true from the configuration first: nyxctl config edit`
       : target === null
         ? t`End maintenance mode first: nyxctl maintenance off`
         : t`End maintenance mode first: nyxctl maintenance off ${target}`,
@@ -349,7 +349,7 @@ const REFUSALS = {
     message: confirm
       ? t`fencing powers off ${name} and must be confirmed with that name, not with ${confirm}`
       : t`fencing powers off ${name} and must be confirmed with that name`,
-    remedy: t`Confirm it with: nyxctl fence ${name} --confirm=${name}`,
+    remedy: t`Confirm it with: nyxctl node fence ${name} --confirm=${name}`,
   }),
   'no-fence-device': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_NO_FENCE_DEVICE',

@@ -93,7 +93,7 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
     if (configuration?.fencing.enabled === false) return null;
     return configuration === null || mayTakeOver(state, configuration)
       ? t`failover is blocked until ${name} is fenced`
-      : t`${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: nyxctl fence ${name} --confirm=${name}`;
+      : t`${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: nyxctl node fence ${name} --confirm=${name}`;
   }
   if (record.condition === 'manager-gone') {
     const wholeSecondsMs = 1000 * Math.floor(absenceTimeoutMs('manager-gone', input.configuration) / 1000);

@@ -187,7 +187,7 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
     if (defect) {
       const remedy = joinSentences([
         translated(defect.remedy),
-        t`Until then, Nyx does not use the device. To change it, run: nyxctl edit`,
+        t`Until then, Nyx does not use the device. To change it, run: nyxctl config edit`,
       ]);
       const problem = { identity: [device.id], nodes: device.targets };
       warnings.push({ ...warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy), problem });
@@ -319,7 +319,7 @@ const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
     warning(
       'NYX_CONFIG_UNSAFE_REQUIRES',
       problem,
-      t`Nyx ignores the value and waits for fencing. To remove it, run: nyxctl edit`,
+      t`Nyx ignores the value and waits for fencing. To remove it, run: nyxctl config edit`,
     ),
   );
 

@@ -54,7 +54,7 @@ function acceptingCluster(): ProgramCluster {
     submitWithRetry: accept,
     fence: accept,
     fencingRecords: () => [],
-    plan: async () => simulate(model, { changes: [], failures: [], fencingFails: [], run: false }),
+    plan: async () => simulate(model, { assume: [], failures: [], fencingFails: [], run: false }),
   };
 }
 

@@ -1,5 +1,4 @@
 import { assert } from '@nyx/foundation';
-import type { Injection } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
 import { queryHandlers } from '../../src/query-worker/query-handlers.ts';
@@ -53,7 +52,7 @@ describe('the authority of a partition', () => {
 });
 
 describe('a simulation', () => {
-  function remarksOf(state: ClusterState, ...changes: readonly Injection[]) {
+  function remarksOf(state: ClusterState, ...assume: readonly string[]) {
     const members = ['alpha', 'beta'];
     const member = { ready: true, reason: '', isRecovered: false, isWaiting: false, frozenBy: null };
     const basis = {
@@ -66,7 +65,7 @@ describe('a simulation', () => {
       epochMs: 0,
     } as const;
     const model = clusterModel({ state, configuration, epochMs: 0, quorate: true });
-    return queryHandlers({}).simulate(model, { changes, failures: [], fencingFails: [], run: false }, basis).remarks;
+    return queryHandlers({}).simulate(model, { assume, failures: [], fencingFails: [], run: false }, basis).remarks;
   }
 
   /** The group runs on beta, whose disk still calls it the last survivor. Until that changes, alpha may start nothing. */
@@ -93,6 +92,6 @@ describe('a simulation', () => {
     ['down', 'disk full', []],
     ['unclean', 'disk full', []],
   ] as const)('with a node assumed %s and the disk error %s holds back %j', (state, diskError, held) => {
-    expect(remarksOf(runningOnBeta(diskError), { kind: 'node', node: 'beta', state })).toEqual(held.map(heldStart));
+    expect(remarksOf(runningOnBeta(diskError), `node beta ${state}`)).toEqual(held.map(heldStart));
   });
 });

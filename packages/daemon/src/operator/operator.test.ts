@@ -162,7 +162,7 @@ test('rotates the key on all nodes without losing a message or forming a new rin
   const reported = await vi.waitFor(() => members[1]?.client.rotateKey(), { timeout: DEADLINE_MS });
   expect(reported).toEqual([
     expect.stringContaining('All nodes now use a new cluster key'),
-    expect.stringContaining('nyxctl certificate'),
+    expect.stringContaining('nyxctl certificate show'),
   ]);
   expect(await members[2]?.client.rotateKey()).toHaveLength(2);
   await running.stop();

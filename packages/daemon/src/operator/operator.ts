@@ -89,7 +89,7 @@ export class Operator {
     return [
       `All nodes now use a new cluster key, stored in ${this.#files.settings.keyFile}. The old key was deleted.`,
       'The CA certificate is derived from the cluster key and has changed too. ' +
-        'Give the new one to Prometheus and remote clients: nyxctl certificate',
+        'Give the new one to Prometheus and remote clients: nyxctl certificate show',
     ];
   }
 }

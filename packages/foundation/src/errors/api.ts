@@ -17,7 +17,7 @@ export const API_ERRORS = {
   NYX_API_CERTIFICATE_MISMATCH: {
     meaning:
       "The server's certificate does not match the given fingerprint. The fingerprint also changes when the cluster key is replaced, and with the upgrade to a CA with name constraints.",
-    remedy: 'Compare the given fingerprint with the one shown on the node itself: nyxctl token fingerprint',
+    remedy: 'Compare the given fingerprint with the one shown on the node itself: nyxctl certificate fingerprint',
   },
   NYX_API_CERTIFICATE_INVALID: {
     meaning: 'A site certificate or its key is unusable. The node keeps its previous certificate.',
@@ -69,11 +69,11 @@ export const API_ERRORS = {
   },
   NYX_API_SIGN_IN_FAILED: {
     meaning: 'The user name, password or sign-in code is wrong.',
-    remedy: 'Try again. Root can reset the password on any node: nyxctl passwd NAME',
+    remedy: 'Try again. Root can reset the password on any node: nyxctl user password NAME',
   },
   NYX_API_WRONG_PASSWORD: {
     meaning: 'The password was not changed, because the old password is wrong.',
-    remedy: 'Try again. Root can reset the password on any node: nyxctl passwd NAME',
+    remedy: 'Try again. Root can reset the password on any node: nyxctl user password NAME',
   },
   NYX_API_SIGN_IN_BUSY: {
     meaning: 'Too many sign-in requests are in progress.',
@@ -89,11 +89,11 @@ export const API_ERRORS = {
   },
   NYX_API_INVITATION_INVALID: {
     meaning: 'The invitation is malformed or incomplete.',
-    remedy: 'Copy the whole invitation that nyxctl invite printed, from nyxi_ to the end of the line.',
+    remedy: 'Copy the whole invitation that nyxctl invitation create printed, from nyxi_ to the end of the line.',
   },
   NYX_API_INVITATION_OVER: {
     meaning: 'The invitation has expired, was withdrawn or has already been used.',
-    remedy: 'Create a new invitation on a cluster node: nyxctl invite',
+    remedy: 'Create a new invitation on a cluster node: nyxctl invitation create',
   },
   NYX_API_TOO_MANY_CHANGES: {
     meaning: 'A user has changed their password or signed out too often in the last hour.',
@@ -146,11 +146,11 @@ export const API_ERRORS = {
   NYX_CLI_NOT_EDITED: {
     meaning:
       'The command could not make the requested edit without also altering other parts of the configuration file.',
-    remedy: 'Make the change manually: nyxctl edit',
+    remedy: 'Make the change manually: nyxctl config edit',
   },
   NYX_CLI_EDITOR_FAILED: {
     meaning: 'The editor exited with an error, so nothing was changed.',
-    remedy: 'Choose another editor with the EDITOR variable, for example: EDITOR=nano nyxctl edit',
+    remedy: 'Choose another editor with the EDITOR variable, for example: EDITOR=nano nyxctl config edit',
   },
   NYX_CLI_FILE_UNREADABLE: {
     meaning: 'A file named on the command line cannot be read.',

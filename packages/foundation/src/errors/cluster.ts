@@ -50,7 +50,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_NODE_EXISTS: {
     meaning: 'A node with this name has already joined the cluster.',
     remedy:
-      'To take the place of that node, use an invitation from: nyxctl invite --replace NODE. Otherwise rename this host.',
+      'To take the place of that node, use an invitation from: nyxctl invitation create --replace NODE. Otherwise rename this host.',
   },
   NYX_CLUSTER_NO_COMMON_NETWORK: {
     meaning:
@@ -71,7 +71,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_OVERTAKEN: {
     meaning: 'The submitted configuration is based on an outdated version and would undo a later change.',
-    remedy: 'Repeat the change on the current configuration: nyxctl edit',
+    remedy: 'Repeat the change on the current configuration: nyxctl config edit',
   },
   NYX_CLUSTER_UNKNOWN_VERSION: {
     meaning: 'That version of the configuration never existed or is no longer in the history.',
@@ -129,7 +129,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_UNKNOWN_USER: {
     meaning: 'The cluster has no user with this name.',
-    remedy: 'List the users with: nyxctl user list. To add a user: nyxctl passwd NAME',
+    remedy: 'List the users with: nyxctl user list. To add a user: nyxctl user password NAME',
   },
   NYX_CLUSTER_USER_CHANGED: {
     meaning: 'Another request changed the same user account at the same time, so this change was not made.',

@@ -131,12 +131,12 @@ export const CONFIG_ERRORS = {
   NYX_CONFIG_UNSAFE_FENCE_DEVICE: {
     meaning:
       'A fence device is configured so that it could report success while its target still runs, or could fence the wrong node. A running cluster does not use such a device.',
-    remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl edit',
+    remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl config edit',
   },
   NYX_CONFIG_UNSAFE_REQUIRES: {
     meaning:
       'A writable local file system or a promotable resource has requires: quorum or nothing, so it could be active on two nodes and corrupt its data. A running cluster ignores the value and waits for fencing.',
-    remedy: 'Remove requires, or write requires: fencing on the resource. In a running cluster: nyxctl edit',
+    remedy: 'Remove requires, or write requires: fencing on the resource. In a running cluster: nyxctl config edit',
   },
   NYX_CONFIG_SELF_FENCING: {
     meaning:
@@ -235,7 +235,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_KEY_FILE_MISSING: {
     meaning: 'The configuration names a key file that does not exist.',
-    remedy: 'Generate a key with nyxctl keygen on one node, and copy it to the same path on the others.',
+    remedy: 'Generate a key with nyxctl key generate on one node, and copy it to the same path on the others.',
   },
   NYX_CONFIG_KEY_FILE_EXPOSED: {
     meaning: 'The cluster key is readable by users other than root.',
@@ -243,7 +243,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_KEY_FILE_SHORT: {
     meaning: 'The cluster key is too short to be secure.',
-    remedy: 'Generate a key with nyxctl keygen on one node, and copy it to the same path on the others.',
+    remedy: 'Generate a key with nyxctl key generate on one node, and copy it to the same path on the others.',
   },
   NYX_CONFIG_SECRET_MISSING: {
     meaning: 'The configuration names a secret that this host does not have.',

@@ -43,12 +43,12 @@ describe('the key file', () => {
     expect(() => readKeyFile(path)).toThrow(path);
   });
 
-  it('is rejected if it is missing or a directory, and the error suggests nyxctl keygen', () => {
+  it('is rejected if it is missing or a directory, and the error suggests nyxctl key generate', () => {
     const missing = join(directory, 'missing.key');
     expect(() => readKeyFile(missing)).toThrow(
       expect.objectContaining({
         code: 'NYX_RING_KEY_MISSING',
-        remedy: expect.stringContaining(`nyxctl keygen ${missing}`),
+        remedy: expect.stringContaining(`nyxctl key generate ${missing}`),
       }),
     );
     mkdirSync(join(directory, 'folder'));

@@ -10,6 +10,8 @@ import { INFINITY, parseScore } from '../model/score.ts';
 import { inject } from '../simulate/inject.ts';
 import type { Injection } from '../simulate/injection.ts';
 import { findPrimitive, requireNode, unknownName } from '../simulate/model-names.ts';
+import { withPresentSettings } from '../state/present-settings.ts';
+import { readOperationResult } from './operation-result.ts';
 import { nameInModel } from './setting-names.ts';
 import { operationWords } from './words.ts';
 
@@ -17,6 +19,8 @@ import { operationWords } from './words.ts';
 export interface Assumed {
   readonly model: ClusterModel;
   readonly sentence: string;
+  /** Absent if the assumption changes only the configuration. */
+  readonly injection?: Injection;
 }
 
 interface Form {
@@ -29,6 +33,7 @@ interface Form {
 const injected = (model: ClusterModel, injection: Injection, sentence: string): Assumed => ({
   model: inject(model, [injection]),
   sentence,
+  injection,
 });
 
 const NODE_STATES = {
@@ -92,6 +97,24 @@ const FORMS: readonly Form[] = [
     apply: (model, { owner = '', name = '', value = '' }) => setValue(model, owner, name, value),
   },
   {
+    usage: 'unset NODE NAME',
+    pattern: /^unset (?<node>\S+) (?<name>\S+)$/,
+    apply: (model, { node = '', name = '' }) =>
+      injected(model, { kind: 'attribute', node, name, value: null }, t`${node} has no attribute ${name}`),
+  },
+  {
+    usage: 'utilization RESOURCE|NODE NAME=NUMBER',
+    pattern: /^utilization (?<of>\S+) (?<name>[^\s=]+)=(?<value>-?\d{1,9})$/,
+    apply: (model, { of = '', name = '', value = '' }) =>
+      injected(model, { kind: 'utilization', of, name, value: Number(value) }, t`${name} of ${of} is ${value}`),
+  },
+  {
+    usage: 'OP@NODE=CODE',
+    pattern: /^(?<text>[^\s@]+@\S+)$/,
+    apply: (model, { text = '' }) =>
+      injected(model, { kind: 'operation', ...readOperationResult(text) }, t`the operation result is ${text}`),
+  },
+  {
     usage: 'quorum lost|gained',
     pattern: /^quorum (?<state>lost|gained)$/,
     apply: (model, { state }) =>
@@ -122,14 +145,16 @@ export const ASSUMPTION_FORMS: readonly string[] = FORMS.map(({ usage }) => usag
 export function assume(
   model: ClusterModel,
   assumptions: readonly string[],
-): { readonly model: ClusterModel; readonly sentences: readonly string[] } {
-  let changed = model;
+): { readonly model: ClusterModel; readonly sentences: readonly string[]; readonly injections: readonly Injection[] } {
+  let changed = withPresentSettings(model);
+  const injections: Injection[] = [];
   const sentences = assumptions.map((text) => {
     const assumed = assumeOne(changed, text.trim().replace(/\s+/g, ' '));
     changed = assumed.model;
+    if (assumed.injection) injections.push(assumed.injection);
     return assumed.sentence;
   });
-  return { model: changed, sentences };
+  return { model: changed, sentences, injections };
 }
 
 function assumeOne(model: ClusterModel, text: string): Assumed {

@@ -7,20 +7,20 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { GraphAction, GraphEdge, Schedule, SummaryEntry } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import type { Execution } from '../simulate/apply-plan.ts';
-import { inject } from '../simulate/inject.ts';
-import type { Injection, OperationOutcome } from '../simulate/injection.ts';
 import { requireNode, requirePrimitive } from '../simulate/model-names.ts';
 import { hasWork, settle } from '../simulate/settle.ts';
 import type { ClusterStatus } from '../status/cluster-status.ts';
 import { describeStatus } from '../status/describe-status.ts';
+import { assume } from './assumption.ts';
 import { ineffectiveConstraints } from './diagnosis/ineffective-constraints.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
+import { readOperationResult } from './operation-result.ts';
 
 export interface SimulationInput {
-  /** The events to inject before scheduling, in order. */
-  readonly changes: readonly Injection[];
-  /** Operations that fail once, the first time they run. */
-  readonly failures: readonly OperationOutcome[];
+  /** The assumptions to apply before scheduling, in order and in the syntax of `assumption.ts`. */
+  readonly assume: readonly string[];
+  /** Operations that fail once, the first time they run, each as `RESOURCE_OPERATION_INTERVAL@NODE=CODE`. */
+  readonly failures: readonly string[];
   /** The nodes whose fencing fails. */
   readonly fencingFails: readonly string[];
   /** If true, plans are executed until no actions remain. If false, only the first plan is computed. */
@@ -53,6 +53,8 @@ export interface SimulatedTransition {
 }
 
 export interface Simulation {
+  /** One sentence for each assumption. */
+  readonly assumed: readonly string[];
   /** The cluster status after the injections and before any plan. */
   readonly before: ClusterStatus;
   /** One sentence for each constraint that has no effect, with the reason. */
@@ -67,26 +69,34 @@ export interface Simulation {
 
 /**
  * Runs a simulation on `model`. Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the request uses a name that is not in the
- * model, and any error that `schedule` throws.
+ * model, `NYX_SCHEDULER_ASSUMPTION` if it cannot be parsed, and any error that `schedule` throws.
  */
 export function simulate(model: ClusterModel, request: SimulationInput): Simulation {
-  for (const { resource, node } of request.failures) {
+  const failures = request.failures.map(readOperationResult);
+  for (const { resource, node } of failures) {
     requirePrimitive(model, resource);
     requireNode(model, node);
   }
   for (const node of request.fencingFails) requireNode(model, node);
-  const assumed = inject(model, request.changes);
+  const { model: assumed, sentences } = assume(model, request.assume);
   const before = describeStatus(assumed);
   const first = schedule(assumed);
   const remarks = ineffectiveConstraints(new PlanIndex(assumed, first)).map(({ sentence }) => sentence);
   if (!request.run || !hasWork(first)) {
     const after = request.run ? before : null;
-    return { before, remarks, transitions: [transition(first, null)], settled: request.run ? true : null, after };
+    return {
+      assumed: sentences,
+      before,
+      remarks,
+      transitions: [transition(first, null)],
+      settled: request.run ? true : null,
+      after,
+    };
   }
-  const { failures, fencingFails } = request;
-  const end = settle(assumed, { failures, fencingFails });
+  const end = settle(assumed, { failures, fencingFails: request.fencingFails });
   const [round, ...later] = end.rounds.map(({ plan, executions }) => transition(plan, executions));
   return {
+    assumed: sentences,
     before,
     remarks,
     transitions: round ? [round, ...later] : [transition(first, null)],

@@ -63,8 +63,8 @@ describe('a node in maintenance mode', () => {
 describe('commands on a running resource that is not managed', () => {
   const onNode = document().replace('node-1: { id: 1,', 'node-1: { maintenance: true, id: 1,');
   it.each<readonly [string, ClusterCommand, string]>([
-    ['the cluster, in the configuration', configuring(document(KEPT)), 'nyxctl edit'],
-    ['its node, in the configuration', configuring(onNode), 'nyxctl edit'],
+    ['the cluster, in the configuration', configuring(document(KEPT)), 'nyxctl config edit'],
+    ['its node, in the configuration', configuring(onNode), 'nyxctl config edit'],
     ['its node, by command', { type: 'maintenance', begins: true, nodes: ['node-1'], resources: [] }, 'off node-1'],
   ])('give the same answer for every source of maintenance mode: %s', (_, begin, remedy) => {
     const cluster = Scene.started();
@@ -115,7 +115,7 @@ describe('the survivor of two nodes, with all resources unmanaged', () => {
     const { refusal } = cluster.ask('node-2', { type: 'unstandby', nodes: 'all' });
     expect(refusal).toMatchObject({
       code: 'NYX_CLUSTER_PEER_LOST',
-      remedy: expect.stringContaining('nyxctl fence node-1 --confirm=node-1'),
+      remedy: expect.stringContaining('nyxctl node fence node-1 --confirm=node-1'),
     });
     expect(cluster.ask('node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' }).refusal).toBeUndefined();
     cluster.settle();

@@ -24,7 +24,7 @@
         cmd: /usr/sbin/nyxctl config {{ 'plan' if ansible_check_mode else nyx_apply }} --json -
         stdin: "{{ lookup('ansible.builtin.template', 'configuration.j2') | trim }}"
       vars:
-        nyx_apply: apply --message Ansible --timeout {{ nyx_wait_seconds }}s
+        nyx_apply: apply --reason Ansible --timeout {{ nyx_wait_seconds }}s
       register: nyx_applied
       check_mode: false
       changed_when: (nyx_applied.stdout | from_json).changed | default(false)

@@ -19,7 +19,7 @@
     nyx_transient_errors: NYX_API_LISTENER_DOWN|NYX_CLUSTER_NOT_READY|NYX_CLUSTER_FILE_DIFFERS
   block:
     - name: Create an invitation
-      ansible.builtin.command: /usr/sbin/nyxctl invite --json
+      ansible.builtin.command: /usr/sbin/nyxctl invitation create --json
       delegate_to: "{{ nyx_members[0] }}"
       register: nyx_invite
       until: nyx_invite.stdout is not search(nyx_transient_errors)

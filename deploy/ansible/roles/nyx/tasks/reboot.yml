@@ -1,7 +1,7 @@
 ---
 # After a failure, the node stays in standby: a half-patched host must not receive services.
 - name: Put the node in standby
-  ansible.builtin.command: /usr/sbin/nyxctl standby {{ nyx_before.seenBy }} --message "patching with Ansible" --timeout {{ nyx_wait_seconds }}s
+  ansible.builtin.command: /usr/sbin/nyxctl standby {{ nyx_before.seenBy }} --reason "patching with Ansible" --timeout {{ nyx_wait_seconds }}s
   changed_when: true
   when: not nyx_was_in_standby
 
@@ -37,7 +37,7 @@
     nyx_goal: membership
 
 - name: End the standby
-  ansible.builtin.command: /usr/sbin/nyxctl unstandby {{ nyx_before.seenBy }} --message "patched with Ansible" --timeout {{ nyx_wait_seconds }}s
+  ansible.builtin.command: /usr/sbin/nyxctl unstandby {{ nyx_before.seenBy }} --reason "patched with Ansible" --timeout {{ nyx_wait_seconds }}s
   changed_when: true
   when: not nyx_was_in_standby
 

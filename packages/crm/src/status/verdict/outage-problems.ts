@@ -212,7 +212,7 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
   return [...extended, { kind: 'failover', identity: [], state: 'no-redundancy', summary, nextStep: inviteStep() }];
 }
 
-const inviteStep = (): NextStep => nextStepOf(t`To add a node, run: nyxctl invite`);
+const inviteStep = (): NextStep => nextStepOf(t`To add a node, run: nyxctl invitation create`);
 
 function gapStep({ cause, resources: [resource = ''] }: RecordedGap): NextStep {
   if (cause === 'no-other-node') return inviteStep();

@@ -74,7 +74,7 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
   }),
 };
 
-const editStep = (setting: string) => nextStepOf(t`To remove the setting ${setting}, run: nyxctl edit`);
+const editStep = (setting: string) => nextStepOf(t`To remove the setting ${setting}, run: nyxctl config edit`);
 
 /** A spare is no problem. A target role is one if it stops other resources too, or leaves no service running. */
 function configuredStopProblems({ assessments, services, servicesWith }: HealthFacts): readonly ProblemDraft[] {

@@ -103,7 +103,7 @@ export function attributeCauses(lookup: PlanIndex, attribute: string, node: stri
         key: `${attribute} is set by ${primitive.id}, which is not running`,
         nodes: [node],
         say: (nodes) => t`${attribute} is set by ${primitive.id}, which is not running on ${listed(nodes)}`,
-        remedy: remedy({ command: `why-not ${primitive.id} ${node}` }),
+        remedy: remedy({ command: `why ${primitive.id} ${node}` }),
         behind: whyAbsent(lookup, primitive.id, node),
       },
     ];

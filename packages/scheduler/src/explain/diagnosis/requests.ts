@@ -91,7 +91,7 @@ export function clusterMaintenance({ model }: PlanIndex): Cause {
     ? plainCause(t`the configuration puts the cluster in maintenance mode (maintenance is true)`, {
         remedy: remedy({
           instructions: t`remove the maintenance setting from the configuration`,
-          command: 'edit',
+          command: 'config edit',
           assumption,
         }),
       })

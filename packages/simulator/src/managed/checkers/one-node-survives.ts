@@ -25,7 +25,7 @@ export class OneNodeSurvives implements ManagedChecker {
   onFencing({ name, agents, manager }: ManagedHost, order: FenceOrder): void {
     const state = manager?.core.state;
     const isLost = state?.nodes.some((node) => node.name === order.target && node.condition === 'lost');
-    // An operator's `nyxctl fence` of a lost node does not wait for a turn. That is a documented exception.
+    // An operator's `nyxctl node fence` of a lost node does not wait for a turn. That is a documented exception.
     if (isLost && state && isFencingRequested(state, order.target)) return;
     if (agents) this.#senders.set(order, { name, boot: agents });
   }

@@ -10,7 +10,7 @@ const RETRY_MS = 700;
 /** After this long without the cluster's consent, the operator puts the old host back. */
 const GIVE_UP_MS = 25_000;
 
-/** Returns the commands of `nyxctl invite --replace` and of `nyxctl join`. */
+/** Returns the commands of `nyxctl invitation create --replace` and of `nyxctl join`. */
 export function replacementCommands(id: string, node: string): readonly [ClusterCommand, ClusterCommand] {
   const times = { created: '2026-01-01T00:00:00.000Z', expires: '2026-01-01T01:00:00.000Z' };
   const secret = { sha256: '0'.repeat(64), keyId: 'key' };

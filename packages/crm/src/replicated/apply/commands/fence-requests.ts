@@ -1,5 +1,5 @@
 /**
- * Validates requests to fence a node: from `nyxctl fence`, and as a failover test, in which a node is powered off and on
+ * Validates requests to fence a node: from `nyxctl node fence`, and as a failover test, in which a node is powered off and on
  * again to verify that the other nodes take over. The result of a test is recorded in the replicated state. A
  * measurement is such a test of one device, on a node that runs nothing.
  */
