@@ -66,15 +66,6 @@ importers:
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
-      '@peculiar/asn1-schema':
-        specifier: 2.11.1
-        version: 2.11.1
-      '@peculiar/asn1-x509':
-        specifier: 2.11.1
-        version: 2.11.1
-      '@peculiar/x509':
-        specifier: 1.14.3
-        version: 1.14.3
       eventsource-parser:
         specifier: 4.1.3
         version: 4.1.3

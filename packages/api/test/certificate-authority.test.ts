@@ -1,30 +1,19 @@
 /** Tests what an attacker can do with the key of the cluster's CA, or with the key of a node. */
-import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { p256 } from '@noble/curves/nist.js';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
 import type { KeyAndChain } from '../src/http/schemas.ts';
-import { authoritySeed } from '../src/tls/authority-secret.ts';
-import { NodeCertificates } from '../src/tls/certificate.ts';
-import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
+import { clusterCertificate, derivedKey } from '../src/tls/cluster-certificate.ts';
+import { CERTIFICATE_SOURCE, temporaryDirectory } from './fixtures.ts';
 import { createCertificate, type Request, verdictOn } from './openssl.ts';
 
 const { path: directory, remove } = temporaryDirectory();
-let authority: KeyAndChain;
-let node: KeyAndChain;
-beforeAll(async () => {
-  const options = { directory, issuerProgram: ISSUER_PROGRAM, certificateSource: async () => CERTIFICATE_SOURCE };
-  const { tls, view } = await new NodeCertificates({ ...options, ...systemPorts }).load();
-  const certificatePem = view.authority ?? '';
-  const d = Buffer.from(p256.utils.randomSecretKey(authoritySeed(CERTIFICATE_SOURCE))).toString('base64url');
-  const key = { ...new X509Certificate(certificatePem).publicKey.export({ format: 'jwk' }), d };
-  const keyPem = String(createPrivateKey({ key, format: 'jwk' }).export({ type: 'pkcs8', format: 'pem' }));
-  authority = { keyPem, certificatePem };
-  node = tls.cluster;
-});
+const derived = clusterCertificate(CERTIFICATE_SOURCE);
+const authority = { keyPem: derivedKey(CERTIFICATE_SOURCE, 'key').pem, certificatePem: `${derived.authority}` };
+const node = { keyPem: derived.keyPem, certificatePem: `${derived.leaf}${derived.authority}` };
 afterAll(remove);
 
 const named = (names: string): Request => ({ subject: '/', extensions: [`subjectAltName=critical,${names}`] });
@@ -32,6 +21,13 @@ const forge = (request: Request): KeyAndChain => createCertificate(directory, { 
 const verdict = (request: Request, purpose?: string): string =>
   verdictOn(directory, forge(request).certificatePem, authority.certificatePem, purpose);
 const SAME_NAME_AS_CA = { subject: '/CN=Nyx cluster nyx', extensions: ['basicConstraints=critical,CA:TRUE'] };
+
+it('the certificates are valid for any cluster key and name', () => {
+  for (const [index, cluster] of ['a', 'web_1', 'クラスタ', 'long'.repeat(30), ...Array(8).fill('nyx')].entries()) {
+    const { leaf, authority } = clusterCertificate({ cluster, clusterKey: new Uint8Array(32).fill(index) });
+    expect(verdictOn(directory, `${leaf}`, `${authority}`, 'sslserver'), cluster).toBe('accepted');
+  }
+});
 
 describe("a certificate signed with the CA's key", () => {
   it('is accepted for a server with the reserved name', () => {

@@ -66,17 +66,19 @@ function writeSiteFiles(site = create()): KeyAndChain {
 }
 
 describe('the cluster CA', () => {
-  it('is the same on every node and in every release, because clients pin it', async () => {
-    const { fingerprint } = (await start()).certificate();
-    expect(fingerprint).toBe(
-      '0E:17:9C:DC:3A:18:57:F0:A3:3E:4D:61:70:F8:C2:F2:AE:F9:AC:9F:D3:3A:67:BF:37:89:B7:D1:BD:56:7B:5D',
-    );
-    rmSync(fileOf('issued.pem'));
-    source = { ...CERTIFICATE_SOURCE, names: ['nyx-secondary'] };
-    expect(
-      (await bed.start({ certificateSource: async () => source, socketPath: fileOf('other.sock') })).certificate()
-        .fingerprint,
-    ).toBe(fingerprint);
+  it('and its certificate are the same on every node, at any time and in every release', async () => {
+    for (const [name, days] of Object.entries({ alpha: 0, beta: 4000, gamma: -20_000 })) {
+      source = { ...CERTIFICATE_SOURCE, names: [name] };
+      passedMs = days * DAY_MS;
+      const api = await start();
+      const { fingerprint, address } = api.certificate();
+      // Clients pin the first, and browsers remember the second.
+      expect([fingerprint, (await shownAt(address)).fingerprint256]).toEqual([
+        '0E:17:9C:DC:3A:18:57:F0:A3:3E:4D:61:70:F8:C2:F2:AE:F9:AC:9F:D3:3A:67:BF:37:89:B7:D1:BD:56:7B:5D',
+        '7F:26:EE:18:D9:AD:25:5D:2F:7F:13:33:C9:DA:9E:99:0A:85:81:D0:14:E1:46:24:11:90:95:1E:27:47:CC:15',
+      ]);
+      await api.close();
+    }
   });
 
   it('certifies only the reserved name, and reveals no host name or address', async () => {
@@ -86,60 +88,24 @@ describe('the cluster CA', () => {
     expect([subject, subjectAltName, fingerprint256]).toEqual(['', 'DNS:nyx.invalid', node?.fingerprint]);
   });
 
-  it('changes with the cluster key, after which the old CA no longer verifies the node', async () => {
+  it('and its certificate change with the cluster key, without closing connections', async () => {
     const api = await start();
-    const { authority, fingerprint, address } = api.certificate();
-    source = { ...source, clusterKey: new Uint8Array(32).fill(8) };
-    await api.renewCertificate();
-    expect(api.certificate().fingerprint).not.toBe(fingerprint);
-    await expect
-      .poll(() =>
-        connectTo(address, authority, 'nyx.invalid').then(
-          () => 'trusted',
-          () => 'refused',
-        ),
-      )
-      .toBe('refused');
-  });
-});
-
-describe("a node's certificate", () => {
-  it('has a private P-256 key and a validity period that browsers accept', async () => {
-    const { address } = (await start()).certificate();
-    const certificate = await shownAt(address);
-    expect(certificate.publicKey.asymmetricKeyDetails?.namedCurve).toBe('prime256v1');
-    const validDays = (Date.parse(certificate.validTo) - Date.parse(certificate.validFrom)) / DAY_MS;
-    expect(validDays).toBe(397);
-    expect(statSync(fileOf('issued.pem')).mode & 0o777).toBe(0o600);
-  });
-
-  it('is renewed a month before it expires, without closing connections', async () => {
-    const api = await start();
-    const { address, fingerprint } = api.certificate();
+    const { address, authority, fingerprint } = api.certificate();
     const before = await shownAt(address);
-    await api.renewCertificate();
-    expect((await shownAt(address)).fingerprint256).toBe(before.fingerprint256);
     const { token } = await local().createToken('reader', 'viewer');
     const reader = createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
     const events = reader.followEvents(0)[Symbol.asyncIterator]();
     bed.service.append('command', 'before');
     expect(await events.next()).toMatchObject({ done: false });
 
-    passedMs = 370 * DAY_MS;
+    source = { ...source, clusterKey: new Uint8Array(32).fill(8) };
     await api.renewCertificate();
-    await expect.poll(async () => (await shownAt(address)).fingerprint256).not.toBe(before.fingerprint256);
+    await expect.poll(async () => (await shownAt(address)).publicKey.equals(before.publicKey)).toBe(false);
+    await expect(connectTo(address, authority, 'nyx.invalid')).rejects.toThrow('certificate');
+    await expect(reader.status()).rejects.toMatchObject({ code: 'NYX_API_CERTIFICATE_MISMATCH' });
     bed.service.append('command', 'after');
     expect(await events.next()).toMatchObject({ done: false });
     await events.return?.();
-    // A client that has pinned the CA is unaffected.
-    expect(await reader.status()).toMatchObject({ cluster: 'nyx' });
-  });
-
-  it('is kept across a restart', async () => {
-    const first = await start();
-    const before = await shownAt(first.certificate().address);
-    await first.close();
-    expect((await shownAt((await start()).certificate().address)).fingerprint256).toBe(before.fingerprint256);
   });
 });
 

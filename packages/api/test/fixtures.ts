@@ -27,9 +27,8 @@ export const systemPorts = {
   clusterKey: (): Uint8Array => CERTIFICATE_SOURCE.clusterKey,
 };
 
-/** The test entry points of the listener and the certificate issuer thread. */
+/** The test entry point of the listener. */
 export const TEST_LISTENER = { program: new URL('./listener-program.ts', import.meta.url), account: null };
-export const ISSUER_PROGRAM = new URL('./issuer-program.ts', import.meta.url);
 
 /** The inputs for the test node's certificate. */
 export const CERTIFICATE_SOURCE = {
@@ -121,7 +120,6 @@ export function apiBed(service = new ScriptedCluster()): ApiBed {
         tls: () => ({ hosts: ['127.0.0.1'], port: 0 }),
         listener: TEST_LISTENER,
         consoleDirectory: join(directory.path, 'console'),
-        issuerProgram: ISSUER_PROGRAM,
         ...change,
       });
       started.push(api);

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Pages } from '../src/listener/pages.ts';
 import { TlsServers } from '../src/listener/serve-listener.ts';
 import { NodeCertificates } from '../src/tls/certificate.ts';
-import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
+import { CERTIFICATE_SOURCE, systemPorts, temporaryDirectory } from './fixtures.ts';
 
 let directory: ReturnType<typeof temporaryDirectory>;
 let manager: Server;
@@ -43,7 +43,7 @@ afterEach(async () => {
 
 /** Returns the listener's port. */
 async function start(): Promise<number> {
-  const place = { ...systemPorts, directory: directory.path, issuerProgram: ISSUER_PROGRAM };
+  const place = { ...systemPorts, directory: directory.path };
   const { tls } = await new NodeCertificates({ ...place, certificateSource: async () => CERTIFICATE_SOURCE }).load();
   const [port] = await servers.apply({ hosts: ['127.0.0.1'], port: 0, certificate: tls });
   return Number(port);

@@ -10,15 +10,7 @@ import { document } from '../../crm/test/core/two-nodes.ts';
 import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
 import { type ApiClient, createApiClient } from '../src/client/index.ts';
 import { type StartedApi, startApi } from '../src/index.ts';
-import {
-  type ApiBed,
-  apiBed,
-  CERTIFICATE_SOURCE,
-  ISSUER_PROGRAM,
-  noRegistry,
-  systemPorts,
-  TEST_LISTENER,
-} from './fixtures.ts';
+import { type ApiBed, apiBed, CERTIFICATE_SOURCE, noRegistry, systemPorts, TEST_LISTENER } from './fixtures.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
 const PASSWORD = 'correct horse';
@@ -307,7 +299,6 @@ describe('on two nodes', () => {
         directory: join(bed.directory, `api-${name}`),
         tls: () => ({ hosts: ['127.0.0.1'], port: 0 }),
         listener: TEST_LISTENER,
-        issuerProgram: ISSUER_PROGRAM,
         volumes: async () => [],
         registry: noRegistry,
       });

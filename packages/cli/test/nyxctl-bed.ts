@@ -9,14 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
-import {
-  CERTIFICATE_SOURCE,
-  ISSUER_PROGRAM,
-  noRegistry,
-  ScriptedCluster,
-  scriptedEquipment,
-  TEST_LISTENER,
-} from '@nyx/api/testing';
+import { CERTIFICATE_SOURCE, noRegistry, ScriptedCluster, scriptedEquipment, TEST_LISTENER } from '@nyx/api/testing';
 import { silentLog } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
 import { plainStyles } from '../src/terminal.ts';
@@ -173,7 +166,6 @@ export function nyxctlBed(): NyxctlBed {
         directory: join(directory, 'lib'),
         tls: null,
         listener: TEST_LISTENER,
-        issuerProgram: ISSUER_PROGRAM,
         ...change,
       });
       started.push(api);

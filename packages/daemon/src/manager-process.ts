@@ -179,7 +179,6 @@ async function serveApi({
     tls: () => listenAddressesOf(manager, local),
     listener: await listenerLaunch(runDirectory, log),
     consoleDirectory: consoleDirectory(),
-    issuerProgram: new URL('./nyx-issuer.ts', import.meta.url),
     socketPath: join(runDirectory, 'api.sock'),
     directory: join(stateDirectory, 'api'),
   });

@@ -73,7 +73,6 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/report/collector',
     '@nyx/report/contract',
     '@nyx/api',
-    '@nyx/api/issuer',
     '@nyx/api/listener',
     '@nyx/witness*',
   ],

@@ -44,8 +44,6 @@ export interface StartApiOptions extends RemoteAccessOptions, Pick<RouteOptions,
   readonly socketPath?: string;
   /** The directory for the certificate and the API's other files; `/var/lib/nyx/api` by default. */
   readonly directory?: string;
-  /** The entry point of the thread that issues this node's certificate. It calls `serveIssue`. */
-  readonly issuerProgram: URL;
 }
 
 export interface StartedApi {
@@ -54,8 +52,8 @@ export interface StartedApi {
   readonly listenerStarted: Promise<void>;
   certificate(): CertificateView;
   /**
-   * Switches to a new certificate for new connections if needed: a month before expiry, when the cluster key has
-   * changed, or when the files of the site certificate have changed. Call this periodically. Never rejects.
+   * Switches to a new certificate for new connections if the cluster key or the site certificate has changed.
+   * Call this periodically. Never rejects.
    */
   renewCertificate(): Promise<void>;
   /** Returns warnings about the API itself. They also appear in the status. */

@@ -1,22 +1,18 @@
 /**
- * Decides which TLS certificates the node presents, and when they are renewed.
+ * Decides which TLS certificates the node presents.
  *
- * Every node has a certificate from the cluster's CA, which is renewed a month before it expires. Clients pin the CA,
- * so renewal does not affect them. A node may also have a site certificate, for browsers.
+ * All nodes have the same certificate from the cluster's CA, which changes only with the cluster key. A node may also have
+ * a site certificate, for browsers.
  */
-import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
+import { X509Certificate } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import type { Warning } from '@nyx/contract';
-import { assert, NyxError, t, type WallClock } from '@nyx/foundation';
+import { NyxError, t, type WallClock } from '@nyx/foundation';
 import type { CertificateView, KeyAndChain } from '../http/schemas.ts';
-import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
-import { type AuthoritySecret, authoritySerial } from './authority-secret.ts';
-import type { IssueTask } from './issue-certificate.ts';
-import { certificatesIn, readSiteCertificate, storeSiteCertificate } from './site-certificate.ts';
+import { type AuthoritySecret, type ClusterCertificate, clusterCertificate } from './cluster-certificate.ts';
+import { readSiteCertificate, storeSiteCertificate } from './site-certificate.ts';
 
 const DAY_MS = 86_400_000;
-const RENEWED_BEFORE_MS = 30 * DAY_MS;
 const WARNED_BEFORE_MS = 14 * DAY_MS;
 
 /** The keys and certificates for the TLS listener, as plain JSON. */
@@ -39,54 +35,17 @@ export interface CertificateSource extends AuthoritySecret {
 
 interface CertificateOptions {
   readonly directory: string;
-  /** The entry point of the worker thread that issues certificates. It calls `serveIssue`. */
-  readonly issuerProgram: URL;
   readonly certificateSource: () => Promise<CertificateSource>;
   readonly wallClock: WallClock;
 }
 
-interface Issued {
-  readonly keyPem: string;
-  readonly leaf: X509Certificate;
-  readonly authority: X509Certificate;
-}
+let lastDerived: { readonly secret: AuthoritySecret; readonly certificate: ClusterCertificate } | null = null;
 
-/** Parses the file of an issued certificate: key, certificate and CA certificate. Returns `null` if it is invalid. */
-function parseIssued(text: string): Issued | null {
-  try {
-    const [leaf, authority] = certificatesIn(text);
-    const key = createPrivateKey(text);
-    if (authority === undefined || !leaf?.checkPrivateKey(key)) return null;
-    return { keyPem: String(key.export({ type: 'pkcs8', format: 'pem' })), leaf, authority };
-  } catch {
-    return null;
-  }
-}
-
-const isCurrent = ({ leaf, authority }: Issued, { secret, nowMs }: IssueTask): boolean =>
-  authority.serialNumber === authoritySerial(secret) &&
-  leaf.validFromDate.getTime() <= nowMs &&
-  leaf.validToDate.getTime() > nowMs + RENEWED_BEFORE_MS;
-
-/** Issues a certificate in a worker thread, because it would block the manager's main thread for too long. */
-function issue(program: URL, task: IssueTask): Promise<string> {
-  const thread = new Worker(program, { name: 'issuer', execArgv: [], workerData: task });
-  return new Promise((resolve, reject) => {
-    thread.once('message', resolve);
-    thread.once('error', reject);
-    thread.once('exit', () => reject(new Error('the certificate issuer thread exited')));
-  });
-}
-
-async function currentIssued({ directory, issuerProgram }: CertificateOptions, task: IssueTask): Promise<Issued> {
-  const path = join(directory, 'issued.pem');
-  const stored = parseIssued((await readStoredFile(path)) ?? '');
-  if (stored !== null && isCurrent(stored, task)) return stored;
-  const text = await issue(issuerProgram, task);
-  const issued = parseIssued(text);
-  assert(issued !== null, 'a newly issued certificate must be parsable');
-  await writeStoredFile(path, text);
-  return issued;
+/** Signs only when the key has changed, because any viewer can ask for the certificate. */
+function currentCertificate(secret: AuthoritySecret): ClusterCertificate {
+  if (lastDerived === null || !isDeepStrictEqual(secret, lastDerived.secret))
+    lastDerived = { secret, certificate: clusterCertificate(secret) };
+  return lastDerived.certificate;
 }
 
 function expiryProblems({ certificatePem }: KeyAndChain, nowMs: number): NyxError[] {
@@ -118,14 +77,14 @@ export class NodeCertificates {
   }
 
   /**
-   * Returns the certificates to present now, and issues one if necessary. An unusable site certificate causes a warning
-   * and leaves the previous certificate in use. Rejects if the issued certificate cannot be read or stored.
+   * Returns the certificates to present now. An unusable site certificate causes a warning and leaves the previous
+   * certificate in use. Rejects if the cluster key cannot be read.
    */
   load(): Promise<ServerCertificate> {
     return this.#enqueue(async () => {
       const { names, ...secret } = await this.#options.certificateSource();
       const nowMs = this.#options.wallClock.epochMs();
-      const { keyPem, leaf, authority } = await currentIssued(this.#options, { secret, nowMs });
+      const { keyPem, leaf, authority } = currentCertificate(secret);
       await this.#loadSite(nowMs);
       // Browsers do not get the CA certificate. They have no use for it, and a browser that disagrees with its name
       // constraints would show an error that the user cannot override.

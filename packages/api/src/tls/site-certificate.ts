@@ -17,7 +17,7 @@ const KEY_FILE = 'key.pem';
 const SERVER_AUTHENTICATION = '1.3.6.1.5.5.7.3.1';
 
 /** Returns the certificates of a PEM text in order, ignoring other content. Throws if one is malformed. */
-export const certificatesIn = (pem: string): X509Certificate[] =>
+const certificatesIn = (pem: string): X509Certificate[] =>
   pem
     .split(/(?=-----BEGIN )/)
     .filter((block) => block.startsWith('-----BEGIN CERTIFICATE-----'))
