@@ -53,6 +53,37 @@ describe('user', () => {
 });
 
 describe('console', () => {
+  it.each([
+    ['is on this node', 'nyx-primary', '', /^https:..\[fd00::9\]:\d+\/#code=.*Bookmark https:..\[fd00::9\]:\d+\/\. /s],
+    [
+      'is on another node',
+      'nyx-secondary',
+      '',
+      /^https:..127.0.0.1:.*Bookmark https:..\[fd00::9\].* on nyx-secondary/s,
+    ],
+    ['is stopped', null, '', /^https:..127.0.0.1:(?!.*fd00)/s],
+    ['is excluded', 'nyx-primary', 'listener: { exclude-floating: true }', /^https:..127.0.0.1:(?!.*fd00)/s],
+  ])('leads only to addresses that work while the floating address %s', async (_, node, listener, expected) => {
+    const { documents } = bed.service;
+    const { services, resources } = bed.service.status();
+    const document = [
+      'cluster: nyx',
+      'nodes: { nyx-primary: { id: 1, links: [10.0.0.1] } }',
+      'resources: { res_ip: { agent: "ocf:heartbeat:IPaddr2", parameters: { ip: "fd00::9" } } }',
+      listener,
+    ].join('\n');
+    bed.service.documents = documents.map((each) => ({ ...each, document }));
+    bed.service.show({
+      services: services.map((each) => ({ ...each, addresses: ['fd00::9'] })),
+      resources: resources.map((each) => ({ ...each, node })),
+    });
+    await bed.pipe('correct horse', 'passwd');
+    const { stdout, stderr } = await bed.ask('console');
+    bed.service.documents = documents;
+    bed.service.show({ services, resources });
+    expect(stdout + stderr).toMatch(expected);
+  });
+
   it('prints a one-time sign-in link and the certificate fingerprint', async () => {
     await bed.pipe('correct horse', 'user', 'password');
     const { stdout, stderr } = await bed.ask('console');
