@@ -127,7 +127,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     expect(await visitor.barriersOf(page)).toEqual([]);
   });
 
-  it('stops and starts a service, and moves it off a node and back', async () => {
+  it('stops and starts a service', async () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');
     await pressInPanel(page, 'resource/res_nginx', 'Restart');
@@ -147,12 +147,6 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await untilWhole(session);
     const active = await session.activeNode();
     await says(page, `nyx-service is running on ${active}`);
-
-    await pressInPanel(page, `node/${active}`, 'Put in standby');
-    await confirmDialog(page, 'Put in standby', 'move nyx-service');
-    await says(page, `nyx-service is running on ${otherThan(session, active)}`);
-    await pressInPanel(page, `node/${active}`, 'Bring online');
-    await confirmDialog(page, 'Bring online');
     await isWell(page);
   });
 
@@ -442,13 +436,18 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await takeDown();
   });
 
-  it('shows a failover live, and reports when the node that serves the page is dead', async () => {
+  it('continues on the floating address through a failover and a standby, and reports a dead node on its own address', async () => {
     const session = cluster();
     await untilWhole(session);
     const active = await session.activeNode();
     const other = otherThan(session, active);
-    const [watching, orphaned] = [await visitor.enter(other), await visitor.enter(active)];
+    const [watching, orphaned] = [await visitor.enterPastWarning(active), await visitor.enter(active)];
+    const isSeenBy = (node: string) => watching.locator('.seen', { hasText: node }).waitFor();
+    await isSeenBy(active);
+    await watching.evaluate('window.isFirstLoad = true');
+    // A host without power does not close the page's connection.
     await session.lab.kill(active);
+    await isSeenBy(other);
     await says(watching, `nyx-service is running on ${other}`);
     await watching.getByText('fenced', { exact: true }).first().waitFor();
     const old = orphaned.getByRole('alert');
@@ -458,6 +457,21 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await untilWhole(session);
     await orphaned.getByRole('alert').waitFor({ state: 'detached' });
     await isWell(orphaned);
+
+    // This command takes the address away from the node that receives it.
+    await pressInPanel(watching, `node/${other}`, 'Put in standby');
+    await confirmDialog(watching, 'Put in standby', 'move nyx-service');
+    await isSeenBy(active);
+    await pressInPanel(watching, `node/${other}`, 'Bring online');
+    await confirmDialog(watching, 'Bring online');
+    await isWell(watching);
+    expect(await watching.evaluate('window.isFirstLoad')).toBe(true);
+
+    // During a rolling upgrade, the new node does not have the files of the page's release.
+    await watching.route(/\/assets\//, (route) => route.fulfill({ status: 404 }), { times: 1 });
+    await goTo(watching, '#/health');
+    await watching.getByRole('button', { name: 'Reload the page' }).click();
+    await watching.getByText('The same on all nodes').waitFor();
   });
 
   it('rate-limits the eleventh wrong password, and still accepts a sign-in link', async () => {

@@ -257,8 +257,8 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await setPassword('nyxctl user password');
     await setPassword('nyxctl user password alice --role viewer');
     await setPassword('nyxctl user password [USER]', { '[USER]': 'bob' });
-    await says('nyxctl console', 'https://nyx-primary:2224/');
-    await says('nyxctl console [USER]', 'https://nyx-primary:2224/', { '[USER]': 'bob' });
+    await says('nyxctl console', ':2224/#code=');
+    await says('nyxctl console [USER]', ':2224/#code=', { '[USER]': 'bob' });
     await type('nyxctl user sign-out USER', { USER: 'alice' });
     await type('nyxctl user remove USER', { USER: 'bob' });
     await type('nyxctl user role alice operator');

@@ -70,8 +70,8 @@ export class Visitor {
     return page;
   }
 
-  /** Opens the console and signs in with the link that `nyxctl console` prints. */
-  async enter(node: string, options: BrowserContextOptions = {}): Promise<Page> {
+  /** Returns the sign-in link that `nyxctl console` prints on the node. */
+  async #linkFrom(node: string): Promise<URL> {
     // Set the password only once, because changing it would end the existing sessions.
     if (!this.#hasUser) await this.#session.lab.exec(node, ['nyxctl', 'user', 'password'], `${PASSWORD}\n`);
     this.#hasUser = true;
@@ -80,7 +80,29 @@ export class Visitor {
       const { stdout } = await this.#session.nyxctl(node, 'console', '--json');
       return (JSON.parse(stdout) as { readonly url?: string }).url ?? null;
     });
-    const page = await this.open(await this.browse(options), node, new URL(url).hash);
+    return new URL(url);
+  }
+
+  /** Opens the node's console and signs in with a link. */
+  async enter(node: string, options: BrowserContextOptions = {}): Promise<Page> {
+    const { hash } = await this.#linkFrom(node);
+    const page = await this.open(await this.browse(options), node, hash);
+    await page.locator('.verdict').waitFor();
+    return page;
+  }
+
+  /**
+   * Follows the node's sign-in link to the host that the link names, and clicks through the browser's warning once, as a
+   * user does. The page then accepts only that certificate.
+   */
+  async enterPastWarning(node: string): Promise<Page> {
+    const { hostname, hash } = await this.#linkFrom(node);
+    const page = await (await this.browse({ ignoreHTTPSErrors: false })).newPage();
+    await page.goto((await this.urlOf(hostname)) + hash).catch((error: Error) => {
+      if (!error.message.includes('ERR_CERT_AUTHORITY_INVALID')) throw error;
+    });
+    await page.locator('#details-button').click();
+    await page.locator('#proceed-link').click();
     await page.locator('.verdict').waitFor();
     return page;
   }

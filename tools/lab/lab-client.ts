@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createReadStream, readFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
-import { type AddressInfo, connect, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer, isIPv4 } from 'node:net';
 import { join } from 'node:path';
 import { type ApiClient, createApiClient } from '@nyx/api/client';
 import { NyxError } from '@nyx/foundation';
@@ -96,11 +96,11 @@ export class Lab {
   }
 
   /**
-   * Returns a URL on 127.0.0.1 that is forwarded to the node's console through the client machine. Forwarding stops
-   * when `signal` aborts.
+   * Returns a URL on 127.0.0.1 that is forwarded to the console of a node or at an IPv4 address, through the client
+   * machine. Forwarding stops when `signal` aborts.
    */
   async consoleUrl(node: string, signal: AbortSignal): Promise<string> {
-    const { interfaces } = await this.machine(node);
+    const interfaces = isIPv4(node) ? [] : (await this.machine(node)).interfaces;
     const host = interfaces.find(({ network }) => network === 'service')?.address ?? node;
     const path = `/run/door-${randomUUID()}.sock`;
     const keeper = join(import.meta.dirname, 'door-keeper.ts');

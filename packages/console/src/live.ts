@@ -1,5 +1,6 @@
 /**
- * Follows the status from the node that served this page, and tracks how stale they are.
+ * Follows the status from the node at this page's address, and tracks how stale it is. On a floating address, that node
+ * changes with a failover.
  *
  * A host that loses power closes no connections. The node therefore sends a heartbeat every second, and missing
  * heartbeats mark the data as stale.

@@ -1,5 +1,5 @@
 /**
- * The user's session, and the functions that send API requests to the node that served the page.
+ * The user's session, and the functions that send API requests to the node at the page's address.
  *
  * The token is kept in local storage, which is private to this origin, and sent in a header. A cookie would be sent to
  * every port of the host, including the services that the cluster runs.

@@ -31,13 +31,16 @@ export const english = {
     loading: 'Loading…',
     unreachable: 'This node is not responding.',
     failed: 'The request failed.',
+    notLoaded: 'This part of the console could not be loaded.',
+    reload: 'Reload the page',
   },
   units: { ms: 'ms', s: 's', min: 'min', h: 'h', d: 'd' },
   date: (year: number | null, month: number, day: number) =>
     `${MONTHS[month - 1]} ${day}${year === null ? '' : `, ${year}`}`,
   old: {
     title: (node: string, seconds: number) => `${node} has not responded for ${seconds} s.`,
-    detail: 'This is the last known state. Try another node:',
+    detail:
+      'This is the last known state. The page reconnects by itself. If it does not, reload it or try another node:',
   },
   signIn: {
     title: 'Sign in',
@@ -291,8 +294,8 @@ export const english = {
     roles: { viewer: 'viewer', operator: 'operator', administrator: 'administrator' },
     certificate: 'Certificate',
     expires: (moment: string) => `Valid until ${moment}`,
-    renewed: 'Renewed automatically',
-    notRenewed: "Not issued by the cluster's CA, so not renewed automatically",
+    renewed: 'The same on all nodes, until the cluster key is rotated',
+    notRenewed: 'A site certificate, which Nyx does not renew',
   },
   keys: {
     title: 'Keyboard shortcuts',

@@ -27,13 +27,16 @@ export const japanese: Wording = {
     cancel: 'キャンセル',
     loading: 'お待ちください。',
     unreachable: 'このノードは応答しません。',
+    notLoaded: 'コンソールのこの部分を読み込めませんでした。',
+    reload: 'ページを再読み込み',
     failed: '実行できませんでした。',
   },
   units: { ms: 'ミリ秒', s: '秒', min: '分', h: '時間', d: '日' },
   date: (year, month, day) => `${year === null ? '' : `${year}年`}${month}月${day}日`,
   old: {
     title: (node, seconds) => `${node} から ${seconds} 秒間応答がありません。`,
-    detail: '表示は最後に応答があった時点のものです。ほかのノードで確認してください:',
+    detail:
+      '表示は最後に応答があった時点のものです。自動で再接続します。接続できない場合は、ページを再読み込みするか、ほかのノードで確認してください:',
   },
   signIn: {
     title: 'サインイン',
@@ -292,8 +295,8 @@ export const japanese: Wording = {
     roles: { viewer: '閲覧者', operator: 'オペレーター', administrator: '管理者' },
     certificate: '証明書',
     expires: (moment) => `${moment} まで有効`,
-    renewed: '自動で更新されます',
-    notRenewed: 'クラスタが発行したものではないため、自動では更新されません',
+    renewed: 'クラスタ鍵を交換するまで、すべてのノードで同じです',
+    notRenewed: 'サイト証明書のため、自動では更新されません',
   },
   keys: {
     title: 'キー操作',
