@@ -66,6 +66,12 @@ importers:
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
+      '@peculiar/asn1-schema':
+        specifier: 2.11.1
+        version: 2.11.1
+      '@peculiar/asn1-x509':
+        specifier: 2.11.1
+        version: 2.11.1
       eventsource-parser:
         specifier: 4.1.3
         version: 4.1.3

@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Warning } from '@nyx/contract';
 import { NyxError, t, type WallClock } from '@nyx/foundation';
 import type { CertificateView, KeyAndChain } from '../http/schemas.ts';
-import { type AuthoritySecret, type ClusterCertificate, clusterCertificate } from './cluster-certificate.ts';
+import type { AuthoritySecret, ClusterCertificate } from './cluster-certificate.ts';
 import { readSiteCertificate, storeSiteCertificate } from './site-certificate.ts';
 
 const DAY_MS = 86_400_000;
@@ -42,7 +42,9 @@ interface CertificateOptions {
 let lastDerived: { readonly secret: AuthoritySecret; readonly certificate: ClusterCertificate } | null = null;
 
 /** Signs only when the key has changed, because any viewer can ask for the certificate. */
-function currentCertificate(secret: AuthoritySecret): ClusterCertificate {
+async function currentCertificate(secret: AuthoritySecret): Promise<ClusterCertificate> {
+  // The libraries take over 100 ms to load, which must not delay the manager's joining.
+  const { clusterCertificate } = await import('./cluster-certificate.ts');
   if (lastDerived === null || !isDeepStrictEqual(secret, lastDerived.secret))
     lastDerived = { secret, certificate: clusterCertificate(secret) };
   return lastDerived.certificate;
@@ -84,7 +86,7 @@ export class NodeCertificates {
     return this.#enqueue(async () => {
       const { names, ...secret } = await this.#options.certificateSource();
       const nowMs = this.#options.wallClock.epochMs();
-      const { keyPem, leaf, authority } = currentCertificate(secret);
+      const { keyPem, leaf, authority } = await currentCertificate(secret);
       await this.#loadSite(nowMs);
       // Browsers do not get the CA certificate. They have no use for it, and a browser that disagrees with its name
       // constraints would show an error that the user cannot override.

@@ -8,8 +8,9 @@
  */
 import { createECDH, createHash, createPrivateKey, createPublicKey, hkdfSync, X509Certificate } from 'node:crypto';
 import { p256 } from '@noble/curves/nist.js';
+import { AsnConvert, OctetString } from '@peculiar/asn1-schema';
+import * as x509 from '@peculiar/asn1-x509';
 import { CLUSTER_SERVER_NAME } from '../http/server-name.ts';
-import * as der from './der.ts';
 
 /** The only inputs of the certificates: the cluster name, and the cluster key that also encrypts ring traffic. */
 export interface AuthoritySecret {
@@ -24,32 +25,19 @@ export interface ClusterCertificate {
   readonly authority: X509Certificate;
 }
 
-const AUTHORITY_BEGINS = der.utcTime('250101000000Z');
+const AUTHORITY_BEGINS = new Date('2025-01-01T00:00:00Z');
 /** macOS and iOS reject a server certificate that is valid for over 825 days, unless it begins before July 2019. */
-const LEAF_BEGINS = der.utcTime('190101000000Z');
-const ENDS = der.utcTime('491231235959Z');
+const LEAF_BEGINS = new Date('2019-01-01T00:00:00Z');
+const ENDS = new Date('2049-12-31T23:59:59Z');
+const ECDSA_WITH_SHA256 = new x509.AlgorithmIdentifier({ algorithm: '1.2.840.10045.4.3.2' });
+const COMMON_NAME = '2.5.4.3';
 const COMMON_NAME_LENGTH_MAX = 64;
 
-const VERSION_3 = der.taggedList(0, der.integer(2));
-const COMMON_NAME = der.objectId('550403');
-const ECDSA_WITH_SHA256 = der.sequence(der.objectId('2a8648ce3d040302'));
-const SERVER_AUTHENTICATION = der.objectId('2b06010505070301');
-const DIGITAL_SIGNATURE = der.bitString(Buffer.of(0x80), 7);
-const KEY_CERT_SIGN = der.bitString(Buffer.of(0x04), 2);
-const EXTENSION_IDS = {
-  subjectKeyIdentifier: '551d0e',
-  keyUsage: '551d0f',
-  subjectAltName: '551d11',
-  basicConstraints: '551d13',
-  nameConstraints: '551d1e',
-  authorityKeyIdentifier: '551d23',
-  extendedKeyUsage: '551d25',
-} as const;
-/** The tags of the types of a GeneralName. */
-const NAME = { email: 1, dns: 2, directory: 4, uri: 6, address: 7 } as const;
+const extension = (extnID: string, value: unknown, { critical = false } = {}): x509.Extension =>
+  new x509.Extension({ extnID, critical, extnValue: new OctetString(AsnConvert.serialize(value)) });
 
-const extension = (name: keyof typeof EXTENSION_IDS, value: Buffer, mark?: 'critical'): Buffer =>
-  der.sequence(der.objectId(EXTENSION_IDS[name]), ...(mark ? [der.TRUE] : []), der.octetString(value));
+const subtrees = (...names: Partial<x509.GeneralName>[]): x509.GeneralSubtrees =>
+  new x509.GeneralSubtrees(names.map((name) => new x509.GeneralSubtree({ base: new x509.GeneralName(name) })));
 
 /**
  * Limits the CA to `CLUSTER_SERVER_NAME` (section 4.2.1.10). A name type that is not listed is unrestricted.
@@ -58,13 +46,22 @@ const extension = (name: keyof typeof EXTENSION_IDS, value: Buffer, mark?: 'crit
  * name, but does not apply DNS constraints to `CN=*.example.com` or `CN=intranet`. Go (Prometheus) rejects a critical
  * extension with a directory name, so the extension is not critical. Both enforce it regardless.
  */
-function nameConstraints(): Buffer {
-  const permitted = [NAME.dns, NAME.email, NAME.uri].map((type) => der.tagged(type, CLUSTER_SERVER_NAME));
-  // An address and a mask of zeros: 0.0.0.0/0 and ::/0.
-  const allAddresses = [8, 32].map((length) => der.tagged(NAME.address, Buffer.alloc(length)));
-  const excluded = [...allAddresses, der.taggedList(NAME.directory, der.sequence())];
-  const subtrees = (tag: number, names: Buffer[]) => der.taggedList(tag, ...names.map((name) => der.sequence(name)));
-  return extension('nameConstraints', der.sequence(subtrees(0, permitted), subtrees(1, excluded)));
+function nameConstraints(): x509.NameConstraints {
+  const name = CLUSTER_SERVER_NAME;
+  return new x509.NameConstraints({
+    permittedSubtrees: subtrees({ dNSName: name }, { rfc822Name: name }, { uniformResourceIdentifier: name }),
+    excludedSubtrees: subtrees({ iPAddress: '0.0.0.0/0' }, { iPAddress: '::/0' }, { directoryName: new x509.Name() }),
+  });
+}
+
+function authorityName({ cluster }: AuthoritySecret): x509.Name {
+  const text = `Nyx cluster ${cluster}`.slice(0, COMMON_NAME_LENGTH_MAX);
+  const value = new x509.AttributeValue(
+    /^[A-Za-z0-9 .-]*$/.test(text) ? { printableString: text } : { utf8String: text },
+  );
+  return new x509.Name([
+    new x509.RelativeDistinguishedName([new x509.AttributeTypeAndValue({ type: COMMON_NAME, value })]),
+  ]);
 }
 
 const derived = ({ cluster, clusterKey }: AuthoritySecret, label: string, byteCount: number): Uint8Array =>
@@ -82,7 +79,10 @@ export function derivedKey(secret: AuthoritySecret, label: 'key' | 'server key')
   return {
     scalar,
     pem: String(key.export({ type: 'pkcs8', format: 'pem' })),
-    publicKeyInfo: createPublicKey(key).export({ type: 'spki', format: 'der' }),
+    publicKeyInfo: AsnConvert.parse(
+      createPublicKey(key).export({ type: 'spki', format: 'der' }),
+      x509.SubjectPublicKeyInfo,
+    ),
     id: createHash('sha1').update(point).digest(),
   };
 }
@@ -90,37 +90,59 @@ export function derivedKey(secret: AuthoritySecret, label: 'key' | 'server key')
 // The default table for the curve's base point takes three times as long to build, and serves only two signatures.
 p256.Point.BASE.precompute(2);
 
-/** Returns the same key and certificates for the same secret. Takes about 40 ms the first time, and then 10 ms. */
+/** Returns the same key and certificates for the same secret. */
 export function clusterCertificate(secret: AuthoritySecret): ClusterCertificate {
   const [authorityKey, serverKey] = [derivedKey(secret, 'key'), derivedKey(secret, 'server key')];
-  const commonName = der.directoryString(`Nyx cluster ${secret.cluster}`.slice(0, COMMON_NAME_LENGTH_MAX));
-  const issuer = der.sequence(der.set(der.sequence(COMMON_NAME, commonName)));
-  const sign = (serialLabel: string, begins: Buffer, subject: Buffer, key: typeof serverKey, extensions: Buffer[]) => {
-    // The fixed first byte keeps the serial number positive and free of leading zeros.
-    const serial = der.integer(0x4e, ...derived(secret, serialLabel, 15));
-    const content = der.sequence(
-      ...[VERSION_3, serial, ECDSA_WITH_SHA256, issuer, der.sequence(begins, ENDS), subject, key.publicKeyInfo],
-      der.taggedList(3, der.sequence(...extensions, extension('subjectKeyIdentifier', der.octetString(key.id)))),
-    );
+  const issuer = authorityName(secret);
+  const sign = (
+    serialLabel: string,
+    notBefore: Date,
+    subject: x509.Name,
+    key: typeof serverKey,
+    extensions: x509.Extension[],
+  ) => {
+    const keyId = extension(x509.id_ce_subjectKeyIdentifier, new x509.SubjectKeyIdentifier(key.id));
+    const tbsCertificate = new x509.TBSCertificate({
+      version: x509.Version.v3,
+      // The fixed first byte keeps the serial number positive and free of leading zeros.
+      serialNumber: Uint8Array.of(0x4e, ...derived(secret, serialLabel, 15)).buffer,
+      signature: ECDSA_WITH_SHA256,
+      issuer,
+      validity: new x509.Validity({ notBefore, notAfter: ENDS }),
+      subject,
+      subjectPublicKeyInfo: key.publicKeyInfo,
+      extensions: new x509.Extensions([...extensions, keyId]),
+    });
+    const content = new Uint8Array(AsnConvert.serialize(tbsCertificate));
     const signature = p256.sign(content, authorityKey.scalar, { lowS: false, extraEntropy: false, format: 'der' });
-    return new X509Certificate(der.sequence(content, ECDSA_WITH_SHA256, der.bitString(signature)));
+    const signed = {
+      tbsCertificate,
+      signatureAlgorithm: ECDSA_WITH_SHA256,
+      signatureValue: Uint8Array.from(signature).buffer,
+    };
+    return new X509Certificate(Buffer.from(AsnConvert.serialize(new x509.Certificate(signed))));
   };
-  const forServers = extension('extendedKeyUsage', der.sequence(SERVER_AUTHENTICATION));
+  const critical = true;
+  const forServers = extension(x509.id_ce_extKeyUsage, new x509.ExtendedKeyUsage([x509.id_kp_serverAuth]));
+  const names = new x509.SubjectAlternativeName([new x509.GeneralName({ dNSName: CLUSTER_SERVER_NAME })]);
+  const keyIdentifier = new x509.KeyIdentifier(authorityKey.id);
   return {
     keyPem: serverKey.pem,
     authority: sign('serial number 2', AUTHORITY_BEGINS, issuer, authorityKey, [
-      extension('basicConstraints', der.sequence(der.TRUE, der.integer(0)), 'critical'),
-      extension('keyUsage', KEY_CERT_SIGN, 'critical'),
+      extension(x509.id_ce_basicConstraints, new x509.BasicConstraints({ cA: true, pathLenConstraint: 0 }), {
+        critical,
+      }),
+      extension(x509.id_ce_keyUsage, new x509.KeyUsage(x509.KeyUsageFlags.keyCertSign), { critical }),
       forServers,
-      nameConstraints(),
+      extension(x509.id_ce_nameConstraints, nameConstraints()),
     ]),
-    leaf: sign('server serial number', LEAF_BEGINS, der.sequence(), serverKey, [
-      extension('basicConstraints', der.sequence(), 'critical'),
-      extension('keyUsage', DIGITAL_SIGNATURE, 'critical'),
+    leaf: sign('server serial number', LEAF_BEGINS, new x509.Name(), serverKey, [
+      extension(x509.id_ce_basicConstraints, new x509.BasicConstraints(), { critical }),
+      extension(x509.id_ce_keyUsage, new x509.KeyUsage(x509.KeyUsageFlags.digitalSignature), { critical }),
       forServers,
       // A certificate without a subject must mark this extension as critical.
-      extension('subjectAltName', der.sequence(der.tagged(NAME.dns, CLUSTER_SERVER_NAME)), 'critical'),
-      extension('authorityKeyIdentifier', der.sequence(der.tagged(0, authorityKey.id))),
+      extension(x509.id_ce_subjectAltName, names, { critical }),
+      extension(x509.id_ce_authorityKeyIdentifier, new x509.AuthorityKeyIdentifier({ keyIdentifier })),
     ]),
   };
 }
