@@ -77,7 +77,7 @@ describe('console', () => {
       services: services.map((each) => ({ ...each, addresses: ['fd00::9'] })),
       resources: resources.map((each) => ({ ...each, node })),
     });
-    await bed.pipe('correct horse', 'passwd');
+    await bed.pipe('correct horse', 'user', 'password');
     const { stdout, stderr } = await bed.ask('console');
     bed.service.documents = documents;
     bed.service.show({ services, resources });
