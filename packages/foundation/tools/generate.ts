@@ -6,7 +6,11 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
-const GENERATORS = ['packages/foundation/tools/generate-error-reference.ts', 'tools/generate/state-diagrams.ts'];
+const GENERATORS = [
+  'packages/foundation/tools/generate-error-reference.ts',
+  'tools/generate/event-reference.ts',
+  'tools/generate/state-diagrams.ts',
+];
 
 const statuses = GENERATORS.map((generator) => {
   const run = spawnSync(process.execPath, [ROOT + generator, ...process.argv.slice(2)], { stdio: 'inherit' });
