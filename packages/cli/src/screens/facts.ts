@@ -149,6 +149,7 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
     ...ticketFacts(status, columns, styles),
     ...replicaFacts(status, columns, styles),
     ...witnessFacts(status, columns, styles),
-    ...fencingFacts(status, columns, styles),
+    // Until the cluster exists, the status knows nothing of the devices in this node's file.
+    ...(version === 0 ? [] : fencingFacts(status, columns, styles)),
   ];
 }

@@ -180,7 +180,7 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
         <div>
           <Links ring={ring} node={status.seenBy} />
           {status.witness && <WitnessCard witness={status.witness} />}
-          <DeviceCard status={status} />
+          {status.configuration.version > 0 && <DeviceCard status={status} />}
           <AlertCard />
           {session.value?.role === 'administrator' ? <HostCard /> : null}
         </div>

@@ -25,6 +25,14 @@ it('separates a score from the number of its constraint', () => {
   expect(placementWords(model, schedule(model), 'web')).toBe(`${HERE} gets a score of 105 (constraint 1)`);
 });
 
+it('says why the cluster does not manage a resource', () => {
+  const plain = cluster();
+  const model = { ...plain, options: { ...plain.options, maintenanceMode: true } };
+  expect(placementWords(model, schedule(model), 'web')).toMatch(
+    /^the cluster will not start or stop it: .*maintenance/,
+  );
+});
+
 it('states a cause once if it is the same on all nodes', () => {
   const failure = { kind: 'operation', resource: 'web', operation: 'start', intervalMs: 0, exitCode: 5 } as const;
   const model = inject(

@@ -29,8 +29,10 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   const [assignment] = entriesNaming(plan.assignment.resources, resource);
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
-  if (blocked) return withCauses(t`the resource is blocked`, whyUnmanaged(new PlanIndex(model, plan), assignment));
-  if (!managed) return t`the cluster will not start or stop it`;
+  if (blocked || !managed) {
+    const outcome = blocked ? t`the resource is blocked` : t`the cluster will not start or stop it`;
+    return withCauses(outcome, whyUnmanaged(new PlanIndex(model, plan), assignment));
+  }
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return noQuorum();
   const held = heldBackWords(model, plan, [assignment], resource) ?? changeWords(model, plan, resource, nextNode);

@@ -22,6 +22,14 @@ describe('a command whose state already holds', () => {
     expect(cluster.ask('node-1', UNSTANDBY).acceptance).toBeUndefined();
   });
 
+  it('does not report the end of a standby for a node that was not in standby', () => {
+    const cluster = Scene.started();
+    cluster.ask('node-1', STANDBY);
+    cluster.settle();
+    const { acceptance } = cluster.ask('node-1', { type: 'unstandby', nodes: 'all' });
+    expect(acceptance?.summary).toBe('node-1 is no longer in standby');
+  });
+
   it('still undoes a change that is pending', () => {
     const cluster = Scene.started();
     cluster.submit('node-1', STANDBY);

@@ -166,6 +166,7 @@ export function draftStandby(context: CommandContext, command: CommandOf<'standb
     if (last) return last;
   }
   const attributes: AttributesByNode = { ...basisOf(state).attributes };
+  const inStandby = names.filter((name) => attributes[name]?.standby);
   const { by, reason } = context.requester;
   const request = { by, reason, at: isoTime(context.writer.epochMs) };
   for (const name of names) attributes[name] = standby ? { standby, request } : { standby };
@@ -173,7 +174,7 @@ export function draftStandby(context: CommandContext, command: CommandOf<'standb
   const unmanaged = () => primitivesActiveOn(activityOf(state, configuration, context.writer), names, 'unmanaged');
   const summary: CommandSummary = standby
     ? { code: 'standby-started', parameters: { nodes: names, unmanaged: unmanaged() } }
-    : { code: 'standby-ended', parameters: { nodes: names } };
+    : { code: 'standby-ended', parameters: { nodes: inStandby.length > 0 ? inStandby : names } };
   return { ...unchangedDraft(state), summary, attributes };
 }
 
