@@ -141,7 +141,7 @@ describe.skipIf(!canMakeNodes)('nyxctl doctor on a cluster', () => {
     await cluster().lab.request({ command: 'fencing', works: true });
   });
 
-  it("shows a failed fence device test in every node's status until a test passes", async () => {
+  it("shows a failed fence device test in every node's status until the doctor finds it working", async () => {
     const { lab } = cluster();
     const device = `power-${SECONDARY}`;
     await lab.request({ command: 'fencing', works: false });
@@ -154,7 +154,7 @@ describe.skipIf(!canMakeNodes)('nyxctl doctor on a cluster', () => {
     });
     await lab.request({ command: 'fencing', works: true });
     await waitFor('no warning of the device', DEADLINE_MS, async () => {
-      await lab.api(PRIMARY).testDevice(device);
+      await lab.api(PRIMARY).examine();
       const { warnings } = await lab.api(SECONDARY).status();
       return !warnings.some(({ message }) => message.includes(device));
     });

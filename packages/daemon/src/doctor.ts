@@ -42,6 +42,7 @@ export function startDoctor({ ring, manager, agents, options, local, log }: Doct
     lastFailoverTest: () => manager.status().lastFailoverTest,
     unmeasuredDevices: () =>
       manager.status().fencing.devices.flatMap(({ id, lastOffMs }) => (lastOffMs === null ? [id] : [])),
+    onDevicePassed: (test) => manager.noteDeviceTest(test),
     witnessNodes: () => manager.status().witness?.nodes,
     warnings: () => manager.status().warnings,
     events: () => manager.eventsAfter(0),

@@ -68,6 +68,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     secrets: [{ name: 'bmc', digest: 'a1' }],
     devices: [{ device: `power-${peer}`, agent: 'fence_ipmilan', target: peer, failure: '', durationMs: 1500 }],
     ring: { links: [0, 1].map((link) => ({ peer, link, isUp: true })), refused: [], watchdogTrouble: '' },
+    isVirtualMachine: false,
     hasWatchdogDevice: false,
     disk: { path: '/var/lib/nyx', freeBytes: 2 ** 34 },
     missed: [],
@@ -139,7 +140,6 @@ clients: { address: "tcp://192.168.2.100:80" }
       error: null,
       addresses: ['192.168.2.9'],
       watchdog: { exists: true, driver: 'iTCO_wdt' },
-      isVirtualMachine: false,
     };
     Object.assign(cluster.alpha, { devices: [], hasWatchdogDevice: true, witness });
     Object.assign(cluster.beta, { devices: [], witness: { ...witness, ...facts } });
@@ -170,7 +170,11 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     cluster.events = [];
   },
   'watchdog-is-softdog': withWitness({ watchdog: { exists: true, driver: 'Software Watchdog' } }),
-  'watchdog-in-vm': withWitness({ isVirtualMachine: true }),
+  'watchdog-in-vm': (cluster) => {
+    withWitness({})(cluster);
+    cluster.document = `${cluster.document.replace('watchdog: {}', 'watchdog: { timeout: 120s }')}timing: vm\n`;
+    cluster.beta.isVirtualMachine = true;
+  },
   'node-absent': (cluster) => {
     cluster.silent = [{ node: 'beta', how: 'absent' }];
   },
@@ -267,6 +271,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'watchdog-unused': ({ alpha }) => {
     alpha.hasWatchdogDevice = true;
+  },
+  'vm-timing-unused': ({ beta }) => {
+    beta.isVirtualMachine = true;
   },
   'fencing-unmeasured': (cluster) => {
     cluster.unmeasuredDevices = ['power-beta'];

@@ -82,7 +82,6 @@ const Witness = Type.Object({
   addresses: Names,
   /** The configured watchdog device, or null if none is configured. */
   watchdog: Nullable(Type.Object({ exists: Type.Boolean(), driver: Nullable(Type.String()) })),
-  isVirtualMachine: Type.Boolean(),
 });
 
 export const HostFacts = Type.Object({
@@ -104,6 +103,7 @@ export const HostFacts = Type.Object({
   secrets: Type.Array(Type.Object({ name: Type.String(), digest: Type.String() })),
   devices: Type.Array(DeviceAnswer),
   ring: Nullable(Ring),
+  isVirtualMachine: Type.Boolean(),
   hasWatchdogDevice: Type.Boolean(),
   /** Free space on the file system that holds the cluster state. */
   disk: Nullable(Type.Object({ path: Type.String(), freeBytes: Type.Number() })),

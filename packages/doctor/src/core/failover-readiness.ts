@@ -185,6 +185,23 @@ const watchdogUnused: FindingKind = {
   },
 };
 
+const vmTimingUnused: FindingKind = {
+  severity: 'hint',
+  commands: 'none',
+  look({ configuration, hosts }) {
+    const nodes = hosts.filter(({ facts }) => facts.isVirtualMachine).map(({ node }) => node);
+    if (!configuration || configuration.timing.profile === 'vm' || nodes.length === 0) return [];
+    return [
+      {
+        nodes,
+        message: t`the hypervisor can pause ${listed(nodes)}, for example for a snapshot: with the current timing, a short pause gets a node fenced`,
+        remedy: t`To tolerate a pause of 30 s, set timing: vm. Failover from a hung node then takes 35 s longer. See /usr/share/doc/nyx/guides/virtual-machines.md`,
+        commands: [],
+      },
+    ];
+  },
+};
+
 /**
  * Reports a secret whose value differs between hosts. The correct value is unknown, so the first host's is assumed to
  * be right, and the finding suggests a command to rewrite the secret on the others.
@@ -326,6 +343,7 @@ export const FAILOVER_READINESS = {
   'fencing-slow': fencingSlow,
   'bmc-password-exposed': bmcPasswordExposed,
   'watchdog-unused': watchdogUnused,
+  'vm-timing-unused': vmTimingUnused,
   'service-unprobed': serviceUnprobed,
   'failover-untested': failoverUntested,
   'fencing-unmeasured': fencingUnmeasured,

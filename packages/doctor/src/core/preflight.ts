@@ -38,7 +38,8 @@ function secondInstances(configuration: ClusterConfiguration, host: CandidateHos
     .filter(({ address }) => own.includes(parseAddress(address)?.canonical ?? ''))
     .map(({ resource, address }) => ({
       message: `${node} already has the floating address ${address} of the resource ${resource}`,
-      remedy: "Remove the address from the interface and from the host's network configuration.",
+      remedy:
+        "If this host is not serving clients, remove the address from the interface and from the host's network configuration.",
       commands: [],
     }));
   return [...units, ...addresses].map((found) => ({
@@ -76,7 +77,7 @@ export function preflightFindings(
         severity: 'fault',
         nodes: [node],
         message: `${protocol.toUpperCase()} port ${port}, which Nyx needs, is in use on ${node}`,
-        remedy: `Stop the program that uses it. To find the program: ss --${protocol} -lnp sport = :${port}`,
+        remedy: `Find the program that uses it: ss --${protocol} -lnp sport = :${port}. If it is not needed, stop it.`,
         commands: [],
       }),
     ),

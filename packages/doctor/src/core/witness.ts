@@ -72,16 +72,14 @@ const witnessDisarmed: FindingKind = {
 
 /** One warning for all hosts whose watchdog has the same weakness. */
 const weakWatchdog = (
-  applies: (witness: NonNullable<HostFacts['witness']>) => boolean,
+  applies: (facts: HostFacts) => boolean,
   message: (nodes: string) => string,
   remedy: () => string,
 ): FindingKind => ({
   severity: 'warning',
   commands: 'none',
   look({ hosts }) {
-    const nodes = hosts
-      .filter(({ facts: { witness } }) => witness?.watchdog && applies(witness))
-      .map(({ node }) => node);
+    const nodes = hosts.filter(({ facts }) => facts.witness?.watchdog && applies(facts)).map(({ node }) => node);
     return nodes.length === 0 ? [] : [{ nodes, message: message(listed(nodes)), remedy: remedy(), commands: [] }];
   },
 });
@@ -110,7 +108,7 @@ export const WITNESS_FINDINGS = {
   'watchdog-too-short': costlyOutage('reset', 'warning'),
   'stop-time-unmeasured': costlyOutage('unknown', 'hint'),
   'watchdog-is-softdog': weakWatchdog(
-    ({ watchdog }) => isSoftdog(watchdog?.driver ?? null),
+    ({ witness }) => isSoftdog(witness?.watchdog?.driver ?? null),
     (nodes) =>
       t`the watchdog of ${nodes} is softdog, which needs a running kernel: if the kernel stalls and then resumes, a service may run on two nodes`,
     () =>

@@ -32,6 +32,7 @@ import {
   wayTo,
   withNeighbours,
 } from './host-networks.ts';
+import { isVirtualMachine } from './this-host.ts';
 import { witnessFacts } from './witness-facts.ts';
 
 /** A fence device that does not reply within this time is reported as failing. */
@@ -119,6 +120,7 @@ export async function collectHostFacts(
     secrets: [...secrets],
     devices: [...devices],
     ring: ring && ringFacts(ring),
+    isVirtualMachine: await isVirtualMachine(),
     hasWatchdogDevice: existsSync('/dev/watchdog'),
     disk,
     drbdHandlers,

@@ -53,6 +53,8 @@ export interface ExaminerOptions {
   readonly document: () => string;
   readonly lastFailoverTest: () => FailoverTestResult | null;
   readonly unmeasuredDevices: () => readonly string[];
+  /** Called for each fence device that passed an examination, so that the status does not go on calling it failing. */
+  readonly onDevicePassed: (test: DeviceTest) => void;
   readonly witnessNodes?: () => WitnessStatus['nodes'] | undefined;
   readonly warnings?: () => readonly Warning[];
   readonly events?: () => readonly OperationEvent[];
@@ -157,6 +159,10 @@ export class Examiner implements Doctor {
       this.#options;
     const hosts = await this.#askHosts();
     const configuration = this.configuration();
+    for (const { id, targets } of configuration?.fencing.devices ?? []) {
+      const test = deviceTest(id, targets, hosts);
+      if (test?.failedFor.length === 0) this.#options.onDevicePassed(test);
+    }
     const status = await within(ring.status(), RING_LIMIT_MS);
     const present = new Set(status?.membership.configuration.members.map(({ name }): string => name));
     const silent = (configuration?.nodes ?? [])

@@ -1,10 +1,11 @@
 /** Reads the name and the addresses by which this host finds its node, and resolves host names to link addresses. */
 import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
-import { stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { hostname, networkInterfaces } from 'node:os';
 import { type HostIdentity, isHostName, linkNames, parseAddress, withLinkAddresses } from '@nyx/config';
 import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
+import { printed } from './host-networks.ts';
 
 /** nyxd sets this environment variable to its node name, for its own reloads and for its child processes. */
 export const RUNNING_NODE_VARIABLE = 'NYX_RUNNING_NODE';
@@ -13,6 +14,11 @@ export function thisHost(): HostIdentity {
   const runningAs = process.env[RUNNING_NODE_VARIABLE];
   return { hostName: hostname(), addresses: runningAs === undefined ? ownAddresses() : [], runningAs };
 }
+
+/** True if this host is a guest of a hypervisor. Only x86 processors have the flag. Never rejects. */
+export const isVirtualMachine = async (): Promise<boolean> =>
+  /^flags\s*:.* hypervisor\b/m.test(await readFile('/proc/cpuinfo', 'utf8').catch(() => '')) ||
+  (await printed('systemd-detect-virt', '--vm')) !== null;
 
 const isLoopback = (address: string): boolean => /^127\.|^(0:){7}1$/.test(parseAddress(address)?.canonical ?? '');
 

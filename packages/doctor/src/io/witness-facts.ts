@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import type { ClusterConfiguration, WitnessLocation } from '@nyx/config';
 import { isNyxError } from '@nyx/foundation';
 import type { HostFacts } from '../core/facts.ts';
-import { addressesNamed, printed } from './host-networks.ts';
+import { addressesNamed } from './host-networks.ts';
 
 type WitnessFacts = NonNullable<HostFacts['witness']>;
 
@@ -30,7 +30,6 @@ export async function witnessFacts(
     error,
     addresses: [...(addresses ?? [])],
     watchdog: watchdog && (await watchdogFacts(watchdog.device)),
-    isVirtualMachine: await isVirtualMachine(),
   };
 }
 
@@ -60,8 +59,3 @@ async function watchdogFacts(device: string): Promise<WitnessFacts['watchdog']> 
   const name = path === '/dev/watchdog' ? 'watchdog0' : basename(path);
   return { exists: true, driver: (await textOf(`/sys/class/watchdog/${name}/identity`)).trim() || null };
 }
-
-/** Only x86 processors have the flag. */
-const isVirtualMachine = async (): Promise<boolean> =>
-  /^flags\s*:.* hypervisor\b/m.test(await textOf('/proc/cpuinfo')) ||
-  (await printed('systemd-detect-virt', '--vm')) !== null;
