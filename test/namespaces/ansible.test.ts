@@ -83,12 +83,20 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     );
   });
 
-  it('predicts a change of the configuration in check mode, and changes nothing in a second run', async () => {
+  it('shows the plan without secrets in check mode, and changes nothing in a second run, not even a new witness', async () => {
+    const { first } = site();
+    const witness = 'witness: { backend: etcd, url: "https://192.168.2.9:2379", disarmed: true }';
+    await first.must(`{ nyxctl config show; echo '${witness}'; } | nyxctl config apply -`);
     const { configuration } = await untilRedundant();
-    const edited = JSON.stringify(`${managedConfiguration(site())}defaults: { stickiness: 7 }`);
-    expect((await play('cluster.yml', '--check', '-e', `{"nyx_configuration": ${edited}}`)).changed).toEqual([1, 0]);
+    const withPassword = managedConfiguration(site()).replace('{ secret: bmc }', 'opensesame');
+    const edited = JSON.stringify(`${withPassword}defaults: { stickiness: 7 }`);
+    const { changed, output } = await play('cluster.yml', '--check', '-e', `{"nyx_configuration": ${edited}}`);
+    expect(changed).toEqual([1, 0]);
+    expect(output).toMatch(/password: REDACTED.*"\+defaults: { stickiness: 7 }".*interrupt/s);
+    expect(output).not.toMatch(/opensesame|"-witness/);
     expect((await play('cluster.yml')).changed).toEqual([0, 0]);
     expect((await untilRedundant()).configuration).toEqual(configuration);
+    await first.must('nyxctl witness remove');
   });
 
   extended('upgrades no further node after an upgrade has failed', async () => {

@@ -18,14 +18,25 @@ export const DRAFT_OPTIONS: OptionDescriptions = { yes: { help: 'Do not ask for 
 
 /**
  * Prints the diff and the plan for a change without applying it. Returns `EXIT.done` if the change would be accepted.
+ * With `redacts`, the output has no passwords and no comments.
  */
 export async function showPlan(
   context: CommandContext,
   change: ConfigurationChange,
-  showsActions: boolean,
+  { showsActions, redacts }: { readonly showsActions: boolean; readonly redacts: boolean },
 ): Promise<ExitCode> {
-  await showDifference(context, change);
-  return printPlan(context, await context.api().planConfiguration(change), showsActions);
+  const plan = await context.api().planConfiguration(change);
+  if (!redacts) {
+    await showDifference(context, change);
+    return printPlan(context, plan, showsActions);
+  }
+  const redactor = new (await import('@nyx/config/redactor')).Redactor();
+  const documents = [(await context.api().configuration()).document, change.document];
+  for (const document of documents) redactor.addConfiguration(document);
+  // An invalid file may not be YAML, in which case its secrets cannot be found.
+  const [before = '', after = ''] = plan.check.valid ? documents.map((each) => redactor.configuration(each)) : [];
+  for (const line of differenceLines(before, after, context.terminal.styles)) context.terminal.print(line);
+  return printPlan(context, redactor.data(plan), showsActions);
 }
 
 /** Prints the diff against the current configuration, and returns the current version. */

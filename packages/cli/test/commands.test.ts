@@ -392,6 +392,15 @@ describe('config', () => {
     expect(bed.service.commands).toEqual([]);
   });
 
+  it('plan --redact shows the change without passwords and comments', async () => {
+    const path = file(
+      'cluster: nyx # was hunter2\nfencing: { bmc: { parameters: { ip: 10.0.9.1, password: opensesame } } }\n',
+    );
+    const { code, stdout, stderr } = await bed.ask('config', 'plan', path, '--redact');
+    expect([code, stdout]).toEqual([0, expect.stringContaining('ip: 10.0.9.1, password: REDACTED')]);
+    expect(stdout + stderr).not.toMatch(/hunter2|opensesame/);
+  });
+
   it('plan exits with 4 if apply would be refused', async () => {
     const { code, stderr } = await bed.ask(
       'config',

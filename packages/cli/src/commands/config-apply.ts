@@ -10,6 +10,7 @@ import { CONFIGURATION_FILE } from '../configuration-file.ts';
 import { DRAFT_OPTIONS, exitCodeOfPlan, showPlan, submitDraft } from '../draft.ts';
 import { originOf, readInputFile } from '../input-file.ts';
 import { withResolvedLinks } from '../resolved-links.ts';
+import { UsageError } from '../usage-error.ts';
 
 async function changeIn(context: CommandContext, path: string, isApplied = false): Promise<ConfigurationChange> {
   const written = readInputFile(path);
@@ -23,7 +24,10 @@ async function changeIn(context: CommandContext, path: string, isApplied = false
 export const configPlan: Command = {
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
-  options: { actions: { help: 'Show the action of each resource, not only of each service' } },
+  options: {
+    actions: { help: 'Show the action of each resource, not only of each service' },
+    redact: { help: 'Hide passwords and comments, for output that is logged' },
+  },
   details: [
     "Shows which resources would stop, start and move, without changing anything. The scheduler runs twice on the cluster's current " +
       'state: once with the current configuration and once with FILE. Use - to read from stdin.',
@@ -31,7 +35,9 @@ export const configPlan: Command = {
   examples: ['nyxctl config plan nyx.yaml'],
   async run(context, [path = ''], options) {
     const change = await changeIn(context, path);
-    if (!options.has('json')) return showPlan(context, change, options.has('actions'));
+    const redacts = options.has('redact');
+    if (!options.has('json')) return showPlan(context, change, { showsActions: options.has('actions'), redacts });
+    if (redacts) throw new UsageError('--redact cannot be used with --json.');
     const plan = await context.api().planConfiguration(change);
     context.result(plan);
     return exitCodeOfPlan(plan);

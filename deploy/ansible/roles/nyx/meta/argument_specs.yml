@@ -36,7 +36,7 @@ argument_specs:
         description: The content of each secret in /etc/nyx/secrets, by name.
         type: dict
       nyx_configuration:
-        description: The text of the configuration. It may omit the keys cluster and nodes. If empty, none is applied.
+        description: The text of the configuration. It may omit the keys cluster, nodes and witness. If empty, none is applied.
         type: str
       nyx_wait_seconds: &wait
         description: How long to wait for the cluster after each step, including the resynchronization of DRBD.

@@ -19,6 +19,22 @@
       changed_when: false
       no_log: true
 
+    - name: Plan the change
+      ansible.builtin.command:
+        cmd: /usr/sbin/nyxctl config plan --redact -
+        stdin: "{{ lookup('ansible.builtin.template', 'configuration.j2') | trim }}"
+      register: nyx_plan
+      check_mode: false
+      changed_when: false
+      # The input may contain passwords. The output does not.
+      no_log: true
+      when: ansible_check_mode or ansible_diff_mode
+
+    - name: Show the plan
+      ansible.builtin.debug:
+        var: nyx_plan.stdout_lines
+      when: nyx_plan is not skipped
+
     - name: Apply the configuration
       ansible.builtin.command:
         cmd: /usr/sbin/nyxctl config {{ 'plan' if ansible_check_mode else nyx_apply }} --json -
