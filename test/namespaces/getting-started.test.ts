@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
-import { guideLines, runGuideBlock } from '../machines/documented-setup.ts';
+import { documentedBlock, guideLines, runGuideBlock } from '../machines/documented-setup.ts';
 import { useHosts } from './bed.ts';
 import { BMC_USER } from './host-site.ts';
 import { untilServed, untilStatus, webServer } from './installed-hosts.ts';
@@ -65,6 +65,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       const invitation = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary'))?.[0];
       const joined = await second.must(`echo '${invitation}' | ${linesOf('on nyx-secondary')[0]}`);
       expect(joined).toMatch(/nyx-primary and nyx-secondary are connected over \d links/);
+      expect(joined).toMatch(/link 0 on \w+: 12\.0\.1\.2$/m);
       for (const host of hosts) await type(host, 'on both hosts, secrets');
       const added = await type(first, 'on either host, fence devices');
       expect(added.match(/^works .*: on\b/gm), added).toHaveLength(2);
@@ -76,6 +77,11 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       await type(second, 'on either host, the service');
       const holder = await untilServed(site());
       const server = await webServer(holder);
+      const reload = documentedBlock('guides/maintenance.md', 'on every node, to reload nginx');
+      for (const host of hosts)
+        await host.must(`echo 'add_header X-Reloaded yes;' >/etc/nginx/conf.d/reloaded.conf && ${reload}`);
+      await holder.until('curl -sI http://127.0.0.1/ | grep -q X-Reloaded');
+      expect(await webServer(holder)).toBe(server);
       await first.must(pages.take('nyxctl restart page'));
       expect(await webServer(holder)).not.toBe(server);
       await untilStatus(holder, 'both BMCs working', ({ fencing: { devices } }) =>

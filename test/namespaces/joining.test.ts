@@ -4,6 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { editDocument } from '../../packages/config/src/index.ts';
+import { isVirtualMachine } from '../../packages/doctor/src/io/this-host.ts';
 import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { installUnconfigured } from './installed-hosts.ts';
@@ -45,9 +46,13 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
 
   it('is created by one command that can be repeated and overwrites nothing', async () => {
     const alpha = on('nyx-primary');
+    expect((await alpha.run('nyxctl unstandby --all')).stderr).toContain('Create one with nyxctl setup');
     expect((await alpha.run('nyxctl setup web')).stderr).toContain('Pass --protection');
     await alpha.must('install -D -m 600 /etc/hostname /etc/nyx/cluster.key');
-    expect((await alpha.run('nyxctl setup web --protection none')).stderr).toMatch(/could not start.*is too short/s);
+    const { stdout, stderr } = await alpha.run('nyxctl setup web --protection none');
+    expect(stderr).toMatch(/could not start.*is too short/s);
+    expect(stdout).toMatch(/link 0 on \w+: 12\.0\.1\.1\n.*192\.168\.2\.121 \(probably the client LAN.*--link/s);
+    expect(stdout.includes('timing: vm')).toBe(await isVirtualMachine());
     await alpha.must(`rm /etc/nyx/cluster.key && nyxctl key generate
       echo 'resources: { app: { agent: "systemd:absent" } }' >>/etc/nyx/nyx.yaml`);
     expect((await alpha.run('nyxctl setup web')).stderr).toMatch(/manager exited.*systemd:absent/s);
@@ -60,7 +65,46 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     expect(await isChangedBy(alpha, pages.take('nyxctl setup'))).toBe(false);
     expect((await alpha.run('nyxctl setup other')).status).toBe(4);
     expect(await alpha.must(FILES)).toBe(before);
-    await alpha.must('nyxctl resource add web systemd:web --yes');
+    await alpha.must('nyxctl backup /root/empty && nyxctl resource add web systemd:web --yes');
+    await alpha.until('systemctl is-active web.service');
+  });
+
+  it('lets the operator reorder the links as setup advises', async () => {
+    const alpha = on('nyx-primary');
+    await alpha.must(`EDITOR="sed -i 's/12.0.1.1, 10.77.1.1/10.77.1.1, 12.0.1.1/'" nyxctl config edit`);
+    await alpha.until(`grep -qF '[10.77.1.1, 12.0.1.1' /etc/nyx/nyx.yaml && ss -uln | grep -qF 10.77.1.1:5405`);
+  });
+
+  it('tells a running or stopped member how to undo a change, and never first how to dismantle it', async () => {
+    const alpha = on('nyx-primary');
+    const before = await alpha.must(FILES);
+    async function refusalOf(command: string): Promise<string> {
+      const { status, stderr } = await alpha.run(`nyxctl ${command}`);
+      expect([status, stderr]).toEqual([4, expect.stringMatching(/already a member.*\n +To undo .* config rollback/)]);
+      return stderr;
+    }
+    expect(await refusalOf('restore /root/empty')).not.toMatch(/\b(rm|mv) /);
+    for (const command of ['join 10.77.1.2', 'setup other', 'key generate --force']) await refusalOf(command);
+    await alpha.must('rm /etc/nyx/nyx.yaml');
+    await alpha.must(/Put it back: (.*)/.exec(await refusalOf('restore /root/empty'))?.[1] ?? 'false');
+    await alpha.must('systemctl stop nyxd');
+    await refusalOf('restore /root/empty');
+    const { status, stderr } = await alpha.run('nyxctl unstandby --all');
+    expect([status, stderr]).toEqual([3, expect.not.stringMatching(/setup|starting/)]);
+    expect((await alpha.must(FILES)).replace(/^# Taken from .*\n/, '')).toBe(before);
+  });
+
+  it('waits for a nyxd whose start is queued, except in a health check', async () => {
+    const alpha = on('nyx-primary');
+    // nyxd is ordered after this unit, which finishes when the file appears.
+    await alpha.must(`systemd-run --no-block --unit=gate -p Type=oneshot -p Before=nyxd.service sh -c 'until test -e /run/open; do sleep 0.1; done'
+      systemctl start --no-block nyxd`);
+    const check = await alpha.run('nyxctl status --check');
+    expect([check.status, check.stderr]).toEqual([3, expect.not.stringContaining('still starting')]);
+    // On a terminal, nyxctl says that it is waiting.
+    await alpha.must(`script -qefc 'nyxctl unstandby --all' /run/typed </dev/null &
+      until grep -qs 'Waiting for nyxd' /run/typed || ! kill -0 $!; do sleep 0.1; done
+      touch /run/open; wait $!`);
     await alpha.until('systemctl is-active web.service');
   });
 

@@ -29,8 +29,10 @@ export interface CommandContext {
   result(document: unknown): void;
   /** With `--json`, prints one item of a stream immediately, on one line. */
   emit(item: unknown): void;
-  /** Returns the API client selected by the global options. Connects on the first call. */
+  /** Returns the API client selected by the global options. Its requests wait briefly for a local nyxd that is starting. */
   api(): ApiClient;
+  /** Like `api`, but its requests fail at once while nyxd is starting. */
+  promptApi(): ApiClient;
   /** Returns the ring status, read directly from the local ring socket. */
   ringStatus(): Promise<RingStatus>;
   /** Calls `use` with a connection to the local ring process. */

@@ -72,7 +72,7 @@ function repeated(options: GivenOptions): string {
 export function connectionOf(
   options: GivenOptions,
   terminal: Terminal,
-): Pick<CommandContext, 'api' | 'ringStatus' | 'withRing' | 'isRemote' | 'program'> {
+): Pick<CommandContext, 'api' | 'promptApi' | 'ringStatus' | 'withRing' | 'isRemote' | 'program'> {
   const url = options.value('url');
   if (url !== null && options.value('socket') !== null)
     throw new UsageError('--url and --socket cannot be used together.');
@@ -83,12 +83,22 @@ export function connectionOf(
     url === null
       ? { socketPath: options.value('socket') ?? API_SOCKET_PATH, user: userName() }
       : remoteEndpoint(url, options, terminal);
-  let client: ApiClient | null = null;
+  // The files and the systemd unit of this host say nothing about the daemon behind another socket.
+  const isOwnDaemon = url === null && options.value('socket') === null;
+  const clientWith = (onFailure: (error: NyxError) => Promise<void>): ApiClient =>
+    createApiClient(isOwnDaemon ? { ...endpoint, onFailure } : endpoint, options.value('reason') ?? '');
+  const prompt = clientWith(async (error) => {
+    throw (await import('./daemon-start.ts')).explained(error);
+  });
+  let wait: ((error: NyxError) => Promise<void>) | undefined;
+  const waiting = clientWith(async (error) => {
+    const { waitForStart } = await import('./daemon-start.ts');
+    wait ??= waitForStart(prompt, terminal);
+    return wait(error);
+  });
   return {
-    api() {
-      client ??= createApiClient(endpoint, options.value('reason') ?? '');
-      return client;
-    },
+    api: () => waiting,
+    promptApi: () => prompt,
     async ringStatus(): Promise<RingStatus> {
       const { askRing } = await import('./ring-socket.ts');
       return askRing(options.value('ring-socket'));

@@ -44,9 +44,11 @@ async function ask<Answer>(...words: readonly string[]): Promise<readonly Answer
  * link-local ones.
  */
 export async function hostInterfaces(): Promise<readonly HostInterface[]> {
-  const [shown, routes] = await Promise.all([
+  const [shown, ...routes] = await Promise.all([
     ask<ShownInterface>('-details', 'address', 'show'),
     ask<{ readonly dev?: string }>('route', 'show', 'default'),
+    // The query fails on a kernel without IPv6.
+    ask<{ readonly dev?: string }>('-6', 'route', 'show', 'default').catch(() => []),
   ]);
   return shown.map(({ ifname, flags, [PART_OF]: partOf = null, linkinfo, addr_info: addresses = [] }) => ({
     name: ifname,
@@ -54,7 +56,7 @@ export async function hostInterfaces(): Promise<readonly HostInterface[]> {
     isLoopback: flags.includes('LOOPBACK'),
     isConnected: flags.includes('UP') && flags.includes('LOWER_UP'),
     partOf,
-    hasDefaultRoute: routes.some(({ dev }) => dev === ifname),
+    hasDefaultRoute: (routes.find((family) => family.length > 0) ?? []).some(({ dev }) => dev === ifname),
     addresses: addresses.flatMap(({ local, prefixlen, scope, temporary, deprecated, tentative }) =>
       local === undefined || prefixlen === undefined
         ? []

@@ -42,20 +42,8 @@ export function readOwn(path: string): string {
   }
 }
 
-/**
- * Throws `NYX_CLI_FILE_EXISTS` if this host has stored state from a previous cluster. Call it only if the host has no
- * configuration.
- */
-export function refuseFormerNode(): void {
-  if (!existsSync(join(STATE_DIRECTORY, 'manager', 'state.log'))) return;
-  throw new NyxError(
-    'NYX_CLI_FILE_EXISTS',
-    `${STATE_DIRECTORY} contains state from a cluster that this host used to belong to.`,
-    {
-      remedy: `If the host was removed from that cluster, or the cluster no longer exists: rm -r ${STATE_DIRECTORY}`,
-    },
-  );
-}
+/** True if a manager has stored a cluster's state on this host. */
+export const hasClusterState = (): boolean => existsSync(join(STATE_DIRECTORY, 'manager', 'state.log'));
 
 /**
  * A trailing newline is not significant: a manually typed secret has one, but the cluster distributes secrets without
@@ -87,7 +75,7 @@ async function installFile({ path, text }: FileToInstall): Promise<void> {
       });
     }
     throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists with different content or another owner.`, {
-      remedy: `If the file is not needed, move it aside and run the command again: mv ${path} ${path}.old`,
+      remedy: `If nothing on this host uses the file, move it aside and run the command again: mv ${path} ${path}.old`,
     });
   }
 }

@@ -94,7 +94,7 @@ export async function untilStatus(
   let last: StatusView | null = null;
   for (const startMs = performance.now(); performance.now() - startMs < timeoutMs; ) {
     try {
-      last = await context.api().status();
+      last = await context.promptApi().status();
       if (isReached(last)) return last;
     } catch (error) {
       // The daemon may still be starting.

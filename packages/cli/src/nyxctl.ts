@@ -49,7 +49,7 @@ async function buildContext(
     signal,
     async completions(words) {
       const { completions } = await import('./completion.ts');
-      return completions(words, connection.api);
+      return completions(words, connection.promptApi);
     },
   };
 }

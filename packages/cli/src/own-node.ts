@@ -59,6 +59,18 @@ export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
   return { ...selectLinkInterfaces(await hostInterfaces(), await ownBmcAddresses()), isChosen: false };
 }
 
+/** Prints this host's links in order, each with the reason why it is not a dedicated network. */
+export function printLinks(
+  { terminal }: CommandContext,
+  links: readonly (Partial<LinkCandidate> & { readonly address: string })[],
+): void {
+  for (const [link, { interfaceName, address, otherUse }] of links.entries())
+    terminal.print(
+      `  link ${link}${interfaceName ? ` on ${interfaceName}` : ''}: ${address}${otherUse ? ` (${otherUse})` : ''}`,
+    );
+  terminal.print('DRBD replicates over link 0 by default, without encryption, so that should be a dedicated network.');
+}
+
 /** Prints the interfaces that are not used for a link, and why. */
 export function printUnusedInterfaces({ terminal }: CommandContext, { unfit }: LinkSelection): void {
   for (const { interfaceName, reason } of unfit) {

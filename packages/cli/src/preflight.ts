@@ -27,7 +27,7 @@ export async function requireReadyHost(
   const lines = [
     'This host is not ready to be a cluster node.',
     ...findings.flatMap(({ message, remedy }) => [`- ${printable(message)}`, `  ${printable(remedy)}`]),
-    'Fix the host and repeat the command. To proceed anyway, add --skip-checks.',
+    'Fix the host and repeat the command. If you have verified that no finding applies, add --skip-checks.',
   ];
   throw new NyxError('NYX_CLI_HOST_NOT_READY', lines.join('\n'), { data: { kinds: findings.map(({ kind }) => kind) } });
 }

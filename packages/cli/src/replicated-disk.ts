@@ -129,7 +129,7 @@ async function ensureMetadata(
         'NYX_CLI_DISK_NOT_EMPTY',
         `${message}, which may be the only up-to-date replica of a DRBD volume.`,
         {
-          remedy: `${keep}To destroy the data, --overwrite is not enough; run: wipefs --all ${device}. Then run this command again.`,
+          remedy: `${keep}Only if the data is not needed, or another host has an up-to-date replica, erase it and repeat the command (--overwrite is not enough): wipefs --all ${device}`,
         },
       );
     }
@@ -168,7 +168,7 @@ export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Pr
   if (known !== undefined && placesIn(known) !== placesIn(text)) {
     throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res already exists for a different disk or link.`, {
       remedy:
-        'Use --link to select the link in the existing DRBD resource file, choose another name with --name, or delete the file if it is unused.',
+        'Use --link to select the link in the existing DRBD resource file, or choose another name with --name. If no volume uses the file, delete it.',
     });
   }
   const device = `/dev/drbd${minor}`;

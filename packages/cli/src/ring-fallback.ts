@@ -12,11 +12,13 @@ const STARTING = 'started by nyxd, but not responding yet';
 /** A manager that has been running longer than this should have opened its API. */
 const START_MAX_MS = 60_000;
 
-function whyAway({ manager, supervised }: RingStatus, error: NyxError): string {
-  if (manager.state !== 'up' && manager.reason !== '') return manager.reason;
-  const isFirst = manager.state !== 'down' && manager.restarts === 0;
-  const isYoung = supervised.every(({ sinceMs }) => sinceMs < START_MAX_MS);
-  return isFirst && isYoung && error.code === 'NYX_API_UNREACHABLE' ? STARTING : error.message;
+/** True if nyxd has just started its manager for the first time. */
+export const isFirstStart = ({ manager, supervised }: RingStatus): boolean =>
+  manager.state !== 'down' && manager.restarts === 0 && supervised.every(({ sinceMs }) => sinceMs < START_MAX_MS);
+
+function whyAway(ring: RingStatus, error: NyxError): string {
+  if (ring.manager.state !== 'up' && ring.manager.reason !== '') return ring.manager.reason;
+  return isFirstStart(ring) && error.code === 'NYX_API_UNREACHABLE' ? STARTING : error.message;
 }
 
 function nodesOf(ring: RingStatus): NodeStatus[] {

@@ -17,9 +17,11 @@ import { CLUSTER_SERVER_NAME } from '../http/server-name.ts';
 /**
  * The address of the API. Over the socket, `user` is the name recorded in the event log. Over TLS, `fingerprint` is the
  * SHA-256 of the node's certificate or of the issuing CA certificate, in hexadecimal with or without colons.
+ *
+ * `onFailure` is called when a request has failed. If it resolves, the request is repeated with a new timeout.
  */
 export type Endpoint =
-  | { readonly socketPath: string; readonly user?: string }
+  | { readonly socketPath: string; readonly user?: string; readonly onFailure?: (error: NyxError) => Promise<void> }
   | { readonly url: string; readonly token: string; readonly fingerprint: string };
 
 export interface RequestOptions {
@@ -69,17 +71,6 @@ const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
   ECONNRESET: 'the connection was closed before a response arrived',
 };
 
-/** Returns a remedy that is more specific than the default one for an unreachable API, if there is one. */
-function remedyOf(errno: string): { readonly remedy?: string } {
-  if (errno === 'EACCES' || errno === 'EPERM') return { remedy: 'Run the command as root, or use --url with a token.' };
-  if (errno !== 'ENOENT') return {};
-  return {
-    remedy:
-      'Check that the service is running: systemctl status nyxd. If this host is not in a cluster yet, ' +
-      'create one with nyxctl setup or join one with nyxctl join.',
-  };
-}
-
 function unreachable(endpoint: Endpoint, cause: unknown): NyxError {
   if (cause instanceof NyxError) return cause;
   const errno = (cause as NodeJS.ErrnoException).code ?? '';
@@ -87,7 +78,7 @@ function unreachable(endpoint: Endpoint, cause: unknown): NyxError {
   return new NyxError('NYX_API_UNREACHABLE', `Cannot reach the API at ${whereIs(endpoint)}: ${because}.`, {
     cause,
     data: { errno },
-    ...remedyOf(errno),
+    ...(['EACCES', 'EPERM'].includes(errno) && { remedy: 'Run the command as root, or use --url with a token.' }),
   });
 }
 
@@ -238,6 +229,26 @@ function timeLimit(endpoint: Endpoint, timeoutMs: number): { signal: AbortSignal
 }
 
 export function createTransport(endpoint: Endpoint): Transport {
+  const once = singleAttempts(endpoint);
+  const onFailure = 'socketPath' in endpoint && endpoint.onFailure;
+  if (!onFailure) return once;
+  const repeated = async <Answer>(attempt: () => Promise<Answer>): Promise<Answer> => {
+    for (;;) {
+      try {
+        return await attempt();
+      } catch (error) {
+        if (!(error instanceof NyxError)) throw error;
+        await onFailure(error);
+      }
+    }
+  };
+  return {
+    request: (...given) => repeated(() => once.request(...given)),
+    stream: (...given) => repeated(() => once.stream(...given)),
+  };
+}
+
+function singleAttempts(endpoint: Endpoint): Transport {
   return {
     async request(method, path, options) {
       const limit = timeLimit(endpoint, options.timeoutMs ?? REQUEST_TIMEOUT_MS);

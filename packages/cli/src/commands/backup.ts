@@ -1,7 +1,6 @@
 /**
  * `backup` and `restore`: save everything needed to re-create a cluster in one file, and restore a node from that file.
  */
-import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -31,11 +30,11 @@ import {
   ownDocument,
   RESET_NODE_COMMAND,
   readOwn,
-  refuseFormerNode,
   STATE_DIRECTORY,
   secretFiles,
 } from '../node-files.ts';
 import { startOwnNode } from '../node-service.ts';
+import { noteMembership, ownConfiguration, refuseMember } from '../own-membership.ts';
 import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -200,7 +199,7 @@ const lostOverridesError = (held: Backup['held']): NyxError =>
     'NYX_CLUSTER_CONFIRMATION',
     `A cluster that is re-created from this backup starts all resources and does not restore these states: ${printable(held.join('; '))}.`,
     {
-      remedy: 'Add --yes if the cluster is still running on other nodes, or if every resource may start on any node.',
+      remedy: 'If the cluster is still running on other nodes, or if every resource may start on any node, add --yes.',
     },
   );
 
@@ -248,7 +247,7 @@ function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): s
       `The backup contains only the node ${listed(names)}. If other nodes joined after the backup was made, restoring it here would start a second copy of their services.`,
       {
         remedy:
-          'If the cluster is running on other nodes, remove this node there and run nyxctl join here. Otherwise add --alone.',
+          'If other nodes have joined, replace this node with nyxctl join instead. Only if none has, or all of them are off for good, add --alone.',
       },
     );
   }
@@ -266,15 +265,48 @@ function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): s
   return own.name;
 }
 
-/** Returns the files to install. After an earlier restore, the host has its own key and state, which must stay. */
 function restoredFiles({ document, key, secrets, witnessIdentity }: Backup, keyFile: string): readonly FileToInstall[] {
-  const isRepeated = ownDocument() !== null && existsSync(keyFile);
-  const identity = witnessIdentity === null ? [] : [{ path: WITNESS_IDENTITY_FILE, text: `${witnessIdentity}\n` }];
   return [
     ...secretFiles(secrets),
-    ...(isRepeated ? [] : [{ path: keyFile, text: key }, retiredKeysFile(key), ...identity]),
+    { path: keyFile, text: key },
+    retiredKeysFile(key),
+    ...(witnessIdentity === null ? [] : [{ path: WITNESS_IDENTITY_FILE, text: `${witnessIdentity}\n` }]),
     { path: CONFIGURATION_FILE, text: document },
   ];
+}
+
+/** True if an earlier restore has not rotated the key yet, or if this host already runs the backup's configuration. */
+async function isRepeatedRestore(context: CommandContext, saved: Backup): Promise<boolean> {
+  const document = ownDocument();
+  if (document === null) return false;
+  if (hasRetiredKey()) return true;
+  return document.trimEnd() === saved.document.trimEnd() && (await context.ringStatus().catch(() => null)) !== null;
+}
+
+/** Checks the backup and this host, and installs the files. Returns false if the operator declines. */
+async function installBackup(
+  context: CommandContext,
+  options: GivenOptions,
+  saved: Backup,
+  path: string,
+): Promise<boolean> {
+  await refuseMember(context);
+  if (saved.held.length > 0 && !options.has('yes')) throw lostOverridesError(saved.held);
+  const read = readConfiguration(saved.document, path);
+  if (!read.ok)
+    throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
+  const node = restoredNode(read.configuration, options);
+  const files = restoredFiles(saved, read.configuration.keyFile);
+  await requireReadyHost(
+    options,
+    saved.document,
+    files.map((file) => file.path),
+  );
+  // The cluster takes this host's word for what runs on the node.
+  const question = `This host will become ${node}. Is any other host that was ${node} powered off?`;
+  if ((await confirmPrompt(context, options)?.(question)) === false) return false;
+  await installFiles(files);
+  return true;
 }
 
 /** The nodes that cannot take part in a key rotation. */
@@ -295,6 +327,7 @@ export const restore: Command = {
       'joins it and receives the current state. Otherwise the cluster is re-created once all of its hosts have been restored.',
     'The old host of the node must be off. Once all nodes are online, the command rotates the cluster key, which locks the old ' +
       'hosts out. To replace a host of a running cluster, prefer nyxctl invitation create --replace, which checks that the old host is off.',
+    'To undo a change in a running cluster, use nyxctl config rollback instead.',
     PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl restore web.nyx-backup', 'gpg --decrypt web.nyx-backup.gpg | nyxctl restore -'],
@@ -302,27 +335,13 @@ export const restore: Command = {
     if (context.isRemote) throw new UsageError('restore must run on the host itself and does not work with --url.');
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const saved = readBackup(path);
-    if (saved.held.length > 0 && !options.has('yes')) throw lostOverridesError(saved.held);
-    const read = readConfiguration(saved.document, path);
-    if (!read.ok)
-      throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
-    const { nodes, keyFile, cluster } = read.configuration;
-    const node = restoredNode(read.configuration, options);
-    const files = restoredFiles(saved, keyFile);
-    const paths = files.map((file) => file.path);
     const { terminal, program } = context;
-    if (ownDocument() === null) {
-      refuseFormerNode();
-      await requireReadyHost(options, saved.document, paths);
-      // The cluster takes this host's word for what runs on the node.
-      const question = `This host will become ${node}. Is any other host that was ${node} powered off?`;
-      if ((await confirmPrompt(context, options)?.(question)) === false) {
-        terminal.note('Nothing was changed.');
-        return EXIT.refused;
-      }
+    const isRepeated = await isRepeatedRestore(context, saved);
+    if (isRepeated) noteMembership(context, 'Nothing is read from the backup.');
+    else if (!(await installBackup(context, options, saved, path))) {
+      terminal.note('Nothing was changed.');
+      return EXIT.refused;
     }
-    const isWritten = !paths.every(existsSync);
-    await installFiles(files);
     const { status, isServiceChanged } = await startOwnNode(
       context,
       timeoutMs,
@@ -332,13 +351,14 @@ export const restore: Command = {
           remedy: 'Check the log: journalctl -u nyxd -n 20',
         }),
     );
-    const names = nodes.map(({ name }) => name as string);
+    const { cluster, seenBy: node } = status;
+    const names = ownConfiguration()?.nodes.map(({ name }) => name as string) ?? [];
     const isFormed = status.configuration.version > 0;
     if (!isFormed) refuseOutdated(status.warnings, (await context.api().ring()).refusedPeers, names);
-    terminal.print(`Restored this host as node ${node} of cluster ${cluster}.`);
+    if (!isRepeated) terminal.print(`Restored this host as node ${node} of cluster ${cluster}.`);
     const absent = isFormed ? absentNodes(status) : names.filter((name) => name !== node);
     const isKeyRotated = absent.length === 0 && (await retireKeys(context, timeoutMs));
-    context.result({ changed: isWritten || isServiceChanged || isKeyRotated, cluster: status.cluster, node });
+    context.result({ changed: !isRepeated || isServiceChanged || isKeyRotated, cluster, node });
     const whenOnline = `when ${listed(absent)} ${absent.length === 1 ? 'is' : 'are'} online too`;
     if (!isFormed) terminal.print(`The cluster will start ${whenOnline}.`);
     if (hasRetiredKey()) {

@@ -2,7 +2,7 @@
 
 import { isIPv6 } from 'node:net';
 import { createApiClient, type Invitation, parseInvitation } from '@nyx/api/client';
-import { readConfiguration } from '@nyx/config';
+import type { LinkCandidate } from '@nyx/config/joining';
 import type { NodeFiles, NodeStatus, StatusView } from '@nyx/contract';
 import { isNyxError, listed, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
@@ -10,16 +10,10 @@ import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
 import { retiredKeysFile, retireKeys } from '../key-retirement.ts';
-import {
-  CONFIGURATION_FILE,
-  installFiles,
-  ownDocument,
-  RESET_NODE_COMMAND,
-  refuseFormerNode,
-  secretFiles,
-} from '../node-files.ts';
+import { CONFIGURATION_FILE, installFiles, ownDocument, RESET_NODE_COMMAND, secretFiles } from '../node-files.ts';
 import { startOwnNode } from '../node-service.ts';
-import { OWN_NODE_OPTIONS, ownName, ownNetworks } from '../own-node.ts';
+import { memberError, memberSentence, noteMembership, ownConfiguration, refuseMember } from '../own-membership.ts';
+import { OWN_NODE_OPTIONS, ownName, ownNetworks, printLinks } from '../own-node.ts';
 import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { counted } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -38,13 +32,17 @@ async function readInvitation({ terminal }: CommandContext): Promise<Invitation>
   return parseInvitation(await terminal.askSecret('Invitation (from nyxctl invitation create): '));
 }
 
-async function askToJoin(
-  context: CommandContext,
-  address: string,
-  options: GivenOptions,
-): Promise<{ readonly name: string; readonly files: NodeFiles; readonly isReplacement: boolean }> {
+interface Admission {
+  readonly name: string;
+  readonly files: NodeFiles;
+  readonly isReplacement: boolean;
+  /** The networks that this host offered for links. */
+  readonly offered: readonly LinkCandidate[];
+}
+
+async function askToJoin(context: CommandContext, address: string, options: GivenOptions): Promise<Admission> {
+  await refuseMember(context);
   const name = ownName(options);
-  refuseFormerNode();
   const { fit, isChosen } = await ownNetworks(options);
   const url = urlOf(address);
   const { fingerprint, secret } = await readInvitation(context);
@@ -59,7 +57,7 @@ async function askToJoin(
     if (replaces !== undefined && options.has('name') && name !== replaces)
       throw new UsageError(`This invitation replaces ${replaces}, and the node keeps its name.`, 'Omit --name.');
     await requireReadyHost(options, document, paths);
-    return { name, files: await member.join(newcomer), isReplacement: replaces !== undefined };
+    return { name, files: await member.join(newcomer), isReplacement: replaces !== undefined, offered: fit };
   } catch (error) {
     throw toJoinError(error, address);
   }
@@ -89,10 +87,7 @@ function toJoinError(error: unknown, address: string): unknown {
   }
 }
 
-async function installNode(
-  address: string,
-  { name, files, isReplacement }: Awaited<ReturnType<typeof askToJoin>>,
-): Promise<void> {
+async function installNode(address: string, { name, files, isReplacement }: Admission): Promise<void> {
   try {
     await installFiles([
       ...secretFiles(files.secrets),
@@ -114,13 +109,14 @@ async function installNode(
  * Throws if this host is a single-node cluster, as when `setup` was run on both hosts. The operator must discard that
  * cluster explicitly; `join` never does.
  */
-function refuseOwnCluster(document: string): void {
-  const read = readConfiguration(document, CONFIGURATION_FILE);
-  if (!read.ok || read.configuration.nodes.length > 1) return;
-  const { cluster } = read.configuration;
-  throw new NyxError('NYX_CLI_FILE_EXISTS', `This host already has its own cluster, ${cluster}.`, {
-    remedy: `If that cluster is not needed, delete it: ${RESET_NODE_COMMAND}. Then run this command again.`,
-  });
+function refuseOwnCluster(): void {
+  const own = ownConfiguration();
+  if (own === null || own.nodes.length > 1) return;
+  throw memberError(
+    `${memberSentence(own.cluster)} It is the only node.`,
+    'To add another host to this cluster, run nyxctl join on that host. ' +
+      `Only if this cluster and its services are not needed, erase it, and repeat the command: ${RESET_NODE_COMMAND}`,
+  );
 }
 
 const isThere = ({ state }: NodeStatus): boolean => state === 'online' || state === 'standby';
@@ -141,6 +137,10 @@ function notJoined(status: StatusView | null): NyxError {
     .map((each) => `${each.localAddress} to ${each.peerAddress}`);
   const reason = status?.warnings[0]?.message ?? status?.manager.reason ?? 'nyxd is not responding on this host';
   const isCut = down.length > 0;
+  // A node that reaches a peer has not been removed.
+  const reset = links.some(({ state }) => state === 'up')
+    ? ''
+    : ` Only if this host has since been removed from the cluster, reset it, and repeat the command: ${RESET_NODE_COMMAND}`;
   return new NyxError(
     'NYX_API_TIMED_OUT',
     isCut
@@ -148,8 +148,7 @@ function notJoined(status: StatusView | null): NyxError {
       : `This host was added to the cluster, but has not finished joining: ${reason}.`,
     {
       remedy: isCut
-        ? 'Check that no firewall blocks UDP ports 5405 and up between the hosts, then run: nyxctl links. ' +
-          `If this host has since been removed from the cluster, reset it: ${RESET_NODE_COMMAND}. Then run this command again.`
+        ? `Check that no firewall blocks UDP ports 5405 and up between the hosts, then run: nyxctl links.${reset}`
         : 'Check nyxctl status and the log: journalctl -u nyxd -n 20',
     },
   );
@@ -171,12 +170,11 @@ export const join: Command = {
     if (context.isRemote) throw new UsageError('join must run on the new host itself and does not work with --url.');
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const { terminal, program } = context;
-    const document = ownDocument();
-    if (document === null) await installNode(address, await askToJoin(context, address, options));
+    const admission = ownDocument() === null ? await askToJoin(context, address, options) : null;
+    if (admission) await installNode(address, admission);
     else {
-      refuseOwnCluster(document);
-      terminal.print(`Using the existing configuration in ${CONFIGURATION_FILE}.`);
-      terminal.note('This host already belongs to the cluster, so it uses no invitation and replaces no host.');
+      refuseOwnCluster();
+      noteMembership(context, 'It uses no invitation and replaces no host.');
     }
     terminal.note('Starting nyxd and connecting to the other nodes. This can take a minute on a busy host.');
     const { status, isServiceChanged } = await startOwnNode(context, timeoutMs, isJoined, notJoined);
@@ -184,8 +182,20 @@ export const join: Command = {
     const links = Math.min(...peers.map((peer) => peer.links.length));
     const names = [...peers.map(({ name }) => name), status.seenBy];
     terminal.print(`${listed(names)} are connected over ${counted(links, 'link')}.`);
+    if (admission) {
+      // The cluster's order applies, and the join has dropped any link whose network this host lacks.
+      const used = peers[0]?.links ?? [];
+      printLinks(
+        context,
+        used.map(
+          ({ localAddress }) =>
+            admission.offered.find((each) => each.address === localAddress) ?? { address: localAddress },
+        ),
+      );
+      terminal.print('To change the links, see /usr/share/doc/nyx/guides/network.md');
+    }
     const isKeyRotated = await retireKeys(context, timeoutMs);
-    const changed = document === null || isServiceChanged || isKeyRotated;
+    const changed = admission !== null || isServiceChanged || isKeyRotated;
     context.result({ changed, cluster: status.cluster, node: status.seenBy });
     const unfenced = status.warnings.find(({ code }) => code === ('NYX_CLUSTER_UNFENCED' satisfies NyxErrorCode));
     if (unfenced) terminal.print(`No fence device is configured yet. ${unfenced.remedy}`);

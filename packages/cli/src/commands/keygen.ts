@@ -6,9 +6,15 @@ import { createDirectories, createFile, replaceFile } from '@nyx/foundation/file
 import { formatKeyFile, generateKey, readKeyFile } from '@nyx/membership/key-file';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { hasClusterState, KEY_FILE } from '../node-files.ts';
+import { memberError, memberSentence, noteMembership, ownConfiguration } from '../own-membership.ts';
 import { UsageError } from '../usage-error.ts';
 
-const KEY_FILE = '/etc/nyx/cluster.key';
+const ROTATION_ADVICE = 'To replace the key on all nodes, run: nyxctl key rotate';
+
+/** True if a cluster has run with this key file. A node with a new key there could no longer reach its peers. */
+const isMembersKey = (path: string): boolean =>
+  hasClusterState() && resolve(path) === (ownConfiguration()?.keyFile ?? KEY_FILE);
 
 function hasUsableKey(path: string): boolean {
   try {
@@ -29,6 +35,7 @@ async function writeKeyFile(path: string, force: boolean): Promise<void> {
         `${path} already exists, but is not a valid key file that only its owner can read.`,
         {
           data: { path },
+          remedy: 'Choose another file. If no node uses this one, add --force.',
         },
       );
     }
@@ -55,9 +62,18 @@ export const keygen: Command = {
     if (named !== undefined && out !== null) throw new UsageError('Specify either FILE or --out, not both.');
     const path = named ?? out ?? KEY_FILE;
     const changed = options.has('force') || !hasUsableKey(path);
+    const isInUse = isMembersKey(path);
+    if (changed && isInUse) {
+      throw memberError(
+        `${memberSentence()} A new key in ${path} would lock it out.`,
+        `If the key file is lost or damaged, copy it from another node. Only if no node has it, generate a key in another file, and copy that to every node. ${ROTATION_ADVICE}`,
+      );
+    }
     context.result({ changed, path });
     if (!changed) {
-      context.terminal.print(`unchanged: ${path} already holds a cluster key. To replace it, add --force.`);
+      if (isInUse) noteMembership(context, 'Its key is kept.');
+      const advice = isInUse ? ROTATION_ADVICE : 'If no node uses it yet, add --force to replace it.';
+      context.terminal.print(`unchanged: ${path} already holds a cluster key. ${advice}`);
       return EXIT.done;
     }
     await writeKeyFile(path, options.has('force'));

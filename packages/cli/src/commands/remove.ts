@@ -110,7 +110,11 @@ export const nodeRemove: Command = {
       terminal.print(
         `${name} does not know that it was removed and may start the services again. Keep it off the network until you have reset it.`,
       );
-    terminal.print(terminal.styles.dim(`Before that host joins a cluster again, reset it: ${RESET_NODE_COMMAND}`));
+    terminal.print(
+      terminal.styles.dim(
+        `Before that host joins a cluster again, log in to ${name} and reset it: ${RESET_NODE_COMMAND}`,
+      ),
+    );
     return code;
   },
 };

@@ -1,25 +1,32 @@
 /** `setup`: creates a single-node cluster on this host. Other hosts then join it. */
 
 import { existsSync } from 'node:fs';
-import { readConfiguration } from '@nyx/config';
 import { initialDocument } from '@nyx/config/joining';
+import { isVirtualMachine } from '@nyx/doctor/this-host';
 import { isIdentifier, listed, NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
-import { CONFIGURATION_FILE, installFiles, KEY_FILE, ownDocument, refuseFormerNode } from '../node-files.ts';
+import { CONFIGURATION_FILE, installFiles, KEY_FILE, ownDocument } from '../node-files.ts';
 import { startOwnNode } from '../node-service.ts';
-import { OWN_NODE_OPTIONS, ownName, ownNetworks, printUnusedInterfaces } from '../own-node.ts';
+import { noteMembership, ownConfiguration, refuseMember } from '../own-membership.ts';
+import { OWN_NODE_OPTIONS, ownName, ownNetworks, printLinks, printUnusedInterfaces } from '../own-node.ts';
 import { chooseProtection, PROTECTION_OPTION, PROTECTIONS } from '../protection.ts';
 import { UsageError } from '../usage-error.ts';
 
 const CLUSTER_DEFAULT = 'nyx';
+const OTHER_LINKS =
+  'To choose other links or another order, change them with nyxctl config edit before a second host joins. ' +
+  'In a new setup, pass --link ADDRESS for each link.';
+const VM_TIMING =
+  'This host is a virtual machine. With the default timing, a node that is paused for two seconds is fenced. ' +
+  'To tolerate pauses, set timing: vm. See /usr/share/doc/nyx/guides/virtual-machines.md';
 
 async function writeInitialFiles(context: CommandContext, cluster: string, options: GivenOptions): Promise<void> {
+  await refuseMember(context);
   const node = ownName(options);
-  refuseFormerNode();
   const networks = await ownNetworks(options);
   if (networks.fit.length === 0) {
     printUnusedInterfaces(context, networks);
@@ -31,24 +38,11 @@ async function writeInitialFiles(context: CommandContext, cluster: string, optio
   const document = initialDocument({ cluster, node, links: networks.fit, isUnfenced: protection === 'none' });
   await installFiles([...key, { path: CONFIGURATION_FILE, text: document }]);
   context.terminal.print(`Wrote ${[...key.map(({ path }) => path), CONFIGURATION_FILE].join(' and ')}.`);
-  for (const { interfaceName, address } of networks.fit)
-    context.terminal.print(`  link on ${interfaceName}: ${address}`);
+  printLinks(context, networks.fit);
   printUnusedInterfaces(context, networks);
+  if (!networks.isChosen) context.terminal.print(OTHER_LINKS);
+  if (await isVirtualMachine()) context.terminal.print(VM_TIMING);
   context.terminal.print(PROTECTIONS[protection].next);
-}
-
-/**
- * Throws if the existing configuration belongs to a different cluster than the requested one. `setup` reuses an
- * existing configuration and never replaces it.
- */
-function refuseOther(document: string, cluster: string | undefined): void {
-  const read = readConfiguration(document, CONFIGURATION_FILE);
-  if (cluster === undefined || !read.ok || read.configuration.cluster === cluster) return;
-  throw new NyxError(
-    'NYX_CLI_FILE_EXISTS',
-    `${CONFIGURATION_FILE} already exists: this host is a node of cluster ${read.configuration.cluster}.`,
-    { remedy: 'To see that cluster: nyxctl status' },
-  );
 }
 
 export const setup: Command = {
@@ -58,7 +52,7 @@ export const setup: Command = {
   details: [
     `Writes ${KEY_FILE} and ${CONFIGURATION_FILE}, with one link for each suitable network of this host. Then starts nyxd ` +
       'and waits until it responds. Existing files are not changed, so it is safe to run the command again.',
-    'Link 0 carries DRBD by default, so the network of the BMCs comes last. It is recognized by the address of the local BMC, or by an interface name such as bmc0, ipmi or mgmt.',
+    'Link 0 carries DRBD by default, so dedicated networks come first, then the client LAN, and last the network of the BMCs. The command prints the order and its reasons.',
     'Without --protection, the command asks for one of the following. You can combine the first two later.',
     ...Object.entries(PROTECTIONS).map(([name, { description }]) => `${name}: ${description}`),
     'To add more hosts, run nyxctl invitation create.',
@@ -75,7 +69,11 @@ export const setup: Command = {
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const document = ownDocument();
     if (document === null) await writeInitialFiles(context, cluster ?? CLUSTER_DEFAULT, options);
-    else refuseOther(document, cluster);
+    else {
+      const own = ownConfiguration()?.cluster;
+      if (cluster !== undefined && own !== undefined && own !== cluster) await refuseMember(context);
+      noteMembership(context, 'Its configuration is kept.');
+    }
     const { status, isServiceChanged } = await startOwnNode(
       context,
       timeoutMs,

@@ -16,10 +16,13 @@ import { hangingText } from '../screens/text.ts';
 import { verdictSummary } from '../screens/verdict-lines.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** Returns the status from the manager, or from the ring process if the manager is down. */
-export async function readStatus(context: CommandContext): Promise<StatusView> {
+/**
+ * Returns the status from the manager, or from the ring process if the manager is down. If neither responds, waits for a
+ * nyxd that is starting, unless `isPrompt`.
+ */
+export async function readStatus(context: CommandContext, isPrompt = false): Promise<StatusView> {
   try {
-    return await context.api().status();
+    return await context.promptApi().status();
   } catch (error) {
     if (context.isRemote || !isNyxError(error)) throw error;
     const isDown = ['NYX_API_UNREACHABLE', 'NYX_API_TIMED_OUT'].includes(error.code);
@@ -28,13 +31,14 @@ export async function readStatus(context: CommandContext): Promise<StatusView> {
       return statusOfRing(await context.ringStatus(), error, new Date().toISOString());
     } catch {
       // The ring process does not respond either. Report the manager's error, which has the useful remedy.
-      throw error;
+      if (isPrompt || error.code === 'NYX_API_TIMED_OUT') throw error;
+      return context.api().status();
     }
   }
 }
 
 async function check(context: CommandContext): Promise<ExitCode> {
-  const view = await readStatus(context);
+  const view = await readStatus(context, true);
   context.result(view.verdict);
   return reportCheck(context.terminal, view.verdict.severity, verdictSummary(view));
 }

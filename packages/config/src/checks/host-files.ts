@@ -29,7 +29,7 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   const path = document.key ?? DEFAULT_KEY_FILE;
   const facts = surroundings.files?.inspect(path) ?? null;
   const place = places.value(['key']);
-  const remedy = t`Generate a key with \`nyxctl key generate\` on one node, and copy it to ${path} on the others.`;
+  const remedy = t`Copy ${path} from another node. If this is a new cluster, first run on one node: nyxctl key generate`;
   if (facts === null || facts.kind !== 'file') {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_MISSING',
@@ -44,7 +44,7 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
       code: 'NYX_CONFIG_KEY_FILE_EXPOSED',
       message: t`the key file ${quoted(path)} is accessible to other users (mode ${showMode(facts.mode)})`,
       allowed: t`mode 0600 or 0400`,
-      remedy: t`Run \`chmod 0600 ${path}\`, and generate a new key if other users may have read it.`,
+      remedy: t`Run \`chmod 0600 ${path}\`, and if other users may have read the key, replace it once nyxd runs: nyxctl key rotate`,
       command: `chmod 0600 ${path}`,
     });
   }

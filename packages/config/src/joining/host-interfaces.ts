@@ -30,10 +30,12 @@ export interface LinkCandidate {
   readonly interfaceName: string;
   readonly address: string;
   readonly prefix: number;
+  /** A phrase that says why the network does not seem to be a dedicated one. */
+  readonly otherUse?: string;
 }
 
 export interface LinkSelection {
-  /** The suitable interfaces. Dedicated networks come first, then the default route's, then the BMCs'. */
+  /** The suitable interfaces. Dedicated networks come first, then the client LAN, then the BMCs'. */
   readonly fit: readonly LinkCandidate[];
   /** The other interfaces. Each reason is a clause that explains why the interface is not used for a link. */
   readonly unfit: readonly { readonly interfaceName: string; readonly reason: string }[];
@@ -89,12 +91,36 @@ const isSameNetwork = (one: LinkCandidate, other: LinkCandidate): boolean =>
 const BMC_INTERFACE = /bmc|ipmi|drac|mgmt|(^|[^a-z])(ilo|oob)/i;
 
 /**
- * Link 0 carries DRBD by default. The network of the default route is usually busy. The network of the BMCs is worse:
- * when replication fails, DRBD suspends writes until the peer is fenced, and fencing needs that network.
+ * The uses that make a network unsuitable for link 0, which carries DRBD by default; the worst comes last. The client LAN
+ * is busy and not private. The network of the BMCs is worse: when replication fails, DRBD suspends writes until the peer
+ * is fenced, and fencing needs that network.
  */
-function rankOf({ name, addresses, hasDefaultRoute }: HostInterface, bmcAddresses: readonly string[]): number {
-  if (bmcAddresses.some((bmc) => addresses.some((own) => isInNetwork(bmc, own)))) return 3;
-  return BMC_INTERFACE.test(name) ? 2 : Number(hasDefaultRoute);
+const OTHER_USES = {
+  firstInterface: 'probably the client LAN: the first interface',
+  defaultRoute: 'probably the client LAN: it has the default route',
+  bmcName: 'probably the network of the BMCs, by its name',
+  bmcAddress: "the network of this host's BMC",
+} as const;
+
+const rankOf = ({ otherUse }: Pick<LinkCandidate, 'otherUse'>): number =>
+  Object.values<string | undefined>(OTHER_USES).indexOf(otherUse);
+const byRank = (one: Pick<LinkCandidate, 'otherUse'>, other: typeof one): number => rankOf(one) - rankOf(other);
+
+function useOf(each: HostInterface, bmcAddresses: readonly string[]): Pick<LinkCandidate, 'otherUse'> {
+  if (bmcAddresses.some((bmc) => each.addresses.some((own) => isInNetwork(bmc, own))))
+    return { otherUse: OTHER_USES.bmcAddress };
+  if (BMC_INTERFACE.test(each.name)) return { otherUse: OTHER_USES.bmcName };
+  return each.hasDefaultRoute ? { otherUse: OTHER_USES.defaultRoute } : {};
+}
+
+/** A subnet of at most eight addresses has no room for clients. */
+const isDirectCable = ({ address, prefix }: LinkCandidate): boolean => prefix >= (address.includes(':') ? 125 : 29);
+
+/** On a host without a default route, takes the first interface for the LAN, because installers configure that one. */
+function withGuessedLan(fit: readonly LinkCandidate[], interfaces: readonly HostInterface[]): readonly LinkCandidate[] {
+  if (interfaces.some(({ hasDefaultRoute }) => hasDefaultRoute)) return fit;
+  const lan = fit.find((each) => each.otherUse === undefined && !isDirectCable(each));
+  return fit.map((each) => (each === lan ? { ...each, otherUse: OTHER_USES.firstInterface } : each)).sort(byRank);
 }
 
 /** Selects the links in order of preference. `bmcAddresses` are the IP addresses of BMCs, as far as they are known. */
@@ -104,7 +130,7 @@ export function selectLinkInterfaces(
 ): LinkSelection {
   const fit: LinkCandidate[] = [];
   const unfit: { interfaceName: string; reason: string }[] = [];
-  const ordered = [...interfaces].sort((one, other) => rankOf(one, bmcAddresses) - rankOf(other, bmcAddresses));
+  const ordered = interfaces.toSorted((one, other) => byRank(useOf(one, bmcAddresses), useOf(other, bmcAddresses)));
   for (const each of ordered) {
     const address = addressOf(each);
     const same = address && fit.find((taken) => isSameNetwork(taken, address));
@@ -116,7 +142,7 @@ export function selectLinkInterfaces(
         ? `the interface is not needed, because a node can have at most ${LINKS_MAX} links`
         : null);
     if (reason !== null) unfit.push({ interfaceName: each.name, reason });
-    else if (address) fit.push(address);
+    else if (address) fit.push({ ...address, ...useOf(each, bmcAddresses) });
   }
-  return { fit, unfit };
+  return { fit: withGuessedLan(fit, interfaces), unfit };
 }

@@ -32,6 +32,17 @@ describe('selecting interfaces for links', () => {
     ]);
   });
 
+  it('takes the first network with room for clients for the LAN if there is no default route, and says so', () => {
+    const [cable, lan] = [card('eth0', '10.77.1.1/30'), card('eth1', '192.168.2.121')];
+    const { fit } = selectLinkInterfaces([card('bmc0', '10.0.9.101'), cable, lan, card('eth2', '12.0.1.1')]);
+    expect(fit.map(({ interfaceName, otherUse }) => [interfaceName, otherUse])).toEqual([
+      ['eth0', undefined],
+      ['eth2', undefined],
+      ['eth1', expect.stringContaining('client LAN')],
+      ['bmc0', expect.stringContaining('BMCs')],
+    ]);
+  });
+
   it.each([
     ['is a loopback interface', [card('lo', '127.0.0.1/8', { isLoopback: true })]],
     ['is down or has no carrier', [card('eth1', '10.0.0.1', { isConnected: false })]],

@@ -30,7 +30,7 @@ export const replicaWarnings = (input: StatusInput): DetailedWarning[] =>
     return [
       ...frozenWarnings(input, disk),
       ...splitBrainWarnings(disk, copies),
-      ...copies.flatMap((copy) => lostDiskWarnings(disk, copy)),
+      ...copies.flatMap((copy) => lostDiskWarnings(disk, copy, copies)),
     ];
   });
 
@@ -47,18 +47,24 @@ function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly
     warning(
       'NYX_CLUSTER_DATA_PARTED',
       t`replication of ${resource} has stopped, possibly after a split brain: ${listedInFull(changes)}`,
-      t`On the node whose changes you want to discard (it must not be promoted), run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
+      t`Run drbdadm connect ${name} on each node that is StandAlone. Only if the kernel then logs a split brain, choose the node whose changes you discard (it must not be promoted). On that node, run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
     ),
   ];
 }
 
-function lostDiskWarnings({ name }: ReplicatedDisk, copy: ReplicaStatus): DetailedWarning[] {
+function lostDiskWarnings(
+  { name }: ReplicatedDisk,
+  copy: ReplicaStatus,
+  copies: readonly ReplicaStatus[],
+): DetailedWarning[] {
   if (!hasLostDisk(copy)) return [];
   const { resource, node } = copy;
   const lost = warning(
     'NYX_CLUSTER_DATA_DISK_LOST',
     t`${node} has lost the backing disk of ${resource} and has no local copy of the data`,
-    t`Replace the disk, then run on ${node}: drbdadm create-md ${name}; drbdadm attach ${name}`,
+    copies.some(({ disk }) => disk === 'UpToDate')
+      ? t`If the disk works again, run on ${node}: drbdadm attach ${name}. If you have replaced it, first run there: drbdadm create-md ${name}`
+      : t`Do not erase the disk, because no other replica is up to date. Repair it, then run on ${node}: drbdadm attach ${name}`,
   );
   return [{ ...lost, problem: { identity: [lost.code, resource], nodes: [node] } }];
 }

@@ -141,7 +141,8 @@ export const API_ERRORS = {
   },
   NYX_API_STORED_FILE_INVALID: {
     meaning: 'A token file or certificate file of the REST API is unusable.',
-    remedy: 'Restore the file from a backup, or delete it and restart the service to create a new one.',
+    remedy:
+      'Fix any disk or permission error that the message names. Only if the file is damaged, move it away and restart nyxd; its content is then lost.',
   },
   NYX_CLI_NOT_EDITED: {
     meaning:
@@ -166,15 +167,19 @@ export const API_ERRORS = {
   },
   NYX_CLI_ENTRY_EXISTS: {
     meaning: 'The configuration already has an entry with this name and different settings.',
-    remedy: 'Choose another name, or add --replace to replace the whole entry.',
+    remedy: 'Choose another name. If the existing entry is no longer needed, add --replace.',
   },
   NYX_CLI_FILE_EXISTS: {
     meaning: 'The command would overwrite an existing file.',
-    remedy: 'Choose another file, or add --force to overwrite it.',
+    remedy: 'Choose another file or directory.',
+  },
+  NYX_CLI_ALREADY_MEMBER: {
+    meaning: 'The command prepares a new host, but this host is already a cluster member.',
+    remedy: 'To undo a configuration change, run nyxctl config history, then nyxctl config rollback VERSION.',
   },
   NYX_CLI_DISK_NOT_EMPTY: {
     meaning: 'The disk to be replicated contains data, which would be destroyed.',
-    remedy: 'Choose another disk, or add --overwrite if the data is no longer needed.',
+    remedy: 'Choose another disk. If the data is no longer needed, add --overwrite.',
   },
   NYX_CLI_DISK_FAILED: {
     meaning: 'Replication could not be set up for the disk.',
@@ -199,7 +204,7 @@ export const API_ERRORS = {
   },
   NYX_CLI_HOST_NOT_READY: {
     meaning: 'The checks before a join or restore found problems on this host.',
-    remedy: 'Fix the host and repeat the command. To proceed anyway, add --skip-checks.',
+    remedy: 'Fix the host and repeat the command. If you have verified that no finding applies, add --skip-checks.',
   },
   NYX_CLI_SERVICE_NOT_STARTED: {
     meaning: 'The nyxd service could not be started on this host.',

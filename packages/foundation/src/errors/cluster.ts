@@ -266,7 +266,8 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_CREATED_SEPARATELY: {
     meaning: 'The nodes belong to two clusters that were created separately and cannot be merged.',
-    remedy: 'Decide which cluster to keep, and delete the state directory on the nodes of the other cluster.',
+    remedy:
+      'Decide which cluster to keep. If the configuration and the users of the other cluster are not needed, stop nyxd on its nodes and delete /var/lib/nyx there.',
   },
   NYX_CLUSTER_SETTINGS_DIFFER: {
     meaning: 'Two nodes differ in a setting that must be the same on all nodes.',
@@ -282,7 +283,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_STATE_UNREADABLE: {
     meaning: 'The stored cluster state cannot be read, or has a format that this version of Nyx does not support.',
     remedy:
-      'Install the version of Nyx that wrote the file, or stop nyxd and move the file away. A node with no stored state gets the state from its peers. If no node has one, create the cluster again with: nyxctl restore',
+      'Install the version of Nyx that wrote the file. If the file is damaged and another node is running the cluster, stop nyxd and move the file away; the node then gets the state from its peers. If no node has a readable state, create the cluster again with: nyxctl restore',
   },
   NYX_CLUSTER_STATE_UNWRITABLE: {
     meaning: 'The state directory cannot be written. Resources keep running, but changes are refused.',
@@ -305,11 +306,13 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
       'A replicated disk is no longer replicating: both nodes wrote to it while disconnected (split brain), or it was disconnected manually.',
-    remedy: "Decide which node's writes to the replicated disk to discard, as described in docs/guides/drbd.md.",
+    remedy:
+      "Reconnect it with drbdadm connect NAME. If DRBD then logs a split brain, decide which node's writes to discard, as described in docs/guides/drbd.md.",
   },
   NYX_CLUSTER_DATA_DISK_LOST: {
     meaning: 'The backing disk of a replicated disk has failed or was detached. Data is read from the peer.',
-    remedy: 'Replace the failed disk, then run on its node: drbdadm create-md NAME; drbdadm attach NAME',
+    remedy:
+      'Repair the disk, and run on its node: drbdadm attach NAME. Only if the disk was replaced and the other replica is up to date, first run: drbdadm create-md NAME',
   },
   NYX_CLUSTER_LAUNCH_FAILED: {
     meaning:

@@ -235,7 +235,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_KEY_FILE_MISSING: {
     meaning: 'The configuration names a key file that does not exist.',
-    remedy: 'Generate a key with nyxctl key generate on one node, and copy it to the same path on the others.',
+    remedy: 'Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate',
   },
   NYX_CONFIG_KEY_FILE_EXPOSED: {
     meaning: 'The cluster key is readable by users other than root.',
@@ -243,7 +243,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_KEY_FILE_SHORT: {
     meaning: 'The cluster key is too short to be secure.',
-    remedy: 'Generate a key with nyxctl key generate on one node, and copy it to the same path on the others.',
+    remedy: 'Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate',
   },
   NYX_CONFIG_SECRET_MISSING: {
     meaning: 'The configuration names a secret that this host does not have.',

@@ -54,7 +54,7 @@ function openKeyFile(path: string): number {
     if (code === 'ENOENT') {
       throw new NyxError('NYX_RING_KEY_MISSING', `The cluster key ${path} does not exist.`, {
         data: { path },
-        remedy: `Run nyxctl key generate ${path} on one node and copy the file to every other node.`,
+        remedy: `Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate ${path}`,
       });
     }
     throw new NyxError('NYX_RING_KEY_UNREADABLE', `Cannot read the cluster key ${path} (${code}).`, {
@@ -79,7 +79,7 @@ function checkExposure(path: string, stats: Stats): void {
     data: { path, mode: octal, owner: stats.uid },
     remedy:
       `Restrict access with: chown root ${path} && chmod 0600 ${path}. ` +
-      'If other users may have read the key, generate a new one with: nyxctl key generate',
+      'If other users may have read the key, replace it once nyxd runs: nyxctl key rotate',
   });
 }
 
@@ -88,7 +88,7 @@ function parseKeyFile(path: string, text: string): readonly Uint8Array[] {
   const malformed = (message: string): NyxError =>
     new NyxError('NYX_RING_KEY_MALFORMED', message, {
       data: { path },
-      remedy: `Run nyxctl key generate ${path} to generate a new key and copy the file to every other node.`,
+      remedy: `Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate ${path} --force`,
     });
   if (text.length > FILE_BYTES_MAX)
     throw malformed(`The cluster key ${path} has ${text.length} bytes, but a key file has at most ${FILE_BYTES_MAX}.`);

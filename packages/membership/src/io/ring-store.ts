@@ -139,7 +139,8 @@ export class RingStore {
       `${this.#votesPath} does not contain expected votes in the format "${VOTES_FORMAT}".`,
       {
         data: { path: this.#votesPath },
-        remedy: 'Delete the damaged file. This node will get the expected votes from the other members.',
+        remedy:
+          'If another node is running, delete the damaged file. This node will then get the expected votes from that node.',
       },
     );
   }
