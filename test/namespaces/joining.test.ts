@@ -91,7 +91,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     await refusalOf('restore /root/empty');
     const { status, stderr } = await alpha.run('nyxctl unstandby --all');
     expect([status, stderr]).toEqual([3, expect.not.stringMatching(/setup|starting/)]);
-    expect((await alpha.must(FILES)).replace(/^# Taken from .*\n/, '')).toBe(before);
+    expect(await alpha.must(`sed -i '1{/^# Taken from/d}' /etc/nyx/nyx.yaml; ${FILES}`)).toBe(before);
   });
 
   it('waits for a nyxd whose start is queued, except in a health check', async () => {
