@@ -87,7 +87,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     const { first } = site();
     const witness = 'witness: { backend: etcd, url: "https://192.168.2.9:2379", disarmed: true }';
     await first.must(`{ nyxctl config show; echo '${witness}'; } | nyxctl config apply -`);
-    const { configuration } = await untilRedundant();
+    const configuration = await first.must('nyxctl config show');
     const withPassword = managedConfiguration(site()).replace('{ secret: bmc }', 'opensesame');
     const edited = JSON.stringify(`${withPassword}defaults: { stickiness: 7 }`);
     const { changed, output } = await play('cluster.yml', '--check', '-e', `{"nyx_configuration": ${edited}}`);
@@ -95,8 +95,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     expect(output).toMatch(/password: REDACTED.*"\+defaults: { stickiness: 7 }".*interrupt/s);
     expect(output).not.toMatch(/opensesame|"-witness/);
     expect((await play('cluster.yml')).changed).toEqual([0, 0]);
-    expect((await untilRedundant()).configuration).toEqual(configuration);
+    expect(await first.must('nyxctl config show')).toBe(configuration);
     await first.must('nyxctl witness remove');
+    await untilRedundant();
   });
 
   extended('upgrades no further node after an upgrade has failed', async () => {
