@@ -11,7 +11,7 @@ const SHARES = {
   replacing: /^nyxctl (invitation create --replace |fence set power-beta )/,
   'getting-started':
     /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
-  joining: /^nyxctl (setup|join|node remove|backup|restore)\b/,
+  joining: /^nyxctl (setup|join|node remove(?! nyx-third)|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,
   databases: /^nyxctl (\w+ (postgresql|mariadb|redis)\b|standby NODE --yes|(un)?standby "\$\(hostname)/,
   report: /^nyxctl (report\b|.* --report )/,
