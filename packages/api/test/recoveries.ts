@@ -9,6 +9,7 @@ export const nothingPending = (): Recovery => ({
   at: '2026-01-01T12:05:00.000Z',
   blockedBy: null,
   absent: [],
+  needsRoot: false,
   lastRan: [],
   disks: [],
   risk: null,

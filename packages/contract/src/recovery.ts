@@ -36,6 +36,10 @@ export const Recovery = Type.Object(
     absent: Type.Array(Type.Ref('UnconfirmedNode'), {
       description: 'The nodes that an operator must verify to be powered off; empty if a confirmation would not help.',
     }),
+    needsRoot: Type.Boolean({
+      description:
+        'Only root on this node can confirm. The node has restarted alone and was not the last survivor, so it may accept revoked credentials.',
+    }),
     lastRan: Type.Array(Type.Object({ resource: Type.String(), node: Type.String() }), {
       description: 'Where each resource last ran, as far as this node knows.',
     }),

@@ -3,6 +3,7 @@ import { CommandPlan, CommandRefusals, PlannedCommand, type Simulation, Simulati
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
+import { remoteRecoveryError } from './recovery-routes.ts';
 
 /** The size limit of a simulation request, large enough for hundreds of assumptions. */
 const REQUEST_BYTES_MAX = 256 * 1024;
@@ -55,6 +56,13 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: CommandRefusals },
       },
     },
-    async ({ body, caller, headers }) => forReader({ headers }, () => service.checkCommands(body.commands, caller)),
+    async (request) => {
+      const { commands } = request.body;
+      const refusals = await forReader(request, () => service.checkCommands(commands, request.caller));
+      const error = commands.some(({ type }) => type === 'recover') && (await remoteRecoveryError(request, service));
+      if (!error) return refusals;
+      const { code, message, remedy } = error;
+      return refusals.map((each, index) => (commands[index]?.type === 'recover' ? { code, message, remedy } : each));
+    },
   );
 };

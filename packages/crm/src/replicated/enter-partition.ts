@@ -9,6 +9,7 @@ import { forgetFencingSpeedOf } from './apply/commands/obsolete-records.ts';
 import type { ApplyContext } from './apply/context.ts';
 import { markAlertsShared, mergeAlertedIncidents } from './apply/incident-alerts.ts';
 import { endInstancesOn, noteReboot } from './apply/instances/node-events.ts';
+import { mergeRevocations } from './apply/merge-revocations.ts';
 import { enterArbitration } from './apply/nodes/arbitration.ts';
 import { applyArrival, beginFromDisk } from './apply/nodes/manager-restart.ts';
 import {
@@ -58,7 +59,10 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   // The witness's record may rely on a member having stored a generation that the source has not seen.
   if (state.arbitration) state.arbitration.generation = Math.max(...summaries.map(({ generation }) => generation));
   markDivergedUncertain(context, agreement);
-  for (const summary of summaries) if (agreement.behind.includes(summary.name)) mergeNotifications(state, summary);
+  for (const summary of summaries.filter(({ name }) => agreement.behind.includes(name))) {
+    mergeNotifications(state, summary);
+    mergeRevocations(context, agreement, summary);
+  }
   for (const member of present) {
     // After a fault the records of resources may be wrong, and a member without quorum must find all that it has to stop.
     if (!agreement.live || source.hasFault || agreement.behind.includes(member.name))

@@ -32,6 +32,7 @@ import {
 import { requiredFeatureLevel } from './apply/feature-level.ts';
 import { queueAlerts } from './apply/incident-alerts.ts';
 import { probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
+import { summarizeAccess } from './apply/merge-revocations.ts';
 import { nameOfId } from './apply/names.ts';
 import { isAlone, type Presence } from './apply/nodes/presence.ts';
 import { applyMessage, isAdmitted } from './apply-message.ts';
@@ -287,6 +288,7 @@ export class Replica {
       proposals: state.proposals.map((proposal) => proposal.commandId),
       bootstrap: state.committed.bootstrap,
       lineage: state.committed.lineage,
+      ...summarizeAccess(state),
       file: { ...file, digest, document: null },
       shared: { ...shared },
       nodes: this.roster,

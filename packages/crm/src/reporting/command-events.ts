@@ -183,6 +183,9 @@ export const COMMAND_EVENTS = {
   'user-updated': command<{ name: string; role: string }>(
     ({ name, role }) => t`user ${name} has a new password and the role ${describeRole(role)}`,
   ),
+  'user-password-cleared': command<{ name: string }>(
+    ({ name }) => t`user ${name} has no password, because it was changed on both sides`,
+  ),
   'user-deleted': command<{ name: string }>(({ name }) => t`user ${name} was deleted`),
   'user-signed-out': command<{ name: string }>(({ name }) => t`user ${name} was signed out of all sessions`),
   'user-role-changed': command<{ name: string; role: string }>(
@@ -208,6 +211,11 @@ export const attributed = ({ code, parameters }: CommandSummary, attribution: At
   ({ code, parameters: { ...parameters, ...attribution } }) as CommandSummary;
 
 export const PENDING_CHANGE_EVENTS = {
+  'revocation-merged': event<{ node: string; change: CommandSummary }>(
+    'divergence',
+    ({ node, change }) =>
+      t`the revocations of ${node} were merged: ${COMMAND_EVENTS[change.code].text(change.parameters as never)}`,
+  ),
   'change-awaits-fencing': event<{ node: string | null; change: CommandSummary; requester: Requester }>(
     'command',
     ({ node, change, requester }) =>

@@ -26,11 +26,13 @@ export function recoveryView(input: StatusInput, summaries: readonly Summary[]):
   const acceptsConfirmation =
     input.isCurrent || (input.agreement?.kind === 'waiting' && state.committed.bootstrap !== null);
   const absent = acceptsConfirmation ? pendingAbsentNodes(input) : [];
+  const isLive = input.isCurrent || summaries.some(({ name, cameFrom }) => name === self.name && cameFrom !== null);
   return {
     seenBy: self.name,
     at: isoTime(input.epochMs),
     blockedBy: describeClusterWait(input),
     absent: absent.map((node) => unconfirmedNode(input, node)),
+    needsRoot: !isLive && state.primary.component.members.some((name) => name !== self.name),
     lastRan: (configuration ? placedPrimitives(configuration) : []).flatMap(({ primitive }) => {
       const node = state.lastNode[primitive.id];
       return node === undefined ? [] : [{ resource: primitive.id, node }];

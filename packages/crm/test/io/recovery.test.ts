@@ -18,6 +18,7 @@ const recovery = (...absent: UnconfirmedNode[]): Recovery => ({
   at: '2026-01-01T12:00:00.000Z',
   blockedBy: absent.length === 0 ? null : 'beta waits',
   absent,
+  needsRoot: false,
   lastRan: [],
   disks: [],
   risk: null,

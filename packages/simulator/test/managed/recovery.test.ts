@@ -55,7 +55,8 @@ describe('a lost node that cannot be fenced', () => {
     expect(remedies(cluster, 'node-2')).toContain(
       'If you have verified that node-1 is powered off, run: nyxctl recover.',
     );
-    const { absent, blockedBy, lastRan, risk } = cluster.core('node-2').recovery();
+    const { absent, blockedBy, lastRan, risk, needsRoot } = cluster.core('node-2').recovery();
+    expect(needsRoot).toBe(false);
     expect(blockedBy).toMatch(/^node-2 is waiting for node-1; failover is blocked: node-1 could not be fenced \(/);
     expect(absent).toMatchObject([
       {

@@ -24,6 +24,7 @@ import {
   Text,
   Texts,
 } from '../../schema-parts.ts';
+import { AccessSummary } from './access-summary.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate, Probed } from './alert-messages.ts';
 import { Contact, DeviceChecked, DeviceTested, Fencing, HolderSeen, PowerChecked } from './fencing-messages.ts';
@@ -128,6 +129,10 @@ export const Summary = Type.Object({
   proposals: Type.Array(Name),
   bootstrap: Nullable(BootstrapRecord),
   lineage: Type.Array(LineageEntry),
+  /** Its committed users and grants, if it ever had any. Its revocations apply even if its replica is replaced. */
+  access: Type.Optional(AccessSummary),
+  /** The same after its uncommitted changes, if one of them concerns users or grants. */
+  proposedAccess: Type.Optional(AccessSummary),
   /** The node's own configuration file. The digest covers the cluster-wide part. */
   file: Type.Object({ path: Type.String(), digest: Nullable(Type.String()), document: Nullable(Type.String()) }),
   /** The settings that must be equal on all nodes, by name. */

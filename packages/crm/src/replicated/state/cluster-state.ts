@@ -29,6 +29,7 @@ import {
 } from '../../schema-parts.ts';
 import { AccessRecord } from '../machines/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
+import { AccessHistory } from '../messages/access-summary.ts';
 import { Described, ReplicatedCopy } from '../messages/agent-messages.ts';
 import { ConfirmedFinding, PROBE_RESULTS, Successor } from '../messages/alert-messages.ts';
 import {
@@ -103,9 +104,10 @@ export const Proposal = ReadonlyFields({
   documentDigest: Text,
   attributes: AttributesByNode,
   overrides: ReadonlyList(Override),
-  /** Absent if the change leaves the users as they are. */
+  /** These three are absent if the change leaves the users and grants as they are. */
   users: Type.Optional(ReadonlyList(UserCredentials)),
   grants: Type.Optional(Grants),
+  accessHistory: Type.Optional(AccessHistory),
   /** A restored cluster takes over the record of its predecessor, so that no old host can win there. */
   witnessIdentity: Type.Optional(Text),
   /**
@@ -239,7 +241,7 @@ export type RestartRequest = Static<typeof RestartRequest>;
 /** A diverged configuration history that was detected and saved. */
 const DivergenceRecord = Informational(ReadonlyFields({ node: Text, versions: Phrase, file: Text, seq: Num }));
 
-/** The versioned state. It changes only when a proposal is committed (`lineage.ts`). */
+/** The versioned state. It changes when a proposal is committed (`lineage.ts`), and when revocations are merged. */
 export const CommittedState = Type.Object({
   bootstrap: Nullable(BootstrapRecord),
   version: Nullable(ConfigurationVersion),
@@ -258,6 +260,8 @@ export const CommittedState = Type.Object({
   users: ReadonlyList(UserCredentials),
   /** The API tokens and invitations. Each change replaces the whole object. */
   grants: Grants,
+  /** Absent until the first change of users or grants. See `access-history.ts`. */
+  accessHistory: Type.Optional(AccessHistory),
 });
 export type CommittedState = Static<typeof CommittedState>;
 

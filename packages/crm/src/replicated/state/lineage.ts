@@ -3,6 +3,7 @@
  */
 
 import type { LineageEntry } from '../messages/messages.ts';
+import { accessOf } from './access-history.ts';
 import { type ClusterState, type ConfigurationVersion, type Proposal, versionOf } from './cluster-state.ts';
 import { replaceDocument } from './document-revisions.ts';
 
@@ -42,8 +43,7 @@ export function commitVersion(state: ClusterState, proposal: Proposal, digest: D
   }
   committed.attributes = proposal.attributes;
   committed.overrides = proposal.overrides;
-  committed.users = proposal.users ?? committed.users;
-  if (proposal.grants) committed.grants = proposal.grants;
+  if (proposal.accessHistory) Object.assign(committed, accessOf(state, [proposal]));
   committed.bootstrap ??= { digest: version.digest, author: proposal.author, documentDigest: proposal.documentDigest };
   return version;
 }

@@ -16,6 +16,7 @@ import { isMember } from '../../machines/node-machine.ts';
 import type { MessageOf, Summary } from '../../messages/messages.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
+import { recordChange } from '../../state/access-history.ts';
 import {
   type AttributesByNode,
   type ClusterState,
@@ -282,15 +283,18 @@ function propose(
   context: ApplyContext,
   draft: Draft & Pick<Proposal, 'commandId' | 'requester' | 'fencesFirst' | 'witnessIdentity'>,
 ): void {
+  const { state, sender } = context;
+  const changesAccess = draft.users !== undefined || draft.grants !== undefined;
   const proposal: Proposal = {
     ...draft,
-    author: context.sender,
+    ...(changesAccess && recordChange(state, draft, sender)),
+    author: sender,
     at: isoTime(context.writer.epochMs),
     ring: context.ring,
-    revision: context.state.revision,
+    revision: state.revision,
     durableOn: [],
   };
-  context.state.proposals.push(proposal);
+  state.proposals.push(proposal);
   context.consequences.push({ type: 'write', commandId: proposal.commandId });
 }
 

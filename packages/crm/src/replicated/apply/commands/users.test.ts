@@ -1,15 +1,18 @@
+import type { AccessState } from '@nyx/contract';
 import { expect, it } from 'vitest';
-import { emptyState, type Proposal } from '../../state/cluster-state.ts';
+import { recordChange } from '../../state/access-history.ts';
+import { type ClusterState, emptyState, type Proposal } from '../../state/cluster-state.ts';
 import { accessAfter, accessAfterConfiguration } from './users.ts';
 
 const user = (name: string) =>
   ({ name, role: 'viewer', passwordDigest: '', sessionSecret: name.padEnd(43, '-') }) as const;
 const put = (name: string) => ({ type: 'put-user', user: user(name), replaces: null }) as const;
+const tracked = (state: ClusterState, change: Partial<AccessState>) => recordChange(state, change, 'a') as Proposal;
 
 it('a user change builds on earlier pending user changes, even with other proposals in between', () => {
   const state = emptyState();
   state.committed.users = [user('alice')];
-  const others = { users: [user('alice'), user('bob')] } as unknown as Proposal;
+  const others = tracked(state, { users: [user('alice'), user('bob')] });
   state.proposals = [others, { kind: 'attributes' } as Proposal];
   expect(accessAfter(state, put('carol'))).toMatchObject({ users: ['alice', 'bob', 'carol'].map(user) });
   expect(accessAfter(state, { type: 'remove-user', name: 'alice' })).toMatchObject({ users: [user('bob')] });
@@ -44,7 +47,7 @@ it('deletes a pending token with its owner, and refuses a delayed token for a ne
   } as const;
   const again = { ...put('alice'), user: { ...user('other'), name: 'alice' } };
   for (const command of [create, { type: 'remove-user', name: 'alice' } as const, again])
-    state.proposals.push(accessAfter(state, command) as Proposal);
+    state.proposals.push(tracked(state, accessAfter(state, command) as Partial<AccessState>));
   expect(state.proposals.map(({ grants }) => grants?.tokens.length)).toEqual([1, 0, 0]);
   expect(accessAfter(state, create)).toMatchObject({ code: 'NYX_CLUSTER_USER_CHANGED' });
 });

@@ -3,6 +3,7 @@
 import type { AccessState, ClusterCommand, Grants, UserCredentials } from '@nyx/contract';
 import { refusalFor } from '../../../reporting/refusals.ts';
 import { replacementRefusal } from '../../rules/replacement.ts';
+import { accessOf } from '../../state/access-history.ts';
 import type { ClusterState } from '../../state/cluster-state.ts';
 import type { Digest } from '../../state/lineage.ts';
 import type { CommandOf } from '../context.ts';
@@ -20,12 +21,6 @@ const USERS_MAX = 256;
 const isUserCommand = (command: ClusterCommand): command is UserCommand =>
   USER_COMMANDS.some((type) => type === command.type);
 
-/** The users and grants once all pending proposals are committed. */
-const proposedAccess = ({ committed, proposals }: ClusterState) => ({
-  users: proposals.findLast(({ users }) => users !== undefined)?.users ?? committed.users,
-  grants: proposals.findLast(({ grants }) => grants !== undefined)?.grants ?? committed.grants,
-});
-
 /** The node that the command's invitation replaces. Its old host can return between the creation and the use. */
 function replacedBy(command: AccessCommand, { invitations }: Grants): string | undefined {
   if (command.type === 'create-invitation') return command.invitation.replaces;
@@ -34,7 +29,7 @@ function replacedBy(command: AccessCommand, { invitations }: Grants): string | u
 
 /** Returns the users and grants after the command and all earlier proposals are committed, or a refusal. */
 export function accessAfter(state: ClusterState, command: AccessCommand): AccessChange {
-  const before = proposedAccess(state);
+  const before = accessOf(state, state.proposals);
   const replaced = replacedBy(command, before.grants);
   const refusal = replaced === undefined ? null : replacementRefusal(state, replaced);
   if (refusal) return refusal;
@@ -59,7 +54,7 @@ export function accessAfterConfiguration(
 ): Partial<AccessState> {
   const { attributes } = state.proposals.at(-1) ?? state.committed;
   if (Object.keys(attributes).every((name) => names.includes(name))) return {};
-  const { users, grants } = proposedAccess(state);
+  const { users, grants } = accessOf(state, state.proposals);
   const next = (marker: string): string => digest(marker).slice(0, marker.length);
   return {
     users: users.map((user) => ({ ...user, sessionSecret: next(user.sessionSecret) })),
