@@ -107,9 +107,11 @@ it('ICMP errors from a stopped peer lose no datagram after it has started', asyn
   expect(node.sockets.sendErrors.size).toBe(0);
 });
 
-it('neither a second ring nor a socket with SO_REUSEADDR can share a port', async () => {
-  const [first, second] = [open(0, [1]), open(0, [1])];
+it('neither a second ring nor a socket with SO_REUSEADDR can share a port, and the log names its holder', async () => {
+  const log = new KeptLog();
+  const [first, second] = [open(0, [1]), open(0, [1], { log })];
   expect(second.seen.problems).toEqual([expect.stringContaining('in use by another process')]);
+  await second.until(() => log.lines.some((line) => line.includes(`the process ${process.pid} (`)));
   const other = createSocket({ type: 'udp4', reuseAddr: true });
   expect(() => other.bindSync({ address: addressOf(0), port: PORT })).toThrow('EADDRINUSE');
   other.close();

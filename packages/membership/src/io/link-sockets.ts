@@ -17,6 +17,7 @@ import type { LinkedNode } from '../core/links/links-io.ts';
 import { arrivalInterfaces, isLocalAddress } from './addresses.ts';
 import { type BudgetedSocket, BudgetedSockets, checkPortIsFree } from './budgeted-sockets.ts';
 import { GroupSockets, type LinkGroup } from './group-sockets.ts';
+import { findPortHolders } from './port-holders.ts';
 import type { SocketOptions } from './ring-options.ts';
 
 const RETRY_MS = 500;
@@ -159,7 +160,21 @@ export class LinkSockets {
       link.socket = this.#open(link, null);
       return null;
     } catch (error) {
-      return bindingProblem((error as NodeJS.ErrnoException).code ?? String(error), link);
+      const code = (error as NodeJS.ErrnoException).code ?? String(error);
+      const problem = bindingProblem(code, link);
+      if (code === 'EADDRINUSE' && problem !== link.problem) void this.#logHolders(link.port);
+      return problem;
+    }
+  }
+
+  /** Any local user can bind the port while the ring restarts. The node may be fenced before an operator can look. */
+  async #logHolders(port: number): Promise<void> {
+    for (const { pid, command, uid } of await findPortHolders(port)) {
+      const holder = pid === undefined ? 'an unknown process' : `the process ${pid} (${command})`;
+      this.#options.log.log(
+        'error',
+        `${holder} of the user ${uid} holds the ring's UDP port ${port}; stop that process`,
+      );
     }
   }
 
