@@ -7,7 +7,7 @@
  */
 
 import { type StatsListener, unwatchFile, watchFile } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { splitVersionComment, withVersion } from '@nyx/config';
 import type { Log } from '@nyx/foundation';
 import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
@@ -17,7 +17,6 @@ import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 const LOOK_EVERY_MS = 2000;
 /** The delay before a failed comparison is retried. */
 const RETRY_MS = 60_000;
-const PERMISSION_BITS = 0o777;
 
 type Outcome = 'up-to-date' | 'followed' | 'stays';
 
@@ -100,13 +99,13 @@ export class LocalFile {
     if (!isEarlierRevision && !(await this.#isEquivalent(document, earlier[0]))) return 'stays';
     if (!(await mayFollow(document, current.document))) return 'stays';
     const next = { document: current.document, version: current.documentRevision.version };
-    // The path may be a symbolic link. Replace its target, not the link.
+    // The path may be a symbolic link. Replace its target, not the link. The new file is private, whatever the old one was,
+    // because the configuration may have gained an inline secret.
     const target = await trustedRealPath(path);
-    const mode = (await stat(target)).mode & PERMISSION_BITS;
     // If the operator changed only comments or layout in the local file, save a backup before overwriting it, so that
     // those edits can be recovered.
-    if (!isEarlierRevision) await replaceFile(`${target}.before`, text, { mode });
-    await replaceFile(target, version === null ? next.document : withVersion(next), { mode });
+    if (!isEarlierRevision) await replaceFile(`${target}.before`, text);
+    await replaceFile(target, version === null ? next.document : withVersion(next));
     log.log('info', 'updated the local configuration file to the current version', { path, version: next.version });
     return 'followed';
   }

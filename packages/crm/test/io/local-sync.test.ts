@@ -1,6 +1,10 @@
+import { chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { readConfiguration } from '@nyx/config';
 import { assert, silentLog } from '@nyx/foundation';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { LocalFile } from '../../src/io/local-file.ts';
 import { LocalSync } from '../../src/io/local-sync.ts';
 import { document } from '../core/two-nodes.ts';
 
@@ -26,4 +30,18 @@ test('retries a failed update of the local file until it succeeds', async () => 
   await vi.runAllTimersAsync();
   expect(follow).toHaveBeenCalledTimes(3);
   await part.followed();
+});
+
+test('makes a readable file private when it writes a new configuration, which may contain a secret', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'nyx-local-file-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const path = join(directory, 'nyx.yaml');
+  writeFileSync(path, 'old');
+  chmodSync(path, 0o644);
+  const answers = { digestOf: async (text: string) => text, mayFollow: async () => true, onDigest: () => {} };
+  const file = new LocalFile({ path, text: 'old', log: silentLog, ...answers });
+  onTestFinished(() => file.close());
+  const documentRevision = { version: 1, at: '', by: '', reason: '', origin: '' };
+  expect(await file.follow(['new', 'old'].map((text) => ({ document: text, documentRevision })))).toBe('followed');
+  expect(statSync(path).mode & 0o777).toBe(0o600);
 });

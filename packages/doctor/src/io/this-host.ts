@@ -1,7 +1,7 @@
 /** Reads the name and the addresses by which this host finds its node, and resolves host names to link addresses. */
 import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { hostname, networkInterfaces } from 'node:os';
 import { type HostIdentity, isHostName, linkNames, parseAddress, withLinkAddresses } from '@nyx/config';
 import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
@@ -60,8 +60,7 @@ export async function resolveLinks(document: string, note: (sentence: string) =>
   return addresses.size === 0 ? document : withLinkAddresses(document, addresses);
 }
 
-/** Replaces the text of a node's own configuration file, and keeps its mode and any symbolic link to it. */
+/** Replaces the text of a node's own configuration file, and keeps any symbolic link to it. Only root can read the result. */
 export async function rewriteConfigurationFile(path: string, document: string): Promise<void> {
-  const target = await trustedRealPath(path);
-  await replaceFile(target, document, { mode: (await stat(target)).mode & 0o777 });
+  await replaceFile(await trustedRealPath(path), document);
 }
