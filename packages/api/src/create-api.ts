@@ -8,6 +8,7 @@ import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/typ
 import * as contract from '@nyx/contract';
 import { joinSentences, type Log, NyxError, nearestWord, t, translatedResponse } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
+import { rateLimit } from './access/rate-limit.ts';
 import { auditRequests } from './audit/audit-requests.ts';
 import { forReader } from './http/language.ts';
 import { BODY_BYTES_MAX } from './http/messages.ts';
@@ -48,7 +49,6 @@ import { authenticatorOf } from './server/authenticator.ts';
 import { cleanCallerTexts } from './server/caller-texts.ts';
 import { refuseManyEntries } from './server/json-size.ts';
 import { completeDocument, OPENAPI_BASE } from './server/openapi.ts';
-import { rateLimit } from './server/rate-limit.ts';
 import { hideDigests } from './server/redaction.ts';
 import type { RouteOptions } from './server/route-options.ts';
 

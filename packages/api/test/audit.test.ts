@@ -1,4 +1,5 @@
 /** Tests which requests the audit trail records, and what a record may contain. */
+import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AuditListing } from '@nyx/contract';
@@ -7,6 +8,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { ROUTE_TABLE } from '../src/access/route-table.ts';
 import { AuditTrail } from '../src/audit/audit-trail.ts';
 import { createApiClient } from '../src/client/index.ts';
+import { formatInvitation } from '../src/http/invitation.ts';
 import { request } from '../src/http/node-http.ts';
 import { apiBed } from './fixtures.ts';
 
@@ -161,9 +163,73 @@ it('records the role, and that a password was set', async () => {
   expect((await records()).at(-1)?.object).toMatchObject({ name: 'vera', role: 'administrator', changed: 'password' });
 });
 
-it('issues sessions in a form that reports recognize as a secret', async () => {
-  const { signIn } = await auditBed();
-  expect(hasSecret('note', await signIn('vera'))).toBe(true);
+it('keeps every kind of credential out of the responses, the records, the log and the commands of every route', async () => {
+  const { call, signIn, records, logged, local, service } = await auditBed();
+  const alice = await signIn('alice');
+  const credentials = [
+    alice,
+    (await local.createToken('leaked', 'viewer')).token,
+    (await local.createSignInCode('alice')).code,
+    formatInvitation({ fingerprint: 'ab'.repeat(32), secret: randomBytes(16).toString('base64url') }),
+  ];
+  const outputs: unknown[] = [];
+  const accepted = service.commands.length;
+  for (const value of credentials) {
+    expect(hasSecret('note', value)).toBe(true);
+    const paths = Object.keys(ROUTE_TABLE).filter((route) => route.includes(':') && !route.includes('/healthz'));
+    for (const route of paths) outputs.push(await call(route.replace(/:\w+/g, value), alice));
+    for (const [route, body] of [
+      [`GET /${value}`],
+      [`GET /api/v1/status?${value}=1`],
+      [`POST /api/v1/nodes/nyx-primary/standby?reason=leaked+${value}`],
+      [`PUT /api/v1/users/${value}`, { role: 'viewer', password: PASSWORD }],
+      ['POST /api/v1/tokens', { name: value, role: 'viewer' }],
+      ['POST /api/v1/tokens', { name: 'x', role: 'viewer', [value]: 1 }],
+      ['POST /api/v1/maintenance', { on: true, nodes: [value] }],
+      ['PUT /api/v1/configuration', { document: 'cluster: nyx\n', origin: value }],
+    ] as const)
+      outputs.push(await call(route, alice, body));
+  }
+  expect(service.commands.slice(accepted)).toEqual([]);
+  const everything = JSON.stringify([outputs, await records(), logged]);
+  for (const value of credentials) expect(everything).not.toContain(value.slice(20, 40));
+});
+
+it('records a request that changes nothing as unchanged, without a name that may be a secret', async () => {
+  const { local, records, service } = await auditBed();
+  service.submit = async () => ({ seq: 1, version: 1, summary: '', isUnchanged: true });
+  await local.revokeToken(PASSWORD);
+  await local.withdrawInvitation(PASSWORD);
+  await local.removeUser(PASSWORD);
+  expect((await records()).slice(-3).map(({ result, object }) => [result, object])).toEqual([
+    ['unchanged', { name: '?' }],
+    ['unchanged', { id: '?' }],
+    ['unchanged', { name: '?' }],
+  ]);
+  expect((await local.audit.list({ failed: true })).records).toEqual([]);
+});
+
+it("counts an operator's changes after the first hundred in an hour, and still records those of a colleague", async () => {
+  const { call, signIn, records, local } = await auditBed();
+  for (const name of ['otto', 'olga']) await local.putUser(name, PASSWORD, 'operator');
+  const [otto, olga] = [await signIn('otto'), await signIn('olga')];
+  for (const token of [...Array(130).fill(otto), olga, olga, olga]) await call('POST /api/v1/cleanup', token);
+  const changes = (await records()).filter(({ action }) => action !== 'signIn');
+  const [ofOtto = [], ofOlga] = ['otto', 'olga'].map((name) => changes.filter(({ user }) => user === name));
+  expect([ofOtto.length, total(ofOtto), ofOlga?.length]).toEqual([101, 130, 3]);
+});
+
+it('accepts a recovery only from root while the node may have missed a revocation', async () => {
+  const { call, signIn, local, service } = await auditBed();
+  const alice = await signIn('alice');
+  const confirm = ['nyx-secondary'];
+  expect(await call('POST /api/v1/recovery', alice, { confirm })).toMatchObject({ changed: true });
+  service.evidence = { ...service.evidence, needsRoot: true };
+  const refusal = { code: 'NYX_API_FORBIDDEN' };
+  expect(await call('POST /api/v1/recovery', alice, { confirm })).toMatchObject(refusal);
+  const commands = [{ type: 'recover', confirm }];
+  expect(await call('POST /api/v1/plan/refusals', alice, { commands })).toMatchObject([refusal]);
+  expect(await local.recover(confirm, null)).toMatchObject({ changed: true });
 });
 
 it('names the node that a configuration removes', async () => {

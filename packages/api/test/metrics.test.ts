@@ -110,7 +110,7 @@ describe('the metrics', () => {
   it('escape special characters in labels', async () => {
     const [first] = service.status().resources;
     if (first === undefined) throw new Error('the status must have resources');
-    service.show({ resources: [{ ...first, id: 'a"b\\c\nd' }] });
-    expect((await samples()).get('nyx_resource_active{resource="a\\"b\\\\c\\nd",node="nyx-primary"}')).toBe('1');
+    service.show({ resources: [{ ...first, id: 'a"b\\c\nd\x1b' }] });
+    expect((await samples()).get('nyx_resource_active{resource="a\\"b\\\\c\\nd\ufffd",node="nyx-primary"}')).toBe('1');
   });
 });

@@ -55,6 +55,8 @@ export interface Command {
   readonly argumentsUsage: string;
   /** Minimum and maximum number of arguments. */
   readonly argumentCount: readonly [minimum: number, maximum: number];
+  /** True if an argument may be the value of a credential. Every other command refuses that. */
+  readonly takesCredential?: boolean;
   readonly options: OptionDescriptions;
   /** Paragraphs that the help prints after the options. */
   readonly details: readonly string[];

@@ -4,9 +4,10 @@
  * scripts rely on.
  */
 import { getEventListeners } from 'node:events';
-import { errorMessage } from '@nyx/foundation';
+import { errorMessage, withoutCredentials } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions, TableEntry } from './command.ts';
 import { commandStart, findCommand, GLOBAL_OPTIONS, nounAskedAbout, splitCommandLine } from './command-line.ts';
+import { refuseCredentials } from './credential-argument.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
 import { reportCheck } from './monitoring-plugin.ts';
 import { commandOutput, type ResultPrinter } from './output.ts';
@@ -80,6 +81,7 @@ async function runCommand(argv: readonly string[], output: ResultPrinter, signal
   const { positionals, options } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...command.options });
   if (options.has('help')) return showHelp(output, found.entry);
   checkArgumentCount(found.entry.words, command, positionals);
+  refuseCredentials(command, positionals, options);
   return command.run(await buildContext(output, options, signal), positionals, options);
 }
 
@@ -106,7 +108,7 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
     output.fail(error, helpOffer(argv));
     // A monitoring system would take the usual exit code of an error for a verdict on the cluster.
     if (argv[commandStart(argv)] === 'status' && argv.includes('--check'))
-      return reportCheck(output.terminal, 'unknown', errorMessage(error));
+      return reportCheck(output.terminal, 'unknown', withoutCredentials(errorMessage(error)));
     return error instanceof UsageError ? EXIT.usage : exitCodeOf(error);
   }
 }

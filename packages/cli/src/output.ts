@@ -1,5 +1,5 @@
 /** Selects between text and JSON on stdout, for results and errors alike. */
-import { isNyxError, NyxError } from '@nyx/foundation';
+import { isNyxError, NyxError, withoutCredentials } from '@nyx/foundation';
 import type { CommandContext } from './command.ts';
 import type { Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
@@ -45,9 +45,10 @@ export function commandOutput(argv: readonly string[], terminal: Terminal): Resu
       if (isJson && result !== undefined) terminal.print(JSON.stringify(result, null, 2));
     },
     fail(error, helpOffer) {
-      const known = knownError(error, helpOffer);
+      const { code, message, remedy } = knownError(error, helpOffer);
+      const known = new NyxError(code, withoutCredentials(message), { remedy: withoutCredentials(remedy) });
       // One line, so that it is also a valid last item of a stream.
-      emit({ error: { code: known.code, message: known.message, remedy: known.remedy } });
+      emit({ error: { code, message: known.message, remedy: known.remedy } });
       for (const line of errorLines(known, terminal)) terminal.note(line);
     },
   };

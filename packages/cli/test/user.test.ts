@@ -1,6 +1,7 @@
 /** Tests user management and sign-in links. Passwords are typed or piped, never passed as arguments. */
 import { createApiClient } from '@nyx/api/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ENTRIES } from '../src/command-table.ts';
 import { nyxctlBed } from './nyxctl-bed.ts';
 
 const bed = nyxctlBed();
@@ -50,6 +51,32 @@ describe('user', () => {
     expect((await bed.ask('user', 'remove', 'bob')).stdout).toMatch(/Revoked tokens: deploy\n.*key rotate/s);
     expect((await bed.ask('user', 'list')).stdout).not.toContain('bob');
   });
+});
+
+describe('a credential on the command line', () => {
+  it.each([
+    ['token', 'revoke', async () => (await api().createToken('leaked', 'viewer')).token, () => api().tokens()],
+    ['invitation', 'withdraw', async () => (await api().invite()).invitation, () => api().invitations()],
+  ])('is ended by %s %s, also from stdin, and is never shown', async (noun, verb, create, list) => {
+    for (const isPiped of [false, true]) {
+      const value = await create();
+      const { code, stdout, stderr } = await bed.pipe(`${value}\n`, noun, verb, isPiped ? '-' : value);
+      expect([code, await list()]).toEqual([0, []]);
+      expect(stdout).toMatch(/^(Revoked token leaked|Withdrew invitation \w{8})\.$/m);
+      expect(JSON.stringify([stdout, stderr, await api().audit.list({})])).not.toContain(value);
+    }
+    expect(await bed.pipe('', noun, verb, '-')).toMatchObject({ code: 2 });
+  });
+
+  it('is refused by every other command, and appears in no error', async () => {
+    const { token } = await api().createToken('misplaced', 'viewer');
+    const others = ENTRIES.filter(({ words }) => !/^(token revoke|invitation withdraw)$/.test(words));
+    const lines = others.flatMap(({ words }) => [`${words} ${token}`, `${words} ${token} ${token}`]);
+    for (const line of [...lines, token, `--${token}`, `status --check --socket ${token}`, `token revoke a ${token}`]) {
+      const { code, stdout, stderr } = await bed.ask(...line.split(' '));
+      expect([code > 1, (stdout + stderr).includes(token)], line).toEqual([true, false]);
+    }
+  }, 60_000);
 });
 
 describe('console', () => {

@@ -16,7 +16,9 @@ export const AuditRecord = Type.Object({
   object: Type.Record(Type.String(), Type.String(), {
     description: 'The names and settings that the action concerns.',
   }),
-  result: Type.String({ description: '`ok`, an error code, or `started` if the node has recorded no result.' }),
+  result: Type.String({
+    description: '`ok`, `unchanged`, an error code, or `started` if the node has recorded no result.',
+  }),
   count: Type.Integer({ description: 'The number of requests. A field in which they differ is `*`.' }),
 });
 export type AuditRecord = Static<typeof AuditRecord>;

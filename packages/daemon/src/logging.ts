@@ -4,7 +4,7 @@
  * Writing never blocks. Lines go into a bounded buffer, and lines that do not fit are dropped. The number of dropped
  * lines is logged with the next line that fits.
  */
-import { type Log, type LogLevel, toEnglish } from '@nyx/foundation';
+import { type Log, type LogLevel, toEnglish, withoutCredentials } from '@nyx/foundation';
 import { RotatingFile } from '@nyx/foundation/files';
 import { destination, type Logger, pino, stdTimeFunctions } from 'pino';
 
@@ -59,7 +59,8 @@ export interface LogOptions {
   readonly file: string;
 }
 
-const fatalLine = (message: string): string => `${new Date().toISOString()} fatal ${toEnglish(message)}\n`;
+const fatalLine = (message: string): string =>
+  `${new Date().toISOString()} fatal ${withoutCredentials(toEnglish(message))}\n`;
 
 function openLogFile(path: string): RotatingFile {
   const file = new RotatingFile(path, FILE_BYTES_MAX);
@@ -83,7 +84,7 @@ export function openLog(options: LogOptions): DaemonLog {
   });
   const stream = {
     write(entry: string) {
-      const json = toEnglish(entry);
+      const json = withoutCredentials(toEnglish(entry));
       const line = options.format === 'json' ? json : readableLine(json, options.journal);
       if (dropped > 0) {
         const count = dropped;

@@ -76,8 +76,8 @@ async function manageTokens(options: Options): Promise<string> {
   const tokens = new ClusterTokens('.');
   if (command === 'token') return createToken(tokens, options);
   if (command === 'revoke') {
-    await tokens.revoke(name);
-    return json ? JSON.stringify({ revoked: name }) : `Revoked the token for ${name}.`;
+    const revoked = await tokens.revoke(name);
+    return json ? JSON.stringify({ revoked }) : `Revoked the token for ${revoked}.`;
   }
   const clusters = await tokens.list();
   if (json) return JSON.stringify({ clusters });

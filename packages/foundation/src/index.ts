@@ -54,12 +54,14 @@ export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
 export {
   embeddedSecrets,
   embeddedSecretValues,
+  hasCredential,
   hasSecret,
   isSecretName,
   isSecretParameter,
   matchesIn,
   REDACTED,
   secretsInParameter,
+  withoutCredentials,
 } from './secrets/recognition.ts';
 export { shared } from './shared.ts';
 export { within } from './within.ts';

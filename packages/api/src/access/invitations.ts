@@ -6,10 +6,10 @@ import { createHmac } from 'node:crypto';
 import type { ClusterService, JoiningNode, NodeFiles, StoredInvitation } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { INVITATION_SECRET_BYTES } from '../http/invitation.ts';
-import type { CreatedInvitation, InvitationSummary } from '../http/schemas.ts';
+import type { CreatedInvitation, InvitationSummary, Revocation } from '../http/schemas.ts';
 import { digestOfSecret } from '../storage/list-file.ts';
 import { type Principal, requesterOf } from './principal.ts';
-import { limitedEndMs } from './tokens.ts';
+import { limitedEndMs, referredTo } from './tokens.ts';
 
 const VALID_MS = 3_600_000;
 const ID_BYTES = 4;
@@ -87,6 +87,14 @@ export class Invitations {
     const sessionSecret = owner?.sessionSecret ?? null;
     await service.submit({ type: 'create-invitation', invitation, sessionSecret }, requesterOf(creator));
     return { id: invitation.id, secret, expires: invitation.expires, ...replacement };
+  }
+
+  /** `reference` is the invitation's ID or `sha256:DIGEST`. */
+  async withdraw(caller: Principal, reference: string): Promise<Revocation> {
+    const { service } = this.#options;
+    const id = referredTo(service.users.grants().invitations, reference)?.id ?? reference;
+    const { isUnchanged } = await service.submit({ type: 'withdraw-invitation', id }, requesterOf(caller));
+    return isUnchanged ? { changed: false } : { changed: true, name: id };
   }
 
   /** Returns the principal's invitation. Throws `NYX_API_INVITATION_OVER` if another host has used it. */

@@ -22,7 +22,8 @@ import {
 const SESSION_ID_BYTES = 6;
 const SESSION_SECRET_BYTES = 32;
 const CODE_MS = 5 * 60_000;
-const CODE_BYTES = 16;
+const CODE_PREFIX = 'nyxc_';
+const CODE_BYTES = 32;
 /** The maximum number of outstanding sign-in codes. The oldest is dropped first. */
 const CODES_MAX = 64;
 
@@ -133,7 +134,7 @@ export class Sessions implements Authenticator {
   /** Creates a one-time code for signing in as the user on this node. Throws `NYX_CLUSTER_UNKNOWN_USER`. */
   createCode(name: string): SignInCode {
     const session = this.begin(this.user(name)).token;
-    const code = this.#drawn(CODE_BYTES);
+    const code = CODE_PREFIX + this.#drawn(CODE_BYTES);
     const endMs = this.#nowMs + CODE_MS;
     this.#codes.set(digestOfSecret(code), { session, endMs });
     const [oldest] = this.#codes.keys();

@@ -1,7 +1,7 @@
 /** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
 import { type ClusterService, hasRole, type StoredToken, type UserRole } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
-import type { CreatedToken, TokenSummary } from '../http/schemas.ts';
+import type { CreatedToken, Revocation, TokenSummary } from '../http/schemas.ts';
 import { digestOfSecret } from '../storage/list-file.ts';
 import { type Authenticator, type Principal, requesterOf } from './principal.ts';
 import type { Sessions } from './sessions.ts';
@@ -37,6 +37,10 @@ export function ownerFor({ user, credential }: Principal, named: string | undefi
 /** Returns the expiry time of a new grant, which is never later than that of the token that creates it. */
 export const limitedEndMs = ({ credential, expires }: Principal, endMs: number): number =>
   credential.kind === 'token' && expires !== null ? Math.min(endMs, Date.parse(expires)) : endMs;
+
+/** Returns the grant that a reference of the form `sha256:DIGEST` names. */
+export const referredTo = <Grant extends { readonly sha256: string }>(grants: readonly Grant[], reference: string) =>
+  grants.find(({ sha256 }) => reference === `sha256:${sha256}`);
 
 const summaryOf = ({ name, user, role, created, expires }: StoredToken): TokenSummary => ({
   name,
@@ -109,9 +113,11 @@ export class Tokens implements Authenticator {
     return { changed: false, ...summaryOf(existing), token: '' };
   }
 
-  /** Revokes the token and all grants that were created with it. Resolves to false if there is no such token. */
-  async revoke(caller: Principal, name: string): Promise<boolean> {
+  /** Revokes the token and all grants that were created with it. `reference` is its name or `sha256:DIGEST`. */
+  async revoke(caller: Principal, reference: string): Promise<Revocation> {
     const { service } = this.#options;
-    return !(await service.submit({ type: 'revoke-token', name }, requesterOf(caller))).isUnchanged;
+    const name = referredTo(service.users.grants().tokens, reference)?.name ?? reference;
+    const { isUnchanged } = await service.submit({ type: 'revoke-token', name }, requesterOf(caller));
+    return isUnchanged ? { changed: false } : { changed: true, name };
   }
 }

@@ -44,7 +44,7 @@ function requested({ params, body }: FastifyRequest, mayShow?: (value: unknown) 
 }
 
 /**
- * Returns the object of a request that has not succeeded. A name that the cluster does not know becomes `?`, because it may
+ * Returns the object of a request that has failed or changed nothing. A name that the cluster does not know becomes `?`, because it may
  * be a password or a token in the wrong place.
  */
 export function attemptedObject(request: FastifyRequest, service: ClusterService): Record<string, string> {

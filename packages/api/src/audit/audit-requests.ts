@@ -1,7 +1,9 @@
 /** Makes the audit records of all API requests. A new route is recorded without code of its own. */
 import { type ClusterService, hasRole, type LocalAction } from '@nyx/contract';
+import type { MonotonicClock } from '@nyx/foundation';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { Authenticator, Principal } from '../access/principal.ts';
+import { rateLimit } from '../access/rate-limit.ts';
 import type { AuditClass } from './audit-file.ts';
 import { affectedObject, attemptedObject, currentNodeNames, fieldOf, nodeChanges } from './audit-object.ts';
 import type { AuditEvent, AuditTrail } from './audit-trail.ts';
@@ -25,10 +27,13 @@ const SENSITIVE_READS = [
   'listAuditRecords',
 ];
 const REFUSAL_STATUSES = [401, 403, 429];
+/** An operator's further changes are aggregated, so that a loop cannot quickly displace the records of other operators. */
+const OPERATOR_RECORDS_PER_HOUR = 100;
 
 interface AuditOptions {
   readonly audit: AuditTrail;
   readonly service: ClusterService;
+  readonly clock: MonotonicClock;
 }
 
 /** The only route without an operation ID is the one by which the listener checks a credential. */
@@ -75,12 +80,15 @@ function successEvent(request: FastifyRequest, principal: Principal | null, resp
 
 /** Records every change, sign-in and refusal. */
 export function auditRequests(app: FastifyInstance, authenticator: Authenticator, options: AuditOptions): void {
-  const { audit, service } = options;
+  const { audit, service, clock } = options;
+  const operatorWaitMs = rateLimit(clock, OPERATOR_RECORDS_PER_HOUR, 3_600_000);
+  const isOverLimit = (principal: Principal | null): boolean =>
+    principal?.role === 'operator' && operatorWaitMs(principal.user) > 0;
   const startedIds = new WeakMap<FastifyRequest, string>();
   const nodesBefore = new WeakMap<FastifyRequest, readonly string[]>();
   const responses = new WeakMap<FastifyRequest, unknown>();
   app.addHook('preHandler', async (request) => {
-    if (!isChange(request) || !isPrivileged(request.principal)) return;
+    if (!isChange(request) || !isPrivileged(request.principal) || isOverLimit(request.principal)) return;
     if (actionOf(request) === 'putConfiguration') nodesBefore.set(request, currentNodeNames(service));
     startedIds.set(request, await audit.begin(classOf(request.principal), attemptEvent(request, service, 'started')));
   });
@@ -93,13 +101,16 @@ export function auditRequests(app: FastifyInstance, authenticator: Authenticator
     const isOk = status < 400;
     const token = isOk && actionOf(request) === 'signIn' ? String(fieldOf(response, 'token')) : null;
     const principal = request.principal ?? (token === null ? null : authenticator.authenticate(token));
-    const event = isOk
-      ? successEvent(request, principal, response)
-      : attemptEvent(request, service, String(fieldOf(response, 'code') ?? 'failed'));
+    const isUnchanged = isChange(request) && fieldOf(response, 'changed') === false;
+    const event =
+      isOk && !isUnchanged
+        ? successEvent(request, principal, response)
+        : attemptEvent(request, service, isOk ? 'unchanged' : String(fieldOf(response, 'code') ?? 'failed'));
     const before = nodesBefore.get(request);
     if (isOk && before) Object.assign(event.object, nodeChanges(before, currentNodeNames(service)));
     const id = startedIds.get(request);
-    if (id !== undefined || (token !== null && isPrivileged(principal))) audit.record(classOf(principal), event, id);
+    if (id !== undefined || (token !== null && isPrivileged(principal) && !isOverLimit(principal)))
+      audit.record(classOf(principal), event, id);
     else audit.count(classOf(principal), event);
   }
   // Unlike `onResponse`, this hook also runs if the client has disconnected.

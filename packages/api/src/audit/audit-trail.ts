@@ -1,7 +1,16 @@
 /** This node's audit trail: writes each record to a file and to the log, and answers queries. See decision 0067. */
 import { randomBytes } from 'node:crypto';
 import type { AuditQuery, AuditRecord, NodeAuditRecords, Warning } from '@nyx/contract';
-import { type Log, NyxError, printable, t, toEnglish, type WallClock, within } from '@nyx/foundation';
+import {
+  type Log,
+  NyxError,
+  printable,
+  t,
+  toEnglish,
+  type WallClock,
+  within,
+  withoutCredentials,
+} from '@nyx/foundation';
 import { AUDIT_CLASSES, type AuditClass, AuditFile } from './audit-file.ts';
 import { isFailure, newestOf, readRecords, selection } from './read-records.ts';
 import { RepeatCounter } from './repeat-counter.ts';
@@ -24,7 +33,7 @@ interface AuditTrailOptions {
 const sanitized = (event: AuditEvent): AuditEvent =>
   JSON.parse(
     JSON.stringify(event, (_key, value) =>
-      typeof value === 'string' ? printable(toEnglish(value).slice(0, TEXT_MAX)) : value,
+      typeof value === 'string' ? printable(withoutCredentials(toEnglish(value)).slice(0, TEXT_MAX)) : value,
     ),
   );
 

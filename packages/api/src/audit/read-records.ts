@@ -6,7 +6,8 @@ import { Compile } from 'typebox/compile';
 const LIMIT_DEFAULT = 100;
 const validator = Compile(AuditRecord);
 
-export const isFailure = ({ result }: Pick<AuditRecord, 'result'>): boolean => result !== 'ok' && result !== 'started';
+export const isFailure = ({ result }: Pick<AuditRecord, 'result'>): boolean =>
+  !['ok', 'unchanged', 'started'].includes(result);
 
 /** Returns the predicate for the records that match the query. */
 export const selection =

@@ -47,6 +47,8 @@ import type {
   WhyAnswer,
   WhyNotAnswer,
 } from '@nyx/contract';
+import { hasCredential } from '@nyx/foundation';
+import { parseInvitation } from '../http/invitation.ts';
 import type {
   CertificateView,
   ChangeReport,
@@ -60,6 +62,7 @@ import type {
   InvitationSummary,
   KeyAndChain,
   NotedAttribute,
+  Revocation,
   SessionView,
   SignInCode,
   TokenSummary,
@@ -171,7 +174,7 @@ export interface ApiClient {
    */
   invite(replaces?: string): Promise<CreatedInvitation>;
   invitations(): Promise<InvitationSummary[]>;
-  withdrawInvitation(id: string): Promise<ChangeReport>;
+  withdrawInvitation(idOrValue: string): Promise<Revocation>;
   /** Adds this host to the cluster. The endpoint's token must be the secret of an invitation. */
   join(newcomer: JoiningNode): Promise<NodeFiles>;
   /** Returns the configuration that {@link join} would return, without using the invitation. */
@@ -186,7 +189,7 @@ export interface ApiClient {
     role: UserRole,
     more?: { readonly user?: string | undefined; readonly expiresIn?: string | undefined },
   ): Promise<CreatedToken>;
-  revokeToken(name: string): Promise<ChangeReport>;
+  revokeToken(nameOrValue: string): Promise<Revocation>;
   /** Returns the cluster's users. */
   users(): Promise<User[]>;
   /** Creates the user or sets a new password and role, and ends the user's sessions. */
@@ -278,23 +281,24 @@ type AccessCalls = Pick<
 
 /** The calls that grant access: invitations for hosts, and API tokens for clients. */
 function accessCalls(transport: Transport): AccessCalls {
+  /** Of a value, only the digest is sent, because proxies and logs record paths. */
+  const revoke = async (list: string, given: string, secretOf: () => string): Promise<Revocation> => {
+    const { hash } = await import('node:crypto');
+    const reference = hasCredential(given) ? `sha256:${hash('sha256', secretOf())}` : segment(given);
+    const options = { timeoutMs: ACCEPTANCE_TIMEOUT_MS };
+    return (await transport.request('DELETE', `/api/v1/${list}/${reference}`, options)) as Revocation;
+  };
   const post = <Answer>(path: string, body?: unknown): Promise<Answer> =>
     transport.request('POST', path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
   return {
     invite: (replaces) => post(`/api/v1/invitations${replaces === undefined ? '' : `?replaces=${segment(replaces)}`}`),
     invitations: () => transport.request('GET', '/api/v1/invitations', {}) as ReturnType<ApiClient['invitations']>,
-    withdrawInvitation: (id) =>
-      transport.request('DELETE', `/api/v1/invitations/${segment(id)}`, {
-        timeoutMs: ACCEPTANCE_TIMEOUT_MS,
-      }) as ReturnType<ApiClient['withdrawInvitation']>,
+    withdrawInvitation: (given) => revoke('invitations', given, () => parseInvitation(given).secret),
     previewJoin: (newcomer) => post('/api/v1/join/preview', newcomer),
     join: (newcomer) => post('/api/v1/join', newcomer),
     tokens: () => transport.request('GET', '/api/v1/tokens', {}) as ReturnType<ApiClient['tokens']>,
     createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }),
-    revokeToken: (name) =>
-      transport.request('DELETE', `/api/v1/tokens/${segment(name)}`, {
-        timeoutMs: ACCEPTANCE_TIMEOUT_MS,
-      }) as ReturnType<ApiClient['revokeToken']>,
+    revokeToken: (given) => revoke('tokens', given, () => given),
   };
 }
 

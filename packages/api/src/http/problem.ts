@@ -13,6 +13,7 @@ import {
   type NyxErrorCode,
   nearestWord,
   t,
+  withoutCredentials,
   withPeriod,
 } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -83,8 +84,9 @@ export function statusOfCode(code: NyxErrorCode): number {
   return 409;
 }
 
+/** Many errors quote the request, so credentials are removed from every field. */
 export function problemOf(error: NyxError, instance: string): Problem {
-  return {
+  const problem: Problem = {
     type: `urn:nyx:error:${error.code}`,
     title: ERROR_CATALOGUE[error.code].meaning,
     status: statusOfCode(error.code),
@@ -94,6 +96,7 @@ export function problemOf(error: NyxError, instance: string): Problem {
     remedy: error.remedy,
     ...(Object.keys(error.data).length === 0 ? {} : { data: { ...error.data } as NonNullable<Problem['data']> }),
   };
+  return JSON.parse(withoutCredentials(JSON.stringify(problem)));
 }
 
 /** Returns the path of a URL without its query string. */

@@ -46,6 +46,22 @@ export const Changed = Type.Boolean({ description: 'False if the requested state
 export const ChangeReport = Type.Object({ changed: Changed }, { additionalProperties: false });
 export type ChangeReport = Static<typeof ChangeReport>;
 
+export const Revocation = Type.Object(
+  {
+    changed: Changed,
+    name: Type.Optional(
+      Type.String({ description: 'The name of the token, or the ID of the invitation, that has ended.' }),
+    ),
+  },
+  { additionalProperties: false },
+);
+export type Revocation = Static<typeof Revocation>;
+
+/** Names a token or an invitation in a path, which must not contain its secret. */
+export const GrantReference = Type.String({
+  description: 'The name or ID, or `sha256:` and the SHA-256 of the secret in lowercase hexadecimal.',
+});
+
 /** The response to a change request. `outcome` is null if the request did not wait. */
 export const CommandAnswer = Type.Object(
   {

@@ -3,11 +3,11 @@ import { JoiningNode, JoinPreview } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../http/invitation.ts';
-import { ChangeReport } from '../http/schemas.ts';
+import { GrantReference, Revocation } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
-function openInvitationRoutes(app: Parameters<RoutePlugin>[0], { service, invitations }: RouteOptions): void {
+function openInvitationRoutes(app: Parameters<RoutePlugin>[0], { invitations }: RouteOptions): void {
   app.get(
     '/invitations',
     {
@@ -28,14 +28,11 @@ function openInvitationRoutes(app: Parameters<RoutePlugin>[0], { service, invita
         operationId: 'withdrawInvitation',
         summary: 'Withdraw an invitation',
         tags: ['joining'],
-        params: Type.Object({ id: Type.String() }),
-        response: { 200: ChangeReport },
+        params: Type.Object({ id: GrantReference }),
+        response: { 200: Revocation },
       },
     },
-    async ({ params: { id }, caller }) => {
-      const { isUnchanged } = await service.submit({ type: 'withdraw-invitation', id }, { by: caller, reason: '' });
-      return { changed: !isUnchanged };
-    },
+    async (request) => invitations.withdraw(principalOf(request), request.params.id),
   );
 }
 

@@ -4,12 +4,12 @@ import type { ClusterCommand } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
+import { rateLimit } from '../access/rate-limit.ts';
 import type { Sessions } from '../access/sessions.ts';
 import { ownerFor } from '../access/tokens.ts';
 import { type CreatedSession, NewPassword, PresentedPassword, type SessionView, UserName } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import { optionalBody } from '../server/command-route.ts';
-import { rateLimit } from '../server/rate-limit.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 type App = Parameters<RoutePlugin>[0];

@@ -3,7 +3,7 @@
 import { UserRole } from '@nyx/contract';
 import { formatDuration, NyxError, parseDurationMs, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { ChangeReport, TokenName, UserName } from '../http/schemas.ts';
+import { GrantReference, Revocation, TokenName, UserName } from '../http/schemas.ts';
 import { principalOf } from '../server/access.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -78,10 +78,10 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
         operationId: 'revokeToken',
         summary: 'Revoke an API token',
         tags: ['tokens'],
-        params: Type.Object({ name: Type.String() }),
-        response: { 200: ChangeReport },
+        params: Type.Object({ name: GrantReference }),
+        response: { 200: Revocation },
       },
     },
-    async (request) => ({ changed: await tokens.revoke(principalOf(request), request.params.name) }),
+    async (request) => tokens.revoke(principalOf(request), request.params.name),
   );
 };

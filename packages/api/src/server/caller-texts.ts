@@ -1,8 +1,8 @@
 /**
  * Sanitizes the strings in every request. Names, reasons and origins end up in logs, the event log and terminals, where
- * a line break or escape sequence could forge output.
+ * a line break or escape sequence could forge output, and where a credential must never appear.
  */
-import { printable } from '@nyx/foundation';
+import { hasCredential, NyxError, printable, t } from '@nyx/foundation';
 import type { FastifyInstance } from 'fastify';
 
 declare module 'fastify' {
@@ -14,21 +14,37 @@ declare module 'fastify' {
 
 /**
  * Fields that are not sanitized. The configuration parser rejects control characters itself, with their position, and
- * passwords and PEM texts are never displayed.
+ * passwords, sign-in codes and PEM texts are never displayed.
  */
-const KEPT_AS_GIVEN: readonly string[] = ['document', 'password', 'old', 'new', 'keyPem', 'certificatePem'];
+const KEPT_AS_GIVEN: readonly string[] = ['document', 'password', 'old', 'new', 'code', 'keyPem', 'certificatePem'];
 
-function cleaned(value: unknown): unknown {
+/** The settings of a draft. A credential among their values is stored as a secret. */
+const SETTINGS = 'set';
+
+function refuseCredential(text: string): void {
+  if (!hasCredential(text)) return;
+  throw new NyxError(
+    'NYX_API_INVALID_REQUEST',
+    t`The request has a token, an invitation, a session or a sign-in code in a place that would be recorded.`,
+    { remedy: t`Use its name instead. To revoke a token by its value, run: nyxctl token revoke -` },
+  );
+}
+
+function cleaned(value: unknown, mayBeSecret = false): unknown {
+  if (typeof value === 'string' && !mayBeSecret) refuseCredential(printable(value));
   if (typeof value === 'string') return printable(value);
-  if (Array.isArray(value)) return value.map(cleaned);
+  if (Array.isArray(value)) return value.map((each) => cleaned(each));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, content]) => [key, KEPT_AS_GIVEN.includes(key) ? content : cleaned(content)]),
+    Object.entries(value).map(([key, content]) => {
+      refuseCredential(key);
+      return [key, KEPT_AS_GIVEN.includes(key) ? content : cleaned(content, mayBeSecret || key === SETTINGS)];
+    }),
   );
 }
 
 /**
- * Converts every string in a request to one printable line before the route sees it. The request has already been
+ * Converts every string in a request to one printable line before the route sees it, and refuses a credential. The request has already been
  * validated, so the recursion depth is bounded.
  */
 export function cleanCallerTexts(app: FastifyInstance): void {

@@ -3,8 +3,13 @@
 export type Labels = Readonly<Record<string, string | number | boolean>>;
 export type Sample = readonly [Labels, number];
 
+/** The format has no escape for other control characters, and a terminal would obey them. */
 const escapeLabel = (value: string): string =>
-  value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
+  value
+    .replaceAll('\\', '\\\\')
+    .replaceAll('"', '\\"')
+    .replaceAll('\n', '\\n')
+    .replace(/[\p{Cc}\p{Cf}]/gu, '\ufffd');
 
 const formatLabels = (labels: Labels): string => {
   const pairs = Object.entries(labels).map(([name, value]) => `${name}="${escapeLabel(String(value))}"`);

@@ -35,7 +35,9 @@ function recordLines(record: AuditRecord, { styles, columns, isInteractive }: Te
   const who = printable(`${user ?? '-'} (${proof})${address === null ? '' : ` from ${address}`} on ${node}`);
   if (!isInteractive) return [`${time}${what}  ${who}`];
   return [
-    ...hangingText(time, what, columns).map((line) => (result === 'ok' ? line : styles.warn(line))),
+    ...hangingText(time, what, columns).map((line) =>
+      ['ok', 'unchanged'].includes(result) ? line : styles.warn(line),
+    ),
     ...hangingText(' '.repeat(time.length), who, columns).map((line) => styles.dim(line)),
   ];
 }

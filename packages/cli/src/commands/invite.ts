@@ -1,7 +1,8 @@
 /** `invitation`: manage the invitations with which other hosts can join the cluster. */
 import { hostname } from 'node:os';
-import { listed } from '@nyx/foundation';
+import { hasCredential, listed } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
+import { nameOrValue } from '../credential-argument.ts';
 import { EXIT } from '../exit-code.ts';
 import { hostInterfaces } from '../host-interfaces.ts';
 import { restrictedHostOf } from '../listener-address.ts';
@@ -75,13 +76,22 @@ export const invitationList: Command = {
 export const invitationWithdraw: Command = {
   argumentsUsage: 'INVITATION',
   argumentCount: [1, 1],
+  takesCredential: true,
   options: {},
-  details: ['INVITATION is an ID from nyxctl invitation list. A host that has already joined remains a node.'],
+  details: [
+    'INVITATION is an ID from nyxctl invitation list, the invitation itself, or - to read it from stdin. A host that has already joined remains a node.',
+  ],
   examples: ['nyxctl invitation withdraw 3fa85f64'],
-  async run(context, [id = '']) {
-    const { changed } = await context.api().withdrawInvitation(id);
-    context.result({ changed });
-    context.terminal.print(changed ? `Withdrew invitation ${id}.` : `unchanged: there is no invitation ${id}`);
+  async run(context, [argument = '']) {
+    const { terminal, program } = context;
+    const given = await nameOrValue(terminal, argument);
+    const { changed, name } = await context.api().withdrawInvitation(given);
+    context.result({ changed, name });
+    const which = hasCredential(given) ? 'with this value' : given;
+    terminal.print(
+      changed ? `Withdrew invitation ${name}.` : `unchanged: there is no invitation ${which}, so nothing was withdrawn`,
+    );
+    if (!changed) terminal.note(`List the invitations: ${program} invitation list`);
     return EXIT.done;
   },
 };

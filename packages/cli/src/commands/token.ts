@@ -1,7 +1,9 @@
 /** `token`: manages the tokens for remote access to the API. */
 
 import type { TokenSummary } from '@nyx/api/client';
+import { hasCredential } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
+import { nameOrValue } from '../credential-argument.ts';
 import { EXIT } from '../exit-code.ts';
 import { roleOption } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
@@ -88,17 +90,25 @@ export const tokenList: Command = {
 };
 
 export const tokenRevoke: Command = {
-  argumentsUsage: 'NAME',
+  argumentsUsage: 'NAME|VALUE|-',
   argumentCount: [1, 1],
+  takesCredential: true,
   options: {},
   details: [
     'Requests that use the token are refused immediately. Tokens and invitations that were created with it end too.',
+    'With -, the command prompts for the value or reads it from stdin, which keeps it out of the shell history and the process list.',
   ],
-  examples: ['nyxctl token revoke monitoring'],
-  async run(context, [name = '']) {
-    const { changed } = await context.api().revokeToken(name);
-    context.result({ changed });
-    context.terminal.print(changed ? `Revoked token ${name}.` : `unchanged: there is no token named ${name}`);
+  examples: ['nyxctl token revoke monitoring', 'nyxctl token revoke - < leaked.token'],
+  async run(context, [argument = '']) {
+    const { terminal, program } = context;
+    const given = await nameOrValue(terminal, argument);
+    const { changed, name } = await context.api().revokeToken(given);
+    context.result({ changed, name });
+    const which = hasCredential(given) ? 'with this value' : `named ${given}`;
+    terminal.print(
+      changed ? `Revoked token ${name}.` : `unchanged: there is no token ${which}, so nothing was revoked`,
+    );
+    if (!changed) terminal.note(`List the tokens: ${program} token list`);
     return EXIT.done;
   },
 };

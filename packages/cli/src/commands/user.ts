@@ -109,11 +109,13 @@ export const userRemove: Command = {
     // Read the lists first: callers who remove their own user cannot read them afterwards.
     const [users, tokens, invitations] = await Promise.all([api.users(), api.tokens(), api.invitations()]);
     const answer = await api.removeUser(name);
-    report(context, answer);
+    context.result(answer);
     if (!answer.changed) {
-      terminal.note(`Unknown user "${name}".`);
+      terminal.print(`unchanged: there is no user named ${name}, so nothing was removed`);
+      terminal.note(`List the users: ${program} user list`);
       return EXIT.done;
     }
+    terminal.print(answer.acceptance.summary);
     const printList = (label: string, names: readonly string[]): void => {
       if (names.length > 0) terminal.print(`${label}: ${names.join(', ')}`);
     };

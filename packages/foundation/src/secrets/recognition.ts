@@ -62,10 +62,19 @@ const SECRET_FORMS: readonly RegExp[] = [
   /-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g,
   // Only the end of an agent's output is kept, so a key can lack its first line.
   /(?<![\w+/=\\\n])[\w+/=\\\n]+-----END [A-Z ]*PRIVATE KEY-----/g,
-  // API tokens, invitations and sessions.
-  /nyx[isn]?_[\w.~-]{32,}/g,
+  // API tokens, invitations, sessions and sign-in codes.
+  /nyx[isnc]?_[\w.~-]{32,}/g,
   /\$(?:argon2\w+|2[aby]|[156y])\$[\w$=,+/.-]+/g,
 ];
+
+/** A credential of Nyx. Its length and an uppercase letter tell it from a name, such as that of a resource or a metric. */
+const CREDENTIAL = /nyx[isnc]?_(?=[\w.~-]{0,64}[A-Z])[\w.~-]{40,}/g;
+
+/** Replaces each API token, invitation, session and sign-in code with {@link REDACTED}. Also works on JSON. */
+export const withoutCredentials = (text: string): string => text.replace(CREDENTIAL, REDACTED);
+
+/** True if the text contains an API token, an invitation, a session or a sign-in code, whether or not it is valid. */
+export const hasCredential = (text: string): boolean => text.search(CREDENTIAL) >= 0;
 
 /** Returns every match of `forms`, which must have the flag `g`. */
 export const matchesIn = (text: string, forms: readonly RegExp[]): readonly SecretMatch[] =>

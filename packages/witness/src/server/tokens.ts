@@ -33,12 +33,16 @@ export class ClusterTokens {
     return files.filter((name) => NAME.test(name)).sort();
   }
 
-  /** Keeps the cluster's records, so that a new token for the same name finds them. */
-  async revoke(name: string): Promise<void> {
-    if (!(await this.list()).includes(name))
-      throw refusal(`the cluster ${name} has no token`, 'See: nyxd witness list');
+  /** Returns the cluster's name. Keeps its records, so that a new token for the same name finds them. */
+  async revoke(nameOrToken: string): Promise<string> {
+    const name = this.clusterOf(nameOrToken) ?? nameOrToken;
+    if (!(await this.list()).includes(name)) {
+      const problem = name.includes('.') ? 'no cluster has this token' : `the cluster ${name} has no token`;
+      throw refusal(problem, 'See: nyxd witness list');
+    }
     await unlink(join(this.#directory, name));
     await syncDirectory(this.#directory);
+    return name;
   }
 
   /**
