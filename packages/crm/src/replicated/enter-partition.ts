@@ -9,7 +9,6 @@ import { forgetFencingSpeedOf } from './apply/commands/obsolete-records.ts';
 import type { ApplyContext } from './apply/context.ts';
 import { markAlertsShared, mergeAlertedIncidents } from './apply/incident-alerts.ts';
 import { endInstancesOn, noteReboot } from './apply/instances/node-events.ts';
-import { mergeRevocations } from './apply/merge-revocations.ts';
 import { enterArbitration } from './apply/nodes/arbitration.ts';
 import { applyArrival, beginFromDisk } from './apply/nodes/manager-restart.ts';
 import {
@@ -23,6 +22,7 @@ import {
 } from './apply/nodes/presence.ts';
 import { carryOverUnknownAccess, sendAccessEvent } from './apply/nodes/unfencing.ts';
 import { isMember, isOnline } from './machines/node-machine.ts';
+import { mergeRevocations } from './merge-revocations.ts';
 import type { Summary } from './messages/messages.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';

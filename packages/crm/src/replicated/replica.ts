@@ -32,12 +32,12 @@ import {
 import { requiredFeatureLevel } from './apply/feature-level.ts';
 import { queueAlerts } from './apply/incident-alerts.ts';
 import { probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
-import { summarizeAccess } from './apply/merge-revocations.ts';
 import { nameOfId } from './apply/names.ts';
 import { isAlone, type Presence } from './apply/nodes/presence.ts';
 import { applyMessage, isAdmitted } from './apply-message.ts';
 import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { Integrity } from './integrity.ts';
+import { summarizeAccess } from './merge-revocations.ts';
 import type { Envelope, MessageOf, OrderedBody, Snapshot, Summary } from './messages/messages.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';

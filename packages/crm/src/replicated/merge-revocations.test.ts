@@ -2,13 +2,13 @@
 import { hash } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Agreed } from '../agreement/primary-component.ts';
-import type { Summary } from '../messages/messages.ts';
-import { accessOf, recordChange } from '../state/access-history.ts';
-import { type ClusterState, emptyState, type Proposal } from '../state/cluster-state.ts';
-import { type AccessCommand, accessAfter } from './commands/users.ts';
-import type { ApplyContext } from './context.ts';
+import type { Agreed } from './agreement/primary-component.ts';
+import { type AccessCommand, accessAfter } from './apply/commands/users.ts';
+import type { ApplyContext } from './apply/context.ts';
 import { mergeRevocations, summarizeAccess } from './merge-revocations.ts';
+import type { Summary } from './messages/messages.ts';
+import { accessOf, recordChange } from './state/access-history.ts';
+import { type ClusterState, emptyState, type Proposal } from './state/cluster-state.ts';
 
 const digest = (text: string): string => hash('sha256', text);
 const KINDS = ['password', 'remove', 'sign-out', 'token', 'revoke', 'merge'] as const;

@@ -4,10 +4,12 @@
  */
 
 import { hasRole, type StoredInvitation, type StoredToken, type UserCredentials } from '@nyx/contract';
-import type { CommandSummary } from '../../reporting/command-events.ts';
-import type { Agreed } from '../agreement/primary-component.ts';
-import type { AccessSummary, Clock } from '../messages/access-summary.ts';
-import type { Summary } from '../messages/messages.ts';
+import type { CommandSummary } from '../reporting/command-events.ts';
+import type { Agreed } from './agreement/primary-component.ts';
+import { withoutOrphans } from './apply/commands/grants.ts';
+import type { ApplyContext } from './apply/context.ts';
+import type { AccessSummary, Clock } from './messages/access-summary.ts';
+import type { Summary } from './messages/messages.ts';
 import {
   accessOf,
   covers,
@@ -20,12 +22,10 @@ import {
   type UserField,
   userKey,
   withHistory,
-} from '../state/access-history.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
-import { writeEntry } from '../state/journal.ts';
-import type { Digest } from '../state/lineage.ts';
-import { withoutOrphans } from './commands/grants.ts';
-import type { ApplyContext } from './context.ts';
+} from './state/access-history.ts';
+import type { ClusterState } from './state/cluster-state.ts';
+import { writeEntry } from './state/journal.ts';
+import type { Digest } from './state/lineage.ts';
 
 /** The fields of a member's summary from which the others learn its revocations. */
 export function summarizeAccess(state: ClusterState): Pick<Summary, 'access' | 'proposedAccess'> {
