@@ -71,6 +71,8 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
 
   it('show the cluster and its ring', async () => {
     await says('nyxctl --help', 'Usage  nyxctl COMMAND');
+    await says('nyxctl --help --all', 'registry watch');
+    await says('nyxctl GROUP --help', 'nyxctl node fence', { GROUP: 'node' });
     await says('nyxctl COMMAND --help', 'Usage  nyxctl move', { COMMAND: 'move' });
     await says('nyxctl status', /nyx-service +on nyx-primary/);
     expect(JSON.parse(await type('nyxctl status --json'))).toMatchObject({ seenBy: PRIMARY });
@@ -87,6 +89,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl resource show RESOURCE', 'locate nyx-service prefer', { RESOURCE: 'res_ip' });
     await says('nyxctl node list', /^nyx-secondary +2 +online/m);
     await says('nyxctl fence list', 'power-nyx-secondary');
+    await says('nyxctl defaults show', /^migration-threshold +3 +configured$/m);
     await says('nyxctl ring', SECONDARY);
     await says('nyxctl links', '10.77.1.1 → 10.77.1.2');
     await says('nyxctl quorum', '2 of 2');
@@ -202,6 +205,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
 
   it('send a test message', async () => {
     await type("nyxctl alert add chat mattermost webhook='{ secret: mattermost }'");
+    await says('nyxctl alert list', /^chat +mattermost +service,redundancy/m);
     await says('nyxctl alert test chat', 'chat');
     await says('nyxctl alert test ALERT', 'chat', { ALERT: 'chat' });
   });
@@ -211,7 +215,11 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl standby nyx-primary', /res_nginx +nyx-primary → nyx-secondary/);
     await type('nyxctl unstandby nyx-primary');
     expect(await placeOf('res_nginx')).toBe(SECONDARY);
-    await type('nyxctl move RESOURCE [NODE]', { RESOURCE: 'nyx-service', '[NODE]': PRIMARY });
+    const banned = { RESOURCE: 'nyx-service', NODE: SECONDARY };
+    await says('nyxctl ban RESOURCE NODE', /res_nginx +nyx-secondary → nyx-primary/, banned);
+    await type('nyxctl unban RESOURCE NODE', banned);
+    for (const node of [SECONDARY, PRIMARY])
+      await type('nyxctl move RESOURCE [NODE]', { RESOURCE: 'nyx-service', '[NODE]': node });
     expect(await placeOf('res_nginx')).toBe(PRIMARY);
     for (const [there, back, word] of [
       ['nyxctl standby NODE', 'nyxctl unstandby NODE', 'NODE'],
@@ -355,6 +363,26 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl fence measure nyx-secondary', 'nyx-secondary has rejoined', { measure: 'measure --yes' });
     await says('nyxctl fence measure NODE', 'has been measured', { NODE: SECONDARY });
     await type('nyxctl unstandby nyx-secondary');
+  });
+
+  it('stop the cluster, cut the power of all hosts, and start it again', async () => {
+    const { lab, nodes } = cluster();
+    const { lastEvent } = await api().status();
+    await says('nyxctl cluster stop --all', 'cluster is stopped', { '--all': '--all --yes' });
+    for (const node of nodes) await lab.kill(node);
+    for (const node of nodes) await lab.start(node);
+    await expect
+      .poll(
+        () =>
+          api()
+            .status()
+            .then(Boolean, () => false),
+        { timeout: DEADLINE_MS },
+      )
+      .toBe(true);
+    await type('nyxctl cluster start --all');
+    await cluster().untilServing(DEADLINE_MS);
+    expect((await api().events(lastEvent)).events.filter(({ kind }) => kind.startsWith('fencing-'))).toEqual([]);
   });
 
   it('fence a node', async () => {

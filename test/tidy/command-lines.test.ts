@@ -4,9 +4,10 @@
  */
 import { describe, expect, test } from 'vitest';
 import { findCommand, GLOBAL_OPTIONS, splitCommandLine } from '../../packages/cli/src/command-line.ts';
-import { ENTRIES } from '../../packages/cli/src/command-table.ts';
+import { ENTRIES, groupEntries } from '../../packages/cli/src/command-table.ts';
 import { commandLinesIn, documentedLines, pageAt } from '../documentation/command-lines.ts';
 import { NAMES, RUN_SEPARATELY, RUNNERS, Share } from '../documentation/shares.ts';
+import { repositoryFiles } from './repository.ts';
 
 const LINES = [...documentedLines().keys()];
 
@@ -49,7 +50,7 @@ test('extracts command lines from inline code, tables and code blocks', () => {
 
 describe('the documentation', () => {
   test('has only valid command lines, apart from the listed bare command names', async () => {
-    for (const line of LINES.filter((each) => !each.endsWith(' --help'))) {
+    for (const line of LINES.filter((each) => !each.includes(' --help'))) {
       const isName = NAMES.includes(line);
       const verdict = await isComplete(line).catch((error) => (isName ? false : String(error)));
       expect.soft(verdict, line).toBe(!isName);
@@ -59,17 +60,42 @@ describe('the documentation', () => {
   });
 
   test('has an example of every command', () => {
-    const complete = LINES.filter((line) => !NAMES.includes(line) && !line.endsWith(' --help'));
+    const complete = LINES.filter((line) => !NAMES.includes(line) && !line.includes(' --help'));
     const shown = complete.map((line) => findCommand(argumentsOf(line))?.entry.words);
     expect(ENTRIES.map(({ words }) => words).filter((words) => !shown.includes(words))).toEqual([]);
   });
+});
 
-  test('of error codes mentions only commands and options that exist', async () => {
-    for (const [line] of pageAt('docs/reference/errors.md').matchAll(/(?<=: )nyxctl [a-z][^.,;|]+/g)) {
-      const verdict = await isComplete(line).then(() => true, String);
-      expect.soft(verdict, line).toBe(true);
-    }
-  });
+/** Words that follow "nyxctl", or the name of a group, in a sentence that names no command. */
+const PROSE = new Set(
+  'and describe does has in inspects is may nyxctl on or reference resolves runs to with'.split(' '),
+);
+
+/** Returns the problem with the words that follow `nyxctl` in a text, or `null`. */
+async function mentionProblem(words: readonly string[]): Promise<string | null> {
+  const [noun = '', verb = '-'] = words;
+  if (PROSE.has(noun) || (groupEntries(noun).length > 0 && (verb.startsWith('-') || PROSE.has(verb)))) return null;
+  const entry = ENTRIES.find((each) => `${words.join(' ')} `.startsWith(`${each.words} `));
+  if (!entry) return 'unknown command';
+  const known = { ...GLOBAL_OPTIONS, ...(await entry.load()).options };
+  const options = words.flatMap((word) => /^--([a-z-]+)/.exec(word)?.[1] ?? []);
+  return options.every((name) => name in known) ? null : 'unknown option';
+}
+
+test('messages, translations, documents and scripts name only commands and options that exist', async () => {
+  const shipped = repositoryFiles().filter(
+    ({ path }) => /^(packages\/[^/]+\/src|deploy|docs|[A-Z][\w.]+\.md$)/.test(path) && !path.endsWith('.test.ts'),
+  );
+  const mention = /nyxctl ([a-z][\w-]*(?: (?!nyxctl)(?:[\w=-]|\$?\{[\w.]+\})+)*)/g;
+  // The scheduler's remedies are command lines without the program's name.
+  const remedy = /\bcommand: ['`]([a-z][^'`]*)/g;
+  for (const { path, text } of shipped) {
+    // Only in nyxctl does `program` stand for its own name.
+    const named = path.startsWith('packages/cli/') ? text.replaceAll(/\$\{(context\.)?program\}/g, 'nyxctl') : text;
+    const pattern = path.startsWith('packages/scheduler/src/explain/') ? remedy : mention;
+    for (const [, line = ''] of named.matchAll(pattern))
+      expect.soft(await mentionProblem(line.replace(/\$\{.*/, '-').split(' ')), `${path}: ${line}`).toBeNull();
+  }
 });
 
 test('every example in the help is a valid command line', async () => {

@@ -9,7 +9,7 @@ import { describeDuration, listed, printable } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { durationOption } from './duration-option.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
-import { showProgress } from './progress.ts';
+import { withProgress } from './progress.ts';
 import { placeWords } from './screens/places.ts';
 import { labeledLines } from './screens/table.ts';
 import { hangingText, widest } from './screens/text.ts';
@@ -18,10 +18,16 @@ import { UsageError } from './usage-error.ts';
 
 export const TIMEOUT_DEFAULT_MS = 120_000;
 
+const REASON = { value: 'TEXT', help: 'Reason to record in the event log' };
+const TIMEOUT = { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' };
+
+/** The options of a change on which the operator relies as soon as the command returns. */
+export const WAITING_OPTIONS: OptionDescriptions = { reason: REASON, timeout: TIMEOUT };
+
 export const CHANGE_OPTIONS: OptionDescriptions = {
-  reason: { value: 'TEXT', help: 'Reason to record in the event log' },
+  reason: REASON,
   'no-wait': { help: 'Return as soon as the change is accepted' },
-  timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
+  timeout: TIMEOUT,
 };
 
 /** The `--yes` option of commands that move all resources off a node. */
@@ -189,13 +195,7 @@ async function withOwnBlocked(
 export async function runChange(context: CommandContext, options: GivenOptions, change: Change): Promise<ExitCode> {
   const wait = waitOf(options);
   const startMs = performance.now();
-  const progress = wait !== null && !options.has('json') ? await showProgress(context) : null;
-  let answer: CommandAnswer;
-  try {
-    answer = await change.ask(wait);
-  } finally {
-    await progress?.end();
-  }
+  const answer = await withProgress(context, () => change.ask(wait), wait !== null && !options.has('json'));
   const { about, stopsOnPurpose = false } = change;
   const outcome =
     about === undefined || stopsOnPurpose ? answer.outcome : await withOwnBlocked(context, about, answer.outcome);

@@ -7,3 +7,8 @@ it.each([...COMMAND_HINTS])('answers "%s" by suggesting "%s"', (foreign, own) =>
     expect.objectContaining({ offer: `Did you mean nyxctl ${own}?` }),
   );
 });
+
+it('suggests only commands that exist', () => {
+  for (const own of new Set(COMMAND_HINTS.values()))
+    if (own !== '--version') expect(findCommand(own.split(' ')), own).not.toBeNull();
+});

@@ -7,41 +7,85 @@
 export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     status: ['stat', 'list', 'get', 'show', 'cluster status', 'resource status'],
-    events: ['history'],
+    'status --details': ['status --full', 'status --all'],
+    events: ['history', 'stonith history'],
     logs: ['log'],
-    why: ['describe'],
-    standby: ['drain', 'cordon', 'node standby'],
-    unstandby: ['uncordon', 'node online', 'node unstandby'],
-    move: ['switchover', 'failover', 'migrate', 'resource move'],
+    why: ['describe', 'why-not'],
+    'what-if': ['simulate'],
+    agents: ['resource describe', 'resource agents', 'stonith describe', 'stonith list'],
+    attributes: ['node attribute'],
+    quorum: ['quorum status', 'status quorum'],
+    ring: ['status corosync'],
+    report: ['cluster report'],
+    standby: ['drain', 'cordon', 'node standby', 'cluster standby'],
+    unstandby: ['uncordon', 'node online', 'node unstandby', 'cluster unstandby'],
+    move: ['switchover', 'migrate', 'resource move', 'resource migrate', 'resource relocate'],
+    ban: ['resource ban'],
+    unban: ['resource clear'],
     'failover test': ['rehearse'],
     stop: ['disable', 'resource disable', 'resource stop'],
     start: ['enable', 'resource enable', 'resource start'],
     restart: ['resource restart'],
-    cleanup: ['resource cleanup', 'resource refresh'],
-    'maintenance on': ['pause', 'resource unmanage', 'node maintenance'],
-    'maintenance off': ['resume', 'resource manage', 'node unmaintenance'],
-    'resource show': ['resource config'],
-    'fence list': ['stonith status', 'stonith config'],
+    cleanup: ['resource cleanup', 'resource refresh', 'resource failcount reset', 'stonith cleanup'],
+    'maintenance on': ['pause', 'resource unmanage', 'node maintenance', 'property set maintenance-mode=true'],
+    'maintenance off': ['resume', 'resource manage', 'node unmaintenance', 'property set maintenance-mode=false'],
+    'resource list': ['status resources'],
+    'resource show': ['resource config', 'resource failcount'],
     'resource add': ['resource create'],
-    'resource set': ['resource update'],
+    'resource set': [
+      'resource update',
+      'resource meta',
+      'resource op',
+      'resource group',
+      'resource clone',
+      'resource promotable',
+    ],
     'resource remove': ['resource delete'],
+    'constraint list': ['constraint config', 'constraint show'],
+    'constraint add': ['constraint location', 'constraint colocation', 'constraint order', 'constraint ticket'],
+    'constraint remove': ['constraint delete'],
+    'node list': ['status nodes'],
+    'node fence': ['stonith fence'],
+    'node remove': ['remove', 'node delete', 'cluster node remove', 'cluster node delete'],
+    'fence list': ['fence status', 'fence show', 'stonith', 'stonith status', 'stonith config'],
     'fence add': ['stonith create'],
+    'fence set': ['stonith update'],
+    'fence remove': ['stonith delete', 'stonith remove'],
+    'alert list': ['alert config', 'alert show'],
     'alert add': ['alert create'],
+    'defaults show': ['defaults list', 'property', 'resource defaults'],
+    'defaults set': ['property set', 'resource defaults update'],
     recover: ['stonith confirm', 'node clearstate', 'quorum unblock', 'confirm-off'],
-    'config edit': ['configure'],
-    'config rollback': ['undo'],
+    'config show': ['cluster cib', 'cluster config'],
+    'config check': ['cluster verify'],
+    'config apply': ['cluster cib-push'],
+    'config edit': ['edit', 'configure', 'cluster edit', 'stonith level'],
+    'config history': ['config checkpoint'],
+    'config rollback': ['undo', 'config restore', 'config checkpoint restore'],
+    backup: ['config backup'],
     setup: ['init', 'cluster setup', 'cluster init'],
-    leave: ['cluster stop'],
+    'invitation create': ['invite', 'host auth', 'cluster auth', 'cluster node add'],
+    'votes expect': ['quorum expected-votes'],
+    'witness add': ['quorum device'],
+    'key generate': ['keygen'],
+    'user password': ['passwd'],
+    'certificate fingerprint': ['token fingerprint'],
     '--version': ['version'],
   }).flatMap(([own, foreign]) => foreign.map((words): [string, string] => [words, own])),
 );
+
+/** What else the name of a command group may have been meant to do. */
+export const OTHER_MEANINGS: ReadonlyMap<string, string> = new Map([
+  ['fence', 'To fence a node: nyxctl node fence NODE'],
+  ['failover', 'To move a service without a failure: nyxctl move RESOURCE'],
+]);
 
 /**
  * If `argv` starts with a known command of another tool, such as pcs, returns that command and its `nyxctl` equivalent.
  * Otherwise returns `null`.
  */
 export function translate(argv: readonly string[]): { readonly foreign: string; readonly own: string } | null {
-  for (const count of [2, 1]) {
+  for (const count of [3, 2, 1]) {
     const foreign = argv.slice(0, count).join(' ');
     const own = COMMAND_HINTS.get(foreign);
     if (own !== undefined) return { foreign, own };

@@ -5,8 +5,8 @@
 import { parseArgs } from 'node:util';
 import { nearestWord } from '@nyx/foundation';
 import type { GivenOptions, OptionDescriptions, TableEntry } from './command.ts';
-import { translate } from './command-hints.ts';
-import { ENTRIES } from './command-table.ts';
+import { OTHER_MEANINGS, translate } from './command-hints.ts';
+import { ENTRIES, groupEntries } from './command-table.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Options that every command takes. */
@@ -29,7 +29,8 @@ const SHORT_FORMS: Readonly<Record<string, string>> = { h: 'help', V: 'version' 
 
 function unknownOption(rawName: string, known: OptionDescriptions): UsageError {
   const name = rawName.replace(/^-+/, '');
-  const near = nearestWord(name, Object.keys(known));
+  const isReason = ['m', 'message'].includes(name) && 'reason' in known;
+  const near = isReason ? 'reason' : nearestWord(name, Object.keys(known));
   return new UsageError(`Unknown option ${rawName}.`, near === null ? null : `Did you mean --${near}?`);
 }
 
@@ -89,27 +90,32 @@ export function commandStart(argv: readonly string[]): number {
   return index;
 }
 
-function findVerb(noun: string, verb: string | undefined): UsageError | null {
-  const verbs = ENTRIES.filter((entry) => wordsOf(entry)[0] === noun).map((entry) => wordsOf(entry)[1] ?? '');
-  if (verbs.length === 0) return null;
-  const list = verbs.map((word) => `nyxctl ${noun} ${word}`).join(', ');
-  if (verb === undefined || verb.startsWith('-'))
-    return new UsageError(`nyxctl ${noun} requires a subcommand.`, `Available commands: ${list}.`);
-  const near = nearestWord(verb, verbs);
+function unknownVerb(noun: string, verb: string | undefined): UsageError {
+  const commands = groupEntries(noun).map(({ words }) => `nyxctl ${words}`);
+  const list = `Available commands: ${commands.join(', ')}. ${OTHER_MEANINGS.get(noun) ?? ''}`.trimEnd();
+  if (verb === undefined || verb.startsWith('-')) return new UsageError(`nyxctl ${noun} requires a subcommand.`, list);
+  const near = nearestWord(
+    verb,
+    groupEntries(noun).flatMap((entry) => wordsOf(entry).slice(1)),
+  );
   return new UsageError(
     `Unknown command "${noun} ${verb}".`,
-    near === null ? `Available commands: ${list}.` : `Did you mean nyxctl ${noun} ${near}?`,
+    near === null ? list : `Did you mean nyxctl ${noun} ${near}?`,
   );
 }
 
-/** Returns the command group for which help is requested, such as `resource` for `resource --help`, or `null`. */
-export function nounAskedAbout(argv: readonly string[]): string | null {
-  const [first = '', second = ''] = argv;
-  const isHelp = (word: string): boolean => ['--help', '-h', 'help'].includes(word);
-  const noun = first === 'help' ? second : isHelp(second) ? first : null;
-  const isNoun =
-    ENTRIES.some(({ words }) => words.startsWith(`${noun} `)) && ENTRIES.every(({ words }) => words !== noun);
-  return isNoun ? noun : null;
+const isHelp = (word: string): boolean => ['--help', '-h', 'help'].includes(word);
+
+/**
+ * If the command line asks for the general help or that of a group, or starts with `help`, returns its other words.
+ * Otherwise returns `null`: only a command's own options tell whether a later `--help` is an option or a value.
+ */
+export function helpTopic(argv: readonly string[]): readonly string[] | null {
+  const start = commandStart(argv);
+  const [noun, verb = ''] = argv.slice(start);
+  const isAsked =
+    argv.length === 0 || argv.slice(0, start + 1).some(isHelp) || (isHelp(verb) && groupEntries(noun ?? '').length > 0);
+  return isAsked ? argv.filter((word) => !isHelp(word)) : null;
 }
 
 /**
@@ -127,8 +133,7 @@ export function findCommand(argv: readonly string[]): FoundCommand | null {
   if (entry && wordsOf(entry).length >= (known?.foreign.split(' ').length ?? 0))
     return { entry, rest: [...argv.slice(0, start), ...argv.slice(start + wordsOf(entry).length)] };
   if (known !== null) throw new UsageError(`Unknown command "${known.foreign}".`, `Did you mean nyxctl ${known.own}?`);
-  const verbError = findVerb(noun, argv[start + 1]);
-  if (verbError !== null) throw verbError;
+  if (groupEntries(noun).length > 0) throw unknownVerb(noun, argv[start + 1]);
   const near = nearestWord(noun, [...new Set(ENTRIES.map((entry) => wordsOf(entry)[0] ?? ''))]);
   throw new UsageError(`Unknown command "${noun}".`, near === null ? null : `Did you mean nyxctl ${near}?`);
 }

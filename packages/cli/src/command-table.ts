@@ -152,6 +152,18 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/resource.ts')).move,
       },
       {
+        words: 'ban',
+        kind: 'state',
+        summary: 'Keep a resource off a node permanently',
+        load: async () => (await import('./commands/entries.ts')).ban,
+      },
+      {
+        words: 'unban',
+        kind: 'state',
+        summary: 'Remove a ban',
+        load: async () => (await import('./commands/entries.ts')).unban,
+      },
+      {
         words: 'stop',
         kind: 'state',
         summary: 'Stop a resource and keep it stopped',
@@ -180,6 +192,18 @@ export const COMMANDS: readonly TableSection[] = [
         kind: 'state',
         summary: 'Leave maintenance mode and re-probe resources',
         load: async () => (await import('./commands/overrides.ts')).maintenanceOff,
+      },
+      {
+        words: 'cluster stop',
+        kind: 'state',
+        summary: 'Stop all services for a planned power-down',
+        load: async () => (await import('./commands/cluster.ts')).clusterStop,
+      },
+      {
+        words: 'cluster start',
+        kind: 'state',
+        summary: 'Start the services after a planned power-down',
+        load: async () => (await import('./commands/cluster.ts')).clusterStart,
       },
       {
         words: 'ack',
@@ -397,6 +421,12 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/entries.ts')).fenceUnset,
       },
       {
+        words: 'alert list',
+        kind: 'query',
+        summary: 'List alert recipients and their events',
+        load: async () => (await import('./commands/listings.ts')).alertList,
+      },
+      {
         words: 'secret add',
         kind: 'state',
         summary: 'Store a password or another secret on all nodes',
@@ -425,6 +455,12 @@ export const COMMANDS: readonly TableSection[] = [
         kind: 'state',
         summary: 'Reset settings of an alert',
         load: async () => (await import('./commands/entries.ts')).alertUnset,
+      },
+      {
+        words: 'defaults show',
+        kind: 'query',
+        summary: 'Show the resource defaults and cluster options',
+        load: async () => (await import('./commands/listings.ts')).defaultsShow,
       },
       {
         words: 'defaults set',
@@ -715,3 +751,7 @@ export const COMMANDS: readonly TableSection[] = [
 ];
 
 export const ENTRIES: readonly TableEntry[] = COMMANDS.flatMap((section) => section.entries);
+
+/** Returns the commands of a group, such as `resource`. Empty if `noun` is no group. */
+export const groupEntries = (noun: string): readonly TableEntry[] =>
+  ENTRIES.filter(({ words }) => words.startsWith(`${noun} `));

@@ -27,16 +27,14 @@ export async function completions(words: Words, api: CommandContext['api']): Pro
 const wordsOf = ({ words }: TableEntry): Words => words.split(' ');
 
 async function candidatesAfter(before: Words, written: string, api: Place['api']): Promise<Words> {
-  const fitting = ENTRIES.filter((entry) => wordsOf(entry).every((word, index) => before[index] === word));
-  const [found] = fitting.toSorted((left, right) => wordsOf(right).length - wordsOf(left).length);
-  const begun = ENTRIES.map(wordsOf).filter(
-    (each) => each.length > before.length && before.every((word, index) => each[index] === word),
-  );
-  const next = begun.map((each) => each[before.length] ?? '');
-  if (!found) return next;
+  const found = ENTRIES.find((entry) => wordsOf(entry).every((word, index) => before[index] === word));
+  if (!found)
+    return ENTRIES.map(wordsOf).flatMap((words) =>
+      before.every((word, index) => words[index] === word) ? (words[before.length] ?? []) : [],
+    );
   const [noun = '', verb = ''] = wordsOf(found);
   const place = { api, noun, verb, given: before.slice(wordsOf(found).length) };
-  return [...next, ...(await argumentsOf(await found.load(), place, written))];
+  return argumentsOf(await found.load(), place, written);
 }
 
 async function argumentsOf(command: Command, place: Place, written: string): Promise<Words> {

@@ -1,7 +1,7 @@
 /** Formats the help for `nyxctl`, for a command group and for a single command. */
 import type { Command, OptionDescriptions, TableEntry } from './command.ts';
 import { GLOBAL_OPTIONS } from './command-line.ts';
-import { COMMANDS, ENTRIES } from './command-table.ts';
+import { COMMANDS, ENTRIES, groupEntries } from './command-table.ts';
 import { labeledLines } from './screens/table.ts';
 import { foldLine, hangingText, widest, wrapText } from './screens/text.ts';
 import type { Terminal } from './terminal.ts';
@@ -18,13 +18,52 @@ const commandRows = (prefix: string, entries: readonly TableEntry[]): Row[] =>
 
 const labelWidth = (rows: readonly Row[]): number => widest(rows.map(([label]) => label));
 
-export function mainHelp({ styles, columns }: Paper): string[] {
+/** The commands and groups of everyday work. The overview must fit a screen of 24 lines together with the next prompt. */
+const OVERVIEW: readonly Row[] = [
+  ['status', 'Show the health of the cluster and its services'],
+  ['why', 'Explain where a resource runs, or why not on a node'],
+  ['events', 'Show the event log'],
+  ['doctor', 'Check the hosts for problems and suggest fixes'],
+  ['console', 'Print a one-time sign-in link for the web console'],
+  ['standby, unstandby', 'Move all resources off a node, and allow them again'],
+  ['move', 'Move a resource or group to another node'],
+  ['stop, start', 'Stop a resource, and start it again'],
+  ['restart', 'Restart a resource'],
+  ['cleanup', 'Clear resource failures and fail counts'],
+  ['recover', 'Confirm that lost nodes are off, to unblock failover'],
+  ['maintenance ...', 'Turn maintenance mode on or off'],
+  ['resource ...', 'List, add, change and remove resources'],
+  ['constraint ...', 'List, add and remove constraints'],
+  ['fence ...', 'List, add, change and test fence devices'],
+  ['node ...', 'List, change, fence and remove nodes'],
+  ['config ...', 'Show, edit, apply and roll back the configuration'],
+  ['setup, join', 'Create a cluster, or join this host to one'],
+];
+
+const usageLine = ({ bold }: Paper['styles']): string => `${bold('Usage')}  nyxctl COMMAND [ARGUMENT...] [OPTION...]`;
+
+/** Returns the help that lists only the most common commands. */
+export const shortHelp = ({ styles, columns }: Paper): string[] =>
+  [
+    usageLine(styles),
+    '',
+    ...labeledLines(
+      OVERVIEW.map(([label, text]) => [`  ${label}`, text]),
+      columns,
+    ),
+    '',
+    'All commands (alerts, users, backup, witness and more): nyxctl --help --all',
+    'One command, or a group marked with "...": nyxctl COMMAND --help',
+  ].flatMap((line) => foldLine(line, columns));
+
+/** Returns the help that lists every command. */
+export function fullHelp({ styles, columns }: Paper): string[] {
   const options = { ...GLOBAL_OPTIONS, version: { help: 'Show the version' } };
   const width = labelWidth(commandRows('  ', ENTRIES));
   return [
     'nyxctl inspects and manages a Nyx high-availability cluster.',
     '',
-    `${styles.bold('Usage')}  nyxctl COMMAND [ARGUMENT...] [OPTION...]`,
+    usageLine(styles),
     ...COMMANDS.flatMap(({ heading, entries }) => [
       '',
       styles.bold(heading),
@@ -41,8 +80,11 @@ export function mainHelp({ styles, columns }: Paper): string[] {
 
 /** Returns the help for a command group, such as `resource`. */
 export function nounHelp(noun: string, { columns }: Paper): string[] {
-  const own = ENTRIES.filter(({ words }) => words.startsWith(`${noun} `));
-  return [...labeledLines(commandRows('nyxctl ', own), columns), '', `For details: nyxctl ${noun} COMMAND --help`];
+  return [
+    ...labeledLines(commandRows('nyxctl ', groupEntries(noun)), columns),
+    '',
+    `For details: nyxctl ${noun} COMMAND --help`,
+  ];
 }
 
 export function commandHelp({ words, summary }: TableEntry, command: Command, { styles, columns }: Paper): string[] {

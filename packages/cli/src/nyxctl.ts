@@ -5,26 +5,26 @@
  */
 import { getEventListeners } from 'node:events';
 import { errorMessage, withoutCredentials } from '@nyx/foundation';
-import type { Command, CommandContext, GivenOptions, TableEntry } from './command.ts';
-import { commandStart, findCommand, GLOBAL_OPTIONS, nounAskedAbout, splitCommandLine } from './command-line.ts';
+import type { Command, CommandContext, GivenOptions } from './command.ts';
+import { commandStart, findCommand, GLOBAL_OPTIONS, helpTopic, splitCommandLine } from './command-line.ts';
+import { groupEntries } from './command-table.ts';
 import { refuseCredentials } from './credential-argument.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
 import { reportCheck } from './monitoring-plugin.ts';
-import { commandOutput, type ResultPrinter } from './output.ts';
+import { commandOutput, type ResultPrinter, showResult } from './output.ts';
 import { processTerminal, type Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
-function printHelp({ terminal, result }: ResultPrinter, lines: readonly string[]): ExitCode {
-  result({ help: lines.join('\n') });
-  for (const line of lines) terminal.print(line);
-  return EXIT.done;
-}
-
-/** Shows the help for one command, or the list of commands if `entry` is undefined. */
-async function showHelp(output: ResultPrinter, entry: TableEntry | undefined): Promise<ExitCode> {
-  const { commandHelp, mainHelp } = await import('./help.ts');
+/** Shows the help for the command or the group that `topic` names, or else the list of commands. */
+async function showHelp(output: ResultPrinter, topic: readonly string[]): Promise<ExitCode> {
+  const { commandHelp, fullHelp, nounHelp, shortHelp } = await import('./help.ts');
   const { terminal } = output;
-  return printHelp(output, entry ? commandHelp(entry, await entry.load(), terminal) : mainHelp(terminal));
+  const show = (lines: readonly string[]): ExitCode => showResult(output, { help: lines.join('\n') }, lines);
+  const [noun = '', verb = '--help'] = topic.slice(commandStart(topic));
+  if (groupEntries(noun).length > 0 && verb.startsWith('-')) return show(nounHelp(noun, terminal));
+  const entry = findCommand(topic)?.entry;
+  if (entry) return show(commandHelp(entry, await entry.load(), terminal));
+  return show(topic.includes('--all') ? fullHelp(terminal) : shortHelp(terminal));
 }
 
 function checkArgumentCount(words: string, command: Command, given: readonly string[]): void {
@@ -56,21 +56,11 @@ async function buildContext(
 }
 
 async function runCommand(argv: readonly string[], output: ResultPrinter, signal: AbortSignal): Promise<ExitCode> {
-  const { terminal } = output;
-  const noun = nounAskedAbout(argv);
-  if (noun !== null) {
-    const { nounHelp } = await import('./help.ts');
-    return printHelp(output, nounHelp(noun, terminal));
-  }
-  if (argv.length === 0 || ['--help', '-h', 'help'].includes(argv[0] ?? '')) {
-    const topic = argv[0] === 'help' && argv.length > 1 ? findCommand(argv.slice(1)) : null;
-    return showHelp(output, topic?.entry);
-  }
+  const topic = helpTopic(argv);
+  if (topic !== null) return showHelp(output, topic);
   if (['--version', '-V'].includes(argv.find((word) => word !== '--json') ?? '')) {
     const { VERSION } = await import('@nyx/foundation/version');
-    output.result({ version: VERSION });
-    terminal.print(`nyxctl ${VERSION}`);
-    return EXIT.done;
+    return showResult(output, { version: VERSION }, [`nyxctl ${VERSION}`]);
   }
   const found = findCommand(argv);
   if (found === null) {
@@ -79,7 +69,7 @@ async function runCommand(argv: readonly string[], output: ResultPrinter, signal
   }
   const command = await found.entry.load();
   const { positionals, options } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...command.options });
-  if (options.has('help')) return showHelp(output, found.entry);
+  if (options.has('help')) return showHelp(output, argv);
   checkArgumentCount(found.entry.words, command, positionals);
   refuseCredentials(command, positionals, options);
   return command.run(await buildContext(output, options, signal), positionals, options);
@@ -95,7 +85,7 @@ function helpOffer(argv: readonly string[]): string {
   }
 }
 
-const HELP_OFFER = 'List the commands: nyxctl --help';
+const HELP_OFFER = 'List the commands: nyxctl --help --all';
 
 /** Runs one command line and returns the exit code. */
 export async function nyxctl(argv: readonly string[], terminal: Terminal, signal: AbortSignal): Promise<ExitCode> {

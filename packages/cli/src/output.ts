@@ -1,6 +1,7 @@
 /** Selects between text and JSON on stdout, for results and errors alike. */
 import { isNyxError, NyxError, withoutCredentials } from '@nyx/foundation';
 import type { CommandContext } from './command.ts';
+import { EXIT, type ExitCode } from './exit-code.ts';
 import type { Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -9,6 +10,17 @@ export interface ResultPrinter extends Pick<CommandContext, 'terminal' | 'result
   finish(): void;
   /** Prints an error and its remedy on stderr, and with `--json` also on stdout. */
   fail(error: unknown, helpOffer: string): void;
+}
+
+/** Sets the result for `--json`, prints its text otherwise, and returns the exit code for success. */
+export function showResult(
+  { terminal, result }: Pick<CommandContext, 'terminal' | 'result'>,
+  document: unknown,
+  lines: readonly string[],
+): ExitCode {
+  result(document);
+  for (const line of lines) terminal.print(line);
+  return EXIT.done;
 }
 
 /** Does not parse the command line, because an invalid one must be reported as JSON too. */

@@ -5,35 +5,32 @@
 import { printable } from '@nyx/foundation';
 import type { CommandContext } from './command.ts';
 
-export interface Progress {
-  /** Stops the display and erases the line. */
-  end(): Promise<void>;
-}
-
 const CLEAR_LINE = '\r\x1b[2K';
 
-export async function showProgress(context: CommandContext): Promise<Progress | null> {
-  const { terminal } = context;
-  if (!terminal.isNoteInteractive) return null;
+async function showEvents({ api, terminal }: CommandContext, after: number, signal: AbortSignal): Promise<void> {
+  for await (const event of api().followEvents(after, signal)) {
+    if (event.type !== 'entry') continue;
+    const text = `  ${printable(event.entry.message)}`.slice(0, terminal.columns - 1);
+    process.stderr.write(CLEAR_LINE + terminal.noteStyles.dim(text));
+  }
+}
+
+/** Runs `work`. If `isWanted`, shows the progress meanwhile, and erases it afterward. */
+export async function withProgress<Value>(
+  context: CommandContext,
+  work: () => Promise<Value>,
+  isWanted = true,
+): Promise<Value> {
+  if (!isWanted || !context.terminal.isNoteInteractive) return work();
   const stop = new AbortController();
   const { lastEvent } = await context.api().status();
-  const follow = async (): Promise<void> => {
-    try {
-      for await (const event of context.api().followEvents(lastEvent, stop.signal)) {
-        if (event.type !== 'entry') continue;
-        const text = `  ${printable(event.entry.message)}`.slice(0, terminal.columns - 1);
-        process.stderr.write(CLEAR_LINE + terminal.noteStyles.dim(text));
-      }
-    } catch {
-      // Ignore errors of the progress display, which is optional. The command itself reports any error that matters.
-    }
-  };
-  const following = follow();
-  return {
-    async end() {
-      stop.abort();
-      await following;
-      process.stderr.write(CLEAR_LINE);
-    },
-  };
+  // The display is optional. The command itself reports any error that matters.
+  const showing = showEvents(context, lastEvent, stop.signal).catch(() => {});
+  try {
+    return await work();
+  } finally {
+    stop.abort();
+    await showing;
+    process.stderr.write(CLEAR_LINE);
+  }
 }

@@ -2,8 +2,9 @@
 import { type DocumentEdit, editDocument, readConfiguration } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { NyxError, printable } from '@nyx/foundation';
-import { CHANGE_OPTIONS, TIMEOUT_DEFAULT_MS } from './change.ts';
+import { TIMEOUT_DEFAULT_MS, WAITING_OPTIONS } from './change.ts';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
+import { YES } from './confirmation.ts';
 import { submitDraft } from './draft.ts';
 import { durationOption } from './duration-option.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
@@ -11,10 +12,7 @@ import { untilStatus } from './node-service.ts';
 import { witnessScreen } from './screens/witness-screen.ts';
 
 /** There is no `--no-wait`, because an operator relies on the change as soon as the command returns. */
-export const WITNESS_OPTIONS: OptionDescriptions = {
-  yes: { help: 'Do not ask for confirmation' },
-  ...Object.fromEntries(Object.entries(CHANGE_OPTIONS).filter(([name]) => name === 'reason' || name === 'timeout')),
-};
+export const WITNESS_OPTIONS: OptionDescriptions = { ...YES, ...WAITING_OPTIONS };
 
 /** Returns the parsed configuration, or throws its first error. */
 export function parsedConfiguration(document: string) {

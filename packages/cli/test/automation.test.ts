@@ -21,6 +21,7 @@ const LINES =
   standby alpha; unstandby --all; move service alpha; stop web; ack PROBLEM --reason planned; unack PROBLEM
   start service; restart web; cleanup
   maintenance on web beta; maintenance on; maintenance off
+  cluster stop --all --yes; cluster start --all; ban service beta; unban service beta; defaults show
   resource add db ocf:heartbeat:Dummy password=hunter2-secret --group store; resource list; resource show db
   resource set db stickiness=200; resource unset db stickiness; defaults set stickiness=7; defaults unset stickiness
   resource add log ocf:heartbeat:Dummy --before db; resource set log --after db; resource set log --no-group --clone
@@ -30,7 +31,7 @@ const LINES =
   fence add spare fence_lab targets=[beta]; fence set spare timeout=90s; fence unset spare timeout; fence list
   fence test spare; fence remove spare
   alert add chat webhook webhook=https://chat.example.org/x; alert set chat timeout=30s; alert unset chat timeout
-  alert test chat; alert remove chat
+  alert list; alert test chat; alert remove chat
   user password alice; user password alice --role viewer; user role alice operator; user list; console alice; user sign-out alice; user remove alice
   token create deploy --expires 90d; token list; certificate fingerprint; token revoke deploy
   invitation create; invitation list; invitation withdraw INVITATION
@@ -193,6 +194,36 @@ describe('a declaration', { timeout: 60_000 }, () => {
     await jsonOf(`resource set db a=${first}`);
     expect((await jsonOf(`resource set db a=${second}`)).changed).toBe(true);
     expect((await jsonOf('resource show db')).settings.parameters.a).toBe(second);
+  });
+
+  it('stops the cluster only with consent and only completely, and keeps an earlier standby', async () => {
+    await jsonOf('standby beta');
+    await jsonOf('cluster stop --all', 2);
+    await jsonOf('maintenance on');
+    for (const line of ['cluster stop --all --yes', 'cluster start --all'])
+      expect((await jsonOf(line, 4)).error.code).toBe('NYX_CLUSTER_NOT_MANAGED');
+    await jsonOf('maintenance off');
+    expect(cluster.placesOf('web')).toEqual(['alpha']);
+    await jsonOf('cluster stop --all --yes');
+    expect(cluster.placesOf('web')).toEqual([]);
+    await jsonOf('cluster start --all');
+    expect(cluster.placesOf('web')).toEqual(['alpha']);
+    expect(
+      manager()
+        .status()
+        .nodes.map(({ standby }) => standby),
+    ).toEqual([false, true]);
+    await jsonOf('unstandby beta');
+  });
+
+  it('is listed with its effective settings, and without a webhook address', async () => {
+    await jsonOf('alert add hook webhook webhook=https://chat.example.org/hunter2');
+    const hook = { id: 'hook', kind: 'webhook', events: ['service', 'redundancy'], recipients: [] };
+    expect(await jsonOf('alert list')).toContainEqual(hook);
+    await jsonOf('defaults set migration-threshold=7');
+    const defaults = await jsonOf('defaults show');
+    expect(defaults).toContainEqual({ key: 'migration-threshold', value: '7', isConfigured: true });
+    expect(defaults).toContainEqual({ key: 'operation-timeout', value: '20s', isConfigured: false });
   });
 
   it('never overwrites another file with a backup', async () => {

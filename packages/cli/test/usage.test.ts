@@ -31,6 +31,12 @@ describe('an invalid command line exits with 2 and suggests a correction', () =>
     [['drain', 'alpha'], 'Did you mean nyxctl standby?'],
     [['rehearse', '--yes'], 'Did you mean nyxctl failover test?'],
     [['resource', 'disable', 'web'], 'Did you mean nyxctl stop?'],
+    [['fence', 'status'], 'Did you mean nyxctl fence list?'],
+    [['fence', 'alpha', '--confirm=alpha'], 'To fence a node: nyxctl node fence NODE'],
+    [['failover'], 'Available commands: nyxctl failover test.'],
+    [['cluster', 'stop'], 'To stop only this node: nyxctl leave'],
+    [['stop', 'web', '-m', 'why'], 'Did you mean --reason?'],
+    [['why', 'web', '--role', 'promoted'], '--role requires a node.'],
     [['status', '--wach'], 'Did you mean --watch?'],
     [['token', 'lst'], 'Did you mean nyxctl token list?'],
     [['config'], 'Available commands: nyxctl config show, nyxctl config history, nyxctl config diff, '],
@@ -62,8 +68,21 @@ describe('an invalid command line exits with 2 and suggests a correction', () =>
 });
 
 describe('help', () => {
-  it('lists every command', async () => {
-    const { code, stdout } = await runHere('--help');
+  it('fits one screen with the next prompt, and names only commands and groups that exist', async () => {
+    const { stdout } = await runHere('--help');
+    await expect(stdout).toMatchFileSnapshot('golden/help-short.txt');
+    expect(stdout.split('\n').length).toBeLessThanOrEqual(24);
+    for (const name of [...stdout.matchAll(/^ {2}(.+?) {2}/gm)].flatMap(([, label = '']) => label.split(', '))) {
+      const isNamed = (words: string) => (name.endsWith('...') ? words.startsWith(name.slice(0, -3)) : words === name);
+      expect(
+        ENTRIES.some(({ words }) => isNamed(words)),
+        name,
+      ).toBe(true);
+    }
+  });
+
+  it('lists every command with --all', async () => {
+    const { code, stdout } = await runHere('--help', '--all');
     expect(code).toBe(0);
     await expect(stdout).toMatchFileSnapshot('golden/help.txt');
     for (const { words } of ENTRIES) expect(stdout).toContain(`  ${words} `);

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { ScriptedCluster, statuses } from '@nyx/api/testing';
 import { expect, it } from 'vitest';
 import { ENTRIES } from '../src/command-table.ts';
-import { commandHelp, mainHelp } from '../src/help.ts';
+import { commandHelp, fullHelp, shortHelp } from '../src/help.ts';
 import { eventLines } from '../src/screens/event-lines.ts';
 import { whatIfLines, whyLines, whyNotLines } from '../src/screens/reason-lines.ts';
 import { statusScreen } from '../src/screens/status-screen.ts';
@@ -53,7 +53,7 @@ it('reasons and events fit, except for commands, which are never wrapped', async
 });
 
 it('the help fits, except for examples', async () => {
-  expect(tooWide(mainHelp)).toEqual([]);
+  expect([fullHelp, shortHelp].flatMap((help) => tooWide(help))).toEqual([]);
   for (const entry of ENTRIES) {
     const command = { ...(await entry.load()), examples: [] };
     const sentences = (paper: ScreenOptions) =>

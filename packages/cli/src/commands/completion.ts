@@ -2,8 +2,9 @@
  * `completion`: prints the bash completion script, and answers the queries that the script makes when the user presses
  * Tab.
  */
+
 import type { Command } from '../command.ts';
-import { EXIT } from '../exit-code.ts';
+import { showResult } from '../output.ts';
 
 /**
  * Bash splits words at colons and equals signs, which occur in agent names and settings. The script therefore splits
@@ -30,8 +31,6 @@ export const completion: Command = {
   examples: ['source <(nyxctl completion)', 'nyxctl completion > /etc/bash_completion.d/nyxctl'],
   async run(context, words) {
     const lines = words.length === 0 ? [SCRIPT] : await context.completions(words);
-    context.result(words.length === 0 ? { script: SCRIPT } : { completions: lines });
-    for (const line of lines) context.terminal.print(line);
-    return EXIT.done;
+    return showResult(context, words.length === 0 ? { script: SCRIPT } : { completions: lines }, lines);
   },
 };

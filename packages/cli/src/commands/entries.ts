@@ -354,3 +354,25 @@ export const constraintRemove: Command = {
       remove: existingConstraint(document, given.join(' ')),
     })),
 };
+
+const banCommand = (verb: 'ban' | 'unban', details: string): Command => ({
+  argumentsUsage: 'RESOURCE NODE',
+  argumentCount: [2, 2],
+  options: DRAFT_OPTIONS,
+  details: [details],
+  examples: [`nyxctl ${verb} web nyx-secondary`],
+  run(context, [resource, node], options) {
+    const text = `locate ${resource} avoid ${node} score must`;
+    return changeDocument(context, options, { noun: 'constraint', [verb === 'ban' ? 'add' : 'remove']: text });
+  },
+});
+
+export const ban = banCommand(
+  'ban',
+  'Adds the constraint "locate RESOURCE avoid NODE score must". Until unban, the resource never runs on NODE, even if no ' +
+    'other node is left. To move a resource once: nyxctl move RESOURCE',
+);
+export const unban = banCommand(
+  'unban',
+  'Removes the constraint that ban added. To list the bans: nyxctl constraint list',
+);

@@ -6,19 +6,15 @@ import type { TestReport } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { showResult } from '../output.ts';
 import { formatTable } from '../screens/table.ts';
-
-function show(context: CommandContext, answer: unknown, lines: readonly string[]): void {
-  context.result(answer);
-  for (const line of lines) context.terminal.print(line);
-}
 
 /** Returns one line for each attempt of a test. */
 export const attemptLines = ({ attempts }: TestReport): readonly string[] =>
   attempts.map(({ works, message }) => `${works ? 'works' : 'FAILS'}  ${printable(message)}`);
 
 function printReport(context: CommandContext, report: TestReport): ExitCode {
-  show(context, report, attemptLines(report));
+  showResult(context, report, attemptLines(report));
   return report.works ? EXIT.done : EXIT.failed;
 }
 
@@ -31,16 +27,14 @@ export const agentsCommand: Command = {
   async run(context, [agent]) {
     if (agent === undefined) {
       const installed = await context.api().agents();
-      show(context, installed, [...installed.resourceAgents, ...installed.fenceAgents].map(printable));
-      return EXIT.done;
+      return showResult(context, installed, [...installed.resourceAgents, ...installed.fenceAgents].map(printable));
     }
     const manual = await context.api().manualOf(agent);
     const rows = manual.parameters.map(({ name, required, defaultValue, description }) =>
       [name, required ? '(required)' : (defaultValue ?? ''), description].map(printable),
     );
     const table = formatTable(['PARAMETER', 'DEFAULT', 'MEANING'], rows, context.terminal);
-    show(context, manual, [printable(manual.description), '', ...table]);
-    return EXIT.done;
+    return showResult(context, manual, [printable(manual.description), '', ...table]);
   },
 };
 
@@ -56,8 +50,7 @@ export const attributesCommand: Command = {
     const attributes = await context.api().attributes();
     const rows = attributes.map(({ node, name, value }) => [node, name, value].map(printable));
     const table = formatTable(['NODE', 'NAME', 'VALUE'], rows, context.terminal);
-    show(context, attributes, rows.length === 0 ? ['No node attributes are set.'] : table);
-    return EXIT.done;
+    return showResult(context, attributes, rows.length === 0 ? ['No node attributes are set.'] : table);
   },
 };
 

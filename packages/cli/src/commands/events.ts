@@ -47,7 +47,8 @@ async function follow(context: CommandContext, show: Printer, after: number, fil
         }
       }
     } catch (error) {
-      if (!isNyxError(error) || error.code !== 'NYX_API_UNREACHABLE') throw error;
+      // A manager that is shutting down answers with 503.
+      if (!isNyxError(error) || (error.code !== 'NYX_API_UNREACHABLE' && error.data.status !== 503)) throw error;
       context.terminal.note(`${error.message} Retrying.`);
       await delay(RETRY_MS, undefined, { signal: context.signal }).catch(() => {});
     }

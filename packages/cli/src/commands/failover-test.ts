@@ -14,9 +14,10 @@ import {
   watchService,
 } from '@nyx/foundation/service';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import { confirmAction, YES } from '../confirmation.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { showProgress } from '../progress.ts';
+import { withProgress } from '../progress.ts';
 import { UsageError } from '../usage-error.ts';
 import { powerLevelsOf } from './fence-measure.ts';
 
@@ -173,10 +174,7 @@ async function agree(context: CommandContext, plan: Plan, options: GivenOptions)
       ? 'No service responds on a floating address. To measure the downtime, specify a URL with --ask.'
       : `Probing ${url} ${from}.`,
   );
-  if (options.has('yes')) return true;
-  if (terminal.confirm === null)
-    throw new UsageError('Cannot ask for confirmation without a terminal.', 'Pass --yes to proceed.');
-  return terminal.confirm(usesWatchdog ? `Reset ${node}?` : `Power off ${node}?`);
+  return confirmAction(context, options, usesWatchdog ? `Reset ${node}?` : `Power off ${node}?`);
 }
 
 /** Returns the slowest fencing, start or promote operation in `events`, if there is one. */
@@ -336,7 +334,7 @@ export const failoverTest: Command = {
   argumentsUsage: '[NODE]',
   argumentCount: [0, 1],
   options: {
-    yes: { help: 'Do not ask for confirmation' },
+    ...YES,
     ask: { value: 'URL', help: 'Service URL to probe: http://…, https://… or tcp://ADDRESS:PORT' },
     both: { help: 'After the test, move the services back to the tested node, without powering off a second node' },
     timeout: { value: 'DURATION', help: 'Maximum time to wait for the powered-off node to rejoin (default: 10min)' },
@@ -362,24 +360,18 @@ export const failoverTest: Command = {
     const usesWatchdog = !hasDevice && takeoverMsOf(status, node) !== null;
     const plan: Plan = { node, usesWatchdog, services, url: await findService(api, options) };
     if (!(await agree(context, plan, options))) return EXIT.failed;
-    const progress = options.has('json') ? null : await showProgress(context);
-    let findings: FailoverTestOutcome;
-    try {
-      findings = await carryOut(context, plan, durationOption(options, 'timeout', TIMEOUT_MS));
-    } finally {
-      await progress?.end();
-    }
+    const timeoutMs = durationOption(options, 'timeout', TIMEOUT_MS);
+    const findings = await withProgress(context, () => carryOut(context, plan, timeoutMs), !options.has('json'));
     context.result(findings);
     printResult(context, findings);
     if (!findings.rejoined) return EXIT.timedOut;
     await printUnmeasured(context, node);
-    return options.has('both') ? serveAgain(context, plan, options) : EXIT.done;
+    return options.has('both') ? serveAgain(context, plan, timeoutMs) : EXIT.done;
   },
 };
 
 /** Moves the services back to the node that was powered off. */
-async function serveAgain(context: CommandContext, { node, services }: Plan, options: GivenOptions): Promise<ExitCode> {
-  const timeoutMs = durationOption(options, 'timeout', TIMEOUT_MS);
+async function serveAgain(context: CommandContext, { node, services }: Plan, timeoutMs: number): Promise<ExitCode> {
   for (const service of services) {
     // Skip a service that is already back on the node. It may have followed a resource that was moved earlier, such as
     // its disk.

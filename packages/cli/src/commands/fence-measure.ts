@@ -5,9 +5,9 @@
 import type { ApiClient } from '@nyx/api/client';
 import { describeDuration, listedInFull, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import { confirmAction, YES } from '../confirmation.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { UsageError } from '../usage-error.ts';
 
 /** The host can take minutes to boot. */
 const TIMEOUT_MS = 600_000;
@@ -44,19 +44,17 @@ async function checkPossible({ api, program }: CommandContext, node: string): Pr
 }
 
 async function agree(
-  { terminal }: CommandContext,
+  context: CommandContext,
   node: string,
   devices: readonly string[],
   options: GivenOptions,
 ): Promise<boolean> {
+  const { terminal } = context;
   terminal.note(
     `${node} will be powered off without a shutdown, and on again, through each of: ${listedInFull(devices)}.`,
   );
   terminal.note(`No service can fail over to ${node} until you take it out of standby.`);
-  if (options.has('yes')) return true;
-  if (terminal.confirm === null)
-    throw new UsageError('Cannot ask for confirmation without a terminal.', 'Pass --yes to proceed.');
-  return terminal.confirm(`Power off ${node}?`);
+  return confirmAction(context, options, `Power off ${node}?`);
 }
 
 const failure = (message: string, remedy?: string): NyxError =>
@@ -89,7 +87,7 @@ export const fenceMeasure: Command = {
   argumentsUsage: 'NODE [DEVICE]',
   argumentCount: [1, 2],
   options: {
-    yes: { help: 'Do not ask for confirmation' },
+    ...YES,
     timeout: { value: 'DURATION', help: 'Maximum time to wait for each power cycle (default: 10min)' },
   },
   details: [

@@ -7,7 +7,7 @@ import { CHANGE_OPTIONS, printMoves, STOP_SERVICES, TIMEOUT_DEFAULT_MS, waitOf }
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { showProgress } from '../progress.ts';
+import { withProgress } from '../progress.ts';
 import { UsageError } from '../usage-error.ts';
 
 const POLL_MS = 200;
@@ -20,14 +20,11 @@ async function askToLeave(
   stopServices: boolean,
   wait: Wait | null,
 ): Promise<CommandAnswer | null> {
-  const progress = wait === null ? null : await showProgress(context);
   try {
-    return await context.api().leave(stopServices, wait);
+    return await withProgress(context, () => context.api().leave(stopServices, wait), wait !== null);
   } catch (error) {
     if (isNyxError(error) && error.code === 'NYX_API_UNREACHABLE') return null;
     throw error;
-  } finally {
-    await progress?.end();
   }
 }
 

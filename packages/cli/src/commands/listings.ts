@@ -1,6 +1,6 @@
-/** `resource list`, `resource show`, `node list` and `fence list`. Secrets are masked, also for administrators. */
+/** `resource list`, `resource show`, `node list`, `fence list`, `alert list` and `defaults show`. Secrets are masked, also for administrators. */
 
-import { flowText, isTree } from '@nyx/config/editing';
+import { alertSummaries, defaultSettings, flowText, isTree } from '@nyx/config/editing';
 import type { ResourceStatus, StatusView } from '@nyx/contract';
 import { isNyxError, NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
@@ -14,7 +14,7 @@ import { agentLogLines } from './logs.ts';
 type Columns<Item> = Readonly<Record<string, (item: Item) => string | null>>;
 
 /** Throws `NYX_CLUSTER_NOT_READY` rather than let a script take an empty list for an empty cluster. */
-async function configuredStatus(context: CommandContext): Promise<StatusView> {
+export async function configuredStatus(context: CommandContext): Promise<StatusView> {
   const status = await context.api().status();
   if (status.configuration.version > 0) return status;
   const message = `This node does not have the cluster state yet: ${printable(status.manager.reason)}`;
@@ -26,19 +26,30 @@ function printTable<Item>({ terminal }: CommandContext, columns: Columns<Item>, 
   for (const line of formatTable(Object.keys(columns), rows, terminal)) terminal.print(line);
 }
 
-const listing = <Item>(itemsOf: (status: StatusView) => readonly Item[], columns: Columns<Item>): Command => ({
+const listing = <Item>(
+  details: string,
+  itemsOf: (context: CommandContext) => Promise<readonly Item[]>,
+  columns: Columns<Item>,
+): Command => ({
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
-  details: ['Shows the view of the node that answers. With --json, each item has the same fields as in the status.'],
+  details: [details],
   examples: [],
   async run(context) {
-    const items = itemsOf(await configuredStatus(context));
+    const items = await itemsOf(context);
     context.result(items);
     printTable(context, columns, items);
     return EXIT.done;
   },
 });
+
+const statusListing = <Item>(itemsOf: (status: StatusView) => readonly Item[], columns: Columns<Item>): Command =>
+  listing(
+    'Shows the view of the node that answers. With --json, each item has the same fields as in the status.',
+    async (context) => itemsOf(await configuredStatus(context)),
+    columns,
+  );
 
 function nodesOf({ instances, activeOn, node }: ResourceStatus): string | null {
   const names =
@@ -54,9 +65,9 @@ const RESOURCE_COLUMNS: Columns<ResourceStatus> = {
   NODES: nodesOf,
 };
 
-export const resourceList = listing(({ resources }) => resources, RESOURCE_COLUMNS);
+export const resourceList = statusListing(({ resources }) => resources, RESOURCE_COLUMNS);
 
-export const nodeList = listing(({ nodes }) => nodes, {
+export const nodeList = statusListing(({ nodes }) => nodes, {
   NODE: ({ name }) => name,
   ID: ({ id }) => String(id),
   STATE: ({ state }) => state,
@@ -65,12 +76,33 @@ export const nodeList = listing(({ nodes }) => nodes, {
   VERSION: ({ version }) => printable(version ?? ''),
 });
 
-export const fenceList = listing(({ fencing }) => fencing.devices, {
+export const fenceList = statusListing(({ fencing }) => fencing.devices, {
   DEVICE: ({ id }) => id,
   AGENT: ({ agent }) => agent,
   TARGETS: ({ targets }) => targets.join(','),
   STATE: ({ state }) => state,
 });
+
+export const alertList = listing(
+  'Webhook addresses are not shown, because they grant access. To send a test message: nyxctl alert test ALERT',
+  async ({ api }) => alertSummaries((await api().configuration()).document),
+  {
+    ALERT: ({ id }) => id,
+    KIND: ({ kind }) => kind,
+    EVENTS: ({ events }) => events.join(','),
+    RECIPIENTS: ({ recipients }) => recipients.join(','),
+  },
+);
+
+export const defaultsShow = listing(
+  'Lists every key of defaults set, with its configured or built-in value. A key without a value depends on other settings.',
+  async ({ api }) => defaultSettings((await api().configuration()).document),
+  {
+    KEY: ({ key }) => key,
+    VALUE: ({ value }) => value,
+    SOURCE: ({ isConfigured }) => (isConfigured ? 'configured' : 'built-in'),
+  },
+);
 
 const settingLines = (settings: unknown, indent: string): readonly string[] =>
   Object.entries(isTree(settings) ? settings : {}).flatMap(([key, value]) =>

@@ -5,7 +5,7 @@
 import type { Recovery } from '@nyx/contract';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
-import { EXIT } from '../exit-code.ts';
+import { showResult } from '../output.ts';
 import { recoveryLines } from '../screens/recovery-screen.ts';
 
 export const recover: Command = {
@@ -33,8 +33,6 @@ export const recover: Command = {
     }
     const { terminal, program } = context;
     const recovery: Recovery = await context.api().recovery();
-    context.result(recovery);
-    for (const line of recoveryLines(recovery, program, terminal)) terminal.print(line);
-    return EXIT.done;
+    return showResult(context, recovery, recoveryLines(recovery, program, terminal));
   },
 };

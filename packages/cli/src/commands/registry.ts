@@ -6,8 +6,9 @@ import {
   type RegistryEntry,
   type RegistryValue,
 } from '@nyx/membership/client';
-import type { Command, CommandContext } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-code.ts';
+import type { Command } from '../command.ts';
+import { EXIT } from '../exit-code.ts';
+import { showResult } from '../output.ts';
 import { watchUntilAborted, withRegistry } from '../registry-access.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -20,12 +21,6 @@ function changeLine(change: RegistryChange): string {
   return `${change.kind} ${change.key} ${values.map(typedText).join(', was ')}`;
 }
 
-function show(context: CommandContext, json: unknown, lines: readonly string[]): ExitCode {
-  context.result(json);
-  for (const line of lines) context.terminal.print(line);
-  return EXIT.done;
-}
-
 export const registryList: Command = {
   argumentsUsage: '[PREFIX]',
   argumentCount: [0, 1],
@@ -36,7 +31,7 @@ export const registryList: Command = {
   examples: ['nyxctl registry list runtime.members.'],
   async run(context, [prefix]) {
     const entries = await withRegistry(context, (registry) => registry.list(prefix));
-    return show(context, entries, entries.map(entryLine));
+    return showResult(context, entries, entries.map(entryLine));
   },
 };
 
@@ -48,7 +43,7 @@ export const registryGet: Command = {
   examples: ['nyxctl registry get runtime.quorum.quorate'],
   async run(context, [key = '']) {
     const entry = await withRegistry(context, (registry) => registry.get(key));
-    return show(context, entry, [valueText(entry)]);
+    return showResult(context, entry, [valueText(entry)]);
   },
 };
 
@@ -64,7 +59,7 @@ export const registrySet: Command = {
   async run(context, [key = '', typeName = '', text = '']) {
     const { type, value } = parseRegistryValue(typeName, text);
     const entry = await withRegistry(context, (registry) => registry.set(key, type, value));
-    return show(context, entry, [`${entry.changed ? '' : 'unchanged: '}${entryLine(entry)}`]);
+    return showResult(context, entry, [`${entry.changed ? '' : 'unchanged: '}${entryLine(entry)}`]);
   },
 };
 
@@ -79,7 +74,7 @@ export const registryIncrement: Command = {
     if (!/^-?\d{1,15}$/.test(by))
       throw new UsageError(`Invalid value for --by: ${by}.`, 'Use an integer of at most 15 digits.');
     const entry = await withRegistry(context, (registry) => registry.increment(key, Number(by)));
-    return show(context, entry, [entryLine(entry)]);
+    return showResult(context, entry, [entryLine(entry)]);
   },
 };
 
@@ -105,7 +100,7 @@ export const registryDelete: Command = {
       }
       const changed = deleted.length > 0;
       const lines = changed ? deleted.map((key) => `deleted ${key}`) : [`unchanged: no key matches ${given}`];
-      return show(context, { changed, deleted }, lines);
+      return showResult(context, { changed, deleted }, lines);
     });
   },
 };

@@ -8,6 +8,7 @@ import { describeDuration, describeRoundTrip, listedInFull, printable } from '@n
 import type { RingClient, RingStatus } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { showResult } from '../output.ts';
 import { watchUntilAborted } from '../registry-access.ts';
 import { quorumReason } from '../screens/facts.ts';
 import { onScreen, paint } from '../screens/repaint.ts';
@@ -260,9 +261,7 @@ function ringCommand(
     async run(context, _given, options) {
       if (options.has('watch')) return watchRing(context, options.has('json'), lines, json);
       const ring = context.isRemote ? await context.api().ring() : await context.ringStatus();
-      context.result(json(ring));
-      for (const line of lines(context, ring)) context.terminal.print(line);
-      return EXIT.done;
+      return showResult(context, json(ring), lines(context, ring));
     },
   };
 }

@@ -6,6 +6,7 @@ import type { SimulationRequest } from '@nyx/contract';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { showResult } from '../output.ts';
 import { FILE_HELP, FILE_OPTIONS, modelOfFile, momentOption } from '../planned-model.ts';
 import { whatIfLines } from '../screens/reason-lines.ts';
 import { assumptionLines, graphDot, simulationLines } from '../screens/simulation-lines.ts';
@@ -103,8 +104,6 @@ export const whatIfCommand: Command = {
       model === null
         ? await context.api().whatIf(assumptions)
         : (await import('@nyx/scheduler')).whatIf(model, assumptions);
-    context.result(answer);
-    for (const line of whatIfLines(answer, terminal, options.has('actions'))) terminal.print(line);
-    return EXIT.done;
+    return showResult(context, answer, whatIfLines(answer, terminal, options.has('actions')));
   },
 };

@@ -5,16 +5,10 @@
 import { arrivalsOf } from '@nyx/api/client';
 import type { ResourceArrival, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-code.ts';
+import { showResult } from '../output.ts';
 import { FILE_HELP, FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
 import { arrivalLines, whyLines, whyNotLines } from '../screens/reason-lines.ts';
 import { UsageError } from '../usage-error.ts';
-
-function show(context: CommandContext, document: unknown, lines: () => readonly string[]): ExitCode {
-  context.result(document);
-  for (const line of lines()) context.terminal.print(line);
-  return EXIT.done;
-}
 
 /** Returns the file options that were given, to repeat them in suggested commands. */
 const filesGiven = (options: GivenOptions): string =>
@@ -79,12 +73,12 @@ export const whyCommand: Command = {
     if (node !== undefined) {
       if (place.actions) throw new UsageError('--actions cannot be combined with a node.');
       const answer = await askWhyNot(context, options, resource, node);
-      return show(context, answer, () => whyNotLines(answer, terminal, place));
+      return showResult(context, answer, whyNotLines(answer, terminal, place));
     }
     if (options.has('role')) throw new UsageError('--role requires a node.');
     const answer = await askWhy(context, options, resource);
     const isLive = files === '' && !options.has('json');
     const arrival = isLive ? arrivalLines(await lastArrival(context, resource), terminal) : [];
-    return show(context, answer, () => [...whyLines(answer, terminal, place), ...arrival]);
+    return showResult(context, answer, [...whyLines(answer, terminal, place), ...arrival]);
   },
 };

@@ -316,21 +316,27 @@ function placementEntry({ optIn, strategy, health }: PlacementConfiguration): Do
   );
 }
 
-function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart | null {
+/** Returns the keys of `defaults` that have a value, including those that have their built-in value. */
+export function defaultsValues(defaults: ClusterConfiguration['defaults']) {
   const { operationTimeoutMs, startFailureIsFatal, concurrentStarts, fencingGracePeriodMs, withoutQuorum, ...meta } =
     defaults;
-  const standard = metaEntries(DEFAULTS);
-  const written = Object.entries(metaEntries(meta)).filter(([key, value]) => standard[key] !== value);
-  return filled({
-    ...Object.fromEntries(written),
+  return {
+    ...metaEntries(meta),
     ...entries<Exclude<KeysOf<Section<'defaults'>>, keyof MetaValue>>({
-      'operation-timeout': durationUnless(DEFAULTS.operationTimeoutMs, operationTimeoutMs),
-      'start-failure-is-fatal': startFailureIsFatal ? null : false,
-      'concurrent-starts': unless(DEFAULTS.concurrentStarts, concurrentStarts),
-      'fencing-grace-period': durationUnless(DEFAULTS.fencingGracePeriodMs, fencingGracePeriodMs),
-      'without-quorum': unless(DEFAULTS.withoutQuorum, withoutQuorum),
+      'operation-timeout': formatDuration(operationTimeoutMs),
+      'start-failure-is-fatal': startFailureIsFatal,
+      'concurrent-starts': concurrentStarts,
+      'fencing-grace-period': durationUnless(null, fencingGracePeriodMs),
+      'without-quorum': withoutQuorum,
     }),
-  });
+  };
+}
+
+function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart | null {
+  const builtIn = defaultsValues(DEFAULTS);
+  return filled(
+    Object.fromEntries(Object.entries(defaultsValues(defaults)).filter(([key, value]) => builtIn[key] !== value)),
+  );
 }
 
 const receiverEntries = (receiver: AlertRecipient): Record<string, DocumentPart | null> => {

@@ -3,7 +3,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { EditableEntries, EditableEntry, EntryDifference } from '@nyx/contract';
 import { readValue } from '../document/edit-document.ts';
 import { Redactor, redactDocument } from '../document/redactor.ts';
+import { defaultsValues } from '../document/to-document.ts';
+import type { AlertRecipient } from '../model/cluster-configuration.ts';
+import { alertEvents, DEFAULTS } from '../model/defaults.ts';
 import { secretsNamed } from '../read-configuration.ts';
+import { SETTINGS } from '../schema/document-schema.ts';
 import { formatConstraint } from './constraint-syntax.ts';
 import { below, constraintsIn, flowText, isTree } from './document-entries.ts';
 import { cloneModeOf } from './resource-structure.ts';
@@ -49,6 +53,26 @@ export function editableEntries(document: string, version: number): EditableEntr
     defaults,
     secrets: [...secretsNamed(document)],
   };
+}
+
+/** Returns the alerts of a valid or redacted document, with their effective events and without webhook addresses. */
+export function alertSummaries(document: string) {
+  const alerts = below(readValue(redactDocument(document)), 'alerts');
+  return Object.keys(alerts).map((id) => {
+    const { to, events, recipients = [] } = below(alerts, id);
+    const kind = to as AlertRecipient['to'];
+    const texts = (value: unknown): readonly string[] => [value].flat().map((each) => flowText(each));
+    return { id, kind, events: texts(events ?? alertEvents(kind)), recipients: texts(recipients) };
+  });
+}
+
+/** Returns every key of `defaults` with its value as text. The value is `null` if it is derived from other settings. */
+export function defaultSettings(document: string) {
+  const configured = flattened(below(readValue(document), 'defaults'));
+  const builtIn = flattened(defaultsValues(DEFAULTS));
+  return [...new Set([...SETTINGS.defaults, ...Object.keys(configured)])]
+    .filter((key) => key !== 'when')
+    .map((key) => ({ key, value: configured[key] ?? builtIn[key] ?? null, isConfigured: key in configured }));
 }
 
 const NAMED_SECTIONS: readonly string[] = ['resources', 'fencing', 'nodes', 'alerts', 'templates'];

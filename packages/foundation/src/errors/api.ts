@@ -149,6 +149,10 @@ export const API_ERRORS = {
       'The command could not make the requested edit without also altering other parts of the configuration file.',
     remedy: 'Make the change manually: nyxctl config edit',
   },
+  NYX_CLI_NOT_STOPPED: {
+    meaning: 'A resource did not stop, so the hosts are not ready to be shut down. All nodes are in standby.',
+    remedy: 'Check nyxctl status, and repeat the command. To run the services again: nyxctl unstandby --all',
+  },
   NYX_CLI_EDITOR_FAILED: {
     meaning: 'The editor exited with an error, so nothing was changed.',
     remedy: 'Choose another editor with the EDITOR variable, for example: EDITOR=nano nyxctl config edit',

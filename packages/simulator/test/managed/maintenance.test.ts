@@ -4,6 +4,7 @@
  */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
+import { WITNESS } from '../../src/managed/world/documents.ts';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
@@ -88,6 +89,44 @@ describe('commands on a running resource that is not managed', () => {
 });
 
 const OVER: ClusterCommand = { type: 'maintenance', begins: false, nodes: [], resources: [] };
+
+describe.each([
+  ['two nodes', 2, {}],
+  ['three nodes', 3, {}],
+  ['two nodes with a witness', 2, { witness: WITNESS }],
+])('the commands of `nyxctl cluster stop` on %s', (_, nodeCount, terms) => {
+  it.each([
+    ['a power cut', 'same'],
+    ['a power cut', 'reverse'],
+    ['a shutdown', 'same'],
+    ['a shutdown', 'reverse'],
+  ])('fence and start nothing after %s of each host and slow boots in the %s order', (end, order) => {
+    const cluster = Scene.started({ nodeCount, document: document('', nodeCount, terms) });
+    const names = cluster.cluster.hosts.map(({ name }) => name);
+    const run = (command: ClusterCommand): void => {
+      expect(cluster.ask('node-1', command).refusal).toBeUndefined();
+      cluster.runFor(10_000);
+    };
+    cluster.runFor(10_000);
+    const { length } = cluster.log;
+    run({ type: 'standby', nodes: 'all', stopServices: true });
+    run({ ...OVER, begins: true });
+    run({ type: 'unstandby', nodes: 'all' });
+    for (const name of names) {
+      if (end === 'a shutdown') cluster.submit(name, { type: 'leave', stopServices: true });
+      cluster.runFor(20_000);
+      cluster.kill(name);
+    }
+    for (const name of order === 'same' ? names : names.toReversed()) {
+      cluster.boot(name);
+      cluster.runFor(30_000);
+    }
+    expect(cluster.log.slice(length)).toEqual(GROUP.toReversed().map((resource) => `stop ${resource} node-1`));
+    run(OVER);
+    cluster.expectService('node-1');
+    expect(cluster.fenced).toEqual([]);
+  });
+});
 
 describe('the survivor of two nodes, with all resources unmanaged', () => {
   it.each<readonly [string, ClusterCommand, ClusterCommand]>([
