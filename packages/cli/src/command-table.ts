@@ -2,750 +2,278 @@
  * The table of all commands. Each command's module is imported on demand, so that running one command does not load the
  * dependencies of the others.
  */
-import type { TableEntry, TableSection } from './command.ts';
+import type { Command, TableEntry, TableSection } from './command.ts';
+
+type Description = Omit<TableEntry, 'load'>;
+
+const query = (words: string, summary: string): Description => ({ words, kind: 'query', summary });
+const state = (words: string, summary: string): Description => ({ words, kind: 'state', summary });
+const action = (words: string, summary: string): Description => ({ words, kind: 'action', summary });
+
+/** Returns an entry for each described command of a module. The keys are the names under which it exports them. */
+const entriesOf = <Name extends string>(
+  load: () => Promise<Record<NoInfer<Name>, Command>>,
+  descriptions: Record<Name, Description>,
+): readonly TableEntry[] =>
+  (Object.keys(descriptions) as Name[]).map((name) => ({
+    ...descriptions[name],
+    load: async () => (await load())[name],
+  }));
 
 export const COMMANDS: readonly TableSection[] = [
   {
     heading: 'Inspect the cluster',
     entries: [
-      {
-        words: 'status',
-        kind: 'query',
-        summary: 'Show the health of the cluster and its services',
-        load: async () => (await import('./commands/status.ts')).status,
-      },
-      {
-        words: 'events',
-        kind: 'query',
-        summary: 'Show the event log',
-        load: async () => (await import('./commands/events.ts')).events,
-      },
-      {
-        words: 'logs',
-        kind: 'query',
-        summary: "Show the log of a resource's agent",
-        load: async () => (await import('./commands/logs.ts')).logsCommand,
-      },
-      {
-        words: 'outages',
-        kind: 'query',
-        summary: 'List the outages, or show one in detail',
-        load: async () => (await import('./commands/outages.ts')).outagesCommand,
-      },
-      {
-        words: 'audit',
-        kind: 'query',
-        summary: 'Show changes, sign-ins and refused requests',
-        load: async () => (await import('./commands/audit.ts')).auditCommand,
-      },
-      {
-        words: 'doctor',
-        kind: 'query',
-        summary: 'Check the hosts for problems and suggest fixes',
-        load: async () => (await import('./commands/doctor.ts')).doctor,
-      },
-      {
-        words: 'report',
-        kind: 'action',
-        summary: 'Collect logs and state from all nodes for support',
-        load: async () => (await import('./commands/report.ts')).reportCommand,
-      },
-      {
-        words: 'fence test',
-        kind: 'query',
-        summary: 'Test a fence device without fencing a node',
-        load: async () => (await import('./commands/equipment.ts')).fenceTest,
-      },
-      {
-        words: 'alert test',
-        kind: 'action',
-        summary: 'Send a test message to an alert recipient',
-        load: async () => (await import('./commands/equipment.ts')).alertTest,
-      },
-      {
-        words: 'agents',
-        kind: 'query',
-        summary: "List installed agents, or show an agent's parameters",
-        load: async () => (await import('./commands/equipment.ts')).agentsCommand,
-      },
-      {
-        words: 'attributes',
-        kind: 'query',
-        summary: 'List node attributes',
-        load: async () => (await import('./commands/equipment.ts')).attributesCommand,
-      },
-      {
-        words: 'console',
-        kind: 'action',
-        summary: 'Print a one-time sign-in link for the web console',
-        load: async () => (await import('./commands/console.ts')).consoleLink,
-      },
-      {
-        words: 'why',
-        kind: 'query',
-        summary: 'Explain where a resource runs, or why not on a node',
-        load: async () => (await import('./commands/why.ts')).whyCommand,
-      },
-      {
-        words: 'what-if',
-        kind: 'query',
-        summary: 'Predict the effect of a failure or change',
-        load: async () => (await import('./commands/what-if.ts')).whatIfCommand,
-      },
-      {
-        words: 'config show',
-        kind: 'query',
-        summary: 'Print the current configuration',
-        load: async () => (await import('./commands/config.ts')).configShow,
-      },
-      {
-        words: 'config history',
-        kind: 'query',
-        summary: 'List previous configuration versions',
-        load: async () => (await import('./commands/config-history.ts')).configHistory,
-      },
-      {
-        words: 'config diff',
-        kind: 'query',
-        summary: 'Compare two configuration versions',
-        load: async () => (await import('./commands/config-history.ts')).configDiff,
-      },
-      {
-        words: 'config check',
-        kind: 'query',
-        summary: 'Validate a configuration file',
-        load: async () => (await import('./commands/config.ts')).configCheck,
-      },
-      {
-        words: 'config plan',
-        kind: 'query',
-        summary: 'Preview the effect of applying a configuration file',
-        load: async () => (await import('./commands/config-apply.ts')).configPlan,
-      },
-      {
-        words: 'config schema',
-        kind: 'query',
-        summary: 'Print the JSON Schema of the configuration file',
-        load: async () => (await import('./commands/config.ts')).configSchema,
-      },
+      ...entriesOf(() => import('./commands/status.ts'), {
+        status: query('status', 'Show the health of the cluster and its services'),
+      }),
+      ...entriesOf(() => import('./commands/events.ts'), {
+        events: query('events', 'Show the event log'),
+      }),
+      ...entriesOf(() => import('./commands/logs.ts'), {
+        logsCommand: query('logs', "Show the log of a resource's agent"),
+      }),
+      ...entriesOf(() => import('./commands/outages.ts'), {
+        outagesCommand: query('outages', 'List the outages, or show one in detail'),
+      }),
+      ...entriesOf(() => import('./commands/audit.ts'), {
+        auditCommand: query('audit', 'Show changes, sign-ins and refused requests'),
+      }),
+      ...entriesOf(() => import('./commands/doctor.ts'), {
+        doctor: query('doctor', 'Check the hosts for problems and suggest fixes'),
+      }),
+      ...entriesOf(() => import('./commands/report.ts'), {
+        reportCommand: action('report', 'Collect logs and state from all nodes for support'),
+      }),
+      ...entriesOf(() => import('./commands/equipment.ts'), {
+        fenceTest: query('fence test', 'Test a fence device without fencing a node'),
+        alertTest: action('alert test', 'Send a test message to an alert recipient'),
+        agentsCommand: query('agents', "List installed agents, or show an agent's parameters"),
+        attributesCommand: query('attributes', 'List node attributes'),
+      }),
+      ...entriesOf(() => import('./commands/console.ts'), {
+        consoleLink: action('console', 'Print a one-time sign-in link for the web console'),
+      }),
+      ...entriesOf(() => import('./commands/why.ts'), {
+        whyCommand: query('why', 'Explain where a resource runs, or why not on a node'),
+      }),
+      ...entriesOf(() => import('./commands/what-if.ts'), {
+        whatIfCommand: query('what-if', 'Predict the effect of a failure or change'),
+      }),
+      ...entriesOf(() => import('./commands/config.ts'), {
+        configShow: query('config show', 'Print the current configuration'),
+        configCheck: query('config check', 'Validate a configuration file'),
+        configSchema: query('config schema', 'Print the JSON Schema of the configuration file'),
+      }),
+      ...entriesOf(() => import('./commands/config-history.ts'), {
+        configHistory: query('config history', 'List previous configuration versions'),
+        configDiff: query('config diff', 'Compare two configuration versions'),
+      }),
+      ...entriesOf(() => import('./commands/config-apply.ts'), {
+        configPlan: query('config plan', 'Preview the effect of applying a configuration file'),
+      }),
     ],
   },
   {
     heading: 'Operate the cluster',
     entries: [
-      {
-        words: 'standby',
-        kind: 'state',
-        summary: 'Put nodes in standby and move their resources away',
-        load: async () => (await import('./commands/standby.ts')).standby,
-      },
-      {
-        words: 'unstandby',
-        kind: 'state',
-        summary: 'Take nodes out of standby',
-        load: async () => (await import('./commands/standby.ts')).unstandby,
-      },
-      {
-        words: 'move',
-        kind: 'state',
-        summary: 'Move a resource or group to another node',
-        load: async () => (await import('./commands/resource.ts')).move,
-      },
-      {
-        words: 'ban',
-        kind: 'state',
-        summary: 'Keep a resource off a node permanently',
-        load: async () => (await import('./commands/entries.ts')).ban,
-      },
-      {
-        words: 'unban',
-        kind: 'state',
-        summary: 'Remove a ban',
-        load: async () => (await import('./commands/entries.ts')).unban,
-      },
-      {
-        words: 'stop',
-        kind: 'state',
-        summary: 'Stop a resource and keep it stopped',
-        load: async () => (await import('./commands/overrides.ts')).stop,
-      },
-      {
-        words: 'start',
-        kind: 'state',
-        summary: 'Start a stopped resource',
-        load: async () => (await import('./commands/overrides.ts')).start,
-      },
-      {
-        words: 'restart',
-        kind: 'action',
-        summary: 'Restart a resource',
-        load: async () => (await import('./commands/overrides.ts')).restart,
-      },
-      {
-        words: 'maintenance on',
-        kind: 'state',
-        summary: 'Put the cluster, a node or a resource in maintenance mode',
-        load: async () => (await import('./commands/overrides.ts')).maintenanceOn,
-      },
-      {
-        words: 'maintenance off',
-        kind: 'state',
-        summary: 'Leave maintenance mode and re-probe resources',
-        load: async () => (await import('./commands/overrides.ts')).maintenanceOff,
-      },
-      {
-        words: 'cluster stop',
-        kind: 'state',
-        summary: 'Stop all services for a planned power-down',
-        load: async () => (await import('./commands/cluster.ts')).clusterStop,
-      },
-      {
-        words: 'cluster start',
-        kind: 'state',
-        summary: 'Start the services after a planned power-down',
-        load: async () => (await import('./commands/cluster.ts')).clusterStart,
-      },
-      {
-        words: 'ack',
-        kind: 'state',
-        summary: 'Acknowledge a known warning, or list the problems',
-        load: async () => (await import('./commands/acknowledge.ts')).ack,
-      },
-      {
-        words: 'unack',
-        kind: 'state',
-        summary: 'Withdraw an acknowledgment',
-        load: async () => (await import('./commands/acknowledge.ts')).unack,
-      },
-      {
-        words: 'ticket grant',
-        kind: 'state',
-        summary: 'Grant a ticket to this cluster',
-        load: async () => (await import('./commands/ticket.ts')).ticketGrant,
-      },
-      {
-        words: 'ticket revoke',
-        kind: 'state',
-        summary: 'Revoke a ticket',
-        load: async () => (await import('./commands/ticket.ts')).ticketRevoke,
-      },
-      {
-        words: 'ticket standby',
-        kind: 'state',
-        summary: 'Put a ticket in standby and stop its resources',
-        load: async () => (await import('./commands/ticket.ts')).ticketStandby,
-      },
-      {
-        words: 'ticket activate',
-        kind: 'state',
-        summary: 'Take a ticket out of standby',
-        load: async () => (await import('./commands/ticket.ts')).ticketActivate,
-      },
-      {
-        words: 'cleanup',
-        kind: 'action',
-        summary: 'Clear resource failures and fail counts',
-        load: async () => (await import('./commands/resource.ts')).cleanup,
-      },
-      {
-        words: 'node fence',
-        kind: 'action',
-        summary: 'Fence a node immediately',
-        load: async () => (await import('./commands/fence.ts')).fence,
-      },
-      {
-        words: 'fence measure',
-        kind: 'action',
-        summary: 'Measure fence devices by power-cycling a node in standby',
-        load: async () => (await import('./commands/fence-measure.ts')).fenceMeasure,
-      },
-      {
-        words: 'failover test',
-        kind: 'action',
-        summary: 'Power off a node to test failover and measure downtime',
-        load: async () => (await import('./commands/failover-test.ts')).failoverTest,
-      },
-      {
-        words: 'recover',
-        kind: 'action',
-        summary: 'Confirm that lost nodes are off, to unblock failover',
-        load: async () => (await import('./commands/recover.ts')).recover,
-      },
-      {
-        words: 'config edit',
-        kind: 'action',
-        summary: 'Edit the configuration in a text editor',
-        load: async () => (await import('./commands/edit.ts')).edit,
-      },
-      {
-        words: 'config apply',
-        kind: 'state',
-        summary: 'Apply a configuration file',
-        load: async () => (await import('./commands/config-apply.ts')).configApply,
-      },
-      {
-        words: 'config rollback',
-        kind: 'state',
-        summary: 'Roll back to a previous configuration version',
-        load: async () => (await import('./commands/config-history.ts')).configRollback,
-      },
-      {
-        words: 'leave',
-        kind: 'action',
-        summary: 'Move resources off this node and stop nyxd',
-        load: async () => (await import('./commands/leave.ts')).leave,
-      },
-      {
-        words: 'announce-restart',
-        kind: 'action',
-        summary: 'Ask peers not to fence this node while nyxd restarts',
-        load: async () => (await import('./commands/announce-restart.ts')).announceRestart,
-      },
+      ...entriesOf(() => import('./commands/standby.ts'), {
+        standby: state('standby', 'Put nodes in standby and move their resources away'),
+        unstandby: state('unstandby', 'Take nodes out of standby'),
+      }),
+      ...entriesOf(() => import('./commands/resource.ts'), {
+        move: state('move', 'Move a resource or group to another node'),
+        cleanup: action('cleanup', 'Clear resource failures and fail counts'),
+      }),
+      ...entriesOf(() => import('./commands/entries.ts'), {
+        ban: state('ban', 'Keep a resource off a node permanently'),
+        unban: state('unban', 'Remove a ban'),
+      }),
+      ...entriesOf(() => import('./commands/overrides.ts'), {
+        stop: state('stop', 'Stop a resource and keep it stopped'),
+        start: state('start', 'Start a stopped resource'),
+        restart: action('restart', 'Restart a resource'),
+        maintenanceOn: state('maintenance on', 'Put the cluster, a node or a resource in maintenance mode'),
+        maintenanceOff: state('maintenance off', 'Leave maintenance mode and re-probe resources'),
+      }),
+      ...entriesOf(() => import('./commands/cluster.ts'), {
+        clusterStop: state('cluster stop', 'Stop all services for a planned power-down'),
+        clusterStart: state('cluster start', 'Start the services after a planned power-down'),
+      }),
+      ...entriesOf(() => import('./commands/acknowledge.ts'), {
+        ack: state('ack', 'Acknowledge a known warning, or list the problems'),
+        unack: state('unack', 'Withdraw an acknowledgment'),
+      }),
+      ...entriesOf(() => import('./commands/ticket.ts'), {
+        ticketGrant: state('ticket grant', 'Grant a ticket to this cluster'),
+        ticketRevoke: state('ticket revoke', 'Revoke a ticket'),
+        ticketStandby: state('ticket standby', 'Put a ticket in standby and stop its resources'),
+        ticketActivate: state('ticket activate', 'Take a ticket out of standby'),
+      }),
+      ...entriesOf(() => import('./commands/fence.ts'), {
+        fence: action('node fence', 'Fence a node immediately'),
+      }),
+      ...entriesOf(() => import('./commands/fence-measure.ts'), {
+        fenceMeasure: action('fence measure', 'Measure fence devices by power-cycling a node in standby'),
+      }),
+      ...entriesOf(() => import('./commands/failover-test.ts'), {
+        failoverTest: action('failover test', 'Power off a node to test failover and measure downtime'),
+      }),
+      ...entriesOf(() => import('./commands/recover.ts'), {
+        recover: action('recover', 'Confirm that lost nodes are off, to unblock failover'),
+      }),
+      ...entriesOf(() => import('./commands/edit.ts'), {
+        edit: action('config edit', 'Edit the configuration in a text editor'),
+      }),
+      ...entriesOf(() => import('./commands/config-apply.ts'), {
+        configApply: state('config apply', 'Apply a configuration file'),
+      }),
+      ...entriesOf(() => import('./commands/config-history.ts'), {
+        configRollback: state('config rollback', 'Roll back to a previous configuration version'),
+      }),
+      ...entriesOf(() => import('./commands/leave.ts'), {
+        leave: action('leave', 'Move resources off this node and stop nyxd'),
+      }),
+      ...entriesOf(() => import('./commands/announce-restart.ts'), {
+        announceRestart: action('announce-restart', 'Ask peers not to fence this node while nyxd restarts'),
+      }),
     ],
   },
   {
     heading: 'Edit the configuration',
     entries: [
-      {
-        words: 'resource list',
-        kind: 'query',
-        summary: 'List resources and where they run',
-        load: async () => (await import('./commands/listings.ts')).resourceList,
-      },
-      {
-        words: 'resource show',
-        kind: 'query',
-        summary: "Show a resource's settings, constraints and state",
-        load: async () => (await import('./commands/listings.ts')).resourceShow,
-      },
-      {
-        words: 'resource add',
-        kind: 'state',
-        summary: 'Add a resource',
-        load: async () => (await import('./commands/entries.ts')).resourceAdd,
-      },
-      {
-        words: 'resource remove',
-        kind: 'state',
-        summary: 'Remove a resource from the configuration',
-        load: async () => (await import('./commands/entries.ts')).resourceRemove,
-      },
-      {
-        words: 'resource set',
-        kind: 'state',
-        summary: 'Change settings of a resource',
-        load: async () => (await import('./commands/entries.ts')).resourceSet,
-      },
-      {
-        words: 'resource unset',
-        kind: 'state',
-        summary: 'Reset settings of a resource',
-        load: async () => (await import('./commands/entries.ts')).resourceUnset,
-      },
-      {
-        words: 'constraint list',
-        kind: 'query',
-        summary: 'List constraints and their numbers',
-        load: async () => (await import('./commands/entries.ts')).constraintList,
-      },
-      {
-        words: 'constraint add',
-        kind: 'state',
-        summary: 'Add a location, colocation or ordering constraint',
-        load: async () => (await import('./commands/entries.ts')).constraintAdd,
-      },
-      {
-        words: 'constraint remove',
-        kind: 'state',
-        summary: 'Remove a constraint',
-        load: async () => (await import('./commands/entries.ts')).constraintRemove,
-      },
-      {
-        words: 'node list',
-        kind: 'query',
-        summary: 'List nodes and their state',
-        load: async () => (await import('./commands/listings.ts')).nodeList,
-      },
-      {
-        words: 'node add',
-        kind: 'state',
-        summary: 'Add a node to the configuration',
-        load: async () => (await import('./commands/entries.ts')).nodeAdd,
-      },
-      {
-        words: 'node remove',
-        kind: 'state',
-        summary: 'Permanently remove a node from the cluster',
-        load: async () => (await import('./commands/remove.ts')).nodeRemove,
-      },
-      {
-        words: 'node set',
-        kind: 'state',
-        summary: 'Change settings of a node',
-        load: async () => (await import('./commands/entries.ts')).nodeSet,
-      },
-      {
-        words: 'node unset',
-        kind: 'state',
-        summary: 'Reset settings of a node',
-        load: async () => (await import('./commands/entries.ts')).nodeUnset,
-      },
-      {
-        words: 'fence list',
-        kind: 'query',
-        summary: 'List fence devices and their state',
-        load: async () => (await import('./commands/listings.ts')).fenceList,
-      },
-      {
-        words: 'fence add',
-        kind: 'state',
-        summary: 'Add a fence device',
-        load: async () => (await import('./commands/entries.ts')).fenceAdd,
-      },
-      {
-        words: 'fence remove',
-        kind: 'state',
-        summary: 'Remove a fence device from the configuration',
-        load: async () => (await import('./commands/entries.ts')).fenceRemove,
-      },
-      {
-        words: 'fence set',
-        kind: 'state',
-        summary: 'Change settings of a fence device',
-        load: async () => (await import('./commands/entries.ts')).fenceSet,
-      },
-      {
-        words: 'fence unset',
-        kind: 'state',
-        summary: 'Reset settings of a fence device',
-        load: async () => (await import('./commands/entries.ts')).fenceUnset,
-      },
-      {
-        words: 'alert list',
-        kind: 'query',
-        summary: 'List alert recipients and their events',
-        load: async () => (await import('./commands/listings.ts')).alertList,
-      },
-      {
-        words: 'secret add',
-        kind: 'state',
-        summary: 'Store a password or another secret on all nodes',
-        load: async () => (await import('./commands/secret.ts')).secretAdd,
-      },
-      {
-        words: 'alert add',
-        kind: 'state',
-        summary: 'Add an alert recipient',
-        load: async () => (await import('./commands/entries.ts')).alertAdd,
-      },
-      {
-        words: 'alert remove',
-        kind: 'state',
-        summary: 'Remove an alert from the configuration',
-        load: async () => (await import('./commands/entries.ts')).alertRemove,
-      },
-      {
-        words: 'alert set',
-        kind: 'state',
-        summary: 'Change settings of an alert',
-        load: async () => (await import('./commands/entries.ts')).alertSet,
-      },
-      {
-        words: 'alert unset',
-        kind: 'state',
-        summary: 'Reset settings of an alert',
-        load: async () => (await import('./commands/entries.ts')).alertUnset,
-      },
-      {
-        words: 'defaults show',
-        kind: 'query',
-        summary: 'Show the resource defaults and cluster options',
-        load: async () => (await import('./commands/listings.ts')).defaultsShow,
-      },
-      {
-        words: 'defaults set',
-        kind: 'state',
-        summary: 'Change settings of the resource defaults',
-        load: async () => (await import('./commands/entries.ts')).defaultsSet,
-      },
-      {
-        words: 'defaults unset',
-        kind: 'state',
-        summary: 'Reset settings of the resource defaults',
-        load: async () => (await import('./commands/entries.ts')).defaultsUnset,
-      },
+      ...entriesOf(() => import('./commands/listings.ts'), {
+        resourceList: query('resource list', 'List resources and where they run'),
+        resourceShow: query('resource show', "Show a resource's settings, constraints and state"),
+        nodeList: query('node list', 'List nodes and their state'),
+        fenceList: query('fence list', 'List fence devices and their state'),
+        alertList: query('alert list', 'List alert recipients and their events'),
+        defaultsShow: query('defaults show', 'Show the resource defaults and cluster options'),
+      }),
+      ...entriesOf(() => import('./commands/entries.ts'), {
+        resourceAdd: state('resource add', 'Add a resource'),
+        resourceRemove: state('resource remove', 'Remove a resource from the configuration'),
+        resourceSet: state('resource set', 'Change settings of a resource'),
+        resourceUnset: state('resource unset', 'Reset settings of a resource'),
+        constraintList: query('constraint list', 'List constraints and their numbers'),
+        constraintAdd: state('constraint add', 'Add a location, colocation or ordering constraint'),
+        constraintRemove: state('constraint remove', 'Remove a constraint'),
+        nodeAdd: state('node add', 'Add a node to the configuration'),
+        nodeSet: state('node set', 'Change settings of a node'),
+        nodeUnset: state('node unset', 'Reset settings of a node'),
+        fenceAdd: state('fence add', 'Add a fence device'),
+        fenceRemove: state('fence remove', 'Remove a fence device from the configuration'),
+        fenceSet: state('fence set', 'Change settings of a fence device'),
+        fenceUnset: state('fence unset', 'Reset settings of a fence device'),
+        alertAdd: state('alert add', 'Add an alert recipient'),
+        alertRemove: state('alert remove', 'Remove an alert from the configuration'),
+        alertSet: state('alert set', 'Change settings of an alert'),
+        alertUnset: state('alert unset', 'Reset settings of an alert'),
+        defaultsSet: state('defaults set', 'Change settings of the resource defaults'),
+        defaultsUnset: state('defaults unset', 'Reset settings of the resource defaults'),
+      }),
+      ...entriesOf(() => import('./commands/remove.ts'), {
+        nodeRemove: state('node remove', 'Permanently remove a node from the cluster'),
+      }),
+      ...entriesOf(() => import('./commands/secret.ts'), {
+        secretAdd: state('secret add', 'Store a password or another secret on all nodes'),
+      }),
     ],
   },
   {
     heading: 'Set up and administer the cluster',
     entries: [
-      {
-        words: 'setup',
-        kind: 'state',
-        summary: 'Create a cluster on this host',
-        load: async () => (await import('./commands/setup.ts')).setup,
-      },
-      {
-        words: 'invitation create',
-        kind: 'action',
-        summary: 'Create an invitation for a new node',
-        load: async () => (await import('./commands/invite.ts')).invite,
-      },
-      {
-        words: 'invitation list',
-        kind: 'query',
-        summary: 'List invitations',
-        load: async () => (await import('./commands/invite.ts')).invitationList,
-      },
-      {
-        words: 'invitation withdraw',
-        kind: 'state',
-        summary: 'Withdraw an invitation',
-        load: async () => (await import('./commands/invite.ts')).invitationWithdraw,
-      },
-      {
-        words: 'join',
-        kind: 'state',
-        summary: 'Join this host to an existing cluster',
-        load: async () => (await import('./commands/join.ts')).join,
-      },
-      {
-        words: 'backup',
-        kind: 'state',
-        summary: 'Back up the configuration, cluster key and secrets',
-        load: async () => (await import('./commands/backup.ts')).backup,
-      },
-      {
-        words: 'restore',
-        kind: 'state',
-        summary: 'Restore this node from a backup',
-        load: async () => (await import('./commands/backup.ts')).restore,
-      },
-      {
-        words: 'key generate',
-        kind: 'state',
-        summary: 'Generate a cluster key',
-        load: async () => (await import('./commands/keygen.ts')).keygen,
-      },
-      {
-        words: 'replicate',
-        kind: 'state',
-        summary: 'Set up DRBD replication between two nodes',
-        load: async () => (await import('./commands/replicate.ts')).replicate,
-      },
-      {
-        words: 'import',
-        kind: 'action',
-        summary: 'Convert a Pacemaker configuration',
-        load: async () => (await import('./commands/import.ts')).importCommand,
-      },
-      {
-        words: 'adopt',
-        kind: 'action',
-        summary: 'Take over resources from Pacemaker, or hand them back',
-        load: async () => (await import('./commands/adopt.ts')).adopt,
-      },
-      {
-        words: 'key rotate',
-        kind: 'action',
-        summary: 'Rotate the cluster key without downtime',
-        load: async () => (await import('./commands/operate.ts')).keyRotate,
-      },
-      {
-        words: 'votes expect',
-        kind: 'state',
-        summary: 'Set the expected votes for quorum',
-        load: async () => (await import('./commands/operate.ts')).votesExpect,
-      },
-      {
-        words: 'reload',
-        kind: 'action',
-        summary: "Reload keys, nodes and links from this node's files",
-        load: async () => (await import('./commands/operate.ts')).reload,
-      },
-      {
-        words: 'completion',
-        kind: 'query',
-        summary: 'Print the bash completion script',
-        load: async () => (await import('./commands/completion.ts')).completion,
-      },
-      {
-        words: 'user password',
-        kind: 'state',
-        summary: "Create a user or change a user's password",
-        load: async () => (await import('./commands/user.ts')).passwd,
-      },
-      {
-        words: 'user list',
-        kind: 'query',
-        summary: 'List users',
-        load: async () => (await import('./commands/user.ts')).userList,
-      },
-      {
-        words: 'user role',
-        kind: 'state',
-        summary: "Change a user's role",
-        load: async () => (await import('./commands/user.ts')).userRole,
-      },
-      {
-        words: 'user remove',
-        kind: 'state',
-        summary: 'Delete a user',
-        load: async () => (await import('./commands/user.ts')).userRemove,
-      },
-      {
-        words: 'user sign-out',
-        kind: 'action',
-        summary: 'End all sessions of a user',
-        load: async () => (await import('./commands/user.ts')).userSignOut,
-      },
-      {
-        words: 'token create',
-        kind: 'state',
-        summary: 'Create a token for remote API access',
-        load: async () => (await import('./commands/token.ts')).tokenCreate,
-      },
-      {
-        words: 'token list',
-        kind: 'query',
-        summary: 'List API tokens',
-        load: async () => (await import('./commands/token.ts')).tokenList,
-      },
-      {
-        words: 'token revoke',
-        kind: 'state',
-        summary: 'Revoke an API token',
-        load: async () => (await import('./commands/token.ts')).tokenRevoke,
-      },
-      {
-        words: 'certificate fingerprint',
-        kind: 'query',
-        summary: 'Show the certificate fingerprint for --fingerprint',
-        load: async () => (await import('./commands/certificate.ts')).certificateFingerprint,
-      },
-      {
-        words: 'certificate show',
-        kind: 'query',
-        summary: "Print the cluster's CA certificate",
-        load: async () => (await import('./commands/certificate.ts')).certificate,
-      },
-      {
-        words: 'certificate install',
-        kind: 'state',
-        summary: "Install or renew this node's site certificate",
-        load: async () => (await import('./commands/certificate.ts')).certificateInstall,
-      },
-      {
-        words: 'certificate remove',
-        kind: 'state',
-        summary: "Remove this node's site certificate",
-        load: async () => (await import('./commands/certificate.ts')).certificateRemove,
-      },
+      ...entriesOf(() => import('./commands/setup.ts'), {
+        setup: state('setup', 'Create a cluster on this host'),
+      }),
+      ...entriesOf(() => import('./commands/invite.ts'), {
+        invite: action('invitation create', 'Create an invitation for a new node'),
+        invitationList: query('invitation list', 'List invitations'),
+        invitationWithdraw: state('invitation withdraw', 'Withdraw an invitation'),
+      }),
+      ...entriesOf(() => import('./commands/join.ts'), {
+        join: state('join', 'Join this host to an existing cluster'),
+      }),
+      ...entriesOf(() => import('./commands/backup.ts'), {
+        backup: state('backup', 'Back up the configuration, cluster key and secrets'),
+        restore: state('restore', 'Restore this node from a backup'),
+      }),
+      ...entriesOf(() => import('./commands/keygen.ts'), {
+        keygen: state('key generate', 'Generate a cluster key'),
+      }),
+      ...entriesOf(() => import('./commands/replicate.ts'), {
+        replicate: state('replicate', 'Set up DRBD replication between two nodes'),
+      }),
+      ...entriesOf(() => import('./commands/import.ts'), {
+        importCommand: action('import', 'Convert a Pacemaker configuration'),
+      }),
+      ...entriesOf(() => import('./commands/adopt.ts'), {
+        adopt: action('adopt', 'Take over resources from Pacemaker, or hand them back'),
+      }),
+      ...entriesOf(() => import('./commands/operate.ts'), {
+        keyRotate: action('key rotate', 'Rotate the cluster key without downtime'),
+        votesExpect: state('votes expect', 'Set the expected votes for quorum'),
+        reload: action('reload', "Reload keys, nodes and links from this node's files"),
+      }),
+      ...entriesOf(() => import('./commands/completion.ts'), {
+        completion: query('completion', 'Print the bash completion script'),
+      }),
+      ...entriesOf(() => import('./commands/user.ts'), {
+        passwd: state('user password', "Create a user or change a user's password"),
+        userList: query('user list', 'List users'),
+        userRole: state('user role', "Change a user's role"),
+        userRemove: state('user remove', 'Delete a user'),
+        userSignOut: action('user sign-out', 'End all sessions of a user'),
+      }),
+      ...entriesOf(() => import('./commands/token.ts'), {
+        tokenCreate: state('token create', 'Create a token for remote API access'),
+        tokenList: query('token list', 'List API tokens'),
+        tokenRevoke: state('token revoke', 'Revoke an API token'),
+      }),
+      ...entriesOf(() => import('./commands/certificate.ts'), {
+        certificateFingerprint: query('certificate fingerprint', 'Show the certificate fingerprint for --fingerprint'),
+        certificate: query('certificate show', "Print the cluster's CA certificate"),
+        certificateInstall: state('certificate install', "Install or renew this node's site certificate"),
+        certificateRemove: state('certificate remove', "Remove this node's site certificate"),
+      }),
     ],
   },
   {
     heading: 'Inspect membership (works while the manager is down)',
     entries: [
-      {
-        words: 'ring',
-        kind: 'query',
-        summary: 'Show ring membership, timing and statistics',
-        load: async () => (await import('./commands/ring.ts')).ring,
-      },
-      {
-        words: 'links',
-        kind: 'query',
-        summary: 'Show the network links to each peer',
-        load: async () => (await import('./commands/ring.ts')).links,
-      },
-      {
-        words: 'quorum',
-        kind: 'query',
-        summary: 'Show quorum and votes',
-        load: async () => (await import('./commands/ring.ts')).quorum,
-      },
-      {
-        words: 'groups',
-        kind: 'query',
-        summary: 'Show process groups and their members',
-        load: async () => (await import('./commands/ring.ts')).groups,
-      },
+      ...entriesOf(() => import('./commands/ring.ts'), {
+        ring: query('ring', 'Show ring membership, timing and statistics'),
+        links: query('links', 'Show the network links to each peer'),
+        quorum: query('quorum', 'Show quorum and votes'),
+        groups: query('groups', 'Show process groups and their members'),
+      }),
     ],
   },
   {
     heading: 'Manage the witness of a two-node cluster',
     entries: [
-      {
-        words: 'witness add',
-        kind: 'state',
-        summary: 'Add a witness, and arm the watchdogs',
-        load: async () => (await import('./commands/witness-add.ts')).witnessAdd,
-      },
-      {
-        words: 'witness status',
-        kind: 'query',
-        summary: 'Show the state of the witness and the watchdogs',
-        load: async () => (await import('./commands/witness.ts')).showWitness,
-      },
-      {
-        words: 'witness disarm',
-        kind: 'state',
-        summary: 'Suspend the witness for planned network work',
-        load: async () => (await import('./commands/witness.ts')).witnessDisarm,
-      },
-      {
-        words: 'witness arm',
-        kind: 'state',
-        summary: 'Resume the witness after planned network work',
-        load: async () => (await import('./commands/witness.ts')).witnessArm,
-      },
-      {
-        words: 'witness remove',
-        kind: 'state',
-        summary: 'Remove the witness, and disarm the watchdogs',
-        load: async () => (await import('./commands/witness.ts')).witnessRemove,
-      },
+      ...entriesOf(() => import('./commands/witness-add.ts'), {
+        witnessAdd: state('witness add', 'Add a witness, and arm the watchdogs'),
+      }),
+      ...entriesOf(() => import('./commands/witness.ts'), {
+        showWitness: query('witness status', 'Show the state of the witness and the watchdogs'),
+        witnessDisarm: state('witness disarm', 'Suspend the witness for planned network work'),
+        witnessArm: state('witness arm', 'Resume the witness after planned network work'),
+        witnessRemove: state('witness remove', 'Remove the witness, and disarm the watchdogs'),
+      }),
     ],
   },
   {
     heading: "Use this node's registry (works while the manager is down)",
     entries: [
-      {
-        words: 'registry list',
-        kind: 'query',
-        summary: 'List registry keys and their values',
-        load: async () => (await import('./commands/registry.ts')).registryList,
-      },
-      {
-        words: 'registry get',
-        kind: 'query',
-        summary: 'Print the value of a registry key',
-        load: async () => (await import('./commands/registry.ts')).registryGet,
-      },
-      {
-        words: 'registry set',
-        kind: 'state',
-        summary: 'Create or replace a registry key',
-        load: async () => (await import('./commands/registry.ts')).registrySet,
-      },
-      {
-        words: 'registry inc',
-        kind: 'action',
-        summary: 'Increment or decrement an integer registry key',
-        load: async () => (await import('./commands/registry.ts')).registryIncrement,
-      },
-      {
-        words: 'registry delete',
-        kind: 'state',
-        summary: 'Delete a registry key',
-        load: async () => (await import('./commands/registry.ts')).registryDelete,
-      },
-      {
-        words: 'registry watch',
-        kind: 'query',
-        summary: 'Print changes of registry keys until Ctrl-C',
-        load: async () => (await import('./commands/registry.ts')).registryWatch,
-      },
+      ...entriesOf(() => import('./commands/registry.ts'), {
+        registryList: query('registry list', 'List registry keys and their values'),
+        registryGet: query('registry get', 'Print the value of a registry key'),
+        registrySet: state('registry set', 'Create or replace a registry key'),
+        registryIncrement: action('registry inc', 'Increment or decrement an integer registry key'),
+        registryDelete: state('registry delete', 'Delete a registry key'),
+        registryWatch: query('registry watch', 'Print changes of registry keys until Ctrl-C'),
+      }),
     ],
   },
 ];

@@ -39,7 +39,7 @@ describe('an invalid command line exits with 2 and suggests a correction', () =>
     [['why', 'web', '--role', 'promoted'], '--role requires a node.'],
     [['status', '--wach'], 'Did you mean --watch?'],
     [['token', 'lst'], 'Did you mean nyxctl token list?'],
-    [['config'], 'Available commands: nyxctl config show, nyxctl config history, nyxctl config diff, '],
+    [['config'], 'Available commands: nyxctl config show, nyxctl config check, '],
     [['move'], 'Usage: nyxctl move RESOURCE [NODE]'],
     [['move', 'a', 'b', 'c'], 'Unexpected argument "c" for move.'],
     [['standby'], 'Specify a node or --all.'],
