@@ -3,7 +3,7 @@
  * assigned to a test in `test/documentation/shares.ts`.
  */
 import { describe, expect, test } from 'vitest';
-import { findCommand, GLOBAL_OPTIONS, splitCommandLine } from '../../packages/cli/src/command-line.ts';
+import { argumentRange, findCommand, GLOBAL_OPTIONS, splitCommandLine } from '../../packages/cli/src/command-line.ts';
 import { ENTRIES, groupEntries } from '../../packages/cli/src/command-table.ts';
 import { commandLinesIn, documentedLines, pageAt } from '../documentation/command-lines.ts';
 import { NAMES, RUN_SEPARATELY, RUNNERS, Share } from '../documentation/shares.ts';
@@ -24,9 +24,10 @@ function argumentsOf(line: string): readonly string[] {
 async function isComplete(line: string): Promise<boolean> {
   const found = findCommand(argumentsOf(line));
   if (found === null) return false;
-  const { options, argumentCount } = await found.entry.load();
+  const { options, argumentsUsage } = await found.entry.load();
   const { length } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...options }).positionals;
-  return length >= argumentCount[0] && length <= argumentCount[1];
+  const [minimum, maximum] = argumentRange(argumentsUsage);
+  return length >= minimum && length <= maximum;
 }
 
 test('extracts command lines from inline code, tables and code blocks', () => {

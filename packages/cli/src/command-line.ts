@@ -72,6 +72,24 @@ export function splitCommandLine(argv: readonly string[], known: OptionDescripti
   };
 }
 
+/**
+ * Returns how many arguments a usage line allows. Brackets mark an optional word, `...` a repeated one, and ` | `
+ * separates alternatives. Options do not count.
+ */
+export function argumentRange(usage: string): readonly [minimum: number, maximum: number] {
+  const forms = usage.split(' | ').map((form) =>
+    form
+      .replace('[-- ', '[')
+      .split(' ')
+      .filter((word) => /^\[?[A-Z]/.test(word)),
+  );
+  const minimums = forms.map((words) => words.filter((word) => !word.startsWith('[')).length);
+  const maximums = forms.map((words) =>
+    words.some((word) => word.includes('...')) ? Number.POSITIVE_INFINITY : words.length,
+  );
+  return [Math.min(...minimums), Math.max(...maximums)];
+}
+
 export interface FoundCommand {
   readonly entry: TableEntry;
   /** The command line without the command name. */

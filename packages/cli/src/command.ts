@@ -51,10 +51,8 @@ export interface CommandContext {
 }
 
 export interface Command {
-  /** The arguments as shown in the usage line, such as `NODE...`. Empty if the command takes none. */
+  /** The arguments as shown in the usage line, such as `RESOURCE [NODE...]`, which also set their number. Empty if there are none. */
   readonly argumentsUsage: string;
-  /** Minimum and maximum number of arguments. */
-  readonly argumentCount: readonly [minimum: number, maximum: number];
   /** True if an argument may be the value of a credential. Every other command refuses that. */
   readonly takesCredential?: boolean;
   readonly options: OptionDescriptions;

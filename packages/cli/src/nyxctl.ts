@@ -6,7 +6,14 @@
 import { getEventListeners } from 'node:events';
 import { errorMessage, withoutCredentials } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
-import { commandStart, findCommand, GLOBAL_OPTIONS, helpTopic, splitCommandLine } from './command-line.ts';
+import {
+  argumentRange,
+  commandStart,
+  findCommand,
+  GLOBAL_OPTIONS,
+  helpTopic,
+  splitCommandLine,
+} from './command-line.ts';
 import { groupEntries } from './command-table.ts';
 import { refuseCredentials } from './credential-argument.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
@@ -28,7 +35,7 @@ async function showHelp(output: ResultPrinter, topic: readonly string[]): Promis
 }
 
 function checkArgumentCount(words: string, command: Command, given: readonly string[]): void {
-  const [minimum, maximum] = command.argumentCount;
+  const [minimum, maximum] = argumentRange(command.argumentsUsage);
   const usage = `Usage: nyxctl ${words} ${command.argumentsUsage}`.trimEnd();
   if (given.length < minimum) throw new UsageError(`Missing arguments for ${words}.`, usage);
   if (given.length > maximum)

@@ -1,6 +1,7 @@
 /** Tests the help of every command and the messages for invalid command lines. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { argumentRange } from '../src/command-line.ts';
 import { ENTRIES } from '../src/command-table.ts';
 import { nyxctlBed, runHere } from './nyxctl-bed.ts';
 
@@ -65,6 +66,18 @@ describe('an invalid command line exits with 2 and suggests a correction', () =>
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toContain(said);
   });
+});
+
+it.each([
+  ['', 0, 0],
+  ['RESOURCE [NODE]', 1, 2],
+  ['NODE --confirm=NODE', 1, 1],
+  ['[--confirm=NODE[,NODE...]]', 0, 0],
+  ['NODE... | --all', 0, Number.POSITIVE_INFINITY],
+  ['[-- WORD...]', 0, Number.POSITIVE_INFINITY],
+  ['RESOURCE AGENT [KEY=VALUE...]', 2, Number.POSITIVE_INFINITY],
+])('the usage "%s" allows %d to %d arguments', (usage, ...range) => {
+  expect(argumentRange(usage)).toEqual(range);
 });
 
 describe('help', () => {

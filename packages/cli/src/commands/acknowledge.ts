@@ -33,7 +33,6 @@ function printAnswer(context: CommandContext, answer: CommandAnswer): ExitCode {
 
 export const ack: Command = {
   argumentsUsage: '[PROBLEM]',
-  argumentCount: [0, 1],
   options: OPTIONS,
   details: [
     'An acknowledged warning stays visible, but does not affect the health of the cluster. The acknowledgment ends when the cause ' +
@@ -51,7 +50,6 @@ export const ack: Command = {
 
 export const unack: Command = {
   argumentsUsage: 'PROBLEM',
-  argumentCount: [1, 1],
   options: OPTIONS,
   details: ['The warning affects the health of the cluster again.'],
   examples: ['nyxctl unack link-0k3f9a'],

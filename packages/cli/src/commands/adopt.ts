@@ -179,7 +179,6 @@ async function giveBack(handOver: HandOver): Promise<ExitCode> {
 
 export const adopt: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {
     undo: { help: 'Hand the resources back to Pacemaker, which must still be running' },
     timeout: { value: 'DURATION', help: 'Maximum time for each step (default: 120s)' },

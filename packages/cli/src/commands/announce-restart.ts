@@ -13,7 +13,6 @@ const ASK_AGAIN_MS = 1000;
 
 export const announceRestart: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {
     within: { value: 'DURATION', help: 'How long nyxd may be down, 1s to 10min (default: 15s)' },
     turn: { value: 'DURATION', help: "How long to wait for another node's restart to finish (default: 0s)" },

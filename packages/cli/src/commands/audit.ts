@@ -44,7 +44,6 @@ function recordLines(record: AuditRecord, { styles, columns, isInteractive }: Te
 
 export const auditCommand: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {
     user: { value: 'NAME', help: 'Show only the records of this user' },
     since: { value: 'WHEN', help: 'Start at this time (UTC) or duration ago' },

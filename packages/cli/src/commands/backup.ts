@@ -125,7 +125,6 @@ async function storeBackup(path: string, text: string, cluster: string): Promise
 
 export const backup: Command = {
   argumentsUsage: 'FILE',
-  argumentCount: [1, 1],
   options: {},
   details: [
     'The backup contains the current configuration, the cluster key and the secrets. Anyone who can read it can impersonate a node, ' +
@@ -315,7 +314,6 @@ const absentNodes = ({ nodes, seenBy }: StatusView): readonly string[] =>
 
 export const restore: Command = {
   argumentsUsage: 'FILE',
-  argumentCount: [1, 1],
   options: {
     timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
     alone: { help: 'Confirm that no other node has joined since this single-node backup was made' },

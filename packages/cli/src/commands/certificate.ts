@@ -7,7 +7,6 @@ import { UsageError } from '../usage-error.ts';
 
 export const certificate: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: [
     'The certificate goes to stdout and all other output to stderr. Pass it to Prometheus or curl, together with the server name ' +
@@ -33,7 +32,6 @@ export const certificate: Command = {
 
 export const certificateFingerprint: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: [
     "Pass the fingerprint to nyxctl --fingerprint on another host. It is the fingerprint of the cluster's CA certificate.",
@@ -52,7 +50,6 @@ export const certificateFingerprint: Command = {
 
 export const certificateInstall: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {
     cert: { value: 'FILE', help: 'The certificate, followed by its intermediate certificates (PEM)' },
     key: { value: 'FILE', help: 'The unencrypted private key (PEM)' },
@@ -79,7 +76,6 @@ export const certificateInstall: Command = {
 
 export const certificateRemove: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: ["Deletes the node's copy of the certificate and its key. Browsers then show a warning for this node."],
   examples: ['nyxctl certificate remove'],

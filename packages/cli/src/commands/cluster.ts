@@ -66,7 +66,6 @@ async function stopCluster(context: CommandContext, before: StatusView, timeoutM
 
 export const clusterStop: Command = {
   argumentsUsage: '--all',
-  argumentCount: [0, 0],
   options: { ...ALL, ...YES, ...WAITING_OPTIONS },
   details: [
     'Stops all resources in order, without a failover, and then puts the cluster in maintenance mode. nyxd keeps running. ' +
@@ -106,7 +105,6 @@ const absenceError = (status: StatusView | null): NyxError =>
 
 export const clusterStart: Command = {
   argumentsUsage: '--all',
-  argumentCount: [0, 0],
   options: { ...ALL, ...WAITING_OPTIONS },
   details: [
     'Undoes cluster stop. Waits until all nodes are online, so that none is fenced, and ends every maintenance mode. The ' +

@@ -22,7 +22,6 @@ complete -o default -F _nyxctl nyxctl`;
 
 export const completion: Command = {
   argumentsUsage: '[-- WORD...]',
-  argumentCount: [0, 1000],
   options: {},
   details: [
     'Without arguments, prints the script for bash to source. With a partial command line after --, prints the ' +

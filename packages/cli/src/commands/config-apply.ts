@@ -23,7 +23,6 @@ async function changeIn(context: CommandContext, path: string, isApplied = false
 
 export const configPlan: Command = {
   argumentsUsage: 'FILE',
-  argumentCount: [1, 1],
   options: {
     actions: { help: 'Show the action of each resource, not only of each service' },
     redact: { help: 'Hide passwords and comments, for output that is logged' },
@@ -46,7 +45,6 @@ export const configPlan: Command = {
 
 export const configApply: Command = {
   argumentsUsage: 'FILE',
-  argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
   details: [
     'FILE replaces the entire configuration on all nodes. Use - to read from stdin. On a terminal, the command first shows ' +

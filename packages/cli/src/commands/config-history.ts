@@ -18,7 +18,6 @@ export function versionIn(text: string): number {
 
 export const configHistory: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: [
     'Every node keeps a limited number of versions. The WHY column shows the --reason of the change, or else its source.',
@@ -47,7 +46,6 @@ export const configHistory: Command = {
 
 export const configDiff: Command = {
   argumentsUsage: 'VERSION [VERSION]',
-  argumentCount: [1, 2],
   options: {},
   details: ['With one VERSION, compares that version with the current configuration.'],
   examples: ['nyxctl config diff 4', 'nyxctl config diff 4 6'],
@@ -68,7 +66,6 @@ export const configDiff: Command = {
 
 export const configRollback: Command = {
   argumentsUsage: 'VERSION',
-  argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
   details: ['The old configuration is applied as a new version, so the rollback can be undone too.'],
   examples: ['nyxctl config rollback 4', 'nyxctl config rollback 4 --reason "the new address was wrong"'],

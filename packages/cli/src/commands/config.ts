@@ -11,7 +11,6 @@ import { versionIn } from './config-history.ts';
 
 export const configShow: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {
     version: { value: 'VERSION', help: 'Print the configuration as of this version' },
   },
@@ -81,7 +80,6 @@ function printCheck(context: CommandContext, origin: string, { check, leftOut, n
 
 export const configCheck: Command = {
   argumentsUsage: '[FILE]',
-  argumentCount: [0, 1],
   options: {
     'document-only': {
       help: 'Do not check the agents and files on this host; use for a configuration meant for another host',
@@ -104,7 +102,6 @@ export const configCheck: Command = {
 
 export const configSchema: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: [
     'Editors use the schema for completion and validation. The command needs no running cluster. For the YAML language server, ' +

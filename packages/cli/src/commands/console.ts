@@ -23,7 +23,6 @@ async function floatingHost(context: CommandContext, { services, resources, seen
 
 export const consoleLink: Command = {
   argumentsUsage: '[USER]',
-  argumentCount: [0, 1],
   options: {},
   details: [
     `The link signs in as USER (default: ${USER_DEFAULT}). It works once and expires after five minutes. Anyone who has the link can use it.`,

@@ -34,7 +34,6 @@ async function examine(context: CommandContext): Promise<Examination> {
 
 export const doctor: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: [
     'Every node checks its own host and its connections to the others: host names, clocks, links and their MTU, ports, services ' +

@@ -62,7 +62,6 @@ async function editUntilDone(
 
 export const edit: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: DRAFT_OPTIONS,
   details: [
     'Opens $VISUAL, $EDITOR or vi. When the editor exits, shows any errors, or else shows the plan and asks for confirmation. ' +

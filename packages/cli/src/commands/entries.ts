@@ -75,7 +75,6 @@ const adding =
     return changeDocument(context, options, { ...optionParts(options), noun, verb: 'add', id, ...given });
   };
 
-const MANY = 1000;
 const KEYS: Readonly<Record<Noun, string>> = {
   resource:
     'stickiness, operations.start.timeout or clients (the URL of the client probe); any other KEY is an agent parameter',
@@ -110,7 +109,6 @@ const setting = (shape: Shape, more: OptionDescriptions = {}): Command => {
   const isNamed = name !== '';
   return {
     argumentsUsage: `${isNamed ? `${name} ` : ''}[KEY=VALUE...]`,
-    argumentCount: [isNamed ? 1 : 0, MANY],
     options: {
       ...more,
       unset: { value: 'KEY', help: 'Also reset this setting; may be repeated' },
@@ -133,7 +131,6 @@ const unsetting = (shape: Shape): Command => {
   const isNamed = name !== '';
   return {
     argumentsUsage: `${isNamed ? `${name} ` : ''}KEY...`,
-    argumentCount: [isNamed ? 2 : 1, MANY],
     options: optionsOf(shape),
     details: ['Removes each KEY from the configuration, so that its default applies.'],
     examples: [['nyxctl', noun, 'unset', ...(isNamed ? [example] : []), given.split('=', 1)[0]].join(' ')],
@@ -146,7 +143,6 @@ const unsetting = (shape: Shape): Command => {
 
 const removing = ({ noun, name, example }: Shape, details: readonly string[]): Command => ({
   argumentsUsage: name,
-  argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
   details,
   examples: [`nyxctl ${noun} remove ${example}`],
@@ -187,7 +183,6 @@ const PLACES: OptionDescriptions = {
 
 export const resourceAdd: Command = {
   argumentsUsage: 'RESOURCE AGENT [KEY=VALUE...]',
-  argumentCount: [2, MANY],
   options: { ...PLACES, ...ADD_OPTIONS },
   details: [settingsHelp('resource')],
   examples: [
@@ -208,7 +203,6 @@ export const resourceUnset = unsetting(RESOURCE);
 
 export const nodeAdd: Command = {
   argumentsUsage: 'NODE KEY=VALUE...',
-  argumentCount: [2, MANY],
   options: ADD_OPTIONS,
   details: ['Afterwards, copy the configuration file and the cluster key to the new node, and start nyxd there.'],
   examples: ['nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]'],
@@ -247,7 +241,6 @@ const testingDevice = (command: Command): Command => ({
 
 export const fenceAdd = testingDevice({
   argumentsUsage: 'DEVICE AGENT KEY=VALUE...',
-  argumentCount: [3, MANY],
   options: ADD_OPTIONS,
   details: [settingsHelp('fence')],
   examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
@@ -261,7 +254,6 @@ export const fenceUnset = testingDevice(unsetting(DEVICE));
 
 export const alertAdd: Command = {
   argumentsUsage: 'ALERT KIND KEY=VALUE...',
-  argumentCount: [3, MANY],
   options: ADD_OPTIONS,
   details: [
     'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
@@ -299,7 +291,6 @@ function existingConstraint(document: string, given: string): string {
 
 export const constraintAdd: Command = {
   argumentsUsage: 'WORD...',
-  argumentCount: [1, MANY],
   options: {
     replace: { value: 'CONSTRAINT', help: 'Change this constraint, given by its number or its quoted words' },
     ...DRAFT_OPTIONS,
@@ -326,7 +317,6 @@ export const constraintAdd: Command = {
 
 export const constraintList: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: ['Constraints are shown in the syntax of constraint add.'],
   examples: ['nyxctl constraint list'],
@@ -342,7 +332,6 @@ export const constraintList: Command = {
 
 export const constraintRemove: Command = {
   argumentsUsage: 'NUMBER | WORD...',
-  argumentCount: [1, MANY],
   options: DRAFT_OPTIONS,
   details: [
     'Give the number shown by constraint list, or the words of constraint add. Use the words in scripts, because the numbers change.',
@@ -357,7 +346,6 @@ export const constraintRemove: Command = {
 
 const banCommand = (verb: 'ban' | 'unban', details: string): Command => ({
   argumentsUsage: 'RESOURCE NODE',
-  argumentCount: [2, 2],
   options: DRAFT_OPTIONS,
   details: [details],
   examples: [`nyxctl ${verb} web nyx-secondary`],

@@ -20,7 +20,6 @@ function printReport(context: CommandContext, report: TestReport): ExitCode {
 
 export const agentsCommand: Command = {
   argumentsUsage: '[AGENT]',
-  argumentCount: [0, 1],
   options: {},
   details: ['Deprecated parameters, and parameters that Nyx sets itself, are not shown.'],
   examples: ['nyxctl agents ocf:heartbeat:IPaddr2', 'nyxctl agents | grep fence_'],
@@ -40,7 +39,6 @@ export const agentsCommand: Command = {
 
 export const attributesCommand: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: [
     'Constraints can refer to these attributes. They include the promotion scores that decide which instance is promoted.',
@@ -56,7 +54,6 @@ export const attributesCommand: Command = {
 
 export const fenceTest: Command = {
   argumentsUsage: 'DEVICE',
-  argumentCount: [1, 1],
   options: {},
   details: [
     'Every node that would use the device queries the power status of its targets. No node is powered off. ' +
@@ -68,7 +65,6 @@ export const fenceTest: Command = {
 
 export const alertTest: Command = {
   argumentsUsage: 'ALERT',
-  argumentCount: [1, 1],
   options: {},
   details: [
     'The message is sent once, from this node. Any node may have to send real alerts, so run the test on each node.',

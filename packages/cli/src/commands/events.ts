@@ -58,7 +58,6 @@ async function follow(context: CommandContext, show: Printer, after: number, fil
 
 export const events: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {
     follow: { help: 'Keep printing new events until Ctrl-C' },
     ...HISTORY_OPTIONS,

@@ -332,7 +332,6 @@ async function printUnmeasured({ api, terminal, program }: CommandContext, node:
 
 export const failoverTest: Command = {
   argumentsUsage: '[NODE]',
-  argumentCount: [0, 1],
   options: {
     ...YES,
     ask: { value: 'URL', help: 'Service URL to probe: http://…, https://… or tcp://ADDRESS:PORT' },

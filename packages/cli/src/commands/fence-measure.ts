@@ -85,7 +85,6 @@ async function measure(context: CommandContext, node: string, device: string, ti
 
 export const fenceMeasure: Command = {
   argumentsUsage: 'NODE [DEVICE]',
-  argumentCount: [1, 2],
   options: {
     ...YES,
     timeout: { value: 'DURATION', help: 'Maximum time to wait for each power cycle (default: 10min)' },

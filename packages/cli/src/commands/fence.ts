@@ -6,7 +6,6 @@ import { UsageError } from '../usage-error.ts';
 
 export const fence: Command = {
   argumentsUsage: 'NODE --confirm=NODE',
-  argumentCount: [1, 1],
   options: { confirm: { value: 'NODE', help: 'Repeat the node name to confirm' }, ...CHANGE_OPTIONS },
   details: [
     'The node immediately loses power or access, without stopping its resources first. The resources fail over ' +

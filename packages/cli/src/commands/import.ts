@@ -96,7 +96,6 @@ async function write(directory: string, { document, secrets }: ImportedCluster, 
 
 export const importCommand: Command = {
   argumentsUsage: '[FILE]',
-  argumentCount: [0, 1],
   options: {
     corosync: { value: 'FILE', help: `corosync.conf with the node addresses (default: ${COROSYNC_CONF})` },
     beside: {

@@ -12,7 +12,6 @@ const timeOf = (at: string): string => new Date(at).toTimeString().slice(0, 5);
 
 export const invite: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: { replace: { value: 'NODE', help: 'Let the new host take the place of this node' } },
   details: [
     'The invitation is valid for one host and one hour. Anyone who has it can join as a fully trusted node. It includes the ' +
@@ -49,7 +48,6 @@ async function adviseOnReplacement(context: CommandContext, node: string): Promi
 
 export const invitationList: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: ['Invitations that have expired or were withdrawn are not listed.'],
   examples: [],
@@ -75,7 +73,6 @@ export const invitationList: Command = {
 
 export const invitationWithdraw: Command = {
   argumentsUsage: 'INVITATION',
-  argumentCount: [1, 1],
   takesCredential: true,
   options: {},
   details: [

@@ -156,7 +156,6 @@ function notJoined(status: StatusView | null): NyxError {
 
 export const join: Command = {
   argumentsUsage: 'ADDRESS',
-  argumentCount: [1, 1],
   options: { ...OWN_NODE_OPTIONS, ...PREFLIGHT_OPTIONS },
   details: [
     'ADDRESS is the address of the node that created the invitation. The command prompts for the invitation or reads it from stdin, ' +

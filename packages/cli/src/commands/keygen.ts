@@ -47,7 +47,6 @@ async function writeKeyFile(path: string, force: boolean): Promise<void> {
 
 export const keygen: Command = {
   argumentsUsage: '[FILE]',
-  argumentCount: [0, 1],
   options: {
     out: { value: 'FILE', help: `Output file (default: ${KEY_FILE})` },
     force: { help: 'Overwrite an existing key' },

@@ -70,7 +70,6 @@ function printUnmanaged({ terminal }: CommandContext, { resources, seenBy }: Sta
 
 export const leave: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: { yes: STOP_SERVICES, ...CHANGE_OPTIONS },
   details: [
     'Resources stop on this node and start on other nodes where possible. Then nyxd exits. The peers know that the shutdown was ' +

@@ -32,7 +32,6 @@ const listing = <Item>(
   columns: Columns<Item>,
 ): Command => ({
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: [details],
   examples: [],
@@ -123,7 +122,6 @@ const agentOutput = (context: CommandContext, id: string) =>
 
 export const resourceShow: Command = {
   argumentsUsage: 'RESOURCE',
-  argumentCount: [1, 1],
   options: {},
   details: [
     'RESOURCE may be a group or a clone. Settings are shown as they are written, without defaults. Passwords are masked.',

@@ -31,7 +31,6 @@ export function agentLogLines(lines: ResourceLogListing['lines'], { styles }: Te
 
 export const logsCommand: Command = {
   argumentsUsage: 'RESOURCE',
-  argumentCount: [1, 1],
   options: {
     node: { value: 'NODE', help: 'Show only the lines of this node' },
     since: { value: 'WHEN', help: 'Start at this time (UTC) or duration ago' },

@@ -46,7 +46,6 @@ function reportingCommand(
   return {
     ...description,
     argumentsUsage: '',
-    argumentCount: [0, 0],
     options: {},
     async run(context) {
       const report = await askOfRing(context, act);
@@ -77,7 +76,6 @@ export const keyRotate: Command = reportingCommand(
 
 export const votesExpect: Command = {
   argumentsUsage: 'VOTES',
-  argumentCount: [1, 1],
   options: {},
   details: [
     'The expected votes take effect when every current member has written them to disk. They cannot be lower than the total votes of all nodes, ' +

@@ -7,7 +7,6 @@ import { UsageError } from '../usage-error.ts';
 
 export const outagesCommand: Command = {
   argumentsUsage: '[ID]',
-  argumentCount: [0, 1],
   options: HISTORY_OPTIONS,
   details: [
     'Prints one line per outage, oldest first. ~ marks an estimated duration. With an ID, or the number of any event, shows ' +

@@ -13,7 +13,6 @@ const overrideCommand = (
 ): Command => ({
   ...description,
   argumentsUsage: 'RESOURCE',
-  argumentCount: [1, 1],
   options: { yes: { help: 'Has no effect: this command never asks for confirmation' }, ...CHANGE_OPTIONS },
   async run(context, [resource = ''], options) {
     return runChange(context, options, {
@@ -85,7 +84,6 @@ async function scopeOf(
 const maintenance = (on: boolean, description: Pick<Command, 'details' | 'examples'>): Command => ({
   ...description,
   argumentsUsage: '[NODE|RESOURCE...]',
-  argumentCount: [0, 100],
   options: CHANGE_OPTIONS,
   async run(context, names, options) {
     const scope = await scopeOf(context, names);

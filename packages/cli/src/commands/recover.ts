@@ -10,7 +10,6 @@ import { recoveryLines } from '../screens/recovery-screen.ts';
 
 export const recover: Command = {
   argumentsUsage: '[--confirm=NODE[,NODE...]]',
-  argumentCount: [0, 0],
   options: {
     confirm: { value: 'NODES', help: 'Comma-separated nodes that you have verified to be off' },
     ...CHANGE_OPTIONS,

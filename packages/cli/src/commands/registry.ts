@@ -23,7 +23,6 @@ function changeLine(change: RegistryChange): string {
 
 export const registryList: Command = {
   argumentsUsage: '[PREFIX]',
-  argumentCount: [0, 1],
   options: {},
   details: [
     "Each node has its own registry in memory. The ring's configuration (config.), the members and quorum (runtime.) and the statistics (stats.) are read-only keys.",
@@ -37,7 +36,6 @@ export const registryList: Command = {
 
 export const registryGet: Command = {
   argumentsUsage: 'KEY',
-  argumentCount: [1, 1],
   options: {},
   details: ['Use --json for the type, and for the exact value of a string with control characters.'],
   examples: ['nyxctl registry get runtime.quorum.quorate'],
@@ -49,7 +47,6 @@ export const registryGet: Command = {
 
 export const registrySet: Command = {
   argumentsUsage: 'KEY TYPE VALUE',
-  argumentCount: [3, 3],
   options: {},
   details: [
     'TYPE is i8, u8, i16, u16, i32, u32, i64, u64, flt, dbl, str, bin (base64) or bool. Put -- before a negative value.',
@@ -65,7 +62,6 @@ export const registrySet: Command = {
 
 export const registryIncrement: Command = {
   argumentsUsage: 'KEY',
-  argumentCount: [1, 1],
   options: { by: { value: 'N', help: 'Add N instead of 1; --by=-1 decrements' } },
   details: ['The change is atomic. The key must exist, and the result must fit its type.'],
   examples: ['nyxctl registry inc backup.runs'],
@@ -80,7 +76,6 @@ export const registryIncrement: Command = {
 
 export const registryDelete: Command = {
   argumentsUsage: 'KEY',
-  argumentCount: [1, 1],
   options: { prefix: { help: 'Delete every key that starts with KEY, one at a time' } },
   details: [],
   examples: ['nyxctl registry delete --prefix backup.'],
@@ -107,7 +102,6 @@ export const registryDelete: Command = {
 
 export const registryWatch: Command = {
   argumentsUsage: '[PREFIX]',
-  argumentCount: [0, 1],
   options: {},
   details: [
     'Prints each added, changed and deleted key with its new and old value. Statistics are sampled once a second. If the output is read too slowly, a line reports the number of missed changes.',

@@ -67,7 +67,6 @@ function printDeleted({ terminal }: CommandContext, name: string, before: string
 
 export const nodeRemove: Command = {
   argumentsUsage: 'NODE',
-  argumentCount: [1, 1],
   options: { confirm: { value: 'NODE', help: 'Confirm that you have verified the node is off' }, ...DRAFT_OPTIONS },
   details: [
     'The node must have left the cluster (run systemctl disable --now nyxd on it) or be powered off. Constraints that refer to it, ' +

@@ -178,7 +178,6 @@ function entriesFor(
 
 export const replicate: Command = {
   argumentsUsage: 'DISK DIRECTORY',
-  argumentCount: [2, 2],
   options: {
     name: { value: 'NAME', help: 'Name of the DRBD resource (default: data)' },
     for: {

@@ -108,7 +108,6 @@ async function writeNewFile(path: string, content: () => Promise<Uint8Array>): P
 
 export const reportCommand: Command = {
   argumentsUsage: '[FILE]',
-  argumentCount: [0, 1],
   options: {
     since: { value: 'WHEN', help: 'Start at this time (UTC) or duration ago (default: 24h before the end)' },
     until: { value: 'WHEN', help: 'End at this time (UTC) or duration ago (default: now)' },

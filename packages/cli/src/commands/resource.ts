@@ -4,7 +4,6 @@ import type { Command } from '../command.ts';
 
 export const move: Command = {
   argumentsUsage: 'RESOURCE [NODE]',
-  argumentCount: [1, 2],
   options: CHANGE_OPTIONS,
   details: [
     'Without NODE, the resource moves to the best other node. The move leaves no constraint behind; ' +
@@ -21,7 +20,6 @@ export const move: Command = {
 
 export const cleanup: Command = {
   argumentsUsage: '[RESOURCE]',
-  argumentCount: [0, 1],
   options: { node: { value: 'NODE', help: 'Clear only the failures on the given node' }, ...CHANGE_OPTIONS },
   details: [
     'The cluster then tries the failed resources again. Without RESOURCE, clears the failures of all resources.',

@@ -250,7 +250,6 @@ function ringCommand(
 ): Command {
   return {
     argumentsUsage: '',
-    argumentCount: [0, 0],
     options: {
       watch: { help: 'Refresh every second until Ctrl-C' },
     },

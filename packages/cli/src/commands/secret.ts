@@ -6,7 +6,6 @@ import { UsageError } from '../usage-error.ts';
 
 export const secretAdd: Command = {
   argumentsUsage: 'NAME',
-  argumentCount: [1, 1],
   options: {},
   details: [
     'Reads the value from the terminal or from stdin, and writes it to /etc/nyx/secrets/NAME on every online node. The configuration refers to it as { secret: NAME }.',

@@ -47,7 +47,6 @@ async function writeInitialFiles(context: CommandContext, cluster: string, optio
 
 export const setup: Command = {
   argumentsUsage: '[CLUSTER]',
-  argumentCount: [0, 1],
   options: { protection: PROTECTION_OPTION, ...OWN_NODE_OPTIONS },
   details: [
     `Writes ${KEY_FILE} and ${CONFIGURATION_FILE}, with one link for each suitable network of this host. Then starts nyxd ` +

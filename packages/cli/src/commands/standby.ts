@@ -3,8 +3,6 @@ import { CHANGE_OPTIONS, runChange, STOP_SERVICES } from '../change.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
 
-const MANY = Number.MAX_SAFE_INTEGER;
-
 /** Returns the nodes named on the command line, or `'all'` for `--all`. */
 function namedNodes(words: string, given: readonly string[], options: GivenOptions): readonly string[] | 'all' {
   if (options.has('all')) {
@@ -19,7 +17,6 @@ const ALL = { help: 'Apply to all nodes' };
 
 export const standby: Command = {
   argumentsUsage: 'NODE... | --all',
-  argumentCount: [0, MANY],
   options: {
     all: ALL,
     yes: STOP_SERVICES,
@@ -43,7 +40,6 @@ export const standby: Command = {
 
 export const unstandby: Command = {
   argumentsUsage: 'NODE... | --all',
-  argumentCount: [0, MANY],
   options: { all: ALL, ...CHANGE_OPTIONS },
   details: [
     'A resource moves back only if its preference for the node outweighs its stickiness. With the default scores, resources stay ' +

@@ -45,7 +45,6 @@ async function check(context: CommandContext): Promise<ExitCode> {
 
 export const status: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {
     short: { help: 'Show only the problems and one line for each service' },
     details: { help: 'Show the details of each problem, and every resource of a large cluster' },

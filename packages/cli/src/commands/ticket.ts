@@ -16,7 +16,6 @@ const ticketCommand = (
   ...description,
   details: [...(description.details ?? []), EXPERIMENTAL],
   argumentsUsage: 'TICKET',
-  argumentCount: [1, 1],
   options: CHANGE_OPTIONS,
   examples: [`nyxctl ticket ${verb} berlin`],
   async run(context, [ticket = ''], options) {

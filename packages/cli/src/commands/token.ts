@@ -28,7 +28,6 @@ async function printTokenUsage(context: CommandContext, { name, user, role, expi
 
 export const tokenCreate: Command = {
   argumentsUsage: 'NAME',
-  argumentCount: [1, 1],
   options: {
     role: { value: 'ROLE', help: 'viewer (default), operator or administrator' },
     expires: { value: 'DURATION', help: 'Lifetime, such as 90d (default: unlimited)' },
@@ -65,7 +64,6 @@ export const tokenCreate: Command = {
 
 export const tokenList: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: ['Token values are not stored, so they cannot be shown.'],
   examples: [],
@@ -91,7 +89,6 @@ export const tokenList: Command = {
 
 export const tokenRevoke: Command = {
   argumentsUsage: 'NAME|VALUE|-',
-  argumentCount: [1, 1],
   takesCredential: true,
   options: {},
   details: [

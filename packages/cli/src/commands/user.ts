@@ -31,7 +31,6 @@ function report(context: CommandContext, answer: CommandAnswer): void {
 
 export const passwd: Command = {
   argumentsUsage: '[USER]',
-  argumentCount: [0, 1],
   options: { role: { value: 'ROLE', help: 'viewer, operator or administrator (default for a new user)' } },
   details: [
     `Users are cluster-wide and separate from the hosts' accounts. USER defaults to ${USER_DEFAULT} and is created if needed. There is no default ` +
@@ -58,7 +57,6 @@ const currentRole = async (api: ApiClient, name: string) =>
 
 export const userList: Command = {
   argumentsUsage: '',
-  argumentCount: [0, 0],
   options: {},
   details: [],
   examples: [],
@@ -82,7 +80,6 @@ export const userList: Command = {
 
 export const userRole: Command = {
   argumentsUsage: 'USER ROLE',
-  argumentCount: [2, 2],
   options: {},
   details: [
     'A viewer can only read. An operator can also start, stop, restart, move and clean up resources, and use standby and ' +
@@ -99,7 +96,6 @@ export const userRole: Command = {
 
 export const userRemove: Command = {
   argumentsUsage: 'USER',
-  argumentCount: [1, 1],
   options: {},
   details: ["The user's sessions, tokens and invitations end immediately on all nodes."],
   examples: ['nyxctl user remove alice'],
@@ -144,7 +140,6 @@ export const userRemove: Command = {
 
 export const userSignOut: Command = {
   argumentsUsage: 'USER',
-  argumentCount: [1, 1],
   options: {},
   details: [
     'Sign a user out when a signed-in device is lost, for example. The password is not changed. To change it too: nyxctl user password USER',

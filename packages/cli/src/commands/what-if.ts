@@ -69,7 +69,6 @@ async function showTransitions(
 
 export const whatIfCommand: Command = {
   argumentsUsage: '[CHANGE...]',
-  argumentCount: [0, 100],
   options: {
     ...FILE_OPTIONS,
     actions: { help: 'List the planned actions even if there are many' },

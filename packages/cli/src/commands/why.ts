@@ -49,7 +49,6 @@ async function askWhyNot(
 
 export const whyCommand: Command = {
   argumentsUsage: 'RESOURCE [NODE]',
-  argumentCount: [1, 2],
   options: {
     ...FILE_OPTIONS,
     actions: { help: 'Show the planned actions and what each one waits for' },

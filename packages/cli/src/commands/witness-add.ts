@@ -77,7 +77,6 @@ async function printCosts(context: CommandContext, configuration: ClusterConfigu
 
 export const witnessAdd: Command = {
   argumentsUsage: 'URL',
-  argumentCount: [1, 1],
   options: {
     backend: { value: 'KIND', help: 'Kind of store: nyx (default), etcd or s3' },
     'store-fingerprint': { value: 'SHA256', help: 'Accept only the certificate with this fingerprint' },

@@ -7,7 +7,7 @@ import { witnessScreen } from '../screens/witness-screen.ts';
 import { UsageError } from '../usage-error.ts';
 import { changeWitness, parsedConfiguration, WITNESS_OPTIONS } from '../witness-change.ts';
 
-const NO_ARGUMENTS = { argumentsUsage: '', argumentCount: [0, 0], examples: [] } as const;
+const NO_ARGUMENTS = { argumentsUsage: '', examples: [] } as const;
 const NO_WITNESS = 'The cluster has no witness.';
 
 export const showWitness: Command = {
