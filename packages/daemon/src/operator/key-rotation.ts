@@ -4,9 +4,9 @@
  */
 import { randomBytes } from 'node:crypto';
 import { errorMessage, type Log, NyxError } from '@nyx/foundation';
+import { type EnvelopeKeys, generateEnvelopeKeys, openKey, sealKey } from '@nyx/foundation/envelope';
 import { generateKey, keyIdOf, type LinkedNode, type RunningRing, replaceKeyFile } from '@nyx/membership';
 import { type GroupHandle, ringConnections } from '@nyx/membership/client';
-import { type EnvelopeKeys, generateEnvelopeKeys, openKey, sealKey } from './key-envelope.ts';
 import {
   type KeyStep,
   keysAfter,
