@@ -20,7 +20,7 @@ timing: default
 quorum: { two-node: true }
 
 # A lost node is powered off before its service starts on the other node. Without fencing there is no failover.
-# { secret: bmc } is the content of /etc/nyx/secrets/bmc, which must have mode 0600.
+# { secret: bmc } is the value that you store with: nyxctl secret set bmc
 fencing:
   power-primary:
     agent: fence_ipmilan

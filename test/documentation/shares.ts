@@ -10,10 +10,11 @@ const SHARES = {
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
   replacing: /^nyxctl (invitation create --replace |fence set power-beta )/,
   'getting-started':
-    /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
+    /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|secret set (bmc|mattermost)|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
   joining: /^nyxctl (setup|join|node remove(?! nyx-third)|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,
-  databases: /^nyxctl (\w+ (postgresql|mariadb|redis)\b|standby NODE --yes|(un)?standby "\$\(hostname)/,
+  databases:
+    /^nyxctl (\w+ (postgresql|mariadb|redis)\b|secret set mariadb|standby NODE --yes|(un)?standby "\$\(hostname)/,
   report: /^nyxctl (report\b|.* --report )/,
   tour: /./,
 } as const;

@@ -37,7 +37,7 @@ export async function runGuideBlock(
 ): Promise<string> {
   let output = '';
   for (const line of guideLines(title)) {
-    const [, secret] = /secrets\/(\w+)$/.exec(line) ?? [];
+    const [, secret] = /secret set (\w+)$/.exec(line) ?? [];
     output += `${await host.must(`echo '${secret === undefined ? 'y' : secrets[secret]}' | ${adaptCommand(line)}`)}\n`;
   }
   return output;

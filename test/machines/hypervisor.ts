@@ -47,7 +47,7 @@ async function formCluster({ first, second }: HostSite): Promise<void> {
   }
   const [invitation] = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary')) ?? [];
   await second.must(`echo '${invitation}' | ${guideLines('on nyx-secondary').join()}`);
-  for (const host of [first, second]) await type(host, 'on both hosts, secrets');
+  await type(first, 'on either host, secrets');
 }
 
 async function addFenceDevice({ first, second }: HostSite, hypervisor: SystemdHost): Promise<void> {

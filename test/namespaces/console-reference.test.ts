@@ -120,17 +120,17 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     await dialog.getByRole('checkbox', { name: node }).check();
     await session.nyxctl(node, 'defaults', 'set', 'priority=1');
     for (const name of ['Preview', 'Reload and keep my input', 'Preview']) await press(name);
-    await dialog.getByText('nyxctl secret add').waitFor();
+    await dialog.getByText('nyxctl secret set').waitFor();
     const commands = (await dialog.locator('code').allTextContents()).join(' ');
     for (const name of ['Apply', 'Close']) await press(name);
 
-    const secret = /secret add (\S+)/.exec(commands)?.[1] ?? '';
+    const secret = /secret set (\S+)/.exec(commands)?.[1] ?? '';
     const { document } = await session.lab.api(node).configuration();
     for (const part of ['priority: 1', `password: { secret: ${secret} }`]) expect(document).toContain(part);
     expect(document + commands).not.toContain('hidden');
-    const add = (value: string) => session.lab.exec(node, ['nyxctl', 'secret', 'add', secret], `${value}\n`);
-    expect((await add(password)).stdout).toContain('unchanged');
-    expect((await add('another')).stderr).toContain('already exists');
+    expect((await session.lab.exec(node, ['nyxctl', 'secret', 'set', secret], `${password}\n`)).stdout).toContain(
+      'unchanged',
+    );
     for (const each of session.nodes)
       expect((await session.lab.exec(each, ['cat', `/etc/nyx/secrets/${secret}`])).stdout).toBe(password);
     await session.nyxctl(node, 'config', 'rollback', String(version));

@@ -38,6 +38,35 @@ const type = (host: SystemdHost, title: string): Promise<string> =>
 
 const linesOf = (title: string): readonly string[] => guideLines(title).map((line) => pages.takeBlock(line));
 
+const NEW_PASSWORD = 'changed-Pw-4711';
+
+/** Changes the password of both BMCs while `absent` is off. The later failover test makes `absent` fence with it. */
+async function changeBmcPassword(running: SystemdHost, absent: SystemdHost): Promise<void> {
+  await absent.must('systemctl stop nyxd');
+  for (const address of ['10.0.9.1', '10.0.9.2']) {
+    const ipmitool = `/opt/ipmitool -I lanplus -C 3 -N 1 -R 1 -H ${address} -U ${BMC_USER.user} -P ${BMC_USER.password}`;
+    await running.until(
+      `${ipmitool} user set password 2 ${NEW_PASSWORD} 20; ${ipmitool.replace(BMC_USER.password, NEW_PASSWORD)} power status`,
+    );
+    await running.must(`! ${ipmitool} power status`);
+  }
+  const output = await running.must(`echo ${NEW_PASSWORD} | nyxctl secret set bmc 2>&1`);
+  expect(output).toMatch(new RegExp(`fence test power-primary[^]*Not yet stored on ${absent.name}`));
+  expect((await running.run('nyxctl secret remove bmc')).stderr).toContain('in use by power-primary');
+  await absent.must('systemctl start nyxd');
+  await untilStatus(
+    absent,
+    'both hosts online',
+    ({ nodes, settled }) => settled && nodes.every(({ state }) => state === 'online'),
+  );
+  for (const host of [running, absent]) {
+    expect(await host.must(`grep -rlF ${NEW_PASSWORD} /etc/nyx /var/lib/nyx /run/nyx; true`)).toBe(
+      '/etc/nyx/secrets/bmc',
+    );
+    expect(await host.must('journalctl -u nyxd')).not.toContain(NEW_PASSWORD);
+  }
+}
+
 describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', () => {
   const site = useHosts(2, { release: 'trixie' });
 
@@ -66,7 +95,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       const joined = await second.must(`echo '${invitation}' | ${linesOf('on nyx-secondary')[0]}`);
       expect(joined).toMatch(/nyx-primary and nyx-secondary are connected over \d links/);
       expect(joined).toMatch(/link 0 on \w+: 12\.0\.1\.2$/m);
-      for (const host of hosts) await type(host, 'on both hosts, secrets');
+      await type(second, 'on either host, secrets');
       const added = await type(first, 'on either host, fence devices');
       expect(added.match(/^works .*: on\b/gm), added).toHaveLength(2);
       // The simulated BMCs have only the older cipher suite.
@@ -88,6 +117,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
         devices.every(({ state }) => state === 'working'),
       );
       const other = hosts.find((host) => host !== holder) as SystemdHost;
+      await changeBmcPassword(holder, other);
       await untilStatus(other, 'the other host could take over', ({ takeoverGaps }) => takeoverGaps?.length === 0);
       for (const line of linesOf('on either host, at the end')) await other.until(line);
       const report = await other.must(`${linesOf('on the host that does not run the service')[0]} --yes`);
@@ -104,7 +134,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
   it('fenced without the BMC password in a command line', () => {
     const calls = readFileSync(join(site().shared, 'ipmitool-calls'), 'utf8');
     expect(calls).toMatch(/^-E .* chassis power off$/m);
-    expect(calls).not.toContain(BMC_USER.password);
+    for (const password of [BMC_USER.password, NEW_PASSWORD]) expect(calls).not.toContain(password);
   });
 
   it("keeps apt from replacing Nyx with Debian's unrelated package of the same name", async () => {

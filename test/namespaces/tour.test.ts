@@ -5,6 +5,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
 import { isServing } from '../../tools/lab/cluster-session.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
 import { CLIENT_NAME } from '../../tools/lab/topology.ts';
 import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
 import { Share } from '../documentation/shares.ts';
@@ -65,7 +66,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     );
 
   beforeAll(async () => {
-    for (const node of cluster().nodes) await shell('echo x | install -m 0600 /dev/stdin /etc/nyx/secrets/bmc', node);
+    await shell('echo x | nyxctl secret set bmc');
     if ((await cluster().activeNode()) !== PRIMARY) await shell(`nyxctl move nyx-service ${PRIMARY}`);
   });
 
@@ -78,10 +79,6 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     expect(JSON.parse(await type('nyxctl status --json'))).toMatchObject({ seenBy: PRIMARY });
     await says('nyxctl status --short', /nyx-service +healthy +nyx-primary/);
     await says('nyxctl status --check', /^NYX OK/);
-    await says('nyxctl secret add NAME', 'Stored the secret pdu', {
-      NAME: 'pdu',
-      nyxctl: 'echo hidden-value | nyxctl',
-    });
     await goesOn('nyxctl status --watch', 'res_nginx');
     await says('nyxctl events', /\d+ +\d\d:\d\d:\d\d/);
     await says('nyxctl events --since 0', 'the cluster was created');
@@ -297,17 +294,37 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     expect((await type('nyxctl token list')).match(/alice|prometheus/g)).toEqual(['prometheus']);
   });
 
-  it('install a different site certificate on each node, and remove it', async () => {
+  it('set, list and remove a secret, and restart no resource that uses one', async () => {
+    await says('nyxctl secret set pdu', 'Stored the secret pdu', { nyxctl: 'echo hidden-value | nyxctl' });
+    await says('nyxctl secret list', /^mattermost +by hand +res_mattermost.*\npdu +\d.* UTC +- +-$/m);
+    await says('nyxctl secret remove NAME', 'Removed the secret pdu', { NAME: 'pdu' });
+    await shell('test ! -e /etc/nyx/secrets/pdu', SECONDARY);
+    const starts = () => shell("nyxctl events --since 0 | grep -c 'start.*res_mattermost\\|res_mattermost.*start'");
+    const before = await starts();
+    await says('nyxctl secret set NAME', 'res_mattermost was not restarted', {
+      NAME: 'mattermost',
+      nyxctl: 'echo "$(cat /etc/nyx/secrets/mattermost)#changed" | nyxctl',
+    });
+    await shell('cut -d# -f1 /etc/nyx/secrets/mattermost | nyxctl secret set mattermost', SECONDARY);
+    expect(await starts()).toBe(before);
+  });
+
+  it('install a site certificate for the cluster or for one node, and remove it', async () => {
     const request = 'openssl req -x509 -newkey rsa:2048 -nodes -keyout privkey.pem -out fullchain.pem';
     const visit = `curl -s --cacert fullchain.pem https://${PRIMARY}:2224/healthz || echo refused`;
-    for (const node of [SECONDARY, PRIMARY]) {
-      await shell(`${request} -subj /CN=${node} -addext subjectAltName=DNS:${node}`, node);
-      await type('nyxctl certificate install --cert fullchain.pem --key privkey.pem', {}, node);
-    }
+    const install = 'nyxctl certificate install --cert fullchain.pem --key privkey.pem';
+    const create = (node: string) => shell(`${request} -subj /CN=site -addext subjectAltName=DNS:${PRIMARY}`, node);
+    await create(SECONDARY);
+    await type(install, {}, SECONDARY);
+    await waitFor('the other node presents it', DEADLINE_MS, async () =>
+      (await shell(visit, SECONDARY)).includes('ok'),
+    );
+    await create(PRIMARY);
+    await type(`${install} --this-node`);
     expect(await shell(visit)).toContain('ok');
     const views = await shell('curl -sSf --unix-socket /run/nyx/api.sock http://localhost/api/v1/views');
     expect(JSON.parse(views)).toMatchObject([{ status: { seenBy: SECONDARY } }]);
-    for (const node of [SECONDARY, PRIMARY]) await type('nyxctl certificate remove', {}, node);
+    await type('nyxctl certificate remove');
     expect(await shell(visit)).toContain('refused');
   });
 

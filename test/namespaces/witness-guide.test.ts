@@ -76,11 +76,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
     await expectRefusal('wrong', /Check the credentials/);
     await second.must('ip route add prohibit 192.168.2.123');
     await expectRefusal(token, /nyx-secondary cannot use it: .* is unreachable/);
-    await second.must(`ip route del prohibit 192.168.2.123 && echo other | install -D -m 600 /dev/stdin ${SECRET}`);
-    await expectRefusal(token, /nyx-secondary cannot use it: .* different content/);
-    await second.must(`grep -x other ${SECRET} && ln -sf /etc/nyx/target ${SECRET}`);
-    await expectRefusal(token, /nyx-secondary cannot use it/);
-    await second.must('test ! -e /etc/nyx/target && rm -r /etc/nyx/secrets && systemctl stop nyxd');
+    await second.must('ip route del prohibit 192.168.2.123 && systemctl stop nyxd');
     await expectRefusal(token, /nyx-secondary is offline/);
     await second.must('systemctl start nyxd');
     await untilStatus(
@@ -88,7 +84,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
       'both nodes online',
       ({ nodes, settled }) => settled && nodes.every(({ state }) => state === 'online'),
     );
+    await second.must(`install -d -m 700 /etc/nyx/secrets && ln -s /etc/nyx/target ${SECRET}`);
     expect(await first.must(adding(add, token))).toMatch(/State +ready/);
+    await second.must('test ! -e /etc/nyx/target');
     for (const host of [first, second]) {
       expect(await host.must(`stat -c %a ${SECRET}`)).toBe('600');
       expect(await host.must(`grep -rlF -e '${token}' /etc/nyx /var/lib/nyx /run/nyx; true`)).toBe(SECRET);

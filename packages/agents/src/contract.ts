@@ -233,6 +233,8 @@ export interface AgentExecutor {
    * that action.
    */
   scheduleRecurring(request: OperationRequest): void;
+  /** Uses `request` for the later runs of the schedule with its operation ID, if that still exists. The timing stays. */
+  updateRecurring(request: OperationRequest): void;
   /**
    * Cancels a recurring operation. A run in progress continues but is not reported. Returns false if nothing was
    * scheduled.

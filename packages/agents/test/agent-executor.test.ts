@@ -301,6 +301,17 @@ test('a recurring monitor reports only its first result, changes and failures', 
   expect(executor.recurring()).toHaveLength(0);
 });
 
+test('an updated monitor runs with its new parameters, and is not reported again', async () => {
+  const { executor, codes } = recurringBed(`echo "$OCF_RESKEY_password" >> ${bed.path('runs')}`);
+  const request = bed.request('Watched', 'monitor', { intervalMs: 5, parameters: { password: 'old' } });
+  executor.scheduleRecurring(request);
+  await until('it has been reported', () => codes().length > 0);
+  executor.updateRecurring({ ...request, parameters: { password: 'new' } });
+  executor.updateRecurring({ ...request, operationId: 'ended', parameters: { password: 'stale' } });
+  await until('it has run twice with the new value', () => bed.read('runs').includes('new\nnew'));
+  expect(codes()).toEqual(['first 0']);
+});
+
 test('a delayed monitor confirms only a state that the agent has reported, and runs after its delay', async () => {
   const { executor, codes } = recurringBed('[ $1 = start ] || exit 7');
   executor.scheduleRecurring(bed.request('Watched', 'monitor', { intervalMs: 600_000, startDelayMs: 600_000 }));

@@ -20,7 +20,7 @@ import { certificateRoutes } from './routes/certificate-routes.ts';
 import { configurationRoutes } from './routes/configuration-routes.ts';
 import { doctorRoutes } from './routes/doctor-routes.ts';
 import { entryRoutes } from './routes/entry-routes.ts';
-import { agentRoutes, secretRoutes, testRoutes } from './routes/equipment-routes.ts';
+import { agentRoutes, testRoutes } from './routes/equipment-routes.ts';
 import { eventRoutes } from './routes/event-routes.ts';
 import { explanationRoutes } from './routes/explanation-routes.ts';
 import { failoverTestRoutes } from './routes/failover-test-routes.ts';
@@ -36,6 +36,7 @@ import { RegistryEntrySchema, registryReadRoutes, registryWriteRoutes } from './
 import { resourceRoutes } from './routes/resource-routes.ts';
 import { ringRoutes } from './routes/ring-routes.ts';
 import { rootRoutes } from './routes/root-routes.ts';
+import { secretRoutes } from './routes/secret-routes.ts';
 import { sessionRoutes } from './routes/session-routes.ts';
 import { simulationRoutes } from './routes/simulation-routes.ts';
 import { statusRoutes } from './routes/status-routes.ts';

@@ -4,12 +4,14 @@ import { once } from 'node:events';
 import { chmodSync, existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect, type TLSSocket } from 'node:tls';
+import { SITE_CERTIFICATE_SECRET } from '@nyx/contract';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
 import type { KeyAndChain } from '../src/http/schemas.ts';
 import type { CertificateSource } from '../src/tls/certificate.ts';
 import { type ApiBed, apiBed, CERTIFICATE_SOURCE, systemPorts } from './fixtures.ts';
 import { createCertificate, type Request } from './openssl.ts';
+import { scriptedEquipment } from './scripted-equipment.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -115,11 +117,10 @@ describe('a site certificate', () => {
     const { address, authority, fingerprint } = before;
     const root = create({ subject: '/CN=Root', extensions: CA });
     const site = create({ key: 'rsa:2048', issuer: create({ subject: '/CN=Issuing', extensions: CA, issuer: root }) });
-    const view = await local().setSiteCertificate(site);
+    const view = await local().setSiteCertificate(site, 'cluster');
     expect(view).toMatchObject({ authority, fingerprint, node: { issuer: 'site', fingerprint: fingerprintOf(site) } });
     (await connectTo(address, root.certificatePem, 'alpha.example.com')).destroy();
-    expect(await local().setSiteCertificate(site)).toEqual({ ...view, changed: false });
-    expect(statSync(fileOf('certificate.pem')).mode & 0o777).toBe(0o600);
+    expect(await local().setSiteCertificate(site, 'cluster')).toEqual({ ...view, changed: false });
     for (const pin of [fingerprint ?? '', fingerprintOf(site)]) {
       const client = createApiClient({ url: `https://${address}`, token: 'wrong', fingerprint: pin });
       await expect(client.status()).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
@@ -131,14 +132,31 @@ describe('a site certificate', () => {
       await once(socket, 'secureConnect');
       socket.destroy();
     }
-    expect(await local().setSiteCertificate(null)).toEqual({ ...before, changed: true });
+    expect(await local().setSiteCertificate(null, 'cluster')).toEqual({ ...before, changed: true, missingOn: [] });
     expect((await shownAt(address)).fingerprint256).toBe(before.node?.fingerprint);
+  });
+
+  it('that another node has installed is served, unless this node has its own', async () => {
+    const equipment = scriptedEquipment();
+    const { address } = (await bed.start({ equipment })).certificate();
+    const [shared, own] = [create(), create()];
+    const shown = async () => (await shownAt(address)).fingerprint256;
+    await equipment.secrets.set(SITE_CERTIFICATE_SECRET, shared.certificatePem + shared.keyPem);
+    await expect.poll(shown, { timeout: 30_000 }).toBe(fingerprintOf(shared));
+    await expect(local().removeSecret(SITE_CERTIFICATE_SECRET)).rejects.toMatchObject({
+      code: 'NYX_HOST_SECRET_IN_USE',
+    });
+    await local().setSiteCertificate(own, 'node');
+    expect(await shown()).toBe(fingerprintOf(own));
+    expect(statSync(fileOf('certificate.pem')).mode & 0o777).toBe(0o600);
+    await local().setSiteCertificate(null, 'node');
+    expect(await shown()).toBe(fingerprintOf(shared));
   });
 
   it('is rejected if clients could not use it, and the installed one stays', async () => {
     await start();
     const [good, other] = [create(), create()];
-    const { node } = await local().setSiteCertificate(good);
+    const { node } = await local().setSiteCertificate(good, 'cluster');
     const cases: [reason: string, site: KeyAndChain, days?: number][] = [
       ['not in PEM', { ...other, certificatePem: '' }],
       ['incomplete', { ...other, certificatePem: other.certificatePem + good.certificatePem.slice(0, 200) }],
@@ -154,7 +172,7 @@ describe('a site certificate', () => {
     for (const [reason, site, days = 0] of cases) {
       passedMs = days * DAY_MS;
       const expected = { code: 'NYX_API_CERTIFICATE_INVALID', message: expect.stringContaining(reason) };
-      await expect(local().setSiteCertificate(site)).rejects.toMatchObject(expected);
+      await expect(local().setSiteCertificate(site, 'cluster')).rejects.toMatchObject(expected);
     }
     expect(await local().certificate()).toMatchObject({ node });
   });
@@ -169,7 +187,7 @@ describe('a site certificate', () => {
       [6, 5, true],
     ] as const) {
       passedMs = 0;
-      await local().setSiteCertificate(create({ days }));
+      await local().setSiteCertificate(create({ days }), 'cluster');
       passedMs = ageDays * DAY_MS;
       await api.renewCertificate();
       expect(await warningCodes()).toEqual(isWarned ? ['NYX_API_CERTIFICATE_EXPIRING'] : []);
@@ -191,7 +209,7 @@ describe('a site certificate', () => {
       expect(await warningCodes()).toEqual(['NYX_API_CERTIFICATE_INVALID']);
       expect((await shownAt(api.certificate().address)).fingerprint256).toBe(fingerprintOf(site));
     }
-    await local().setSiteCertificate(create());
+    await local().setSiteCertificate(create(), 'cluster');
     expect(await warningCodes()).toEqual([]);
     expect(existsSync(fileOf('key.pem'))).toBe(false);
   });

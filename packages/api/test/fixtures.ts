@@ -64,11 +64,16 @@ export const noRegistry: StartApiOptions['registry'] = () =>
   Promise.reject(new NyxError('NYX_RING_UNREACHABLE', 'This test has no ring process.'));
 
 /** Creates the API as served on the local socket, to be called through `inject()`. */
-export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedVolume[] = [], registry = noRegistry) =>
+export const localApi = (
+  service: ScriptedCluster,
+  volumes: readonly ReplicatedVolume[] = [],
+  registry = noRegistry,
+  equipment = scriptedEquipment(),
+) =>
   createApi({
     service,
     doctor: service,
-    equipment: scriptedEquipment,
+    equipment,
     volumes: async () => volumes,
     registry,
     // The directory cannot exist, so these tests leave no files behind.
@@ -83,7 +88,7 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
       authority: null,
       address: '0.0.0.0:2224',
     }),
-    setSiteCertificate: async () => true,
+    setSiteCertificate: async () => ({ changed: true, missingOn: [] }),
     warnings: () => [],
   });
 
@@ -109,7 +114,7 @@ export function apiBed(service = new ScriptedCluster()): ApiBed {
       const api = await startApi({
         service,
         doctor: service,
-        equipment: scriptedEquipment,
+        equipment: scriptedEquipment(),
         volumes: async () => [],
         registry: noRegistry,
         certificateSource: async () => CERTIFICATE_SOURCE,

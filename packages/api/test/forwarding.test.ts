@@ -9,6 +9,7 @@ import { Pages } from '../src/listener/pages.ts';
 import { TlsServers } from '../src/listener/serve-listener.ts';
 import { NodeCertificates } from '../src/tls/certificate.ts';
 import { CERTIFICATE_SOURCE, systemPorts, temporaryDirectory } from './fixtures.ts';
+import { scriptedEquipment } from './scripted-equipment.ts';
 
 let directory: ReturnType<typeof temporaryDirectory>;
 let manager: Server;
@@ -43,7 +44,7 @@ afterEach(async () => {
 
 /** Returns the listener's port. */
 async function start(): Promise<number> {
-  const place = { ...systemPorts, directory: directory.path };
+  const place = { ...systemPorts, directory: directory.path, secrets: scriptedEquipment().secrets };
   const { tls } = await new NodeCertificates({ ...place, certificateSource: async () => CERTIFICATE_SOURCE }).load();
   const [port] = await servers.apply({ hosts: ['127.0.0.1'], port: 0, certificate: tls });
   return Number(port);

@@ -79,6 +79,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
     payload: { base: 4, change: { noun: 'resource', verb: 'add', id: 'new', agent: 'lsb:new' } },
   },
   { method: 'PUT', url: '/api/v1/secrets/bmc', payload: { value: 'a password' } },
+  { method: 'GET', url: '/api/v1/secrets' },
+  { method: 'DELETE', url: '/api/v1/secrets/bmc' },
   { method: 'POST', url: '/api/v1/configuration/plan?base=1', payload: { document: 'cluster: nyx\n' } },
   { method: 'GET', url: '/api/v1/configuration/versions' },
   { method: 'GET', url: '/api/v1/configuration/versions/1' },

@@ -7,11 +7,12 @@ import { localApi } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
+const equipment = scriptedEquipment();
 let service: ScriptedCluster;
 let app: FastifyInstance;
 beforeEach(async () => {
   service = new ScriptedCluster();
-  app = await localApi(service);
+  app = await localApi(service, [], undefined, equipment);
 });
 afterEach(() => app.close());
 
@@ -24,7 +25,7 @@ const post = (url: string, payload?: object): Request => ({
 });
 
 it.each([' padded ', 'with\ttab', 'first line\nsecond line'])('the secret %j is stored exactly', async (value) => {
-  const store = vi.spyOn(scriptedEquipment, 'storeSecret');
+  const store = vi.spyOn(equipment.secrets, 'set');
   await app.inject({ method: 'PUT', url: '/api/v1/secrets/bmc', payload: { value } });
   expect(store).toHaveBeenLastCalledWith('bmc', value);
 });

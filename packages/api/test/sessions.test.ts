@@ -291,7 +291,7 @@ describe('on two nodes', () => {
       const api = await startApi({
         service,
         doctor: { examine: () => Promise.reject(new Error('not used in this test')) },
-        equipment: scriptedEquipment,
+        equipment: scriptedEquipment(),
         certificateSource: async () => ({ ...CERTIFICATE_SOURCE, names: [name] }),
         log: bed.node(name).log,
         ...systemPorts,

@@ -176,7 +176,9 @@ export const COMMANDS: readonly TableSection[] = [
         nodeRemove: state('node remove', 'Permanently remove a node from the cluster'),
       }),
       ...entriesOf(() => import('./commands/secret.ts'), {
-        secretAdd: state('secret add', 'Store a password or another secret on all nodes'),
+        secretSet: state('secret set', 'Store or change a password on all nodes'),
+        secretList: query('secret list', 'List the secrets, without their values'),
+        secretRemove: state('secret remove', 'Delete an unused secret on all nodes'),
       }),
     ],
   },
@@ -233,8 +235,8 @@ export const COMMANDS: readonly TableSection[] = [
       ...entriesOf(() => import('./commands/certificate.ts'), {
         certificateFingerprint: query('certificate fingerprint', 'Show the certificate fingerprint for --fingerprint'),
         certificate: query('certificate show', "Print the cluster's CA certificate"),
-        certificateInstall: state('certificate install', "Install or renew this node's site certificate"),
-        certificateRemove: state('certificate remove', "Remove this node's site certificate"),
+        certificateInstall: state('certificate install', 'Install or renew a site certificate'),
+        certificateRemove: state('certificate remove', 'Remove a site certificate'),
       }),
     ],
   },

@@ -27,7 +27,7 @@ interface CredentialsRequest {
 /**
  * An empty answer keeps the saved credentials. New ones get an unused name unless the operator gave one, because the nodes need
  * the old secret until both have switched. Both results are `null` for an etcd without authentication. Throws a `UsageError`
- * if another store gets no credentials.
+ * if another store gets no credentials, or if they would replace a secret.
  */
 export async function readCredentials(
   terminal: Pick<Terminal, 'askSecret' | 'note'>,
@@ -37,13 +37,18 @@ export async function readCredentials(
     existsSync(join(directory, name)) ? readOwn(join(directory, name)).trim() : null;
   const kept = secret ?? (current ? (current.backend === backend ? current.secret : null) : 'witness');
   const saved = kept === null || file !== null ? null : savedIn(kept);
-  if (saved) terminal.note(`Enter nothing to keep the credentials in ${directory}/${kept}.`);
+  if (saved) terminal.note(`Enter nothing to keep the credentials in the secret ${kept}.`);
   const credentials =
     (file === null ? await terminal.askSecret(PROMPTS[backend]) : readInputFile(file)).trim() || saved;
   if (!credentials) {
     if (backend === 'etcd') return { secret: null, credentials: null };
     throw new UsageError('The witness needs credentials.', 'Type them when asked, or pass them on standard input.');
   }
+  if (secret !== null && (savedIn(secret) ?? credentials) !== credentials)
+    throw new UsageError(
+      `The secret ${secret} already has another value.`,
+      'Pass --secret with a new name, or omit it.',
+    );
   if (secret !== null || credentials === saved) return { secret: kept, credentials };
   for (let number = 1; ; number++) {
     const name = number === 1 ? 'witness' : `witness-${number}`;

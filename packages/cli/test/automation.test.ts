@@ -36,6 +36,7 @@ const LINES =
   token create deploy --expires 90d; token list; certificate fingerprint; token revoke deploy
   invitation create; invitation list; invitation withdraw INVITATION
   certificate show; certificate install --cert @site.pem --key @site.pem; certificate remove
+  secret set bmc; secret list; secret remove bmc
   registry set a.n u8 1; registry inc a.n; registry get a.n; registry list a.; registry delete a.n
   node set beta attributes.rack=b; node unset beta attributes.rack; node list
   node add gamma id=3 links=[10.1.0.3,10.2.0.3]; node remove gamma`.split(/\s*[;\n]\s*/);
@@ -48,7 +49,6 @@ const NEEDS_MORE = [
   'leave',
   'announce-restart',
   'key rotate',
-  'secret add bmc',
   'reload',
   'votes expect 3',
   'adopt',

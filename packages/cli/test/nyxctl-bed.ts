@@ -150,7 +150,7 @@ export function nyxctlBed(): NyxctlBed {
       const api = await startApi({
         service,
         doctor: service,
-        equipment: scriptedEquipment,
+        equipment: scriptedEquipment(),
         volumes: async () => [],
         registry: noRegistry,
         certificateSource: async () => CERTIFICATE_SOURCE,

@@ -1,5 +1,6 @@
 /** Types for listing a host's agents and the alert recipients, and for testing fence devices and alerts. */
 import { type Static, Type } from 'typebox';
+import type { Secrets } from './secrets.ts';
 
 export const InstalledAgents = Type.Object(
   { resourceAgents: Type.Array(Type.String()), fenceAgents: Type.Array(Type.String()) },
@@ -53,20 +54,8 @@ export const TestReport = Type.Object(
 );
 export type TestReport = Static<typeof TestReport>;
 
-export const StoredSecret = Type.Object({
-  changed: Type.Boolean({ description: 'False if all nodes that answered already had the secret.' }),
-  missingOn: Type.Array(Type.String(), {
-    description: 'The nodes that did not answer. Repeat the request when they are online.',
-  }),
-});
-export type StoredSecret = Static<typeof StoredSecret>;
-
 export interface Equipment {
-  /**
-   * Writes a secret on every node that answers, and never replaces one. Rejects with `NYX_HOST_SECRET_NOT_STORED` if a
-   * node has another value under this name or cannot write the file.
-   */
-  storeSecret(name: string, value: string): Promise<StoredSecret>;
+  readonly secrets: Secrets;
   agents(): Promise<InstalledAgents>;
   /**
    * Returns the description and parameters of an agent on this host. Rejects with `NYX_AGENT_NOT_INSTALLED`, or with

@@ -40,7 +40,6 @@ export {
   type DeviceTest,
   type Equipment,
   InstalledAgents,
-  StoredSecret,
   TestReport,
 } from './equipment.ts';
 export type { JournalKind } from './event-kinds.ts';
@@ -85,6 +84,7 @@ export {
 } from './resource-log.ts';
 export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';
 export { RingView } from './ring-view.ts';
+export { SecretChange, SecretSummary, type Secrets, type SecretUse, SITE_CERTIFICATE_SECRET } from './secrets.ts';
 export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
 export {
   FailoverTestResult,

@@ -22,7 +22,7 @@ export interface DoctorParts {
 
 /** Starts the doctor service, which from then on answers check requests from other nodes. */
 export function startDoctor({ ring, manager, agents, options, local, log }: DoctorParts): Promise<Examiner> {
-  serveWitnessSetup(ring, options.secretsDirectory, log).catch((error: unknown) =>
+  serveWitnessSetup(ring).catch((error: unknown) =>
     log.log('debug', 'this node stopped answering nyxctl witness add', { reason: String(error) }),
   );
   // Until the cluster is bootstrapped there is no committed configuration, so use the local file.

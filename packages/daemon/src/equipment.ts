@@ -1,7 +1,7 @@
 /** Exposes this node's agent catalog, secret store, fence device tests and alert tests to the REST API. */
 import { type Agents, type AlertPayload, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
 import type { AgentManual, Equipment, TestReport } from '@nyx/contract';
-import { deliverAlert, type ResolveSecret, type RunningManager } from '@nyx/crm';
+import { deliverAlert, type RunningManager } from '@nyx/crm';
 import type { Examiner } from '@nyx/doctor';
 import { formatDuration, isNyxError, isSecretName, NyxError, type NyxErrorCode, t } from '@nyx/foundation';
 
@@ -9,8 +9,7 @@ interface EquipmentParts {
   readonly manager: Pick<RunningManager, 'status' | 'noteDeviceTest'>;
   readonly agents: Pick<Agents, 'catalogue' | 'alerts'>;
   readonly examiner: Examiner;
-  readonly resolveSecret: ResolveSecret;
-  readonly storeSecret: Equipment['storeSecret'];
+  readonly secrets: Equipment['secrets'];
 }
 
 function named<Entry extends { readonly id: string }>(
@@ -58,7 +57,7 @@ async function testDevice({ manager, examiner }: EquipmentParts, id: string): Pr
 }
 
 async function testAlert(parts: EquipmentParts, id: string, by: string): Promise<TestReport> {
-  const { manager, agents, examiner, resolveSecret } = parts;
+  const { manager, agents, examiner, secrets } = parts;
   const alert = named(examiner.configuration()?.alerts ?? [], id, 'NYX_CLUSTER_UNKNOWN_ALERT');
   const { cluster, seenBy, at, nodes } = manager.status();
   const news: AlertPayload = {
@@ -73,7 +72,11 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
     resource: null,
     data: {},
   };
-  const reason = await deliverAlert({ sender: agents.alerts, resolveSecret }, alert, news);
+  const reason = await deliverAlert(
+    { sender: agents.alerts, resolveSecret: (name) => secrets.read(name) },
+    alert,
+    news,
+  );
   const works = reason === null;
   const message = works
     ? t`${seenBy} sent a test alert to ${id}`
@@ -88,7 +91,7 @@ export function equipmentOf(parts: EquipmentParts): Equipment {
       resourceAgents: [...(await agents.catalogue.listResourceAgents())],
       fenceAgents: [...(await agents.catalogue.listFenceAgents())],
     }),
-    storeSecret: parts.storeSecret,
+    secrets: parts.secrets,
     manualOf: (agent) => manualOf(parts, agent),
     testDevice: (id) => testDevice(parts, id),
     receivers: () =>

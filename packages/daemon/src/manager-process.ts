@@ -22,7 +22,7 @@ import {
   startManager,
   type WatchedAddresses,
 } from '@nyx/crm';
-import { agentsBy, GroupSurvey, secretsIn, shareSecrets } from '@nyx/doctor';
+import { agentsBy, GroupSurvey, SharedSecrets } from '@nyx/doctor';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
 import { assert, isNyxError, type Log, toEnglish } from '@nyx/foundation';
@@ -91,6 +91,9 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   await checkBootstrapFile(options, local, ring, agentsOf);
   const stopped = shutdownRequested();
   const disks = new DrbdWatch();
+  let started: RunningManager | null = null;
+  // This comes first, so that a returning node has the current secrets before it runs an agent.
+  const secrets = await shareSecrets(ring, { options, local, log }, () => started);
   const manager = await startManager({
     ring,
     executor: agents.executor,
@@ -98,7 +101,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     describeAgent: describeAgentBy(agents.catalogue),
     queryWorkerProgram: new URL('./nyx-query-worker.ts', import.meta.url),
     agentsOf,
-    resolveSecret: secretsIn(options.secretsDirectory),
+    resolveSecret: (name) => secrets.read(name),
     alerts: agents.alerts,
     network,
     openWitness: openWitnessPort,
@@ -113,16 +116,33 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     random: cryptographicRandom,
     log,
   });
+  started = manager;
+  secrets.onChange(() => manager.refreshSecrets());
   const programCalls = await listenForPrograms(programs.socket, answeringBy(manager, agents), log);
   stopped.then(() => leave(manager, log));
-  const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network });
+  const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network, secrets });
   const end = await firstEnd(manager, ring);
   log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
   clearInterval(beat);
+  secrets.close();
   // Resources keep running. The next manager process discovers them.
   await Promise.all([api.close(), programCalls.close()]);
   return end.kind === 'left' ? MANAGER_LEFT_STATUS : 1;
 }
+
+const shareSecrets = async (
+  ring: RingClient,
+  { options, local, log }: ManagerProcessOptions,
+  manager: () => RunningManager | null,
+): Promise<SharedSecrets> =>
+  SharedSecrets.open(await ring.join('nyx.secrets'), {
+    directory: options.secretsDirectory,
+    versionsFile: join(options.stateDirectory, 'secret-versions.json'),
+    nodes: () => (manager()?.configuration() ?? local.configuration).nodes,
+    uses: () => manager()?.secretUses() ?? null,
+    wallClock,
+    log,
+  });
 
 /** Returns the function that answers the agents' calls of Pacemaker's programs, and reports each refusal. */
 const answeringBy =
@@ -140,6 +160,7 @@ interface ApiSources extends ManagerProcessOptions {
   readonly logs: ResourceLogs;
   readonly disks: DrbdWatch;
   readonly network: NetworkEvidence;
+  readonly secrets: SharedSecrets;
 }
 
 /** Starts the REST API with its listener, and the services that the APIs of other nodes query. */
@@ -153,6 +174,7 @@ async function serveApi({
   logs,
   disks,
   network,
+  secrets,
 }: ApiSources): Promise<StartedApi> {
   const { runDirectory, stateDirectory } = options;
   const examiner = await startDoctor({ ring, manager, agents, options, local, log });
@@ -163,13 +185,7 @@ async function serveApi({
     doctor: examiner,
     shareAuditTrail: auditSurvey(ring, log),
     askResourceLogs: await logs.share(ring, log),
-    equipment: equipmentOf({
-      manager,
-      agents,
-      examiner,
-      resolveSecret: secretsIn(options.secretsDirectory),
-      storeSecret: await shareSecrets(ring, options.secretsDirectory, () => manager.status().nodes, log),
-    }),
+    equipment: equipmentOf({ manager, agents, examiner, secrets }),
     certificateSource: () => certificateSource(local, network),
     clusterKey: currentKeyIn(local.settings.keyFile),
     log,

@@ -12,6 +12,6 @@ export { hostFiles } from './io/host-files.ts';
 export { agentsBy } from './io/known-agents.ts';
 export { runPreflight } from './io/run-preflight.ts';
 export { secretsIn } from './io/secrets.ts';
-export { shareSecrets } from './io/share-secrets.ts';
 export { witnessFacts } from './io/witness-facts.ts';
 export { prepareWitness, serveWitnessSetup } from './io/witness-setup.ts';
+export { SharedSecrets } from './secrets/shared-secrets.ts';

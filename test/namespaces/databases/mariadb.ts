@@ -24,6 +24,7 @@ export const mariadb: Database = {
     const [first = '', second = ''] = pair.session.nodes;
     await runOn(pair.session, first, FRESH_PACKAGE);
     for (const node of pair.session.nodes) await pair.runBlock(node, '90-cluster.cnf');
+    await pair.runBlock(first, 'secret set', { nyxctl: 'echo r7Lc2xWp | nyxctl' });
     await pair.runBlock(first, 'CREATE USER');
     await runOn(pair.session, first, `mariadb -e "${APPLICATION}"`);
     await pair.runBlock(second, 'mariadb-dump', { PRIMARY: first });

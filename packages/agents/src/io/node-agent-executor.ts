@@ -72,7 +72,7 @@ interface Single {
 
 interface Recurring {
   readonly key: string;
-  readonly request: OperationRequest;
+  request: OperationRequest;
   timer: NodeJS.Timeout | null;
   reported: OperationResult | null;
   /** How a failure of the resource would be detected (kernel event or monitor), as last reported to the controller. */
@@ -161,6 +161,11 @@ export class NodeAgentExecutor implements AgentExecutor {
       this.#onNotice(request.resource, notice === 'processes ended' ? RECHECKS_MS : []),
     );
     this.#armFirst(recurring);
+  }
+
+  updateRecurring(request: OperationRequest): void {
+    const recurring = this.#recurring.get(recurringKey(request.resource, request.action, request.intervalMs));
+    if (recurring?.request.operationId === request.operationId) recurring.request = request;
   }
 
   #armFirst(recurring: Recurring): void {

@@ -79,7 +79,9 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/configuration/plan': 'administrator',
   'POST /api/v1/configuration/draft': 'administrator',
   'GET /api/v1/configuration/entries': 'administrator',
+  'GET /api/v1/secrets': 'administrator',
   'PUT /api/v1/secrets/:name': 'administrator',
+  'DELETE /api/v1/secrets/:name': 'administrator',
   // Root runs the named program to read its metadata.
   'GET /api/v1/agents/:id': 'administrator',
   'POST /api/v1/nodes/:name/fence': 'administrator',

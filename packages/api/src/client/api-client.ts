@@ -35,10 +35,11 @@ import type {
   RevisionWithDocument,
   RingOperations,
   RingReport,
+  SecretChange,
+  SecretSummary,
   Simulation,
   SimulationRequest,
   StatusView,
-  StoredSecret,
   TestReport,
   TicketState,
   User,
@@ -131,7 +132,9 @@ export interface ApiClient {
   agents(): Promise<InstalledAgents>;
   manualOf(agent: string): Promise<AgentManual>;
   /** Stores a secret on all online nodes. Never replaces one. */
-  storeSecret(name: string, value: string): Promise<StoredSecret>;
+  secrets(): Promise<SecretSummary[]>;
+  setSecret(name: string, value: string): Promise<SecretChange>;
+  removeSecret(name: string): Promise<SecretChange>;
   /** Queries a fence device for the power state of its targets, without fencing any node. */
   testDevice(device: string): Promise<TestReport>;
   /** Sends a test alert from the node that serves the request. */
@@ -180,8 +183,11 @@ export interface ApiClient {
   /** Returns the configuration that {@link join} would return, without using the invitation. */
   previewJoin(newcomer: JoiningNode): Promise<JoinPreview>;
   certificate(): Promise<CertificateView>;
-  /** Installs a site certificate on the node, or removes it if `site` is null. */
-  setSiteCertificate(site: KeyAndChain | null): Promise<CertificateView & ChangeReport>;
+  /** Installs a site certificate for the cluster or for this node alone, or removes it if `site` is null. */
+  setSiteCertificate(
+    site: KeyAndChain | null,
+    scope: 'cluster' | 'node',
+  ): Promise<CertificateView & Pick<SecretChange, 'missingOn'> & ChangeReport>;
   tokens(): Promise<TokenSummary[]>;
   /** `expiresIn` is a duration such as `90d`. Only root's socket may name another `user` as the owner. */
   createToken(
@@ -448,7 +454,9 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     configurationHistory: () => ask('/api/v1/configuration/versions'),
     configurationAt: (version) => ask(`/api/v1/configuration/versions/${version}`),
     checkConfiguration: (document, origin) => question('POST', '/api/v1/configuration/check', { document, origin }),
-    storeSecret: (name, value) => question('PUT', `/api/v1/secrets/${segment(name)}`, { value }),
+    secrets: () => question('GET', '/api/v1/secrets'),
+    setSecret: (name, value) => question('PUT', `/api/v1/secrets/${segment(name)}`, { value }),
+    removeSecret: (name) => question('DELETE', `/api/v1/secrets/${segment(name)}`),
     planConfiguration: (change) => question('POST', '/api/v1/configuration/plan', change),
     resourceDetails: (id) => question('GET', `/api/v1/resources/${segment(id)}`),
     why: (resource) => question('GET', `/api/v1/resources/${segment(resource)}/why`),
@@ -476,6 +484,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
       change(resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`, { node }, wait),
     ...localNodeCalls(transport, change),
     certificate: () => ask('/api/v1/certificate'),
-    setSiteCertificate: (site) => question(site === null ? 'DELETE' : 'PUT', '/api/v1/certificate', site ?? undefined),
+    setSiteCertificate: (site, scope) =>
+      question(site === null ? 'DELETE' : 'PUT', `/api/v1/certificate?scope=${scope}`, site ?? undefined),
   };
 }

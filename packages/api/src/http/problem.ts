@@ -63,6 +63,7 @@ const STATUS_OF_CODE: Partial<Record<NyxErrorCode, number>> = {
   NYX_API_NOT_STORED: 507,
   NYX_API_STORED_FILE_INVALID: 500,
   NYX_HOST_CONFIGURATION_UNUSABLE: 422,
+  NYX_HOST_SECRET_NOT_STORED: 507,
 };
 
 /** The ring errors that mean the ring is unavailable. All other ring errors mean that it rejected the request. */

@@ -105,14 +105,17 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessionKeys = await SessionKeys.open(join(directory, 'session-keys.json'), service, log);
   const sessions = new Sessions({ ...options, sessionKeys });
-  const certificates = new NodeCertificates({ ...options, directory });
+  const { secrets } = options.equipment;
+  const certificates = new NodeCertificates({ ...options, directory, secrets });
   const remote = new RemoteAccess(options, listenerDirectoryOf(socketPath), () => certificates.load());
   const warnings = (): readonly Warning[] => [
     ...parts.warnings,
     ...certificates.warnings,
     ...remote.warnings,
     ...audit.warnings(),
+    ...secrets.warnings(),
   ];
+  const stopRenewing = secrets.onChange(() => void remote.renew());
   const app = await createApi({
     ...options,
     audit,
@@ -127,14 +130,20 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
       await remote.renew();
       return remote.certificate;
     },
-    setSiteCertificate: (site) => certificates.setSite(site),
+    setSiteCertificate: (site, scope) => certificates.setSite(site, scope),
     warnings,
-    onWarnings: (observer) => remote.onWarnings(observer),
+    onWarnings: (observer) => {
+      const subscriptions = [remote.onWarnings(observer), secrets.onChange(observer)];
+      return () => {
+        for (const unsubscribe of subscriptions) unsubscribe();
+      };
+    },
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));
   log.log('info', 'The API is listening', { address: socketPath });
   remote.begin(asRemote(app.routing));
   const close = async (): Promise<void> => {
+    stopRenewing();
     // Close Fastify before the listeners: it ends the event streams cleanly, so that clients notice the shutdown.
     await app.close();
     await Promise.all([socket.close(), remote.close(), outages.close()]);

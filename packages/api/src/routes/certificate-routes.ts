@@ -1,14 +1,22 @@
-/** Routes for the TLS certificates of the local node. */
-import { Type } from 'typebox';
+/** Routes for the TLS certificates of the local node, and for the site certificate of the cluster. */
+import { SecretChange } from '@nyx/contract';
+import { type Static, Type } from 'typebox';
 import { CertificateView, Changed, KeyAndChain } from '../http/schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const certificateRoutes: RoutePlugin = async (app, { certificate, setSiteCertificate }) => {
   const shared = { tags: ['this node'], response: { 200: Type.Ref('CertificateView') } };
-  const Installed = Type.Object({ changed: Changed, ...CertificateView.properties }, { additionalProperties: false });
-  const changing = { ...shared, response: { 200: Installed } };
-  const install = async (site: KeyAndChain | null) => ({
-    changed: await setSiteCertificate(site),
+  const Installed = Type.Object(
+    { changed: Changed, missingOn: SecretChange.properties.missingOn, ...CertificateView.properties },
+    { additionalProperties: false },
+  );
+  const scope = Type.Enum(['cluster', 'node'], {
+    description: "`cluster` (default) also deletes this node's own site certificate, which would take precedence.",
+  });
+  const querystring = Type.Object({ scope: Type.Optional(scope) }, { additionalProperties: false });
+  const changing = { ...shared, querystring, response: { 200: Installed } };
+  const install = async (site: KeyAndChain | null, query: Static<typeof querystring>) => ({
+    ...(await setSiteCertificate(site, query.scope ?? 'cluster')),
     ...(await certificate()),
   });
 
@@ -24,19 +32,19 @@ export const certificateRoutes: RoutePlugin = async (app, { certificate, setSite
       schema: {
         ...changing,
         operationId: 'installCertificate',
-        summary: 'Install a site certificate on this node',
+        summary: 'Install a site certificate for the cluster or this node',
         description:
           'Checks the key, the order of the chain and the validity periods, and uses the certificate for new ' +
           "connections. Clients that pin the cluster's CA are not affected.",
         body: KeyAndChain,
       },
     },
-    async ({ body }) => install(body),
+    async ({ body, query }) => install(body, query),
   );
 
   app.delete(
     '/certificate',
-    { schema: { ...changing, operationId: 'removeCertificate', summary: 'Remove the site certificate of this node' } },
-    async () => install(null),
+    { schema: { ...changing, operationId: 'removeCertificate', summary: 'Remove the site certificate' } },
+    async ({ query }) => install(null, query),
   );
 };

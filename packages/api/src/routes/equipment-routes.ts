@@ -1,9 +1,5 @@
-/**
- * Routes under `agents`, `secrets`, `fence-devices` and `alerts`: list agents and alert recipients, store secrets, and
- * test devices and alerts.
- */
+/** Routes under `agents`, `fence-devices` and `alerts`: list agents and alert recipients, and test devices and alerts. */
 
-import { StoredSecret } from '@nyx/contract';
 import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
@@ -41,29 +37,6 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
       },
     },
     async (request) => equipment.manualOf(request.params.id),
-  );
-};
-
-export const secretRoutes: RoutePlugin = async (app, { equipment }) => {
-  app.put(
-    '/secrets/:name',
-    {
-      config: { keepsBody: true },
-      schema: {
-        operationId: 'addSecret',
-        summary: 'Store a secret on all online nodes',
-        description: 'Never replaces a secret. The configuration refers to it as `{ secret: NAME }`.',
-        tags: ['configuration'],
-        params: Type.Object({ name: Type.String({ pattern: '^[A-Za-z_][A-Za-z0-9_.-]*$', maxLength: 128 }) }),
-        // No agent can receive a NUL, and Node.js would quote the value in its error.
-        body: Type.Object(
-          { value: Type.String({ minLength: 1, maxLength: 8192, pattern: '^[^\\x00]*$' }) },
-          { additionalProperties: false },
-        ),
-        response: { 200: StoredSecret },
-      },
-    },
-    async ({ params, body }) => equipment.storeSecret(params.name, body.value),
   );
 };
 

@@ -20,7 +20,8 @@ import type { Invitations } from '../access/invitations.ts';
 import type { Sessions } from '../access/sessions.ts';
 import type { Tokens } from '../access/tokens.ts';
 import type { AuditTrail } from '../audit/audit-trail.ts';
-import type { CertificateView, KeyAndChain } from '../http/schemas.ts';
+import type { CertificateView } from '../http/schemas.ts';
+import type { NodeCertificates } from '../tls/certificate.ts';
 
 /** The dependencies of the routes. Each route uses only some of them. */
 export interface RouteOptions {
@@ -49,7 +50,7 @@ export interface RouteOptions {
   /** Returns the TLS listener's current certificate and address. Waits until the listener has started or failed. */
   readonly certificate: () => Promise<CertificateView>;
   /** Installs or removes the site certificate. The next call of `certificate` puts the change into effect. */
-  readonly setSiteCertificate: (site: KeyAndChain | null) => Promise<boolean>;
+  readonly setSiteCertificate: NodeCertificates['setSite'];
   /** Returns warnings about the API itself, for the status. */
   readonly warnings: () => readonly Warning[];
   /** Calls `observer` when those warnings change, until the returned function is called. */

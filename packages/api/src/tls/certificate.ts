@@ -6,11 +6,16 @@
  */
 import { X509Certificate } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import type { Warning } from '@nyx/contract';
+import type { SecretChange, Secrets, Warning } from '@nyx/contract';
 import { NyxError, t, type WallClock } from '@nyx/foundation';
 import type { CertificateView, KeyAndChain } from '../http/schemas.ts';
 import type { AuthoritySecret, ClusterCertificate } from './cluster-certificate.ts';
-import { readSiteCertificate, storeSiteCertificate } from './site-certificate.ts';
+import {
+  readSharedCertificate,
+  readSiteCertificate,
+  shareSiteCertificate,
+  storeSiteCertificate,
+} from './site-certificate.ts';
 
 const DAY_MS = 86_400_000;
 const WARNED_BEFORE_MS = 14 * DAY_MS;
@@ -37,6 +42,7 @@ interface CertificateOptions {
   readonly directory: string;
   readonly certificateSource: () => Promise<CertificateSource>;
   readonly wallClock: WallClock;
+  readonly secrets: Secrets;
 }
 
 let lastDerived: { readonly secret: AuthoritySecret; readonly certificate: ClusterCertificate } | null = null;
@@ -105,19 +111,27 @@ export class NodeCertificates {
     });
   }
 
-  /** Installs or removes the site certificate for the next `load`. See `storeSiteCertificate` for the errors. */
-  setSite(site: KeyAndChain | null): Promise<boolean> {
-    const { directory, wallClock } = this.#options;
-    return this.#enqueue(() => storeSiteCertificate(directory, site, wallClock.epochMs()));
+  /**
+   * Installs or removes a site certificate for the next `load`. A change for the cluster also removes this node's own
+   * certificate, which would hide it. See `storeSiteCertificate` and `Secrets.set` for the errors.
+   */
+  setSite(site: KeyAndChain | null, scope: 'cluster' | 'node'): Promise<Omit<SecretChange, 'usedBy'>> {
+    const { directory, wallClock, secrets } = this.#options;
+    return this.#enqueue(async () => {
+      const nowMs = wallClock.epochMs();
+      if (scope === 'node') return { changed: await storeSiteCertificate(directory, site, nowMs), missingOn: [] };
+      const { changed, missingOn } = await shareSiteCertificate(secrets, site, nowMs);
+      return { changed: (await storeSiteCertificate(directory, null, nowMs)) || changed, missingOn };
+    });
   }
 
   async #loadSite(nowMs: number): Promise<void> {
-    const { directory } = this.#options;
+    const { directory, secrets } = this.#options;
     const problems: NyxError[] = [];
     try {
-      this.#site = await readSiteCertificate(directory);
+      this.#site = (await readSiteCertificate(directory)) ?? (await readSharedCertificate(secrets));
     } catch (error) {
-      const message = t`The site certificate in ${directory} cannot be used. ${(error as Error).message}`;
+      const message = t`The site certificate of this node cannot be used. ${(error as Error).message}`;
       problems.push(new NyxError('NYX_API_CERTIFICATE_INVALID', message));
     }
     if (this.#site !== null) problems.push(...expiryProblems(this.#site, nowMs));

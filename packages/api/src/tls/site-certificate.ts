@@ -1,13 +1,15 @@
 /**
  * Checks and stores the site certificate: a certificate for the node's real names that an administrator has installed.
  *
- * Nyx writes the chain and its key into `certificate.pem` together, so that one rename replaces both. If that file has
- * no key, because an administrator put it there, the key is in `key.pem`.
+ * The certificate of the whole cluster is a secret that holds the chain and its key. A node's own certificate takes precedence.
+ * Nyx writes it into `certificate.pem` together with its key, so that one rename replaces both. If that file has no key,
+ * because an administrator put it there, the key is in `key.pem`.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { NyxError, t } from '@nyx/foundation';
+import { type SecretChange, type Secrets, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
+import { isNyxError, NyxError, t } from '@nyx/foundation';
 import type { KeyAndChain } from '../http/schemas.ts';
 import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
 
@@ -84,8 +86,30 @@ function checkChain(chain: readonly X509Certificate[], nowMs: number): void {
   }
 }
 
+/** Installs the cluster's site certificate, or removes it if `site` is null. Checks it like {@link storeSiteCertificate}. */
+export async function shareSiteCertificate(
+  secrets: Secrets,
+  site: KeyAndChain | null,
+  nowMs: number,
+): Promise<Omit<SecretChange, 'usedBy'>> {
+  if (site === null) return secrets.remove(SITE_CERTIFICATE_SECRET);
+  const { keyPem, certificatePem } = normalize(site);
+  checkChain(certificatesIn(certificatePem), nowMs);
+  return secrets.set(SITE_CERTIFICATE_SECRET, certificatePem + keyPem);
+}
+
+/** Returns the cluster's site certificate, even if it has expired, or `null`. Throws if it is unusable. */
+export async function readSharedCertificate(secrets: Secrets): Promise<KeyAndChain | null> {
+  const pem = await secrets
+    .read(SITE_CERTIFICATE_SECRET)
+    .catch((error: unknown) =>
+      isNyxError(error) && error.code === 'NYX_HOST_SECRET_MISSING' ? null : Promise.reject(error),
+    );
+  return pem === null ? null : normalize({ keyPem: pem, certificatePem: pem });
+}
+
 /**
- * Atomically installs a site certificate, or removes it if `site` is null. Throws `NYX_API_CERTIFICATE_INVALID` or
+ * Atomically installs this node's own site certificate, or removes it if `site` is null. Throws `NYX_API_CERTIFICATE_INVALID` or
  * `NYX_API_NOT_STORED`, and then leaves the installed one unchanged. Resolves to whether anything changed.
  */
 export async function storeSiteCertificate(

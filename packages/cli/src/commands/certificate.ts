@@ -1,9 +1,12 @@
-/** `certificate`: prints the cluster's CA certificate, and installs or removes the node's site certificate. */
+/** `certificate`: prints the cluster's CA certificate, and installs or removes a site certificate. */
 
-import type { Command } from '../command.ts';
+import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { readInputFile } from '../input-file.ts';
 import { UsageError } from '../usage-error.ts';
+import { noteMissingValue } from './secret.ts';
+
+const scopeOf = (options: GivenOptions) => (options.has('this-node') ? 'node' : 'cluster');
 
 export const certificate: Command = {
   argumentsUsage: '',
@@ -53,40 +56,44 @@ export const certificateInstall: Command = {
   options: {
     cert: { value: 'FILE', help: 'The certificate, followed by its intermediate certificates (PEM)' },
     key: { value: 'FILE', help: 'The unencrypted private key (PEM)' },
+    'this-node': { help: "Install it only on this node, where it takes precedence over the cluster's" },
   },
   details: [
     'A site certificate comes from a CA that your browsers trust. The node checks the key, the order of the chain and the dates, ' +
-      'stores a copy, and uses it for new connections. If a check fails, nothing changes.',
-    "Run the command on each node, and again after each renewal. Clients that use the cluster's CA are not affected.",
+      'and all nodes use it for new connections. If a check fails, nothing changes.',
+    "A node that is offline gets it when it returns. Run the command again after each renewal. Clients that use the cluster's CA are not affected.",
   ],
   examples: ['nyxctl certificate install --cert fullchain.pem --key privkey.pem'],
   async run(context, _given, options) {
     const [chainFile, keyFile] = [options.value('cert'), options.value('key')];
     if (chainFile === null || keyFile === null) throw new UsageError('Both --cert and --key are required.');
     const site = { certificatePem: readInputFile(chainFile), keyPem: readInputFile(keyFile) };
-    const { changed, expires } = await context.api().setSiteCertificate(site);
-    context.result({ changed, expires });
+    const scope = scopeOf(options);
+    const { changed, expires, missingOn } = await context.api().setSiteCertificate(site, scope);
+    context.result({ changed, expires, missingOn });
     context.terminal.print(
-      changed ? 'The site certificate is installed on this node.' : 'unchanged: this certificate is already installed',
+      changed
+        ? `The site certificate is installed for this ${scope}.`
+        : 'unchanged: this certificate is already installed',
     );
     if (expires !== null) context.terminal.print(`It expires at ${expires}.`);
+    noteMissingValue(context, missingOn);
     return EXIT.done;
   },
 };
 
 export const certificateRemove: Command = {
   argumentsUsage: '',
-  options: {},
-  details: ["Deletes the node's copy of the certificate and its key. Browsers then show a warning for this node."],
+  options: { 'this-node': { help: "Remove only this node's own certificate" } },
+  details: [
+    "Deletes the cluster's site certificate and its key on all nodes, and this node's own. Other nodes keep a certificate " +
+      'that was installed there with --this-node. Browsers show a warning for a node without a site certificate.',
+  ],
   examples: ['nyxctl certificate remove'],
-  async run(context) {
-    const { changed } = await context.api().setSiteCertificate(null);
-    context.result({ changed });
-    context.terminal.print(
-      changed
-        ? "This node now uses only the certificate from the cluster's CA."
-        : 'unchanged: this node has no site certificate',
-    );
+  async run(context, _given, options) {
+    const { changed, missingOn } = await context.api().setSiteCertificate(null, scopeOf(options));
+    context.result({ changed, missingOn });
+    context.terminal.print(changed ? 'The site certificate is removed.' : 'unchanged: there is no such certificate');
     return EXIT.done;
   },
 };

@@ -109,7 +109,7 @@ export const importCommand: Command = {
       'Pacemaker running on this host, which is not changed.',
     'Every CIB element and attribute, and every key of corosync.conf, is either converted, changed with a stated reason, or reported as a blocker. ' +
       "If Pacemaker's crm_simulate is installed, the command then simulates the loss of one and two nodes with both cluster managers, and reports any difference in placement.",
-    'Passwords are written to separate files. Copy them to /etc/nyx/secrets on every node.',
+    'Passwords are written to separate files. Copy them to /etc/nyx/secrets on every node before Nyx starts.',
   ],
   examples: [
     'nyxctl import --beside',

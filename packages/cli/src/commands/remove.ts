@@ -99,9 +99,12 @@ export const nodeRemove: Command = {
       `${name} still has the cluster key, the secrets and the password hashes. If the host leaves your control:`,
     );
     terminal.print('  1. Replace the cluster key: nyxctl key rotate');
-    terminal.print('  2. Change the secrets, such as the passwords of fence devices.');
+    terminal.print('  2. Change the secrets, such as the passwords of fence devices: nyxctl secret set NAME');
     terminal.print('  3. Set a new password for every user: nyxctl user password USER');
     terminal.print(`  4. Replace the API tokens that clients have sent to ${name}: nyxctl token list`);
+    terminal.print(
+      '  5. Replace a site certificate and its key, and have the old one revoked: nyxctl certificate install',
+    );
     // Warn unless the node left gracefully. If it last ran the cluster alone, it can restart the services from its
     // stored state when it finds its peer powered off, and the cluster can no longer fence it. The cluster guards
     // against such a node only while it can communicate with it.

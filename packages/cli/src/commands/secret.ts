@@ -1,27 +1,95 @@
-/** `secret add`: stores a secret on the nodes of a running cluster. */
-import { printable } from '@nyx/foundation';
-import type { Command } from '../command.ts';
+/** `secret set`, `secret list` and `secret remove`: manage the passwords that the configuration refers to by name. */
+import type { SecretChange } from '@nyx/contract';
+import { listedInFull, printable } from '@nyx/foundation';
+import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { formatTable } from '../screens/table.ts';
 import { UsageError } from '../usage-error.ts';
 
-export const secretAdd: Command = {
+/** Names the nodes that have not confirmed a new value, because it exists only on the others until they return. */
+export function noteMissingValue({ terminal }: CommandContext, missingOn: readonly string[]): void {
+  if (missingOn.length === 0) return;
+  terminal.note(`Not yet stored on ${printable(listedInFull(missingOn))}.`);
+  terminal.note('A node gets the value when it is online together with a node that has it. Keep a copy until then.');
+}
+
+function printUsers({ terminal, program }: CommandContext, usedBy: SecretChange['usedBy']): void {
+  for (const { kind, id } of usedBy) {
+    const name = printable(id);
+    const lines = {
+      'fence-device': `The fence device ${name} uses it from now on. To test it: ${program} fence test ${name}`,
+      alert: `The alert ${name} uses it from now on. To test it: ${program} alert test ${name}`,
+      witness: 'The witness uses it from now on.',
+      resource: `${name} was not restarted. If it reads the value only at its start: ${program} restart ${name}`,
+    };
+    terminal.print(lines[kind]);
+  }
+}
+
+export const secretSet: Command = {
   argumentsUsage: 'NAME',
   options: {},
   details: [
-    'Reads the value from the terminal or from stdin, and writes it to /etc/nyx/secrets/NAME on every online node. The configuration refers to it as { secret: NAME }.',
-    'An existing secret is never replaced. To change a password, store it under a new name.',
+    'Reads the value from the terminal or from stdin, and stores it on all nodes. A node that is offline gets it when it ' +
+      'returns. The configuration refers to it as { secret: NAME }.',
+    'Every later call of an agent gets the new value, including monitors and fencing. No resource is restarted.',
   ],
-  examples: ['nyxctl secret add bmc'],
+  examples: ['nyxctl secret set bmc'],
   async run(context, [name = '']) {
     const { terminal } = context;
     const value = (await terminal.askSecret(`Value of ${name}: `)).replace(/\r?\n$/, '');
     if (value === '') throw new UsageError('No value was given. Nothing was changed.');
-    const stored = await context.api().storeSecret(name, value);
-    context.result(stored);
-    terminal.print(stored.changed ? `Stored the secret ${name}.` : `The secret ${name} is unchanged.`);
-    for (const node of stored.missingOn)
+    const result = await context.api().setSecret(name, value);
+    context.result(result);
+    terminal.print(result.changed ? `Stored the secret ${name}.` : `unchanged: ${name} already has this value`);
+    if (result.changed) printUsers(context, result.usedBy);
+    noteMissingValue(context, result.missingOn);
+    return EXIT.done;
+  },
+};
+
+export const secretList: Command = {
+  argumentsUsage: '',
+  options: {},
+  details: [
+    'Values are never shown. MISSING ON names the nodes that are offline or lack the current value. A secret that was set ' +
+      '"by hand" is a file in /etc/nyx/secrets, which Nyx does not copy.',
+  ],
+  examples: [],
+  async run(context) {
+    const { terminal } = context;
+    const secrets = await context.api().secrets();
+    context.result(secrets);
+    const rows = secrets.map(({ name, changedAt, usedBy, missingOn }) =>
+      [
+        name,
+        changedAt === null ? 'by hand' : `${changedAt.slice(0, 16).replace('T', ' ')} UTC`,
+        usedBy.map(({ id }) => id).join(', ') || '-',
+        missingOn.join(', ') || '-',
+      ].map((cell) => printable(cell)),
+    );
+    if (rows.length === 0) terminal.print('There are no secrets.');
+    else for (const line of formatTable(['NAME', 'SET', 'USED BY', 'MISSING ON'], rows, terminal)) terminal.print(line);
+    return EXIT.done;
+  },
+};
+
+export const secretRemove: Command = {
+  argumentsUsage: 'NAME',
+  options: {},
+  details: [
+    'Deletes the secret on all nodes. A node that is offline deletes it when it returns. A secret that is in use cannot be ' +
+      'removed. An earlier version of the configuration may still need it.',
+  ],
+  examples: ['nyxctl secret remove pdu'],
+  async run(context, [name = '']) {
+    const { terminal } = context;
+    const result = await context.api().removeSecret(name);
+    context.result(result);
+    terminal.print(result.changed ? `Removed the secret ${name}.` : `unchanged: there is no secret ${name}`);
+    if (result.missingOn.length > 0)
       terminal.note(
-        `${printable(node)} did not receive the secret. Repeat this command when it is online and upgraded.`,
+        `Not yet removed on ${printable(listedInFull(result.missingOn))}. Nyx removes it there when it can.`,
       );
     return EXIT.done;
   },

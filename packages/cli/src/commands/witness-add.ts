@@ -20,6 +20,7 @@ import { hangingText } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
 import { changeWitness, parsedConfiguration, WITNESS_OPTIONS } from '../witness-change.ts';
 import { readCredentials } from '../witness-credentials.ts';
+import { noteMissingValue } from './secret.ts';
 
 function requestedWitness(url: string, options: GivenOptions, { timing }: ClusterConfiguration): WitnessConfiguration {
   const backend = WITNESS_BACKENDS.find((name) => name === (options.value('backend') ?? 'nyx'));
@@ -121,7 +122,11 @@ export const witnessAdd: Command = {
       context.withRing((ring) => prepareWitness(ring, { cluster, nodes, location, credentials })),
     );
     terminal.print('The witness passed the compare-and-swap test on both nodes.');
-    if (secret !== null) terminal.print(`Its credentials are in ${SECRETS_DIRECTORY}/${secret}.`);
+    if (secret !== null && credentials !== null) {
+      // A node that lacks the secret refuses the new configuration.
+      noteMissingValue(context, (await context.api().setSecret(secret, credentials)).missingOn);
+      terminal.print(`Its credentials are stored as the secret ${secret}.`);
+    }
     const edits = editsFor({ ...requested, location }, configuration);
     await printCosts(context, parsedConfiguration(editDocument(current.document, edits)));
     return changeWitness(context, options, { verb: 'add', current, edits });

@@ -98,7 +98,7 @@ function checkSecret({ places, problems, surroundings }: CheckContext, path: Pat
         facts === null
           ? t`the secret ${quoted(name)} is missing: ${quoted(file)} does not exist`
           : t`the secret ${quoted(name)} is missing: ${quoted(file)} is not a regular file`,
-      remedy: t`On every node, run this command, type the secret, and press Enter and Ctrl-D: ${writeSecret(name)}`,
+      remedy: t`Run \`${writeSecret(name)}\`. If no cluster is running yet, write the value to that file, with mode 0600.`,
       command: writeSecret(name),
     });
   } else if ((facts.mode & OTHERS) !== 0) {

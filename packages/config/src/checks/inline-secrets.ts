@@ -2,7 +2,6 @@
 import { hasSecret, REDACTED, t } from '@nyx/foundation';
 import type { Path } from '../document/places.ts';
 import { isFreeText } from '../document/redactor.ts';
-import { SECRETS_DIRECTORY } from '../document/validation-environment.ts';
 import { type CheckContext, pathName } from './check-context.ts';
 
 function visitTexts(value: unknown, path: Path, visit: (text: string, path: Path) => void): void {
@@ -26,7 +25,7 @@ export function checkInlineSecrets({ document, places, problems }: CheckContext)
       code: 'NYX_CONFIG_OPEN_PASSWORD',
       message: t`${pathName(path)} contains a secret in plain text, which stays in the configuration history`,
       remedy: acceptsReference
-        ? t`Write \`${name}: { secret: NAME }\`, and store the whole value in ${SECRETS_DIRECTORY}/NAME on every node.`
+        ? t`Write \`${name}: { secret: NAME }\`, and store the whole value with \`nyxctl secret set NAME\`.`
         : t`Move the secret to a setting that accepts \`{ secret: NAME }\`, such as an agent parameter.`,
     });
   });

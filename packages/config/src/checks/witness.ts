@@ -55,7 +55,7 @@ function checkLocation({ places, problems }: CheckContext, location: WitnessLoca
     problems.report(places.key(['witness']), {
       code: 'NYX_CONFIG_MISSING_KEY',
       message: t`a witness with \`backend: ${location.backend}\` needs the key \`credentials\``,
-      remedy: t`Write \`credentials: { secret: witness }\`, and store that secret on both nodes.`,
+      remedy: t`Write \`credentials: { secret: witness }\`, and run \`nyxctl secret set witness\`.`,
     });
   } else if (/^http:/i.test(location.url)) {
     problems.report(places.value(['witness', 'url']), {

@@ -76,8 +76,8 @@ export interface HostFiles {
 /** The directory that holds the secrets on every node, one file per secret. */
 export const SECRETS_DIRECTORY = '/etc/nyx/secrets';
 
-/** Returns a shell command that stores a secret read from standard input. */
-export const writeSecret = (name: string): string => `install -D -m 0600 /dev/stdin ${SECRETS_DIRECTORY}/${name}`;
+/** Returns the command that asks for a secret and stores it on all nodes. */
+export const writeSecret = (name: string): string => `nyxctl secret set ${name}`;
 
 /**
  * Validates the ring timings together with the watchdog timeout (`null` if there is no watchdog). Returns a phrase that

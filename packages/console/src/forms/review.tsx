@@ -5,7 +5,7 @@ import type {
   ConfigurationPlan,
   EntryDifference,
   FieldProblem,
-  StoredSecret,
+  SecretChange,
 } from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
@@ -151,7 +151,7 @@ export function ApplyForm({ change, command, secrets = {}, words, onApplied, onR
     try {
       const missingSecrets: [string, string][] = [];
       for (const [name, value] of Object.entries(secrets))
-        for (const node of (await put<StoredSecret>(`secrets/${name}`, { value })).missingOn)
+        for (const node of (await put<SecretChange>(`secrets/${name}`, { value })).missingOn)
           missingSecrets.push([name, node]);
       const query = new URLSearchParams({ wait: 'settled', reason: reason.trim() });
       onApplied({ ...(await put<CommandAnswer>(`configuration?${query}`, change)), missingSecrets });
@@ -180,7 +180,7 @@ export function ApplyForm({ change, command, secrets = {}, words, onApplied, onR
         <p class="command">
           {t.ask.same}
           {Object.keys(secrets).map((name) => (
-            <code key={name}>nyxctl secret add {name}</code>
+            <code key={name}>nyxctl secret set {name}</code>
           ))}
           <code>{withReason(command, reason)}</code>
         </p>

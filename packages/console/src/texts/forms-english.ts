@@ -129,7 +129,7 @@ export const englishForms = {
     unsettled: 'Some actions are still running. The cluster screen shows their progress.',
     unknown: 'The change may have been applied. Check the versions before you try again.',
     missingSecret: (secret: string, node: string) =>
-      `${node} did not receive the password. When it is online, enter the password again, or run: nyxctl secret add ${secret}`,
+      `${node} does not have the secret ${secret} yet. It gets the value when it is online together with a node that has it.`,
   },
 };
 

@@ -131,6 +131,6 @@ export const japaneseForms: FormWording = {
     unsettled: '実行中の操作があります。進行状況はクラスタ画面で確認できます。',
     unknown: '変更は適用済みの可能性があります。再試行する前にバージョンの一覧を確認してください。',
     missingSecret: (secret, node) =>
-      `${node} にはパスワードを保存できていません。オンラインになったら、パスワードを入力し直すか、次のコマンドを実行してください: nyxctl secret add ${secret}`,
+      `${node} にはシークレット ${secret} がまだありません。値を持つノードと同時にオンラインになると、自動的に受け取ります。`,
   },
 };

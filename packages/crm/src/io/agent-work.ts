@@ -102,6 +102,10 @@ export class AgentRunner {
     }
   }
 
+  refreshSecrets(): Promise<void> {
+    return this.#resources.refreshSecrets();
+  }
+
   async #fence(work: Extract<AgentWork, { type: 'fence' }>): Promise<void> {
     this.#feed({ type: 'fence-ended', run: work.run, target: work.target, ...(await this.#fenceRuns.run(work)) });
   }

@@ -22,6 +22,7 @@ import type {
   Requester,
   RevisionWithDocument,
   RingOperations,
+  SecretUse,
   ServiceCheck,
   Simulation,
   SimulationRequest,
@@ -65,6 +66,7 @@ import { PendingCommands } from './pending-commands.ts';
 import { PromotionClaims } from './promotion-claims.ts';
 import { refuseUnlessSilent, sharedProbes, withAnswers, withProbeRefusals } from './recovery.ts';
 import { RingSession } from './ring-session.ts';
+import { secretUses } from './secret-uses.ts';
 import type { StateStore } from './state-store.ts';
 import { Timers } from './timers.ts';
 import { WitnessRunner, type WitnessRunnerPorts } from './witness-work.ts';
@@ -104,6 +106,10 @@ export interface RunningManager extends ClusterService {
   answerProgram(call: ProgramCall): Promise<ProgramAnswer>;
   /** Records the result of a manual fence device test as a health check, on all members. */
   noteDeviceTest(test: DeviceTest): void;
+  /** Returns everything that needs a secret, or `null` before the cluster is bootstrapped. */
+  secretUses(): readonly SecretUse[] | null;
+  /** Gives the current values of their secrets to this node's recurring monitors. Starts and stops nothing. */
+  refreshSecrets(): void;
   /** Stops the manager immediately. Resources on this node keep running. */
   stop(): Promise<void>;
 }
@@ -349,6 +355,15 @@ class Manager implements RunningManager {
 
   noteDeviceTest(test: DeviceTest): void {
     this.#feed({ type: 'device-tested', ...test });
+  }
+
+  secretUses(): readonly SecretUse[] | null {
+    const { state, configuration } = this.#core;
+    return configuration && secretUses(state, configuration);
+  }
+
+  refreshSecrets(): void {
+    void this.#agents.refreshSecrets();
   }
 
   status(): StatusView {

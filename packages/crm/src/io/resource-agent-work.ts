@@ -37,6 +37,8 @@ export class ResourceAgentRunner {
   readonly #log: Log;
   /** The metadata reads in progress for probes, by agent. */
   readonly #metadataReads = new Map<string, Promise<void>>();
+  /** The last recurring operation with secrets that was scheduled, by resource, action and interval. */
+  readonly #withSecrets = new Map<string, OperationInFlight>();
 
   constructor(ports: ResourceAgentPorts, node: OperationRequest['node'], feed: (input: InputBody) => void, log: Log) {
     this.#ports = ports;
@@ -67,6 +69,15 @@ export class ResourceAgentRunner {
         return void this.#checkSecrets(work);
       case 'describe':
         return void this.#describe(work.agents);
+    }
+  }
+
+  /** A monitor with an outdated password would fail, and so restart its resource. Never rejects. */
+  async refreshSecrets(): Promise<void> {
+    for (const operation of this.#withSecrets.values()) {
+      // If a secret has become unreadable, the monitor keeps its last value.
+      const request = await this.#requestOf(operation).catch(() => null);
+      if (request !== null) this.#ports.executor.updateRecurring(request);
     }
   }
 
@@ -122,6 +133,8 @@ export class ResourceAgentRunner {
   }
 
   async #schedule(operation: OperationInFlight): Promise<void> {
+    if (Object.keys(operation.secrets).length > 0)
+      this.#withSecrets.set(`${operation.resource} ${operation.operation} ${operation.intervalMs}`, operation);
     try {
       this.#ports.executor.scheduleRecurring(await this.#requestOf(operation));
     } catch (error) {

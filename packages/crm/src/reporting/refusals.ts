@@ -192,7 +192,7 @@ const REFUSALS = {
   'secret-unreadable': ({ node, resource, secret, reason }: With<'node' | 'resource' | 'secret' | 'reason'>) => ({
     code: 'NYX_HOST_SECRET_MISSING',
     message: t`the change was not applied, because ${node} cannot read the secret ${secret} of ${resource}: ${reason}`,
-    remedy: t`On ${node}, write the secret to /etc/nyx/secrets/${secret} with mode 0600. Then repeat the change.`,
+    remedy: t`Run nyxctl secret set ${secret}, and then repeat the change.`,
   }),
   'unique-clone-in-use': ({ id, instance, node }: With<'id' | 'instance' | 'node'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',

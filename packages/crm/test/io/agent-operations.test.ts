@@ -39,7 +39,8 @@ function runnerWith(ports: Partial<AgentRunnerPorts>, status: OperationResult['s
     requests.push(request);
     return { status, exitCode: 7, exitReason: '', durationMs: 1 };
   };
-  const executor = { onRecurringReport: () => () => {}, execute };
+  const record = (request: OperationRequest) => void requests.push(request);
+  const executor = { onRecurringReport: () => () => {}, execute, scheduleRecurring: record, updateRecurring: record };
   const all = { executor, describeAgent: async () => null, ...ports } as unknown as ConstructorParameters<
     typeof AgentRunner
   >[0];
@@ -89,6 +90,16 @@ test('launches nothing while a secret is unreadable, and checks with a probe whe
   expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ status: 'done' });
   expect(await answerTo(checkSecrets)).toMatchObject({ unreadable: null });
   expect(requests).toMatchObject([{ action: 'monitor', isLaunchCheck: true }]);
+});
+
+test('gives a monitor the new value of its secret, and keeps the last one if that is unreadable', async () => {
+  const values = ['old', 'new'];
+  const { runner, requests } = runnerWith({ resolveSecret: () => values.shift() ?? Promise.reject(new Error('gone')) });
+  runner.carryOut({ type: 'schedule', operation: { ...STOP, kind: 'monitor', operation: 'monitor', intervalMs: 10 } });
+  await expect.poll(() => requests).toHaveLength(1);
+  await runner.refreshSecrets();
+  await runner.refreshSecrets();
+  expect(requests.map(({ parameters }) => parameters.token)).toEqual(['old', 'new']);
 });
 
 test('reports a missing agent to the core, which decides what that proves', async () => {

@@ -85,6 +85,8 @@ export class ModelledExecutor implements OperationExecutorPort {
     this.timers.set(key, { request, timer: setTimeout(() => look('first'), 1) });
   }
 
+  updateRecurring(): void {}
+
   cancelRecurring(resource: string, _action: string, intervalMs: number): boolean {
     const key = `${resource}/${intervalMs}`;
     clearTimeout(this.timers.get(key)?.timer);

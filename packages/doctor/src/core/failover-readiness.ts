@@ -202,10 +202,7 @@ const vmTimingUnused: FindingKind = {
   },
 };
 
-/**
- * Reports a secret whose value differs between hosts. The correct value is unknown, so the first host's is assumed to
- * be right, and the finding suggests a command to rewrite the secret on the others.
- */
+/** Reports a secret whose value differs between hosts. Only the operator knows the correct value. */
 const secretDiffers: FindingKind = {
   severity: 'fault',
   commands: 'tried',
@@ -219,8 +216,8 @@ const secretDiffers: FindingKind = {
         {
           nodes: [first.node, ...others],
           message: t`the secret ${name} on ${listed(others)} differs from the one on ${first.node}: at least one of them is wrong`,
-          remedy: t`Run the command shown, type the correct secret and press Ctrl-D. If the secret on ${first.node} is the wrong one, run the command there instead.`,
-          commands: others.map((node) => ({ node, command: writeSecret(name) })),
+          remedy: t`Run the command shown, and enter the correct value. It is stored on all nodes.`,
+          commands: [{ node: first.node, command: writeSecret(name) }],
         },
       ];
     });

@@ -14,8 +14,10 @@ interface SurveyOptions<Question extends TObject, Answer extends TObject> {
   readonly command: string;
   readonly question: Question;
   readonly answer: Answer;
-  /** Returns this node's answer. It is called as soon as the question is delivered. */
-  readonly respond: (question: Static<Question>) => Promise<Static<Answer>>;
+  /** Returns this node's answer. It is called as soon as the question of `node` is delivered. */
+  readonly respond: (question: Static<Question>, node: number) => Promise<Static<Answer>>;
+  /** Called with the node IDs of the members, at first and after each change. */
+  readonly onMembers?: (nodes: readonly number[]) => void;
   readonly log: Log;
 }
 
@@ -59,7 +61,10 @@ export class GroupSurvey<Question extends TObject, Answer extends TObject> {
             log.log('warn', `cannot parse a message of ${command}; the sender may run a different Nyx version`, {
               node: event.sender.node,
             });
-        } else if (event.kind === 'regular') this.#members = event.members;
+        } else if (event.kind === 'regular') {
+          this.#members = event.members;
+          this.#options.onMembers?.(event.members.map(({ node }) => node));
+        }
         for (const { answers, finish } of this.#pending.values()) {
           if (this.#members.length > 0 && this.#members.every(({ node }) => answers.has(node))) finish();
         }
@@ -78,7 +83,7 @@ export class GroupSurvey<Question extends TObject, Answer extends TObject> {
     const pending = this.#pending.get(id);
     if (type === 'look') {
       if (!Check(this.#options.question, content)) return false;
-      void this.#answer(id, content);
+      void this.#answer(id, content, node);
     } else if (pending) {
       if (!Check(this.#options.answer, content)) return false;
       pending.answers.set(node, content);
@@ -86,10 +91,10 @@ export class GroupSurvey<Question extends TObject, Answer extends TObject> {
     return true;
   }
 
-  async #answer(id: string, question: Static<Question>): Promise<void> {
+  async #answer(id: string, question: Static<Question>, node: number): Promise<void> {
     const { command, respond, log } = this.#options;
     try {
-      await this.#send('seen', id, await respond(question));
+      await this.#send('seen', id, await respond(question, node));
     } catch (error) {
       log.log('warn', `could not send this host's ${command} results to the other nodes`, { reason: String(error) });
     }

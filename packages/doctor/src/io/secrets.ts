@@ -1,9 +1,9 @@
-/** Reads and adds secrets. Each secret is a file that only root can read. It is read on every use and never cached. */
+/** Reads secrets. Each secret is a file that only root can read. It is read on every use and never cached. */
 
-import { access, constants, lstat, readFile, stat } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeSecret } from '@nyx/config';
 import { isIdentifier, NyxError, t } from '@nyx/foundation';
-import { createFile, ensureOwnDirectory } from '@nyx/foundation/files';
 
 const GROUP_AND_OTHERS = 0o077;
 const FINAL_NEWLINE = /\r?\n$/;
@@ -23,6 +23,7 @@ export function secretsIn(directory: string): (name: string) => Promise<string> 
     const facts = await stat(path).catch((cause: unknown) => {
       throw new NyxError('NYX_HOST_SECRET_MISSING', t`The secret "${name}" was not found at ${path}`, {
         data: { path },
+        remedy: t`Set the value: ${writeSecret(name)}`,
         cause,
       });
     });
@@ -34,40 +35,4 @@ export function secretsIn(directory: string): (name: string) => Promise<string> 
     }
     return (await readFile(path, 'utf8')).replace(FINAL_NEWLINE, '');
   };
-}
-
-const exists = async (path: string): Promise<boolean> => (await lstat(path).catch(() => null)) !== null;
-
-const notWritten =
-  (path: string) =>
-  (cause: NodeJS.ErrnoException): never => {
-    throw new NyxError('NYX_WITNESS_NOT_ADDED', t`${path} cannot be written (${String(cause.code)})`, {
-      remedy: 'Make the directory writable on that node, or put the credentials in that file yourself, with mode 0600.',
-    });
-  };
-
-/**
- * Resolves to true if the secret can be created, and to false if it already has this value. Otherwise rejects with a `NyxError`.
- * Writes nothing.
- */
-export async function checkNewSecret(directory: string, name: string, value: string): Promise<boolean> {
-  const path = secretPath(directory, name);
-  if (!(await exists(path))) {
-    await access((await exists(directory)) ? directory : dirname(directory), constants.W_OK).catch(notWritten(path));
-    return true;
-  }
-  const stored = await secretsIn(directory)(name);
-  if (stored === value.replace(FINAL_NEWLINE, '') || stored.trim() === value) return false;
-  throw new NyxError('NYX_WITNESS_NOT_ADDED', t`${path} already exists with different content`, {
-    remedy: 'Pass --secret with a new name. Or delete the file on that node, if it is not in use.',
-  });
-}
-
-/** Like {@link checkNewSecret}, but also creates the secret. Never replaces a file or writes through a link at its path. */
-export async function addSecret(directory: string, name: string, value: string): Promise<boolean> {
-  if (!(await checkNewSecret(directory, name, value))) return false;
-  const path = secretPath(directory, name);
-  await ensureOwnDirectory(directory).catch(notWritten(path));
-  await createFile(path, value).catch(notWritten(path));
-  return true;
 }

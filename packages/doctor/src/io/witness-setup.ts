@@ -1,16 +1,15 @@
 /**
- * Prepares all nodes for a new witness: each manager tests the store, and then writes the credentials to a secret.
+ * Makes each manager test a new witness with its credentials, before they are stored as a secret.
  *
  * The requests use their own process group, so the credentials never enter the replicated state. The ring encrypts them, and
  * only root on a node can join a group. See decision 0063.
  */
 import { randomUUID } from 'node:crypto';
 import { WITNESS_BACKENDS, type WitnessLocation } from '@nyx/config';
-import { isNyxError, type Log, NyxError, type NyxErrorCode, printable, within } from '@nyx/foundation';
+import { isNyxError, NyxError, type NyxErrorCode, printable, within } from '@nyx/foundation';
 import type { GroupHandle, RingClient } from '@nyx/membership/client';
 import { type Static, Type } from 'typebox';
 import { Compile } from 'typebox/compile';
-import { addSecret, checkNewSecret } from './secrets.ts';
 import { proveWitness } from './witness-facts.ts';
 
 const GROUP = 'nyx.witness-setup';
@@ -21,7 +20,7 @@ const PROOF_REQUESTS = 20;
 const OptionalText = Type.Union([Type.String(), Type.Null()]);
 const Request = Type.Object({
   format: Type.Literal(1),
-  type: Type.Enum(['test', 'store']),
+  type: Type.Literal('test'),
   id: Type.String(),
   cluster: Type.String(),
   location: Type.Object({
@@ -60,21 +59,13 @@ function readMessage(payload: Uint8Array): Request | Reply | null {
 }
 
 /** Answers the requests of {@link prepareWitness}. Rejects when the ring connection is lost. */
-export async function serveWitnessSetup(ring: RingClient, secretsDirectory: string, log: Log): Promise<void> {
+export async function serveWitnessSetup(ring: RingClient): Promise<void> {
   const group = await ring.join(GROUP);
-  async function perform({ type, cluster, location, credentials }: Request, requestedBy: number): Promise<void> {
-    const { secret } = location;
-    if (type === 'test') await proveWitness(location, credentials, `${cluster}-setup-${group.self.node}`);
-    if (secret === null || credentials === null) return;
-    if (type === 'test') await checkNewSecret(secretsDirectory, secret, credentials);
-    else if (await addSecret(secretsDirectory, secret, credentials))
-      log.log('info', 'stored the credentials of a witness', { name: secret, requestedBy });
-  }
   for await (const event of group.events) {
     if (event.type !== 'message') continue;
     const request = readMessage(event.payload);
     if (request === null || request.type === 'reply') continue;
-    perform(request, event.sender.node)
+    proveWitness(request.location, request.credentials, `${request.cluster}-setup-${group.self.node}`)
       .then(() => null, replyError)
       .then((error) => send(group, { format: 1, type: 'reply', id: request.id, error }))
       // The loop ends with the same error.
@@ -96,39 +87,36 @@ interface WitnessSetup {
 }
 
 /**
- * Resolves when every node has tested the store and has the credentials on its disk. No node writes them before all nodes have
- * passed the test, and an existing secret is never replaced. Rejects with `NYX_WITNESS_NOT_ADDED` or with the error of a
- * node's test. The caller closes `ring`.
+ * Resolves when every node has tested the store. Rejects with `NYX_WITNESS_NOT_ADDED` or with the error of a node's test. The
+ * caller closes `ring`.
  */
 export async function prepareWitness(ring: RingClient, { nodes, ...setup }: WitnessSetup): Promise<void> {
   const group = await ring.join(GROUP);
   const events = group.events[Symbol.asyncIterator]();
   const notAdded = (name: string, problem: string): NyxError =>
     new NyxError('NYX_WITNESS_NOT_ADDED', `The witness was not added, because ${printable(name)} ${problem}.`);
-  for (const type of ['test', 'store'] as const) {
-    const id = randomUUID();
-    const replies = new Map<number, Reply>();
-    await send(group, { format: 1, type, id, ...setup });
-    for (const { id: node, name } of nodes) {
-      while (!replies.has(node)) {
-        const next = await within(events.next(), REPLY_LIMIT_MS + PROOF_REQUESTS * setup.location.timeoutMs);
-        if (next === null || next.done) throw notAdded(name, 'did not reply');
-        const event = next.value;
-        if (event.type === 'message') {
-          const reply = readMessage(event.payload);
-          if (reply?.type === 'reply' && reply.id === id) replies.set(event.sender.node, reply);
-          continue;
-        }
-        const managers = event.members.filter(
-          (each) => each.node !== group.self.node || each.client !== group.self.client,
-        );
-        const absent = nodes.find((wanted) => !managers.some((each) => each.node === wanted.id));
-        if (absent) throw notAdded(absent.name, 'is offline or runs an older version of Nyx');
+  const id = randomUUID();
+  const replies = new Map<number, Reply>();
+  await send(group, { format: 1, type: 'test', id, ...setup });
+  for (const { id: node, name } of nodes) {
+    while (!replies.has(node)) {
+      const next = await within(events.next(), REPLY_LIMIT_MS + PROOF_REQUESTS * setup.location.timeoutMs);
+      if (next === null || next.done) throw notAdded(name, 'did not reply');
+      const event = next.value;
+      if (event.type === 'message') {
+        const reply = readMessage(event.payload);
+        if (reply?.type === 'reply' && reply.id === id) replies.set(event.sender.node, reply);
+        continue;
       }
-      const error = replies.get(node)?.error;
-      if (!error) continue;
-      const { message } = notAdded(name, `cannot use it: ${printable(error.message)}`);
-      throw new NyxError(error.code as NyxErrorCode, message, { remedy: printable(error.remedy) });
+      const managers = event.members.filter(
+        (each) => each.node !== group.self.node || each.client !== group.self.client,
+      );
+      const absent = nodes.find((wanted) => !managers.some((each) => each.node === wanted.id));
+      if (absent) throw notAdded(absent.name, 'is offline or runs an older version of Nyx');
     }
+    const error = replies.get(node)?.error;
+    if (!error) continue;
+    const { message } = notAdded(name, `cannot use it: ${printable(error.message)}`);
+    throw new NyxError(error.code as NyxErrorCode, message, { remedy: printable(error.remedy) });
   }
 }

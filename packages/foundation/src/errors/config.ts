@@ -183,7 +183,7 @@ export const CONFIG_ERRORS = {
     meaning:
       'The configuration contains a password, a webhook URL or another secret in plain text. It is hidden from viewers and operators, but stays in the configuration history and in every copy of the file.',
     remedy:
-      'Write `{ secret: NAME }`, and put the value into /etc/nyx/secrets/NAME on every node. If the configuration was already applied, change the secret.',
+      'Write `{ secret: NAME }`, and store the value with `nyxctl secret set NAME`. If the configuration was already applied, change the secret.',
   },
   NYX_CONFIG_REDACTED: {
     meaning:
@@ -247,7 +247,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_SECRET_MISSING: {
     meaning: 'The configuration names a secret that this host does not have.',
-    remedy: 'Write the secret to the file that the message names, with mode 0600.',
+    remedy: 'Store it on all nodes: nyxctl secret set NAME',
   },
   NYX_CONFIG_SECRET_EXPOSED: {
     meaning: 'A secret named in the configuration is readable by users other than root.',

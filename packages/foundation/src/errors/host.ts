@@ -8,15 +8,25 @@ export const HOST_ERRORS = {
   },
   NYX_HOST_SECRET_MISSING: {
     meaning: 'A secret that the configuration names is not on this host.',
-    remedy: 'Write the secret to /etc/nyx/secrets/NAME with mode 0600, on every node.',
+    remedy: 'Store it on all nodes: nyxctl secret set NAME',
   },
   NYX_HOST_SECRET_EXPOSED: {
     meaning: 'A secret file on this host is readable by users other than root.',
     remedy: 'Set the mode of the file to 0600, and replace the secret if other users may have read it.',
   },
   NYX_HOST_SECRET_NOT_STORED: {
-    meaning: 'A node could not store a secret, or already has another value under its name.',
-    remedy: 'Use a new name, and check that /etc/nyx/secrets is writable on that node.',
+    meaning: 'This node could not store a secret.',
+    remedy: 'Check that /etc/nyx/secrets and /var/lib/nyx are writable and not full, then repeat the command.',
+  },
+  NYX_HOST_SECRET_IN_USE: {
+    meaning: 'A secret cannot be removed, because the configuration or a running resource needs it.',
+    remedy:
+      'Remove the references to it from the configuration, and wait until those resources have restarted or stopped.',
+  },
+  NYX_HOST_SECRET_OUTDATED: {
+    meaning:
+      'An online node lacks the current value of a secret, or two changes of it conflict. Agents get the value that their node has.',
+    remedy: 'Start the node on which the secret was set, or set it again: nyxctl secret set NAME',
   },
   NYX_HOST_RESTART_NEEDED: {
     meaning:

@@ -12,7 +12,7 @@ export const WITNESS_ERRORS = {
   },
   NYX_WITNESS_DENIED: {
     meaning: 'The credentials for the witness are missing, wrong or lack a permission.',
-    remedy: "Correct the witness's secret in /etc/nyx/secrets on every node.",
+    remedy: "Correct the witness's secret: nyxctl secret set NAME",
   },
   NYX_WITNESS_FULL: {
     meaning: 'The witness refused a write because its disk or quota is full.',

@@ -1,8 +1,8 @@
 /**
- * Encrypts a new cluster key for one node, using X25519, HKDF-SHA-256 and AES-256-GCM.
+ * Encrypts a new cluster key, or the values of secrets, for one node, using X25519, HKDF-SHA-256 and AES-256-GCM.
  *
- * Ring traffic is already encrypted, but with the key that is being replaced. This second layer keeps the new key
- * secret from an attacker who records the traffic and later obtains the old key.
+ * Ring traffic is already encrypted with the cluster key. This second layer protects against an attacker who records the
+ * traffic and has or later obtains that key, such as the owner of a removed host.
  */
 import {
   createCipheriv,
@@ -17,7 +17,7 @@ import {
 const CIPHER = 'aes-256-gcm';
 const KEY_BYTES = 32;
 const TAG_BYTES = 16;
-/** A fixed nonce is safe: each key pair is used for one rotation, and each derived key encrypts one message. */
+/** A fixed nonce is safe: each key pair is used for one rotation or exchange, and each derived key encrypts one message. */
 const NONCE = new Uint8Array(12);
 
 export interface EnvelopeKeys {
@@ -36,7 +36,7 @@ function sharedKey(own: KeyObject, other: string, context: string): Uint8Array {
   return new Uint8Array(hkdfSync('sha256', secret, new Uint8Array(0), `nyx key rotation ${context}`, KEY_BYTES));
 }
 
-/** Encrypts `key` for `recipient`. `context` identifies the rotation and the recipient, who must use the same value. */
+/** Encrypts `key` for `recipient`. `context` identifies the purpose, and the recipient must use the same value. */
 export function sealKey(key: Uint8Array, own: EnvelopeKeys, recipient: string, context: string): string {
   const cipher = createCipheriv(CIPHER, sharedKey(own.privateKey, recipient, context), NONCE);
   return Buffer.concat([cipher.update(key), cipher.final(), cipher.getAuthTag()]).toString('base64');

@@ -33,7 +33,7 @@ argument_specs:
         description: The address at which new hosts reach this host. The default is one of its link addresses.
         type: str
       nyx_secrets:
-        description: The content of each secret in /etc/nyx/secrets, by name.
+        description: The value of each secret, by name.
         type: dict
       nyx_configuration:
         description: The text of the configuration. It may omit the keys cluster, nodes and witness. If empty, none is applied.

@@ -27,9 +27,6 @@
   ansible.builtin.include_tasks: members.yml
   when: nyx_is_member
 
-- name: Install the secrets
-  ansible.builtin.import_tasks: secrets.yml
-
 - name: Create the cluster
   ansible.builtin.include_tasks: create.yml
   when: nyx_members | length == 0
@@ -37,6 +34,9 @@
 - name: Join the cluster
   ansible.builtin.include_tasks: join.yml
   when: not nyx_is_member
+
+- name: Set the secrets
+  ansible.builtin.import_tasks: secrets.yml
 
 - name: Apply the configuration
   ansible.builtin.include_tasks: configure.yml

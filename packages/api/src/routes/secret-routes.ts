@@ -1,0 +1,59 @@
+/** Routes under `secrets`: list, set and remove secrets. No route returns a value. */
+import { SecretChange, SecretSummary, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
+import { NyxError, t } from '@nyx/foundation';
+import { Type } from 'typebox';
+import type { RoutePlugin } from '../server/route-options.ts';
+
+const tags = ['configuration'];
+const changing = {
+  tags,
+  params: Type.Object({ name: Type.String({ pattern: '^[A-Za-z_][A-Za-z0-9_.-]*$', maxLength: 128 }) }),
+  response: { 200: SecretChange },
+};
+
+function unreserved(name: string): string {
+  if (name !== SITE_CERTIFICATE_SECRET) return name;
+  throw new NyxError('NYX_HOST_SECRET_IN_USE', t`The secret ${name} is reserved for the site certificate.`, {
+    remedy: t`Use nyxctl certificate install or nyxctl certificate remove.`,
+  });
+}
+
+export const secretRoutes: RoutePlugin = async (app, { equipment: { secrets } }) => {
+  app.get(
+    '/secrets',
+    {
+      schema: {
+        operationId: 'listSecrets',
+        summary: 'List the names of the secrets',
+        tags,
+        response: { 200: Type.Array(SecretSummary) },
+      },
+    },
+    async () => secrets.list(),
+  );
+
+  app.put(
+    '/secrets/:name',
+    {
+      config: { keepsBody: true },
+      schema: {
+        ...changing,
+        operationId: 'setSecret',
+        summary: 'Store or replace a secret on all nodes',
+        description: 'A node that is offline gets the value when it returns. No resource is restarted.',
+        // No agent can receive a NUL, and Node.js would quote the value in its error.
+        body: Type.Object(
+          { value: Type.String({ minLength: 1, maxLength: 8192, pattern: '^[^\\x00]*$' }) },
+          { additionalProperties: false },
+        ),
+      },
+    },
+    async ({ params, body }) => secrets.set(unreserved(params.name), body.value),
+  );
+
+  app.delete(
+    '/secrets/:name',
+    { schema: { ...changing, operationId: 'removeSecret', summary: 'Remove an unused secret from all nodes' } },
+    async ({ params }) => secrets.remove(unreserved(params.name)),
+  );
+};

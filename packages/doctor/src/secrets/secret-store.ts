@@ -1,0 +1,167 @@
+/**
+ * This node's secrets on disk: a file for each value, and the newest version of each secret that the node has heard of.
+ *
+ * The versions are in the state directory, so a host that is reset or restored claims none. They contain nothing that is
+ * derived from a value. A file that was changed by hand is recognized by its modification time.
+ */
+import { readdir, readFile, rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { isIdentifier } from '@nyx/foundation';
+import { ensureOwnDirectory, replaceFile, syncDirectory } from '@nyx/foundation/files';
+import { type Static, Type } from 'typebox';
+import { Check } from 'typebox/value';
+import {
+  type Author,
+  mergeVersions,
+  nextVersion,
+  noVersion,
+  type SecretEntry,
+  SecretVersion,
+} from '../core/secret-versions.ts';
+
+/** `modifiedMs` is that of the file which Nyx wrote for this version, and null if it wrote none. */
+const Known = Type.Object({
+  ...SecretVersion.properties,
+  isApplied: Type.Boolean(),
+  modifiedMs: Type.Union([Type.Number(), Type.Null()]),
+});
+type Known = Static<typeof Known>;
+const VersionsFile = Type.Object({ format: Type.Literal(1), secrets: Type.Array(Known) });
+
+/** `replaceFile` uses the suffix for its temporary file. */
+export const isStorableName = (name: string): boolean => isIdentifier(name) && !name.endsWith('.new');
+
+const serialized = (known: ReadonlyMap<string, Known>): string =>
+  JSON.stringify({ format: 1, secrets: [...known.values()] });
+
+/** The methods that use the disk run one after another, and reject with the file system's error. */
+export class SecretStore {
+  readonly #directory: string;
+  readonly #versionsFile: string;
+  readonly #known = new Map<string, Known>();
+  /** The modification time of each file, at the last look. */
+  #modified = new Map<string, number>();
+  #saved = serialized(this.#known);
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(directory: string, versionsFile: string) {
+    this.#directory = directory;
+    this.#versionsFile = versionsFile;
+  }
+
+  /** Reads the versions. If this rejects, the node knows none, and gets them again from its peers. */
+  async load(): Promise<void> {
+    const text = await readFile(this.#versionsFile, 'utf8').catch((error: NodeJS.ErrnoException) =>
+      error.code === 'ENOENT' ? this.#saved : Promise.reject(error),
+    );
+    const stored: unknown = JSON.parse(text);
+    if (!Check(VersionsFile, stored)) throw new Error(`${this.#versionsFile} has an unknown format`);
+    for (const known of stored.secrets) this.#known.set(known.name, known);
+    this.#saved = text;
+    await this.refresh();
+  }
+
+  entry(name: string): SecretEntry {
+    const { isApplied, modifiedMs, ...version } = this.#known.get(name) ?? {
+      ...noVersion(name),
+      isApplied: true,
+      modifiedMs: null,
+    };
+    const isIntact = version.version !== '' && modifiedMs === (this.#modified.get(name) ?? null);
+    return { ...version, state: !isApplied ? 'outdated' : isIntact ? 'current' : 'manual' };
+  }
+
+  entries(): SecretEntry[] {
+    return [...new Set([...this.#known.keys(), ...this.#modified.keys()])].sort().map((name) => this.entry(name));
+  }
+
+  /** Takes note of the versions that are newer than the known ones. The next `refresh` saves them. */
+  learn(entries: readonly SecretEntry[]): void {
+    for (const entry of entries) if (entry.version !== '') this.#known.set(entry.name, this.#merged(entry));
+  }
+
+  /** Looks for files that were changed by hand, and saves the versions. */
+  refresh(): Promise<void> {
+    return this.#enqueue(async () => {
+      await this.#scan();
+      await this.#save(this.#known);
+    });
+  }
+
+  /** Returns the current values of these secrets with their versions, and omits the others. */
+  valuesOf(names: readonly string[]): Promise<{ name: string; version: string; text: string }[]> {
+    return this.#enqueue(async () => {
+      await this.#scan();
+      const held = names.map((name) => this.entry(name)).filter((each) => each.state === 'current' && !each.isRemoved);
+      const read = (name: string) => readFile(join(this.#directory, name), 'utf8');
+      return Promise.all(held.map(async ({ name, version }) => ({ name, version, text: await read(name) })));
+    });
+  }
+
+  /** Durably makes `text` a new version, and returns that version. `null` removes the secret. */
+  change(name: string, text: string | null, author: Author): Promise<SecretVersion> {
+    return this.#enqueue(async () => {
+      const version = nextVersion(this.entry(name), text === null, author);
+      await this.#write(version, text);
+      return version;
+    });
+  }
+
+  /** Durably applies another node's change. Returns false unless it is the version that this node is waiting for. */
+  apply(name: string, version: string, text: string | null): Promise<boolean> {
+    return this.#enqueue(async () => {
+      const entry = this.entry(name);
+      if (entry.version !== version || entry.state !== 'outdated') return false;
+      await this.#write(entry, text);
+      return true;
+    });
+  }
+
+  /** The value is written first, so that a crash cannot leave an older value under the new version. */
+  async #write(version: SecretVersion, text: string | null): Promise<void> {
+    const { name } = version;
+    const path = join(this.#directory, name);
+    await ensureOwnDirectory(this.#directory);
+    if (text === null) await rm(path, { force: true }).then(() => syncDirectory(this.#directory));
+    else await replaceFile(path, text);
+    const modifiedMs = text === null ? null : (await stat(path)).mtimeMs;
+    // A newer version can become known during each wait.
+    const written = (): Known => {
+      const known = this.#merged(version);
+      return known.version === version.version ? { ...known, isApplied: true, modifiedMs } : known;
+    };
+    await this.#save(new Map(this.#known).set(name, written()));
+    this.#known.set(name, written());
+    if (modifiedMs === null) this.#modified.delete(name);
+    else this.#modified.set(name, modifiedMs);
+  }
+
+  #merged(other: SecretVersion): Known {
+    const known = this.#known.get(other.name);
+    const merged = mergeVersions(known ?? noVersion(other.name), other);
+    return known?.version === merged.version
+      ? { ...known, ...merged }
+      : { ...merged, isApplied: false, modifiedMs: null };
+  }
+
+  async #scan(): Promise<void> {
+    const modified = new Map<string, number>();
+    for (const name of (await readdir(this.#directory).catch(() => [])).filter(isStorableName)) {
+      const facts = await stat(join(this.#directory, name)).catch(() => null);
+      if (facts?.isFile()) modified.set(name, facts.mtimeMs);
+    }
+    this.#modified = modified;
+  }
+
+  async #save(known: ReadonlyMap<string, Known>): Promise<void> {
+    const text = serialized(known);
+    if (text !== this.#saved) await replaceFile(this.#versionsFile, text);
+    this.#saved = text;
+  }
+
+  #enqueue<Result>(run: () => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(run);
+    this.#queue = result.catch(() => {});
+    return result;
+  }
+}
