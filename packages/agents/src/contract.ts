@@ -4,7 +4,7 @@
  * The semantics follow the OCF resource agent API 1.1 and the stdin protocol of the `fence_*` agents. No promise here
  * rejects: an agent that fails, hangs, is missing or prints garbage produces a result, never an exception.
  */
-import type { NyxError, NyxErrorCode } from '@nyx/foundation';
+import type { NyxError } from '@nyx/foundation';
 import type { AgentMetadata } from './core/agent-metadata.ts';
 import type { NeededProgram } from './core/host-needs.ts';
 import type { UnitHazard } from './core/unit-hazards.ts';
@@ -141,17 +141,8 @@ export interface OperationResult {
   /** The end of the agent's output: printable, with secrets redacted, at most {@link OUTPUT_TAIL_MAX} characters. */
   readonly stdoutTail: string;
   readonly stderrTail: string;
-  /**
-   * Wall-clock time, in ms since the epoch, at which the agent process started. If no process started, the time of the
-   * result.
-   */
-  readonly startedAtMs: number;
   /** How long the agent ran, measured with a monotonic clock. */
   readonly durationMs: number;
-  /** How long the request waited behind earlier actions on the same resource. */
-  readonly queuedMs: number;
-  /** The error code shown to the operator when `status` is `not-installed`, `not-launched` or `error`. */
-  readonly errorCode?: NyxErrorCode;
   /** Which implementation runs the resource: `built-in` or `script (REASON)`. Set only for agents that have both. */
   readonly implementation?: string;
   /** Set if the built-in agent fell back to the OCF script for this operation. Says what was unusual about the host. */
@@ -313,9 +304,7 @@ export interface FenceResult {
   readonly exitReason: string;
   readonly stdoutTail: string;
   readonly stderrTail: string;
-  readonly startedAtMs: number;
   readonly durationMs: number;
-  readonly errorCode?: NyxErrorCode;
 }
 
 /** Runs fence agents on this node. Each call makes one attempt; retries are up to the caller. */

@@ -189,19 +189,16 @@ test('waits for an agent that closes its output streams early', async () => {
 });
 
 test.each([
-  ['missing', 'ocf:test:Nothing', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /no agent Nothing/],
-  ['a missing init script', 'lsb:nothing', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /no init script/],
-  ['a fence agent', 'fence_ipmilan', 'error', 1, 'NYX_AGENT_NAME_INVALID', /fence agent/],
-  ['an invalid name', 'ocf:../../bin/sh', 'error', 1, 'NYX_AGENT_NAME_INVALID', /is not a valid agent name/],
-  ['an unknown built-in agent', 'ocf:nyx:Slack', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /ocf:nyx:Mattermost/],
-])(
-  'returns an error result with a reason if the agent is %s',
-  async (_, agent, status, exitCode, errorCode, reason) => {
-    const { executor } = bed.agents();
-    const result = await executor.execute({ ...bed.request('x', 'start'), agent });
-    expect(result).toMatchObject({ status, exitCode, errorCode, exitReason: expect.stringMatching(reason) });
-  },
-);
+  ['missing', 'ocf:test:Nothing', 'not-installed', 5, /no agent Nothing/],
+  ['a missing init script', 'lsb:nothing', 'not-installed', 5, /no init script/],
+  ['a fence agent', 'fence_ipmilan', 'error', 1, /fence agent/],
+  ['an invalid name', 'ocf:../../bin/sh', 'error', 1, /is not a valid agent name/],
+  ['an unknown built-in agent', 'ocf:nyx:Slack', 'not-installed', 5, /ocf:nyx:Mattermost/],
+])('returns an error result with a reason if the agent is %s', async (_, agent, status, exitCode, reason) => {
+  const { executor } = bed.agents();
+  const result = await executor.execute({ ...bed.request('x', 'start'), agent });
+  expect(result).toMatchObject({ status, exitCode, exitReason: expect.stringMatching(reason) });
+});
 
 test('returns an error result if the agent lacks its interpreter, is not executable, or is killed by a signal', async () => {
   bed.ocfAgent('NoInterpreter', '#!/nonexistent/interpreter\n');
@@ -211,7 +208,7 @@ test('returns an error result if the agent lacks its interpreter, is not executa
   const { executor } = bed.agents();
   const run = (agent: string, parameters = {}): Promise<OperationResult> =>
     executor.execute(bed.request(agent, 'start', { parameters }));
-  expect(await run('NoInterpreter')).toMatchObject({ status: 'not-launched', errorCode: 'NYX_AGENT_NOT_RUNNABLE' });
+  expect(await run('NoInterpreter')).toMatchObject({ status: 'not-launched' });
   const notExecutable = await run('NotExecutable');
   expect(notExecutable).toMatchObject({
     status: 'not-installed',
@@ -221,10 +218,7 @@ test('returns an error result if the agent lacks its interpreter, is not executa
     status: 'error',
     exitReason: 'the agent was killed by SIGSEGV',
   });
-  expect(await run('Fine', { zero: 'a\0b' })).toMatchObject({
-    status: 'not-launched',
-    errorCode: 'NYX_AGENT_NOT_RUNNABLE',
-  });
+  expect(await run('Fine', { zero: 'a\0b' })).toMatchObject({ status: 'not-launched' });
   expect(readdirSync(bed.path('run/operations'))).toEqual([]);
 });
 

@@ -160,10 +160,14 @@ test('returns error results for a missing agent, a path as agent name, and a val
   const { fencing } = bed.agents();
   const run = (agent: string, parameters = {}): Promise<FenceResult> =>
     fencing.execute(bed.fenceRequest(agent, 'off', { parameters }));
-  expect(await run('fence_none')).toMatchObject({ status: 'not-installed', errorCode: 'NYX_AGENT_NOT_INSTALLED' });
+  expect(await run('fence_none')).toMatchObject({ status: 'not-installed' });
   expect(await run('../fence_test')).toMatchObject({ status: 'not-installed' });
   const refused = await run('fence_test', { comment: 'two\nlines' });
-  expect(refused).toMatchObject({ status: 'error', succeeded: false, errorCode: 'NYX_AGENT_PARAMETER_INVALID' });
+  expect(refused).toMatchObject({
+    status: 'error',
+    succeeded: false,
+    exitReason: expect.stringContaining('line break'),
+  });
 });
 
 test('a canceled action is not a success', async () => {

@@ -152,7 +152,7 @@ test.runIf(hasGroups)('a stop does not kill shared daemons', async () => {
 
 test('a stop fails if leftover processes cannot be killed', async () => {
   const request = bed.request('Careless', 'stop', { timeoutMs: 100 });
-  const outcome = { ...withoutRun('done', '', 0), exitCode: 0 };
+  const outcome = { ...withoutRun('done', ''), exitCode: 0 };
   const groups = { processesOf: () => [{ pid: 2 ** 22 + 1, name: 'asleep' }] };
   expect(await verifyWithCgroup(request, outcome, groups, clocks.clock)).toMatchObject({
     status: 'done',

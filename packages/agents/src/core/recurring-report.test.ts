@@ -23,9 +23,7 @@ const result = (status: OperationStatus, exitCode: number): OperationResult => (
   exitReason: '',
   stdoutTail: '',
   stderrTail: '',
-  startedAtMs: 0,
   durationMs: 0,
-  queuedMs: 0,
 });
 
 test.each<[OperationResult | null, OperationResult, number[] | undefined, string | null]>([

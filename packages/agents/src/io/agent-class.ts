@@ -3,9 +3,8 @@
  * own file in this directory.
  */
 
-import { type NyxErrorCode, secretsInParameter, t } from '@nyx/foundation';
-import type { OperationRequest, OperationResult, OperationStatus } from '../contract.ts';
-import { OUTPUT_TAIL_MAX } from '../contract.ts';
+import { secretsInParameter, t } from '@nyx/foundation';
+import { type OperationRequest, type OperationResult, type OperationStatus, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { printableTail, withoutSecrets } from '../core/printable-text.ts';
 
@@ -16,9 +15,7 @@ export interface RunOutcome {
   readonly exitReason: string;
   readonly stdout: Uint8Array;
   readonly stderr: Uint8Array;
-  readonly startedAtMs: number;
   readonly durationMs: number;
-  readonly errorCode?: NyxErrorCode;
   readonly implementation?: string;
   readonly handedOver?: string;
   readonly isPackageStop?: true;
@@ -37,24 +34,14 @@ export interface ResourceAgentClass {
 const NOTHING = new Uint8Array();
 
 /** Returns the outcome of an operation for which no agent process ran. */
-export function withoutRun(
-  status: OperationStatus,
-  exitReason: string,
-  startedAtMs: number,
-  errorCode?: NyxErrorCode,
-): RunOutcome {
+export function withoutRun(status: OperationStatus, exitReason: string): RunOutcome {
   const exitCode = status === 'not-installed' ? OCF_EXIT.notInstalled : OCF_EXIT.genericError;
-  const outcome = { status, exitCode, exitReason, stdout: NOTHING, stderr: NOTHING, startedAtMs, durationMs: 0 };
-  return errorCode === undefined ? outcome : { ...outcome, errorCode };
+  return { status, exitCode, exitReason, stdout: NOTHING, stderr: NOTHING, durationMs: 0 };
 }
 
-/** Returns the outcome of an operation whose agent Nyx could not launch. */
-export const notLaunched = (reason: string, startedAtMs: number): RunOutcome =>
-  withoutRun('not-launched', reason, startedAtMs, 'NYX_AGENT_NOT_RUNNABLE');
-
 /** Returns the outcome of an action that the agent class does not implement. */
-export const unimplemented = ({ agent, action }: OperationRequest, startedAtMs: number): RunOutcome => ({
-  ...withoutRun('done', t`${agent} has no action ${action}`, startedAtMs),
+export const unimplemented = ({ agent, action }: OperationRequest): RunOutcome => ({
+  ...withoutRun('done', t`${agent} has no action ${action}`),
   exitCode: OCF_EXIT.unimplemented,
 });
 
@@ -71,7 +58,7 @@ export const secretValues = (request: {
     ...secretsInParameter(name, value),
   ]);
 
-export function operationResult(request: OperationRequest, outcome: RunOutcome, queuedMs: number): OperationResult {
+export function operationResult(request: OperationRequest, outcome: RunOutcome): OperationResult {
   const { stdout, stderr, ...rest } = outcome;
   const secrets = secretValues(request);
   const { operationId, resource, action, intervalMs } = request;
@@ -86,6 +73,5 @@ export function operationResult(request: OperationRequest, outcome: RunOutcome, 
     ...(rest.handedOver === undefined ? {} : { handedOver: withoutSecrets(rest.handedOver, secrets) }),
     stdoutTail: printableTail(stdout, OUTPUT_TAIL_MAX, secrets),
     stderrTail: printableTail(stderr, OUTPUT_TAIL_MAX, secrets),
-    queuedMs,
   };
 }

@@ -8,7 +8,7 @@
  */
 import { closeSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
-import { errorMessage, type MonotonicClock, type WallClock } from '@nyx/foundation';
+import { errorMessage, type MonotonicClock } from '@nyx/foundation';
 import { readKernelFile } from '../host/kernel-files.ts';
 import { hasOrdinaryScheduling } from '../host/process-identity.ts';
 import type { OutputReader } from './agent-log.ts';
@@ -56,13 +56,12 @@ export type AgentProcessEnd =
   | { readonly kind: 'signalled'; readonly signal: string }
   | { readonly kind: 'timed-out'; readonly stuck: boolean }
   | { readonly kind: 'cancelled'; readonly stuck: boolean }
-  | { readonly kind: 'not-started'; readonly reason: string; readonly missing: boolean };
+  | { readonly kind: 'not-started'; readonly reason: string };
 
 export interface AgentProcessOutcome {
   readonly end: AgentProcessEnd;
   readonly stdout: Uint8Array;
   readonly stderr: Uint8Array;
-  readonly startedAtMs: number;
   readonly durationMs: number;
 }
 
@@ -71,7 +70,6 @@ export interface AgentProcessContext {
   readonly pipes: PipePool;
   readonly startProcess: StartProcess;
   readonly clock: MonotonicClock;
-  readonly wallClock: WallClock;
 }
 
 /** A running agent process. */
@@ -165,7 +163,6 @@ class RunningProcess implements AgentProcess {
   readonly #pid: number | undefined;
   readonly #streams: readonly [CapturedStream, CapturedStream];
   readonly #clock: MonotonicClock;
-  readonly #startedAtMs: number;
   readonly #startedMs: number;
   readonly #timers = new Set<NodeJS.Timeout>();
   #ending: 'timed-out' | 'cancelled' | null = null;
@@ -182,7 +179,6 @@ class RunningProcess implements AgentProcess {
     this.#streams = streams;
     this.#clock = surroundings.clock;
     this.#startedMs = startedMs;
-    this.#startedAtMs = surroundings.wallClock.epochMs() - (surroundings.clock.nowMs() - startedMs);
     this.outcome = new Promise((resolve) => {
       this.#settle = resolve;
     });
@@ -237,25 +233,16 @@ class RunningProcess implements AgentProcess {
       end,
       stdout: stdout.tail.bytes(),
       stderr: stderr.tail.bytes(),
-      startedAtMs: this.#startedAtMs,
       durationMs: this.#clock.nowMs() - this.#startedMs,
     });
   }
 }
 
-function notStarted(error: unknown): AgentProcessEnd {
-  const code = (error as NodeJS.ErrnoException).code ?? '';
-  const reason = errorMessage(error);
-  return { kind: 'not-started', reason, missing: code === 'ENOENT' || code === 'EACCES' };
-}
+const notStarted = (error: unknown): AgentProcessEnd => ({ kind: 'not-started', reason: errorMessage(error) });
 
-function neverRan(end: AgentProcessEnd, surroundings: AgentProcessContext): AgentProcess {
+function neverRan(end: AgentProcessEnd): AgentProcess {
   const none = new Uint8Array();
-  const startedAtMs = surroundings.wallClock.epochMs();
-  return {
-    outcome: Promise.resolve({ end, stdout: none, stderr: none, startedAtMs, durationMs: 0 }),
-    cancel() {},
-  };
+  return { outcome: Promise.resolve({ end, stdout: none, stderr: none, durationMs: 0 }), cancel() {} };
 }
 
 /**
@@ -292,7 +279,7 @@ export async function startAgentProcess(
     return running;
   } catch (error) {
     for (const stream of streams) stream.drainAndClose();
-    return neverRan(notStarted(error), surroundings);
+    return neverRan(notStarted(error));
   } finally {
     for (const fd of childFds) closeSync(fd);
   }

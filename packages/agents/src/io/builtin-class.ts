@@ -23,7 +23,7 @@ import { type OperationRecords, RecordNotWritten } from './operation-records.ts'
 import { type AgentGroups, afterEarlierSteps, describeEnd } from './program-class.ts';
 import { type BackgroundPrograms, RecordedPrograms } from './recorded-programs.ts';
 
-type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'errorCode' | 'handedOver'>;
+type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'handedOver'>;
 
 const agentNamed = (name: string): BuiltinAgent | undefined => {
   const prefix = `ocf:${BUILTIN_PROVIDER}:`;
@@ -53,13 +53,13 @@ export class BuiltinAgentClass implements ResourceAgentClass {
   }
 
   run(request: OperationRequest): OperationRun {
-    const { clock, wallClock } = this.#surroundings;
-    const [startedAtMs, startedMs] = [wallClock.epochMs(), clock.nowMs()];
+    const { clock } = this.#surroundings;
+    const startedMs = clock.nowMs();
     const agent = agentNamed(request.agent);
     if (!agent) {
       const known = [...BUILTIN_AGENTS.keys()].map((name) => `ocf:${BUILTIN_PROVIDER}:${name}`).join(', ');
       const reason = t`there is no built-in agent ${request.agent}; available: ${known}`;
-      const outcome = withoutRun('not-installed', reason, startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
+      const outcome = withoutRun('not-installed', reason);
       return { outcome: Promise.resolve(outcome), cancel() {} };
     }
     const programs = new RecordedPrograms(request, this.#records, this.#surroundings, this.#groups, this.#background);
@@ -95,12 +95,7 @@ export class BuiltinAgentClass implements ResourceAgentClass {
       clearTimeout(timer);
       programs.end();
       const durationMs = clock.nowMs() - startedMs;
-      return verifyWithCgroup(
-        request,
-        { ...withoutRun('done', '', startedAtMs), ...ending, durationMs },
-        this.#groups,
-        clock,
-      );
+      return verifyWithCgroup(request, { ...withoutRun('done', ''), ...ending, durationMs }, this.#groups, clock);
     });
     return { outcome, cancel: () => stop('cancelled') };
   }

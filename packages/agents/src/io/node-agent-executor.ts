@@ -4,7 +4,7 @@
  *
  * The guarantees are documented on the `AgentExecutor` interface.
  */
-import { assert, type MonotonicClock, printableMessage, t, type WallClock } from '@nyx/foundation';
+import { assert, printableMessage, t, type WallClock } from '@nyx/foundation';
 import type {
   AgentExecutor,
   DeathDetection,
@@ -59,14 +59,12 @@ export interface AgentExecutorParts {
   readonly classOf: (agent: string) => ResourceAgentClass;
   readonly records: OperationRecords;
   readonly deathWatch: DeathWatch;
-  readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
   readonly log: AgentLog;
 }
 
 interface Single {
   readonly request: OperationRequest;
-  readonly queuedMs: number;
   readonly settle: (result: OperationResult) => void;
 }
 
@@ -118,13 +116,13 @@ export class NodeAgentExecutor implements AgentExecutor {
         : null;
     if (refusal !== null) {
       // If the ID is in use, that operation may have reached its agent.
-      const outcome = withoutRun(this.#isClosed ? 'not-launched' : 'error', refusal, this.#parts.wallClock.epochMs());
-      return Promise.resolve(operationResult(request, outcome, 0));
+      const outcome = withoutRun(this.#isClosed ? 'not-launched' : 'error', refusal);
+      return Promise.resolve(operationResult(request, outcome));
     }
     if (CHANGING_ACTIONS.has(request.action)) this.#endRecurringOf(request.resource);
     else this.#parts.deathWatch.prepare(request);
     return new Promise((settle) => {
-      this.#singles.set(request.operationId, { request, queuedMs: this.#parts.clock.nowMs(), settle });
+      this.#singles.set(request.operationId, { request, settle });
       this.#lane(request.resource).queue.add(request.operationId);
       this.#pump(request.resource);
     });
@@ -135,9 +133,8 @@ export class NodeAgentExecutor implements AgentExecutor {
     if (!single) return false;
     const lane = this.#lane(single.request.resource);
     if (lane.queue.remove(operationId)) {
-      const nowMs = this.#parts.wallClock.epochMs();
-      const outcome = withoutRun('cancelled', t`the operation was canceled before it started`, nowMs);
-      this.#settleSingle(operationId, operationResult(single.request, outcome, this.#waitedMs(single)));
+      const outcome = withoutRun('cancelled', t`the operation was canceled before it started`);
+      this.#settleSingle(operationId, operationResult(single.request, outcome));
       this.#pump(single.request.resource);
     } else lane.run?.cancel();
     return true;
@@ -177,8 +174,8 @@ export class NodeAgentExecutor implements AgentExecutor {
     // The transition waits for a monitor's first result, and the delay can be a day.
     recurring.timer = setTimeout(() => {
       recurring.timer = setTimeout(() => this.#comeDue(key, 'interval'), waitMs);
-      const outcome = { ...withoutRun('done', '', epochMs), exitCode };
-      this.#report(recurring, operationResult(request, outcome, 0), 'interval');
+      const outcome = { ...withoutRun('done', ''), exitCode };
+      this.#report(recurring, operationResult(request, outcome), 'interval');
     });
   }
 
@@ -239,7 +236,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     } else if (lane.queue.isIdle) this.#lanes.delete(resource);
   }
 
-  #run(lane: Lane, request: OperationRequest, queuedMs: number): Promise<OperationResult> {
+  #run(lane: Lane, request: OperationRequest): Promise<OperationResult> {
     const run = this.#runInTurn(request);
     lane.run = run;
     return run.outcome.then((outcome) => {
@@ -247,7 +244,7 @@ export class NodeAgentExecutor implements AgentExecutor {
       if (lane.makeRoom) clearTimeout(lane.makeRoom);
       lane.makeRoom = null;
       lane.queue.finish();
-      const result = operationResult(request, outcome, queuedMs);
+      const result = operationResult(request, outcome);
       const isInformative = request.action !== 'notify' && !(request.intervalMs > 0 && result.status === 'cancelled');
       if (isInformative) this.#lastCodes.set(request.resource, impliedMonitorCode(request.action, result));
       return result;
@@ -272,10 +269,7 @@ export class NodeAgentExecutor implements AgentExecutor {
       clearTimeout(timer);
       pacer.remove(launch);
       if (run) run.cancel();
-      else
-        resolve(
-          withoutRun('cancelled', t`the operation was canceled before it started`, this.#parts.wallClock.epochMs()),
-        );
+      else resolve(withoutRun('cancelled', t`the operation was canceled before it started`));
     };
     return { outcome, cancel };
   }
@@ -284,7 +278,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     const single = this.#singles.get(operationId);
     assert(single, 'every queued operation must have a stored request');
     const { request } = single;
-    void this.#run(lane, request, this.#waitedMs(single)).then((result) => {
+    void this.#run(lane, request).then((result) => {
       this.#logResult(request, result);
       this.#settleSingle(operationId, result);
       this.#pump(request.resource);
@@ -304,7 +298,7 @@ export class NodeAgentExecutor implements AgentExecutor {
       recurring.reported = null;
       for (const listener of this.#listeners) listener({ request, result, cause: 'waiting', trigger });
     };
-    void this.#run(lane, { ...request, onWait }, 0).then((result) => {
+    void this.#run(lane, { ...request, onWait }).then((result) => {
       // Discard the result if the recurring operation was replaced or canceled while it ran.
       if (this.#recurring.get(key) === recurring) {
         this.#armNext(recurring, result);
@@ -365,10 +359,6 @@ export class NodeAgentExecutor implements AgentExecutor {
     const single = this.#singles.get(operationId);
     this.#singles.delete(operationId);
     single?.settle(result);
-  }
-
-  #waitedMs(single: Single): number {
-    return this.#parts.clock.nowMs() - single.queuedMs;
   }
 
   #endRecurringOf(resource: string): void {

@@ -5,8 +5,13 @@
  * the agent, the target's state is unknown.
  */
 import { type Log, NyxError, t } from '@nyx/foundation';
-import type { FenceExecutor, FenceRequest, FenceResult, OperationStatus } from '../contract.ts';
-import { OUTPUT_TAIL_MAX } from '../contract.ts';
+import {
+  type FenceExecutor,
+  type FenceRequest,
+  type FenceResult,
+  type OperationStatus,
+  OUTPUT_TAIL_MAX,
+} from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { fenceInput, fencePower, fenceSucceeded } from '../core/fence-protocol.ts';
@@ -43,15 +48,11 @@ interface Running {
   isCancelled: boolean;
 }
 
-type Ending = Pick<
-  FenceResult,
-  'status' | 'power' | 'exitCode' | 'exitReason' | 'stdoutTail' | 'stderrTail' | 'errorCode'
->;
+type Ending = Pick<FenceResult, 'status' | 'power' | 'exitCode' | 'exitReason' | 'stdoutTail' | 'stderrTail'>;
 
-function ending(status: OperationStatus, exitReason: string, errorCode?: FenceResult['errorCode']): Ending {
+function ending(status: OperationStatus, exitReason: string): Ending {
   const exitCode = status === 'not-installed' ? OCF_EXIT.notInstalled : OCF_EXIT.genericError;
-  const result = { status, power: 'unknown', exitCode, exitReason, stdoutTail: '', stderrTail: '' } as const;
-  return errorCode === undefined ? result : { ...result, errorCode };
+  return { status, power: 'unknown', exitCode, exitReason, stdoutTail: '', stderrTail: '' };
 }
 
 /** Converts the process outcome to a fence result. The reason for a failure is taken from the agent's output. */
@@ -78,7 +79,7 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
     case 'timed-out':
       return { ...ending('timed-out', t`${request.agent} timed out after ${request.timeoutMs} ms`), ...output };
     case 'not-started':
-      return ending('error', t`${request.agent} could not be started: ${end.reason}`, 'NYX_AGENT_NOT_RUNNABLE');
+      return ending('error', t`${request.agent} could not be started: ${end.reason}`);
   }
 }
 
@@ -103,16 +104,15 @@ export class NodeFenceExecutor implements FenceExecutor {
   }
 
   async execute(request: FenceRequest): Promise<FenceResult> {
-    const { clock, wallClock } = this.#parts.surroundings;
+    const { clock } = this.#parts.surroundings;
     const startedMs = clock.nowMs();
-    const startedAtMs = wallClock.epochMs();
     const running: Running = { process: null, isCancelled: false };
     const isDuplicate = this.#running.has(request.operationId);
     if (!isDuplicate) this.#running.set(request.operationId, running);
     const result = isDuplicate
       ? ending('error', t`an operation with the ID ${request.operationId} is already in progress`)
       : await this.#perform(request, running).catch((error: unknown) =>
-          ending('error', t`${request.agent} could not be run: ${String(error)}`, 'NYX_AGENT_NOT_RUNNABLE'),
+          ending('error', t`${request.agent} could not be run: ${String(error)}`),
         );
     if (!isDuplicate) this.#running.delete(request.operationId);
     const { operationId, device, action, target = null } = request;
@@ -120,7 +120,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     const succeeded = isDone && fenceSucceeded(action, result.exitCode);
     const durationMs = clock.nowMs() - startedMs;
     this.#log(request, result, succeeded, durationMs);
-    return { operationId, device, action, target, succeeded, startedAtMs, durationMs, ...result };
+    return { operationId, device, action, target, succeeded, durationMs, ...result };
   }
 
   cancel(operationId: string): boolean {
@@ -146,7 +146,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     const { searchPath, reader, surroundings, log } = this.#parts;
     const deadlineMs = surroundings.clock.nowMs() + request.timeoutMs;
     const file = await findFenceAgent(searchPath, request.agent);
-    if ('missing' in file) return ending('not-installed', file.missing, 'NYX_AGENT_NOT_INSTALLED');
+    if ('missing' in file) return ending('not-installed', file.missing);
     const metadata = await within(reader.read(request.agent, file), request.timeoutMs * METADATA_SHARE);
     const run = (invocation: FenceInvocation): Promise<Ending> =>
       this.#runOnce(request, { file, metadata, ...invocation }, deadlineMs - surroundings.clock.nowMs(), running);
@@ -175,7 +175,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     const { file, metadata, parameters } = invocation;
     const environment = { ...this.#parts.environment, ...invocation.environment };
     const input = fenceInput({ ...request, parameters }, metadata);
-    if ('refused' in input) return ending('error', input.refused, 'NYX_AGENT_PARAMETER_INVALID');
+    if ('refused' in input) return ending('error', input.refused);
     if (running.isCancelled) return ending('cancelled', t`the fencing action was canceled`);
     const { operationId, device, agent, action } = request;
     const mayFinish = request.isFabric === true && (action === 'on' || action === 'off');

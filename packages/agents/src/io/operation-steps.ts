@@ -8,8 +8,6 @@ import type { OperationRequest } from '../contract.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 
-type Clocks = Pick<AgentProcessContext, 'clock' | 'wallClock'>;
-
 /**
  * Elapsed time is deducted from the timeout in multiples of this value, so an agent that starts immediately gets the
  * full configured timeout. This matters because scripts round the timeout down to whole seconds.
@@ -29,22 +27,21 @@ export interface OperationSteps {
 /** Runs `body` as one operation. If it rejects, the operation ends with the status `error`. */
 export function inSteps(
   request: OperationRequest,
-  { clock, wallClock }: Clocks,
+  { clock }: Pick<AgentProcessContext, 'clock'>,
   body: (steps: OperationSteps) => Promise<RunOutcome>,
 ): OperationRun {
-  const [startedAtMs, startedMs] = [wallClock.epochMs(), clock.nowMs()];
+  const startedMs = clock.nowMs();
   const elapsedMs = (): number => clock.nowMs() - startedMs;
   let running: OperationRun | null = null;
   let isCancelled = false;
   let isCutShort = false;
-  const cancelled = withoutRun('cancelled', t`the operation was canceled`, startedAtMs);
+  const cancelled = withoutRun('cancelled', t`the operation was canceled`);
   const steps: OperationSteps = {
     remainingMs: () => request.timeoutMs - elapsedMs(),
     async run(agentClass, parameters = request.parameters) {
       if (isCancelled) return cancelled;
       const timeoutMs = request.timeoutMs - Math.floor(elapsedMs() / CHARGED_UNIT_MS) * CHARGED_UNIT_MS;
-      if (timeoutMs <= 0)
-        return withoutRun('timed-out', t`the operation timed out after ${request.timeoutMs} ms`, startedAtMs);
+      if (timeoutMs <= 0) return withoutRun('timed-out', t`the operation timed out after ${request.timeoutMs} ms`);
       running = agentClass.run({ ...request, parameters, timeoutMs });
       return running.outcome.finally(() => {
         running = null;
@@ -59,8 +56,8 @@ export function inSteps(
   };
   return {
     outcome: body(steps)
-      .catch((error: unknown) => withoutRun('error', t`the operation could not be run: ${String(error)}`, startedAtMs))
-      .then((outcome) => ({ ...(isCutShort ? cancelled : outcome), startedAtMs, durationMs: elapsedMs() })),
+      .catch((error: unknown) => withoutRun('error', t`the operation could not be run: ${String(error)}`))
+      .then((outcome) => ({ ...(isCutShort ? cancelled : outcome), durationMs: elapsedMs() })),
     cancel() {
       isCancelled = true;
       running?.cancel();

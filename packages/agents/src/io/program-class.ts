@@ -9,7 +9,6 @@ import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { ocfExitReason, printableTail } from '../core/printable-text.ts';
 import {
-  notLaunched,
   type OperationRun,
   type ResourceAgentClass,
   type RunOutcome,
@@ -51,27 +50,23 @@ export interface ProgramConvention {
 export function describeEnd(
   end: AgentProcessEnd,
   request: Pick<OperationRequest, 'timeoutMs'>,
-): Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'errorCode'> {
-  const failed = { exitCode: OCF_EXIT.genericError, errorCode: 'NYX_AGENT_NOT_RUNNABLE' } as const;
+): Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason'> {
+  const exitCode = OCF_EXIT.genericError;
   switch (end.kind) {
     case 'exited':
       return { status: 'done', exitCode: end.exitCode, exitReason: '' };
     case 'signalled':
-      return {
-        status: 'error',
-        exitCode: failed.exitCode,
-        exitReason: t`the agent was killed by ${end.signal}`,
-      };
+      return { status: 'error', exitCode, exitReason: t`the agent was killed by ${end.signal}` };
     case 'cancelled':
-      return { status: 'cancelled', exitCode: failed.exitCode, exitReason: t`the operation was canceled` };
+      return { status: 'cancelled', exitCode, exitReason: t`the operation was canceled` };
     case 'timed-out': {
       const exitReason = end.stuck
         ? t`the operation timed out after ${request.timeoutMs} ms, and the agent is still running after SIGKILL`
         : t`the operation timed out after ${request.timeoutMs} ms`;
-      return { status: 'timed-out', exitCode: failed.exitCode, exitReason };
+      return { status: 'timed-out', exitCode, exitReason };
     }
     case 'not-started':
-      return { status: 'not-launched', ...failed, exitReason: t`the agent could not be started: ${end.reason}` };
+      return { status: 'not-launched', exitCode, exitReason: t`the agent could not be started: ${end.reason}` };
   }
 }
 
@@ -151,18 +146,17 @@ export class ProgramClass implements ResourceAgentClass {
     let running: AgentProcess | null = null;
     let isCancelled = false;
     let isInterrupted = false;
-    const now = (): number => this.#surroundings.wallClock.epochMs();
     const execute = async (): Promise<RunOutcome> => {
       const agent = await this.#convention.find(request.agent);
-      if ('missing' in agent) return withoutRun('not-installed', agent.missing, now(), 'NYX_AGENT_NOT_INSTALLED');
+      if ('missing' in agent) return withoutRun('not-installed', agent.missing);
       const firstLine = await firstLineOf(agent.path);
       // Check for a missing interpreter here. The wrapper shell that joins the cgroup would report it with an exit code
       // that agents also use.
       const flaw = await missingInterpreterError(agent.path, firstLine);
-      if (flaw !== null) return notLaunched(flaw, now());
+      if (flaw !== null) return withoutRun('not-launched', flaw);
       const argument = this.#convention.argument(request);
-      if (argument === null) return unimplemented(request, now());
-      if (isCancelled) return withoutRun('cancelled', t`the operation was canceled`, now());
+      if (argument === null) return unimplemented(request);
+      if (isCancelled) return withoutRun('cancelled', t`the operation was canceled`);
       const record = this.#records.begin(request);
       try {
         const group = this.#groups.groupFor(request);
@@ -198,13 +192,8 @@ export class ProgramClass implements ResourceAgentClass {
     };
     const outcome = execute().catch((error: unknown) =>
       running === null
-        ? notLaunched(errorMessage(error), now())
-        : withoutRun(
-            'error',
-            t`the operation could not be completed: ${String(error)}`,
-            now(),
-            'NYX_AGENT_NOT_RUNNABLE',
-          ),
+        ? withoutRun('not-launched', errorMessage(error))
+        : withoutRun('error', t`the operation could not be completed: ${String(error)}`),
     );
     return {
       outcome,

@@ -23,8 +23,8 @@ export class ServiceClass implements ResourceAgentClass {
   }
 
   run(request: OperationRequest): OperationRun {
-    const { clock, wallClock } = this.#surroundings;
-    const [startedAtMs, startedMs] = [wallClock.epochMs(), clock.nowMs()];
+    const { clock } = this.#surroundings;
+    const startedMs = clock.nowMs();
     const commands = new HostCommands({ timeoutMs: request.timeoutMs }, this.#surroundings);
     let running: Pick<OperationRun, 'cancel'> = commands;
     let isCancelled = false;
@@ -39,8 +39,8 @@ export class ServiceClass implements ResourceAgentClass {
     };
     return {
       outcome: execute()
-        .catch((error: unknown) => failedOutcome(request, error, startedAtMs))
-        .then((outcome) => ({ ...outcome, startedAtMs, durationMs: clock.nowMs() - startedMs })),
+        .catch((error: unknown) => failedOutcome(request, error))
+        .then((outcome) => ({ ...outcome, durationMs: clock.nowMs() - startedMs })),
       cancel() {
         isCancelled = true;
         running.cancel();

@@ -20,7 +20,6 @@ import {
   unusable,
 } from '../core/unit-state.ts';
 import {
-  notLaunched,
   type OperationRun,
   type ResourceAgentClass,
   type RunOutcome,
@@ -79,20 +78,19 @@ export class SystemdClass implements ResourceAgentClass {
   }
 
   run(request: OperationRequest): OperationRun {
-    const { clock, wallClock } = this.#surroundings;
-    const [startedAtMs, startedMs] = [wallClock.epochMs(), clock.nowMs()];
+    const { clock } = this.#surroundings;
+    const startedMs = clock.nowMs();
     let commands: HostCommands | null = null;
     let isCancelled = false;
     const execute = async (): Promise<RunOutcome> => {
-      if (!(await isSystemdHost()))
-        return withoutRun('not-installed', noSystemdReason(), startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
+      if (!(await isSystemdHost())) return withoutRun('not-installed', noSystemdReason());
       const record = this.#records.begin(request);
       try {
         const environment = { [OPERATION_MARKER]: record.marker };
         const onStarted = (pid: number): void => record.started(pid);
         commands = new HostCommands({ timeoutMs: request.timeoutMs, environment, onStarted }, this.#surroundings);
         if (isCancelled) commands.cancel();
-        const ended = await this.#operate(request, new SystemdUnits(commands, request.onWait), startedAtMs);
+        const ended = await this.#operate(request, new SystemdUnits(commands, request.onWait));
         const outcome = { ...ended, durationMs: clock.nowMs() - startedMs };
         return await verifyWithCgroup(request, outcome, this.#groups, clock);
       } finally {
@@ -100,7 +98,7 @@ export class SystemdClass implements ResourceAgentClass {
       }
     };
     const outcome = execute().catch((error: unknown) => ({
-      ...failedOutcome(request, error, startedAtMs),
+      ...failedOutcome(request, error),
       durationMs: clock.nowMs() - startedMs,
     }));
     return {
@@ -112,13 +110,11 @@ export class SystemdClass implements ResourceAgentClass {
     };
   }
 
-  async #operate(request: OperationRequest, units: SystemdUnits, startedAtMs: number): Promise<RunOutcome> {
+  async #operate(request: OperationRequest, units: SystemdUnits): Promise<RunOutcome> {
     const answer = await this.#answer(request, units);
-    if (answer === null) return unimplemented(request, startedAtMs);
+    if (answer === null) return unimplemented(request);
     const { missing, ...ending } = answer;
-    return missing === undefined
-      ? { ...withoutRun('done', '', startedAtMs), ...ending }
-      : withoutRun('not-installed', missing, startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
+    return missing === undefined ? { ...withoutRun('done', ''), ...ending } : withoutRun('not-installed', missing);
   }
 
   async #answer(request: OperationRequest, units: SystemdUnits): Promise<Answer | null> {
@@ -226,12 +222,12 @@ const notInstalled = (missing: string | null): Answer => ({
 });
 
 /** Returns the outcome of an operation during which `SystemdUnits` threw `error`. */
-export function failedOutcome(request: OperationRequest, error: unknown, startedAtMs: number): RunOutcome {
+export function failedOutcome(request: OperationRequest, error: unknown): RunOutcome {
   const reason = errorMessage(error);
-  if (error instanceof RecordNotWritten) return notLaunched(reason, startedAtMs);
-  if (!(error instanceof Interrupted)) return withoutRun('error', reason, startedAtMs, 'NYX_AGENT_NOT_RUNNABLE');
+  if (error instanceof RecordNotWritten) return withoutRun('not-launched', reason);
+  if (!(error instanceof Interrupted)) return withoutRun('error', reason);
   const outcome = {
-    ...withoutRun('error', '', startedAtMs),
+    ...withoutRun('error', ''),
     ...afterEarlierSteps(request, describeEnd(error.end, request)),
   };
   return error instanceof SystemdTimeout ? { ...outcome, exitReason: reason } : outcome;

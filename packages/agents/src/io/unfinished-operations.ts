@@ -35,8 +35,7 @@ export const afterUnfinishedOperations = (
       while (records.unfinished(resource) && steps.remainingMs() > reservedMs && (await steps.pause()));
       const unfinished = records.unfinished(resource);
       if (!unfinished) return steps.run(agentClass);
-      if (action === 'stop')
-        return withoutRun('timed-out', describeUnfinished(unfinished), surroundings.wallClock.epochMs());
+      if (action === 'stop') return withoutRun('timed-out', describeUnfinished(unfinished));
       const outcome = await steps.run(agentClass);
       const isAbsent = outcome.exitCode === OCF_EXIT.notRunning;
       return isAbsent

@@ -42,7 +42,6 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
                 power,
                 stdoutTail,
                 stderrTail: '',
-                startedAtMs: 0,
                 succeeded: exitReason === '',
                 exitCode: exitReason === '' ? 0 : 1,
                 exitReason,

@@ -37,7 +37,7 @@ class KeptLog implements Log {
 const random: Random = { bytes: (count) => randomBytes(count), below: (bound) => randomInt(bound) };
 
 /** The common result fields of an agent run that is instant and prints nothing. */
-const QUIET_RUN = { exitReason: '', stdoutTail: '', stderrTail: '', startedAtMs: 0, durationMs: 1 } as const;
+const QUIET_RUN = { exitReason: '', stdoutTail: '', stderrTail: '', durationMs: 1 } as const;
 
 /** A fake agent executor that tracks a host's active resources in a set. */
 export class ModelledExecutor implements OperationExecutorPort {
@@ -58,7 +58,7 @@ export class ModelledExecutor implements OperationExecutorPort {
   private resultOf(request: OperationRequest): OperationResult {
     const { operationId, resource, action, intervalMs } = request;
     const exitCode = action === 'monitor' && !this.active.has(resource) ? 7 : 0;
-    return { operationId, resource, action, intervalMs, status: 'done', exitCode, queuedMs: 0, ...QUIET_RUN };
+    return { operationId, resource, action, intervalMs, status: 'done', exitCode, ...QUIET_RUN };
   }
 
   private cancelOf(resource: string): void {

@@ -86,12 +86,12 @@ test('a message stays translatable when it is capitalized, or when its last valu
 });
 
 test('an error is translated together with the general remedy that it quotes', () => {
-  const { message, remedy } = new NyxError('NYX_AGENT_PARAMETER_INVALID', joined());
+  const { message, remedy } = new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', joined());
   const quoted = withoutPeriod(joinSentences([withPeriod(message), null, remedy]));
   expect(inJapanese(quoted)).toBe(
-    `${JOINED.ja}。${japanese['Correct the value that the message names.'].slice(0, -1)}`,
+    `${JOINED.ja}。${japanese['Correct the option that the message names.'].slice(0, -1)}`,
   );
-  expect(inEnglish(() => translated(quoted))).toBe(`${JOINED.en}. Correct the value that the message names`);
+  expect(inEnglish(() => translated(quoted))).toBe(`${JOINED.en}. Correct the option that the message names`);
 });
 
 test('every field of a response is rendered, and the fields for programs are in English', () => {
