@@ -12,6 +12,7 @@ import { t } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import type { AgentMetadata, ParameterDescription } from '../core/agent-metadata.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
+import { advertisedAction } from '../core/service-metadata.ts';
 import type { BuiltinAnswer, BuiltinCall, DescribedAgent } from './builtin-agent.ts';
 import type { MattermostPost } from './mattermost-alert.ts';
 import { isWebhookAddress, postJson } from './post-json.ts';
@@ -32,8 +33,6 @@ function parameter(
     name,
     shortDescription,
     required: false,
-    unique: false,
-    reloadable: true,
     deprecated: false,
     replacedBy: null,
     type: 'string',
@@ -42,17 +41,6 @@ function parameter(
     ...rest,
   };
 }
-
-const action = (name: string, timeoutMs: number, intervalMs: number | null = null) => ({
-  name,
-  timeoutMs,
-  intervalMs,
-  startDelayMs: null,
-  depth: 0,
-  role: null,
-  automatic: false,
-  onTarget: false,
-});
 
 const METADATA: AgentMetadata = {
   name: 'Mattermost',
@@ -70,11 +58,11 @@ const METADATA: AgentMetadata = {
     }),
   ],
   actions: [
-    action('start', 20_000),
-    action('stop', 10_000),
-    action('monitor', 10_000, 60_000),
-    action('validate-all', 10_000),
-    action('meta-data', 5000),
+    advertisedAction('start', 20_000),
+    advertisedAction('stop', 10_000),
+    advertisedAction('monitor', 10_000, 60_000),
+    advertisedAction('validate-all', 10_000),
+    advertisedAction('meta-data', 5000),
   ],
 };
 

@@ -13,7 +13,6 @@ export interface MattermostPost {
   readonly text?: string;
   readonly channel?: string;
   readonly username?: string;
-  readonly icon_url?: string;
   readonly attachments?: readonly MattermostAttachment[];
 }
 

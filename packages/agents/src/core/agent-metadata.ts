@@ -10,10 +10,6 @@ export type ParameterType = 'string' | 'integer' | 'boolean' | 'select' | 'durat
 export interface ParameterDescription {
   readonly name: string;
   readonly required: boolean;
-  /** No two resources in the cluster may have the same value for this parameter (or for its unique group). */
-  readonly unique: boolean;
-  /** A change can be applied without a restart. */
-  readonly reloadable: boolean;
   /** The agent marks the parameter as deprecated. */
   readonly deprecated: boolean;
   /** The parameter that replaces a deprecated one, if the metadata names it. */
@@ -34,16 +30,11 @@ export interface AdvertisedAction {
   readonly name: string;
   readonly timeoutMs: number | null;
   readonly intervalMs: number | null;
-  readonly startDelayMs: number | null;
   /** The check level of a monitor; 0 if the metadata gives none. */
   readonly depth: number;
   readonly role: AdvertisedRole | null;
-  /**
-   * For a fence agent's `on` action (unfencing): `automatic` means run it when a node joins, and `onTarget` means run
-   * it on that node.
-   */
+  /** For a fence agent's `on` action: the node must be unfenced whenever it joins. */
   readonly automatic: boolean;
-  readonly onTarget: boolean;
 }
 
 export interface AgentMetadata {

@@ -41,11 +41,11 @@ test('parses the legacy syntax of older agents', () => {
   const metadata = parse(OLD_STYLE);
   expect(metadata).toMatchObject({ name: 'Thing', version: '2.0', shortDescription: 'Does things' });
   expect(metadata.parameters).toMatchObject([
-    { name: 'device', required: true, unique: true, type: 'string', defaultValue: '', shortDescription: 'the device' },
-    { name: 'count', required: false, unique: false, type: 'integer', defaultValue: '3' },
-    { name: 'mode', required: true, unique: true, type: 'select', options: ['on', 'off'], defaultValue: null },
+    { name: 'device', required: true, type: 'string', defaultValue: '', shortDescription: 'the device' },
+    { name: 'count', required: false, type: 'integer', defaultValue: '3' },
+    { name: 'mode', required: true, type: 'select', options: ['on', 'off'], defaultValue: null },
     { name: 'old', deprecated: true, replacedBy: 'device', type: 'boolean' },
-    { name: 'wait', reloadable: true, type: 'duration' },
+    { name: 'wait', type: 'duration' },
   ]);
   expect(metadata.actions.map(({ name, role, timeoutMs }) => [name, role, timeoutMs])).toEqual([
     ['start', null, 20_000],
@@ -66,7 +66,7 @@ test('parses replaced parameters and unfencing attributes in fence agent metadat
     { name: 'ipaddr', deprecated: true, replacedBy: 'ip' },
   ]);
   expect(metadata.actions).toMatchObject([
-    { name: 'on', automatic: true, onTarget: true },
+    { name: 'on', automatic: true },
     { name: 'off', automatic: false },
   ]);
 });

@@ -75,8 +75,6 @@ function parameterFrom(attributes: Attributes): Mutable<ParameterDescription> {
   return {
     name: attributes.name ?? '',
     required: isTrue(attributes.required),
-    unique: isTrue(attributes.unique) || orNull(attributes['unique-group']) !== null,
-    reloadable: isTrue(attributes.reloadable),
     deprecated: isTrue(attributes.deprecated),
     replacedBy: null,
     type: 'string',
@@ -92,11 +90,9 @@ function actionFrom(attributes: Attributes): AdvertisedAction {
     name: attributes.name ?? '',
     timeoutMs: agentDurationMs(attributes.timeout),
     intervalMs: agentDurationMs(attributes.interval),
-    startDelayMs: agentDurationMs(attributes['start-delay']),
     depth: Number.isSafeInteger(depth) && depth > 0 ? depth : 0,
     role: ROLES[attributes.role?.toLowerCase() ?? ''] ?? null,
     automatic: isTrue(attributes.automatic),
-    onTarget: isTrue(attributes.on_target),
   };
 }
 

@@ -15,15 +15,18 @@ const SCRIPT_TIMEOUT_MS = 100_000;
 const MONITOR_TIMEOUT_MS = 20_000;
 const MONITOR_INTERVAL_MS = 20_000;
 
-const action = (name: string, timeoutMs: number, intervalMs: number | null = null): AdvertisedAction => ({
+/** Returns an action for the metadata of an agent that prints none itself. */
+export const advertisedAction = (
+  name: string,
+  timeoutMs: number,
+  intervalMs: number | null = null,
+): AdvertisedAction => ({
   name,
   timeoutMs,
   intervalMs,
-  startDelayMs: null,
   depth: 0,
   role: null,
   automatic: false,
-  onTarget: false,
 });
 
 const serviceMetadata = (
@@ -37,9 +40,9 @@ const serviceMetadata = (
   shortDescription,
   parameters: [],
   actions: [
-    action('start', startMs),
-    action('stop', stopMs),
-    action('monitor', MONITOR_TIMEOUT_MS, MONITOR_INTERVAL_MS),
+    advertisedAction('start', startMs),
+    advertisedAction('stop', stopMs),
+    advertisedAction('monitor', MONITOR_TIMEOUT_MS, MONITOR_INTERVAL_MS),
   ],
   disableCommand,
 });
