@@ -10,8 +10,10 @@
  * A start is handled here only if the interface exists, is up and is not InfiniBand. A stop is handled here even if the
  * interface is down, because the script would not find the address and would leave it configured.
  */
+
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { ensureDirectory, fileStatus } from '../host/host-files.ts';
+import { sendSignal } from '../host/process-identity.ts';
 import { holderOf } from './address-holder.ts';
 import {
   type BuiltinAgent,
@@ -128,13 +130,7 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
 
 async function stop({ parameters, programs }: BuiltinCall): Promise<BuiltinAnswer> {
   // Kill running announcements first. They would keep directing neighbors to this host after the address has moved.
-  for (const { pid } of programs.groupProcesses()) {
-    try {
-      process.kill(pid, 'SIGKILL');
-    } catch {
-      // The process has already exited.
-    }
-  }
+  for (const { pid } of programs.groupProcesses()) sendSignal(pid, 'SIGKILL');
   await programs.killBackground();
   const { ip = '' } = parameters;
   const place = addressPlace(parameters);

@@ -4,13 +4,14 @@
  *
  * It handles only configurations that consist of small regular files on a responsive file system.
  */
+
 import { basename, dirname, isAbsolute, join, matchesGlob, resolve } from 'node:path';
 import { errorMessage } from '@nyx/foundation';
 import { requestFor, statusOf } from '@nyx/foundation/http';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { canonicalPath, listDirectory, readProcessStrings, readSmallFile } from '../host/host-files.ts';
 import { readKernelFile, readKernelLink } from '../host/kernel-files.ts';
-import { processIds } from '../host/process-identity.ts';
+import { processIds, sendSignal } from '../host/process-identity.ts';
 import {
   type BuiltinAgent,
   type BuiltinAnswer,
@@ -165,13 +166,9 @@ async function terminate(pid: number, { signal, timeoutMs }: BuiltinCall): Promi
     ['SIGTERM', timeoutMs / 2],
     ['SIGKILL', timeoutMs / 4],
   ] as const) {
-    try {
-      process.kill(pid, name);
-      // A process that was suspended with SIGSTOP handles SIGTERM only after it continues.
-      process.kill(pid, 'SIGCONT');
-    } catch {
-      // The process has already exited.
-    }
+    sendSignal(pid, name);
+    // A process that was suspended with SIGSTOP handles SIGTERM only after it continues.
+    sendSignal(pid, 'SIGCONT');
     if (await pollUntil(() => !isNginx(pid), limitMs, signal)) return;
   }
   throw new Error(`nginx (pid ${pid}) is still running after SIGKILL`);

@@ -81,3 +81,12 @@ export function hasOrdinaryScheduling(): boolean {
   const policy = statFields('self')?.[POLICY];
   return policy === undefined || Number(policy) === SCHED_OTHER;
 }
+
+/** Signals a process, or the process group `-pid`. Returns false if it no longer exists. */
+export function sendSignal(pid: number, signal: NodeJS.Signals): boolean {
+  try {
+    return process.kill(pid, signal);
+  } catch {
+    return false;
+  }
+}

@@ -6,11 +6,12 @@
  * exactly at it if the agent knows its timeout. The run ends when the process exits, not when its output closes,
  * because a daemon that it started may keep the pipes open forever.
  */
+
 import { closeSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { errorMessage, type MonotonicClock } from '@nyx/foundation';
 import { readKernelFile } from '../host/kernel-files.ts';
-import { hasOrdinaryScheduling } from '../host/process-identity.ts';
+import { hasOrdinaryScheduling, sendSignal } from '../host/process-identity.ts';
 import type { OutputReader } from './agent-log.ts';
 import type { PipePool } from './pipe-pool.ts';
 import type { Pipe, ProcessEnd, StartProcess } from './start-process.ts';
@@ -89,14 +90,6 @@ function commandLine(request: AgentProcessRequest): [file: string, args: string[
     command.unshift('/bin/sh', '-c', PREPARING_SCRIPT, request.joinGroup ?? '/dev/null');
   const [file = request.file, ...args] = command;
   return [file, args];
-}
-
-function signalGroup(pid: number, signal: NodeJS.Signals): void {
-  try {
-    process.kill(-pid, signal);
-  } catch {
-    // The process group no longer exists.
-  }
 }
 
 /** The child's stdout or stderr, of which a bounded tail is kept. */
@@ -206,9 +199,9 @@ class RunningProcess implements AgentProcess {
     this.#ending = ending;
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers.clear();
-    signalGroup(pid, 'SIGTERM');
+    sendSignal(-pid, 'SIGTERM');
     this.#after(graceMs, () => {
-      signalGroup(pid, 'SIGKILL');
+      sendSignal(-pid, 'SIGKILL');
       this.#after(KILL_WAIT_MS, () => this.#finish({ kind: ending, stuck: true }));
     });
   }
@@ -217,7 +210,7 @@ class RunningProcess implements AgentProcess {
     if (end.error !== null) this.#finish(notStarted(end.error));
     else if (this.#ending !== null) {
       // The operation timed out or was canceled, so kill the rest of the process group too.
-      if (this.#pid !== undefined) signalGroup(this.#pid, 'SIGKILL');
+      if (this.#pid !== undefined) sendSignal(-this.#pid, 'SIGKILL');
       this.#finish({ kind: this.#ending, stuck: false });
     } else if (end.exitCode !== null) this.#finish({ kind: 'exited', exitCode: end.exitCode });
     else this.#finish({ kind: 'signalled', signal: end.signal ?? 'unknown' });

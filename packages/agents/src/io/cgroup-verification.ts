@@ -7,9 +7,11 @@
  * a stop follows it. If the host has no cgroups, or the resource was started outside its cgroup, the agent's result is
  * used as is.
  */
+
 import { type MonotonicClock, t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
+import { sendSignal } from '../host/process-identity.ts';
 import type { RunOutcome } from './agent-class.ts';
 
 export interface GroupProcess {
@@ -105,19 +107,11 @@ async function endAll(
   };
   if (await untilGone(Math.min(OWN_END_MS, budgetMs / 4))) return { signalled: [], stuck: [] };
   const signalled = remaining();
-  for (const { pid } of signalled) signal(pid, 'SIGTERM');
+  for (const { pid } of signalled) sendSignal(pid, 'SIGTERM');
   if (await untilGone(Math.min(TERMINATE_MAX_MS, budgetMs / 4))) return { signalled, stuck: [] };
   const killMs = Math.max(KILL_MIN_MS, budgetMs / 4);
   const isGone = await untilGone(killMs, () => {
-    for (const { pid } of remaining()) signal(pid, 'SIGKILL');
+    for (const { pid } of remaining()) sendSignal(pid, 'SIGKILL');
   });
   return { signalled, stuck: isGone ? [] : remaining() };
-}
-
-function signal(pid: number, name: NodeJS.Signals): void {
-  try {
-    process.kill(pid, name);
-  } catch {
-    // The process has already exited.
-  }
 }

@@ -22,6 +22,7 @@ import {
   type ProcessIdentity,
   processAgeMs,
   processIdentity,
+  sendSignal,
 } from '../host/process-identity.ts';
 
 /** The environment variable that links an agent process to its record. */
@@ -79,12 +80,7 @@ const isAlive = ({ pid, startTicks }: KilledProcess): boolean => isSameProcessAl
 
 /** Kills the process group, and returns its members that have not exited yet. */
 function killGroup(pid: number): readonly KilledProcess[] {
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // The process group no longer exists.
-    return [];
-  }
+  if (!sendSignal(-pid, 'SIGKILL')) return [];
   return livingProcesses()
     .filter(({ groupId }) => groupId === pid)
     .map(({ pid: member, startTicks }) => ({ pid: member, startTicks }));
