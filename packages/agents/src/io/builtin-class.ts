@@ -16,11 +16,10 @@ import { oneLine, printableOutput } from '../core/printable-text.ts';
 import { Unresponsive } from '../host/host-files.ts';
 import type { MountedDevices } from '../host/mounted-devices.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
-import type { AgentProcessContext } from './agent-process.ts';
 import { verifyWithCgroup } from './cgroup-verification.ts';
 import { Interrupted } from './host-commands.ts';
-import { type OperationRecords, RecordNotWritten } from './operation-records.ts';
-import { type AgentGroups, afterEarlierSteps, describeEnd } from './program-class.ts';
+import { RecordNotWritten } from './operation-records.ts';
+import { type AgentClassParts, afterEarlierSteps, describeEnd } from './program-class.ts';
 import { type BackgroundPrograms, RecordedPrograms } from './recorded-programs.ts';
 
 type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'handedOver'>;
@@ -30,30 +29,15 @@ const agentNamed = (name: string): BuiltinAgent | undefined => {
   return name.startsWith(prefix) ? BUILTIN_AGENTS.get(name.slice(prefix.length)) : BUILTIN_REPLACEMENTS.get(name);
 };
 
-export class BuiltinAgentClass implements ResourceAgentClass {
-  readonly #stateDirectory: string;
-  readonly #records: OperationRecords;
-  readonly #surroundings: AgentProcessContext;
-  readonly #groups: AgentGroups;
-  readonly #devices: MountedDevices;
-  readonly #background: BackgroundPrograms = new Set();
-
-  constructor(
-    stateDirectory: string,
-    records: OperationRecords,
-    surroundings: AgentProcessContext,
-    groups: AgentGroups,
-    devices: MountedDevices,
-  ) {
-    this.#stateDirectory = stateDirectory;
-    this.#records = records;
-    this.#surroundings = surroundings;
-    this.#groups = groups;
-    this.#devices = devices;
-  }
-
-  run(request: OperationRequest): OperationRun {
-    const { clock } = this.#surroundings;
+/** Returns the class of the built-in agents, which keep their own state in `stateDirectory`. */
+export function builtinClass(
+  stateDirectory: string,
+  parts: AgentClassParts,
+  devices: MountedDevices,
+): ResourceAgentClass {
+  const { clock } = parts.surroundings;
+  const background: BackgroundPrograms = new Set();
+  const run = (request: OperationRequest): OperationRun => {
     const startedMs = clock.nowMs();
     const agent = agentNamed(request.agent);
     if (!agent) {
@@ -62,7 +46,7 @@ export class BuiltinAgentClass implements ResourceAgentClass {
       const outcome = withoutRun('not-installed', reason);
       return { outcome: Promise.resolve(outcome), cancel() {} };
     }
-    const programs = new RecordedPrograms(request, this.#records, this.#surroundings, this.#groups, this.#background);
+    const programs = new RecordedPrograms(request, parts, background);
     const abort = new AbortController();
     let stopped: 'cancelled' | 'timed-out' | null = null;
     const stop = (kind: 'cancelled' | 'timed-out'): void => {
@@ -77,11 +61,11 @@ export class BuiltinAgentClass implements ResourceAgentClass {
       resource: ocfInstanceName(request),
       nodeName: request.node.name,
       parameters: request.parameters,
-      stateDirectory: this.#stateDirectory,
+      stateDirectory,
       timeoutMs: request.timeoutMs,
       signal: abort.signal,
       programs,
-      devices: this.#devices,
+      devices,
     };
     const ended = (ending: Ending, stuck = false): Ending =>
       stopped === null ? ending : describeEnd({ kind: stopped, stuck }, request);
@@ -95,10 +79,11 @@ export class BuiltinAgentClass implements ResourceAgentClass {
       clearTimeout(timer);
       programs.end();
       const durationMs = clock.nowMs() - startedMs;
-      return verifyWithCgroup(request, { ...withoutRun('done', ''), ...ending, durationMs }, this.#groups, clock);
+      return verifyWithCgroup(request, { ...withoutRun('done', ''), ...ending, durationMs }, parts.groups, clock);
     });
     return { outcome, cancel: () => stop('cancelled') };
-  }
+  };
+  return { run };
 }
 
 /** Writes the record of a start in advance, so that a full `/run` prevents the start before it has any effect. */

@@ -8,14 +8,7 @@ import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { ocfExitReason, printableTail } from '../core/printable-text.ts';
-import {
-  type OperationRun,
-  type ResourceAgentClass,
-  type RunOutcome,
-  secretValues,
-  unimplemented,
-  withoutRun,
-} from './agent-class.ts';
+import { type ResourceAgentClass, type RunOutcome, secretValues, unimplemented, withoutRun } from './agent-class.ts';
 import { agentBaseEnvironment, loggingVariables } from './agent-environment.ts';
 import { type AgentFile, type AgentFileOrMissing, firstLineOf, missingInterpreterError } from './agent-files.ts';
 import type { AgentLog } from './agent-log.ts';
@@ -118,76 +111,66 @@ export interface AgentGroups extends GroupProcesses {
   groupFor(request: OperationRequest): string | null;
 }
 
-export class ProgramClass implements ResourceAgentClass {
-  readonly #convention: ProgramConvention;
-  readonly #environment: Readonly<Record<string, string>>;
-  readonly #records: OperationRecords;
-  readonly #surroundings: AgentProcessContext;
-  readonly #groups: AgentGroups;
-  readonly #log: AgentLog;
+/** What an agent class needs to run processes for a resource. */
+export interface AgentClassParts {
+  readonly records: OperationRecords;
+  readonly surroundings: AgentProcessContext;
+  readonly groups: AgentGroups;
+}
 
-  constructor(
-    convention: ProgramConvention,
-    environment: Readonly<Record<string, string>>,
-    records: OperationRecords,
-    surroundings: AgentProcessContext,
-    groups: AgentGroups,
-    log: AgentLog,
-  ) {
-    this.#convention = convention;
-    this.#environment = environment;
-    this.#records = records;
-    this.#surroundings = surroundings;
-    this.#groups = groups;
-    this.#log = log;
-  }
-
-  run(request: OperationRequest): OperationRun {
+/** Returns the class of the programs that follow `convention`. They also get the variables in `environment`. */
+export const programClass = (
+  convention: ProgramConvention,
+  environment: Readonly<Record<string, string>>,
+  { records, surroundings, groups }: AgentClassParts,
+  log: AgentLog,
+): ResourceAgentClass => ({
+  run(request) {
     let running: AgentProcess | null = null;
     let isCancelled = false;
     let isInterrupted = false;
     const execute = async (): Promise<RunOutcome> => {
-      const agent = await this.#convention.find(request.agent);
+      const agent = await convention.find(request.agent);
       if ('missing' in agent) return withoutRun('not-installed', agent.missing);
       const firstLine = await firstLineOf(agent.path);
       // Check for a missing interpreter here. The wrapper shell that joins the cgroup would report it with an exit code
       // that agents also use.
       const flaw = await missingInterpreterError(agent.path, firstLine);
       if (flaw !== null) return withoutRun('not-launched', flaw);
-      const argument = this.#convention.argument(request);
+      const argument = convention.argument(request);
       if (argument === null) return unimplemented(request);
       if (isCancelled) return withoutRun('cancelled', t`the operation was canceled`);
-      const record = this.#records.begin(request);
+      const record = records.begin(request);
       try {
-        const group = this.#groups.groupFor(request);
+        const group = groups.groupFor(request);
         const base = {
           ...loggingVariables(firstLine),
-          ...agentBaseEnvironment(this.#environment),
+          ...agentBaseEnvironment(environment),
           [OPERATION_MARKER]: record.marker,
         };
         const process = await startAgentProcess(
           {
             file: agent.path,
             args: [argument],
-            environment: this.#convention.environment(request, agent, base),
+            environment: convention.environment(request, agent, base),
             timeoutMs: request.timeoutMs,
             knowsTimeout: true,
             ...(group === null ? {} : { joinGroup: group }),
             ...(request.action === 'meta-data'
               ? { stdoutBytesMax: METADATA_BYTES_MAX }
-              : { openReader: () => this.#log.reader(request) }),
+              : { openReader: () => log.reader(request) }),
           },
-          this.#surroundings,
+          surroundings,
           (pid) => record.started(pid),
         );
         running = process;
         if (isCancelled) process.cancel();
         const outcome = await process.outcome;
         isInterrupted = outcome.end.kind !== 'exited';
-        const ended = runOutcome(request, this.#withOcfExitCode(request, outcome));
-        return await verifyWithCgroup(request, ended, this.#groups, this.#surroundings.clock);
+        const ended = runOutcome(request, withOcfExitCode(convention, request, outcome));
+        return await verifyWithCgroup(request, ended, groups, surroundings.clock);
       } finally {
-        this.#records.end(record, isInterrupted);
+        records.end(record, isInterrupted);
       }
     };
     const outcome = execute().catch((error: unknown) =>
@@ -202,10 +185,15 @@ export class ProgramClass implements ResourceAgentClass {
         running?.cancel();
       },
     };
-  }
-  #withOcfExitCode(request: OperationRequest, outcome: AgentProcessOutcome): AgentProcessOutcome {
-    const { end } = outcome;
-    if (end.kind !== 'exited') return outcome;
-    return { ...outcome, end: { ...end, exitCode: this.#convention.exitCode(request, end.exitCode) } };
-  }
+  },
+});
+
+function withOcfExitCode(
+  convention: ProgramConvention,
+  request: OperationRequest,
+  outcome: AgentProcessOutcome,
+): AgentProcessOutcome {
+  const { end } = outcome;
+  if (end.kind !== 'exited') return outcome;
+  return { ...outcome, end: { ...end, exitCode: convention.exitCode(request, end.exitCode) } };
 }

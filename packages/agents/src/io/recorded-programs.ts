@@ -2,16 +2,17 @@
  * Runs external programs for one operation of a built-in agent, and keeps an operation record for them as for an agent
  * process.
  */
+
 import type { HostPrograms, ProgramEnd } from '../builtin/builtin-agent.ts';
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
 import { secretValues } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
-import { type AgentProcess, type AgentProcessContext, startAgentProcess } from './agent-process.ts';
+import { type AgentProcess, startAgentProcess } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
-import { OPERATION_MARKER, type OperationRecords, type RunRecord } from './operation-records.ts';
-import type { AgentGroups } from './program-class.ts';
+import { OPERATION_MARKER, type RunRecord } from './operation-records.ts';
+import type { AgentClassParts } from './program-class.ts';
 
 /** Background programs are killed after this time. */
 const BACKGROUND_MAX_MS = 60_000;
@@ -21,9 +22,7 @@ export type BackgroundPrograms = Set<{ readonly resource: string; readonly start
 
 export class RecordedPrograms implements HostPrograms {
   readonly #request: OperationRequest;
-  readonly #records: OperationRecords;
-  readonly #surroundings: AgentProcessContext;
-  readonly #groups: AgentGroups;
+  readonly #parts: AgentClassParts;
   readonly #background: BackgroundPrograms;
   readonly #startedMs: number;
   #record: RunRecord | null = null;
@@ -34,19 +33,11 @@ export class RecordedPrograms implements HostPrograms {
   #running: HostCommands | null = null;
   #isCancelled = false;
 
-  constructor(
-    request: OperationRequest,
-    records: OperationRecords,
-    surroundings: AgentProcessContext,
-    groups: AgentGroups,
-    left: BackgroundPrograms,
-  ) {
+  constructor(request: OperationRequest, parts: AgentClassParts, background: BackgroundPrograms) {
     this.#request = request;
-    this.#records = records;
-    this.#surroundings = surroundings;
-    this.#groups = groups;
-    this.#background = left;
-    this.#startedMs = surroundings.clock.nowMs();
+    this.#parts = parts;
+    this.#background = background;
+    this.#startedMs = parts.surroundings.clock.nowMs();
   }
 
   run(file: string, ...args: readonly string[]): Promise<ProgramEnd> {
@@ -54,11 +45,11 @@ export class RecordedPrograms implements HostPrograms {
   }
 
   runAsResource(file: string, ...args: readonly string[]): Promise<ProgramEnd> {
-    return this.#run(this.#groups.groupFor(this.#request), file, args);
+    return this.#run(this.#parts.groups.groupFor(this.#request), file, args);
   }
 
   startInBackground(file: string, ...args: readonly string[]): void {
-    const group = this.#groups.groupFor(this.#request);
+    const group = this.#parts.groups.groupFor(this.#request);
     const environment = agentBaseEnvironment({});
     const request = {
       file,
@@ -67,7 +58,7 @@ export class RecordedPrograms implements HostPrograms {
       timeoutMs: BACKGROUND_MAX_MS,
       ...(group === null ? {} : { joinGroup: group }),
     };
-    const program = { resource: this.#request.resource, started: startAgentProcess(request, this.#surroundings) };
+    const program = { resource: this.#request.resource, started: startAgentProcess(request, this.#parts.surroundings) };
     this.#background.add(program);
     void program.started.then(({ outcome }) => outcome).then(() => this.#background.delete(program));
   }
@@ -82,7 +73,7 @@ export class RecordedPrograms implements HostPrograms {
   }
 
   groupProcesses(): readonly { readonly pid: number }[] {
-    return this.#groups.processesOf(this.#request.resource);
+    return this.#parts.groups.processesOf(this.#request.resource);
   }
 
   /** Kills the running program and prevents further ones. */
@@ -93,13 +84,13 @@ export class RecordedPrograms implements HostPrograms {
 
   /** Writes the operation record, unless that has been done. Throws `RecordNotWritten` if it cannot be written. */
   begin(): RunRecord {
-    this.#record ??= this.#records.begin(this.#request);
+    this.#record ??= this.#parts.records.begin(this.#request);
     return this.#record;
   }
 
   /** Ends the operation record. Call this when the operation has finished. */
   end(): void {
-    if (this.#record) this.#records.end(this.#record, this.#running !== null);
+    if (this.#record) this.#parts.records.end(this.#record, this.#running !== null);
   }
 
   async #run(group: string | null, file: string, args: readonly string[]): Promise<ProgramEnd> {
@@ -107,12 +98,12 @@ export class RecordedPrograms implements HostPrograms {
     const record = this.begin();
     const commands = new HostCommands(
       {
-        timeoutMs: this.#request.timeoutMs - (this.#surroundings.clock.nowMs() - this.#startedMs),
+        timeoutMs: this.#request.timeoutMs - (this.#parts.surroundings.clock.nowMs() - this.#startedMs),
         environment: { [OPERATION_MARKER]: record.marker },
         onStarted: (pid) => record.started(pid),
         ...(group === null ? {} : { joinGroup: group }),
       },
-      this.#surroundings,
+      this.#parts.surroundings,
     );
     this.#running = commands;
     if (this.#isCancelled) commands.cancel();

@@ -4,7 +4,6 @@
  * The query to systemd is part of the operation, so it counts toward the timeout and can be canceled. If systemd does
  * not respond, the operation fails, because the init script knows nothing about a unit that may be running.
  */
-import type { OperationRequest } from '../contract.ts';
 import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
@@ -13,24 +12,16 @@ import { isSystemdHost, SystemdUnits } from './systemd-units.ts';
 
 type Classes = Readonly<Record<'systemd' | 'lsb', ResourceAgentClass>>;
 
-export class ServiceClass implements ResourceAgentClass {
-  readonly #classes: Classes;
-  readonly #surroundings: AgentProcessContext;
-
-  constructor(classes: Classes, surroundings: AgentProcessContext) {
-    this.#classes = classes;
-    this.#surroundings = surroundings;
-  }
-
-  run(request: OperationRequest): OperationRun {
-    const { clock } = this.#surroundings;
+export const serviceClass = (classes: Classes, surroundings: AgentProcessContext): ResourceAgentClass => ({
+  run(request) {
+    const { clock } = surroundings;
     const startedMs = clock.nowMs();
-    const commands = new HostCommands({ timeoutMs: request.timeoutMs }, this.#surroundings);
+    const commands = new HostCommands({ timeoutMs: request.timeoutMs }, surroundings);
     let running: Pick<OperationRun, 'cancel'> = commands;
     let isCancelled = false;
     const execute = async (): Promise<RunOutcome> => {
       const [state] = (await isSystemdHost()) ? await new SystemdUnits(commands).show(unitOf(request.agent)) : [];
-      const agentClass = this.#classes[state === undefined || state.loadState === 'not-found' ? 'lsb' : 'systemd'];
+      const agentClass = classes[state === undefined || state.loadState === 'not-found' ? 'lsb' : 'systemd'];
       const timeoutMs = Math.max(1, Math.round(request.timeoutMs - (clock.nowMs() - startedMs)));
       const run = agentClass.run({ ...request, timeoutMs });
       running = run;
@@ -46,5 +37,5 @@ export class ServiceClass implements ResourceAgentClass {
         running.cancel();
       },
     };
-  }
-}
+  },
+});
