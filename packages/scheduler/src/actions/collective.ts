@@ -211,11 +211,9 @@ function addInstanceActions(cluster: Cluster, clone: Resource, addActions: ForPa
   }
   clonePseudoAction(cluster, clone, 'start', !activity.starting, true);
   const running = clonePseudoAction(cluster, clone, 'running', !activity.starting, false);
-  running.priority = INFINITY;
   if (activity.active || activity.starting) setFlag(running, ACTION.runnable);
   const stop = clonePseudoAction(cluster, clone, 'stop', !activity.stopping, true);
-  const stopped = clonePseudoAction(cluster, clone, 'stopped', !activity.stopping, true);
-  stopped.priority = INFINITY;
+  clonePseudoAction(cluster, clone, 'stopped', !activity.stopping, true);
   if (!activity.restarting) setFlag(stop, ACTION.migratable);
 }
 
@@ -232,9 +230,9 @@ export function addCloneActions(cluster: Cluster, clone: Resource, addActions: F
       }
     }
     clonePseudoAction(cluster, clone, 'promote', !promoting, true);
-    clonePseudoAction(cluster, clone, 'promoted', !promoting, true).priority = INFINITY;
+    clonePseudoAction(cluster, clone, 'promoted', !promoting, true);
     clonePseudoAction(cluster, clone, 'demote', !demoting, true);
-    clonePseudoAction(cluster, clone, 'demoted', !demoting, true).priority = INFINITY;
+    clonePseudoAction(cluster, clone, 'demoted', !demoting, true);
   }
   if (clone.notify) addNotifications(cluster, clone);
 }

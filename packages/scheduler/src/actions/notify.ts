@@ -5,7 +5,6 @@
  * The pseudo-actions (pre, confirmed-pre, post, confirmed-post) are created with the clone's actions and take part in
  * ordering. The notify operations themselves are created later, when the actions of each instance are final.
  */
-import { INFINITY } from '../model/score.ts';
 import { findAction, has, notifyKey, orderActions, setFlag } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Cluster, type Node, type Resource, ROLE, topOf } from '../state/cluster.ts';
@@ -31,12 +30,11 @@ function notifyPseudoAction(
   type: string,
   operation: string,
 ): Action {
-  const confirmed = type.startsWith('confirmed');
   const key = notifyKey(resource.id, type, about.task);
-  const task = confirmed ? 'notified' : 'notify';
+  const task = type.startsWith('confirmed') ? 'notified' : 'notify';
   const action = obtainAction(cluster, resource, key, task, null, has(about, ACTION.optional));
   setFlag(action, ACTION.pseudo);
-  action.notify = { type: type.endsWith('pre') ? 'pre' : 'post', operation, confirmed };
+  action.notify = { type: type.endsWith('pre') ? 'pre' : 'post', operation };
   return action;
 }
 
@@ -59,8 +57,6 @@ function around(
   }
   const post = notifyPseudoAction(cluster, resource, done, 'post', operation);
   const postDone = notifyPseudoAction(cluster, resource, done, 'confirmed-post', operation);
-  post.priority = INFINITY;
-  postDone.priority = INFINITY;
   if (has(done, ACTION.runnable)) {
     setFlag(post, ACTION.runnable);
     setFlag(postDone, ACTION.runnable);
@@ -171,8 +167,7 @@ function notifyOne(
   if (before && after && takesPlace && node.online && has(before, ACTION.runnable)) {
     const key = notifyKey(resource.id, type, notification.operation);
     const action = obtainAction(cluster, resource, key, 'notify', node, has(before, ACTION.optional));
-    action.notify = { type, operation: notification.operation, confirmed: false };
-    if (type === 'post') action.priority = INFINITY;
+    action.notify = { type, operation: notification.operation };
     orderActions(before, action, ORDER.ordered);
     orderActions(action, after, ORDER.ordered);
   }

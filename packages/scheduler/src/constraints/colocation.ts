@@ -35,7 +35,6 @@ export function colocate(pair: Pair): void {
     score: pair.score,
     nodeAttribute: pair.nodeAttribute ?? '#uname',
     influence: pair.influence ?? pair.dependent.critical,
-    explicitInfluence: pair.influence !== undefined,
   };
   insertSorted(pair.dependent.colocationsAsDependent, colocation, (each) => each.primary);
   insertSorted(pair.primary.colocationsAsPrimary, colocation, (each) => each.dependent);

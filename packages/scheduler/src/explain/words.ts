@@ -100,8 +100,6 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
       return t`there is no quorum (${source})`;
     case 'asymmetric':
       return t`no constraint allows the resource on that node`;
-    case 'node-unavailable':
-      return t`the node cannot run resources (${source})`;
     default:
       return reasonWords(source);
   }

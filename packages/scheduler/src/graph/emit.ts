@@ -7,7 +7,7 @@ import { has } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
 import type { Action, Cluster, Node, Relation, Resource } from '../state/cluster.ts';
 import { digestsFor, parametersOn } from '../state/digests.ts';
-import { failureHandling, HANDLING, settingsOf } from '../state/operations.ts';
+import { settingsOf } from '../state/operations.ts';
 import { breakLoops } from './loops.ts';
 import type { Pair } from './pair.ts';
 import { isInGraph, isOrderingEffective, waitsForMigrated } from './select.ts';
@@ -146,8 +146,6 @@ function kindOf(action: Action): ActionKind {
   return KINDS.get(action.task) ?? 'monitor';
 }
 
-const HANDLING_NAMES = new Map<number, string>(Object.entries(HANDLING).map(([name, value]) => [value, name]));
-
 function timeoutOf(cluster: Cluster, action: Action): number {
   const { options, operationDefaults } = cluster.model;
   if (action.task === 'stonith') return options.fencingTimeoutMs;
@@ -185,10 +183,6 @@ function describe(cluster: Cluster, action: Action, id: string): GraphAction {
     intervalMs: action.intervalMs,
     timeoutMs: timeoutOf(cluster, action),
     expectedExitCode: action.expectedExitCode,
-    onFail: resource
-      ? (HANDLING_NAMES.get(failureHandling(cluster, resource, action.task, action.intervalMs).handling) ?? null)
-      : null,
-    startDelayMs: settings?.startDelayMs ?? 0,
     notify: action.notify ? { type: action.notify.type, operation: action.notify.operation } : null,
     migrateSource: action.migrateSource?.name ?? null,
     migrateTarget: action.migrateTarget?.name ?? null,
@@ -197,7 +191,6 @@ function describe(cluster: Cluster, action: Action, id: string): GraphAction {
     digests: carriesDigest ? digestsFor(cluster, resource, node, action.task, action.intervalMs) : null,
     inFlight: action.inFlight,
     failureIgnored: kind === 'notify',
-    priority: action.priority,
     reason: action.reason,
   };
 }

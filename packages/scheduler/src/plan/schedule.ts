@@ -24,7 +24,6 @@ export interface ScoreContribution {
     | 'ticket'
     | 'quorum'
     | 'asymmetric'
-    | 'node-unavailable'
     | 'other';
   /** The origin of the contribution under its configured name: a constraint ID, a resource ID or an option. */
   readonly source: string;
@@ -125,8 +124,6 @@ export interface GraphAction {
    * a monitor of a promoted resource.
    */
   readonly expectedExitCode: number;
-  readonly onFail: string | null;
-  readonly startDelayMs: number;
   /** For a notification: whether it is sent before or after, and for which operation. */
   readonly notify: { readonly type: 'pre' | 'post'; readonly operation: string } | null;
   /** The source node of a live migration, set for `migrateTo` and `migrateFrom`. */
@@ -148,7 +145,6 @@ export interface GraphAction {
   readonly inFlight: boolean;
   /** If true, the transition continues after a failure of this action as if it had succeeded. */
   readonly failureIgnored: boolean;
-  readonly priority: number;
   readonly reason: string | null;
 }
 

@@ -35,7 +35,6 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
   const agent = model?.agent ?? null;
   const maintenance = options.maintenanceMode || metaFlag(meta, 'maintenance', false);
   const inClone = parent !== null && topOf(parent).kind === 'clone';
-  const index = cluster.resourceCount;
   cluster.resourceCount += 1;
   if (cluster.resourceCount > RESOURCES_MAX)
     refuse(id, t`the cluster has more than ${RESOURCES_MAX} resources; "${id}" exceeds that limit`);
@@ -47,7 +46,6 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
     model,
     agent,
     meta,
-    index,
     parent,
     clone: null,
     managed: !maintenance && metaFlag(meta, 'is-managed', true),
@@ -106,8 +104,6 @@ function blankState() {
     startPending: false,
     reload: false,
     restarting: false,
-    starting: false,
-    stopping: false,
     stopUnexpected: false,
     exclusiveDiscovery: false,
     provisional: true,

@@ -29,8 +29,6 @@ export interface ResourceActivity {
   readonly role: AssignedRole;
   /** The nodes where the resource is active, even if failed. A lost node is included until it is confirmed down. */
   readonly activeOn: readonly string[];
-  /** The nodes where an operation result has established the resource's state. All other nodes need a probe. */
-  readonly knownOn: readonly string[];
   readonly failure: PresentFailure | null;
   readonly managed: boolean;
   /** True if a failure blocks all actions on the resource until an operator cleans it up. */
@@ -47,7 +45,6 @@ export function resourceActivity(model: ClusterModel): readonly ResourceActivity
     resource: resource.id,
     role: assignedRole(resource.role),
     activeOn: namesOf(resource.runningOn),
-    knownOn: namesOf(resource.known),
     failure: presentFailure(cluster, resource),
     managed: resource.managed,
     blocked: resource.blocked,

@@ -51,7 +51,6 @@ export function newAction(
     reason: null,
     requiredRunnableBefore: 0,
     runnableBefore: 0,
-    priority: 0,
     role: null,
     notify: null,
     migrateSource: null,

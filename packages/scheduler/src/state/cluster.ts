@@ -78,7 +78,6 @@ export interface Colocation {
   readonly score: number;
   readonly nodeAttribute: string;
   readonly influence: boolean;
-  readonly explicitInfluence: boolean;
 }
 
 export interface TicketNeed {
@@ -115,7 +114,6 @@ export interface Resource {
   readonly model: PrimitiveModel | null;
   readonly agent: ResourceAgent | null;
   readonly meta: MetaAttributes;
-  readonly index: number;
   parent: Resource | null;
   children: Resource[];
   clone: CloneState | null;
@@ -140,8 +138,6 @@ export interface Resource {
   startPending: boolean;
   reload: boolean;
   restarting: boolean;
-  starting: boolean;
-  stopping: boolean;
   stopUnexpected: boolean;
   exclusiveDiscovery: boolean;
   fenceDevice: boolean;
@@ -237,13 +233,12 @@ export interface Action {
   reason: string | null;
   requiredRunnableBefore: number;
   runnableBefore: number;
-  priority: number;
   /**
    * For a recurring operation, the resource role that it applies to. For fencing, the fencing action (`reboot`, `off`
    * or `on`).
    */
   role: string | null;
-  notify: { readonly type: 'pre' | 'post'; readonly operation: string; readonly confirmed: boolean } | null;
+  notify: { readonly type: 'pre' | 'post'; readonly operation: string } | null;
   migrateSource: Node | null;
   migrateTarget: Node | null;
   cancelsTask: string | null;

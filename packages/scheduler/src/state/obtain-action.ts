@@ -46,7 +46,6 @@ export function obtainAction(
   if (!existing) action.needs = needsOf(resource, task);
   updateOptional(action, resource, optional);
   updateRunnable(cluster, action, resource);
-  updateResource(action, resource);
   return action;
 }
 
@@ -114,11 +113,6 @@ function updateRunnable(cluster: Cluster, action: Action, resource: Resource): v
         setFlag(action, ACTION.runnable);
     }
   }
-}
-
-function updateResource(action: Action, resource: Resource): void {
-  if (action.task === 'stop') resource.stopping = true;
-  if (action.task === 'start') resource.starting = has(action, ACTION.runnable);
 }
 
 export const startAction = (cluster: Cluster, resource: Resource, node: Node | null, optional: boolean): Action =>
