@@ -117,10 +117,6 @@ function readNode(
     transientAttributes,
     ...(score === null || score === 0 ? {} : { score }),
     utilization,
-    digests: {
-      ...(effective['#digests-all'] === undefined ? {} : { unfencing: effective['#digests-all'] }),
-      ...(effective['#digests-secure'] === undefined ? {} : { unfencingSecure: effective['#digests-secure'] }),
-    },
     ...(Number.isNaN(unfencedAt) ? {} : { unfencedAt }),
   };
 }

@@ -93,7 +93,6 @@ export function readOptions(document: CibDocument, written: Readonly<Record<stri
     priorityFencingDelayMs: duration('priority-fencing-delay', 0),
     nodePendingTimeoutMs: duration('node-pending-timeout', 0),
     startFailureIsFatal: flag('start-failure-is-fatal', true),
-    notConfiguredIsFatal: DEFAULT_OPTIONS.notConfiguredIsFatal,
     stopRemovedResources: flag('stop-removed-resources', true),
     cancelRemovedActions: flag('cancel-removed-actions', true),
     removeAfterStop: flag('remove-after-stop', false),

@@ -3,7 +3,7 @@ import type { TicketModel } from '../model/constraint.ts';
 import type { FailCount, OperationRecord, ParameterDigests, RecordStatus, ResourceHistory } from '../model/history.ts';
 import type { NodeModel } from '../model/node.ts';
 import { parseScore } from '../model/score.ts';
-import { type CibDocument, readBoolean, readInterval } from './document.ts';
+import { type CibDocument, readBoolean } from './document.ts';
 import { childOf, childrenOf, type XmlElement } from './xml-tree.ts';
 
 const STATUS = new Map<string, RecordStatus>(
@@ -66,7 +66,6 @@ function readRecord(element: XmlElement): OperationRecord {
     attributes['transition-key'] ?? attributes['transition-magic']?.split(';')[1],
   );
   const lastChangeMs = seconds(attributes['last-rc-change'] ?? attributes.last_rc_change);
-  const lastRunMs = seconds(attributes['last-run'] ?? attributes.last_run);
   const record: Unfinished<OperationRecord> = {
     id: attributes.id ?? '',
     operation: attributes.operation ?? '',
@@ -78,7 +77,6 @@ function readRecord(element: XmlElement): OperationRecord {
   };
   if (exitReason !== undefined) record.exitReason = exitReason;
   if (lastChangeMs !== undefined) record.lastChangeMs = lastChangeMs;
-  if (lastRunMs !== undefined) record.lastRunMs = lastRunMs;
   record.digests = readDigests(element);
   if (migrateSource !== undefined) record.migrateSource = migrateSource;
   if (migrateTarget !== undefined) record.migrateTarget = migrateTarget;
@@ -142,6 +140,5 @@ export function readTickets(document: CibDocument): readonly TicketModel[] {
     id: attributes.id ?? '',
     granted: readBoolean(attributes.granted, false),
     standby: readBoolean(attributes.standby, false),
-    ...(attributes['last-granted'] === undefined ? {} : { lastGranted: readInterval(attributes['last-granted']) }),
   }));
 }

@@ -109,7 +109,6 @@ export interface TicketModel {
   readonly id: string;
   readonly granted: boolean;
   readonly standby: boolean;
-  readonly lastGranted?: number;
 }
 
 /** All constraints by kind, each in configuration order. */

@@ -49,7 +49,6 @@ export interface OperationRecord {
   readonly exitReason?: string;
   /** When the operation's result last changed, in milliseconds since the Unix epoch. Required for `failure-timeout`. */
   readonly lastChangeMs?: number;
-  readonly lastRunMs?: number;
   readonly digests?: ParameterDigests;
   /** For a live migration: the source node. `migrateTarget` is the target node. */
   readonly migrateSource?: string;

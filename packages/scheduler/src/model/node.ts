@@ -63,11 +63,6 @@ export interface NodeModel {
   readonly score?: number;
   /** The node's capacity. Ignored if `placementStrategy` is `default`. */
   readonly utilization?: Readonly<Record<string, number>>;
-  /**
-   * The digests of the fence device parameters with which the node was last unfenced (`#digests-all`,
-   * `#digests-secure`).
-   */
-  readonly digests?: { readonly unfencing?: string; readonly unfencingSecure?: string };
   /** When the node was last unfenced (`#node-unfenced`), as Unix time in seconds. Absent if it never was. */
   readonly unfencedAt?: number;
   /**

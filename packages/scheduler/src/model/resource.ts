@@ -88,12 +88,6 @@ export interface PrimitiveModel {
   readonly conditionalMeta?: readonly ConditionalMeta[];
   readonly operations: readonly OperationModel[];
   readonly utilization?: Readonly<Record<string, number>>;
-  /** From the agent's metadata: whether it supports `reload-agent`, and which parameters are reloadable or private. */
-  readonly agentFeatures?: {
-    readonly reload?: boolean;
-    readonly reloadable?: readonly string[];
-    readonly private?: readonly string[];
-  };
 }
 
 export interface GroupModel {

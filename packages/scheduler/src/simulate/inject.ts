@@ -107,7 +107,7 @@ function injectTicket(model: ClusterModel, id: string, state: (Injection & { kin
   };
   const after: TicketModel = {
     ...before,
-    ...(state === 'granted' ? { granted: true, lastGranted: Math.floor(model.nowMs / 1000) } : {}),
+    ...(state === 'granted' ? { granted: true } : {}),
     ...(state === 'revoked' ? { granted: false } : {}),
     ...(state === 'standby' || state === 'active' ? { standby: state === 'standby' } : {}),
   };

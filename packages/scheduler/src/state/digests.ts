@@ -86,16 +86,7 @@ export function digestsFor(
   name: string,
   intervalMs: number,
 ): ParameterDigests {
-  const parameters = operationParameters(cluster, resource, node, name, intervalMs);
-  const features = resource.model?.agentFeatures;
-  if (!features?.reload || intervalMs > 0) return { all: knownDigestOf(cluster, parameters) };
-  const reloadable = features.reloadable ?? [];
-  const forcing = Object.fromEntries(Object.entries(parameters).filter(([key]) => !reloadable.includes(key)));
-  return {
-    all: knownDigestOf(cluster, parameters),
-    restart: knownDigestOf(cluster, forcing),
-    restartParameters: Object.keys(forcing),
-  };
+  return { all: knownDigestOf(cluster, operationParameters(cluster, resource, node, name, intervalMs)) };
 }
 
 /** True if any parameter, including private ones, has changed since the recorded operation. */

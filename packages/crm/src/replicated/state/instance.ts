@@ -55,7 +55,6 @@ const HistoryRecord = ReadonlyFields({
   expectedExitCode: Num,
   exitReason: Type.Optional(Text),
   lastChangeMs: Type.Optional(Num),
-  lastRunMs: Type.Optional(Num),
   digests: Type.Optional(
     ReadonlyFields({
       all: Type.Optional(Text),

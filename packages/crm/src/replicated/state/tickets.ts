@@ -36,11 +36,6 @@ export function hasTicketState(table: AttributeTable, ticket: string, state: Tic
 /** The scheduler's model of every ticket that has any attribute. */
 export const ticketModels = (table: AttributeTable): readonly TicketModel[] =>
   [...new Set(table.flatMap(({ scope, owner }) => (scope === 'ticket' ? [owner] : [])))].map((id) => {
-    const { granted, standby, 'last-granted': last } = plannedValues(table, 'ticket', id);
-    return {
-      id,
-      granted: granted === 'true',
-      standby: standby === 'true',
-      ...(last === undefined ? {} : { lastGranted: Number(last) }),
-    };
+    const { granted, standby } = plannedValues(table, 'ticket', id);
+    return { id, granted: granted === 'true', standby: standby === 'true' };
   });
