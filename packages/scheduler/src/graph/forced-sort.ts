@@ -27,22 +27,20 @@ class ForcedTopologicalSort {
   private readonly turn: number[];
   private readonly waiting: number[];
   private readonly waitingVitally: number[];
-  private readonly after = new Map<number, Pair[]>();
+  private readonly after: ReadonlyMap<number, readonly Pair[]>;
   private readonly ready: number[] = [];
   private readonly count: number;
   private read = 0;
 
   constructor(count: number, pairs: readonly Pair[]) {
     this.count = count;
+    this.after = Map.groupBy(pairs, ({ first }) => first);
     this.turn = new Array<number>(count).fill(-1);
     this.waiting = new Array<number>(count).fill(0);
     this.waitingVitally = new Array<number>(count).fill(0);
     for (const pair of pairs) {
       this.waiting[pair.then] = (this.waiting[pair.then] as number) + 1;
       if (pair.vital) this.waitingVitally[pair.then] = (this.waitingVitally[pair.then] as number) + 1;
-      const list = this.after.get(pair.first);
-      if (list) list.push(pair);
-      else this.after.set(pair.first, [pair]);
     }
     for (let item = 0; item < count; item += 1) if (this.waiting[item] === 0) this.ready.push(item);
   }

@@ -30,18 +30,13 @@ function successors(count: number, pairs: readonly Pair[]): readonly (readonly P
 
 function isAcyclic(count: number, pairs: readonly Pair[]): boolean {
   const waiting = new Array<number>(count).fill(0);
-  const after = new Map<number, number[]>();
-  for (const { first, then } of pairs) {
-    waiting[then] = (waiting[then] as number) + 1;
-    const list = after.get(first);
-    if (list) list.push(then);
-    else after.set(first, [then]);
-  }
+  const after = successors(count, pairs);
+  for (const { then } of pairs) waiting[then] = (waiting[then] as number) + 1;
   const ready: number[] = [];
   for (let item = 0; item < count; item += 1) if (waiting[item] === 0) ready.push(item);
   // The array grows during the iteration: an item is appended once all its predecessors have been visited.
   for (const item of ready) {
-    for (const then of after.get(item) ?? []) {
+    for (const { then } of after[item] ?? []) {
       const left = (waiting[then] as number) - 1;
       waiting[then] = left;
       if (left === 0) ready.push(then);
