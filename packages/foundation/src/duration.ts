@@ -12,9 +12,6 @@ import { t } from './language/message.ts';
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 const DURATION = /^(\d+(?:\.\d+)?)(ms|s|min|h|d)$/;
 
-/** The units that {@link parseDurationMs} accepts, in the order in which error messages list them. */
-export const DURATION_UNITS: readonly string[] = Object.keys(UNIT_MS);
-
 /** Returns the duration in milliseconds as a safe integer, or `null` if `text` is not a valid duration. */
 export function parseDurationMs(text: string): number | null {
   const match = DURATION.exec(text);

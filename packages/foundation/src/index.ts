@@ -1,7 +1,6 @@
 export { type AgentName, listedAgents, parseAgentName, systemdUnit } from './agent-name.ts';
 export { AssertionFailure, assert, assertNever } from './assert.ts';
 export {
-  DURATION_UNITS,
   describeDuration,
   describeRoundTrip,
   durationInWords,

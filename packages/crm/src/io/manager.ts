@@ -33,7 +33,7 @@ import type {
 } from '@nyx/contract';
 import { forAnyReader, type MonotonicClock, NyxError, t, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
-import type { ClusterModel, Schedule } from '@nyx/scheduler';
+import type { ClusterModel } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import { cachingEnvironment } from '../environment.ts';
@@ -80,10 +80,6 @@ export interface ManagerOptions extends AgentRunnerPorts, WitnessRunnerPorts, Or
   readonly clients: ClientPort;
   readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
-  /** How long to wait for agent processes left over from a crashed manager. */
-  readonly sweepMs?: number;
-  /** Overrides the scheduler. */
-  readonly schedule?: (model: ClusterModel) => Schedule;
   /** The entry module of the query worker thread. It must call `serveQueries`. */
   readonly queryWorkerProgram: URL;
   /** Loads the metadata of this host's agents. If absent, validation skips the agent checks. */
@@ -114,6 +110,7 @@ export interface RunningManager extends ClusterService {
   stop(): Promise<void>;
 }
 
+/** How long to wait for agent processes left over from a crashed manager. */
 const SWEEP_MS = 30_000;
 
 /** Starts the manager. Throws a `NyxError` if the configuration file or the state directory is unusable. */
@@ -172,7 +169,7 @@ class Manager implements RunningManager {
       self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll, witnessIdentity },
       cluster: settings.cluster,
       startId,
-      environment: cachingEnvironment(options.schedule),
+      environment: cachingEnvironment(),
       recovered,
       checkpoint: this.#checkpoint.read(),
       divergedDirectory: join(options.stateDirectory, 'diverged'),
@@ -238,7 +235,7 @@ class Manager implements RunningManager {
 
   async #sweep(): Promise<void> {
     try {
-      await this.#options.executor.sweepLeftovers(this.#options.sweepMs ?? SWEEP_MS);
+      await this.#options.executor.sweepLeftovers(SWEEP_MS);
     } catch (error) {
       this.#options.log.log('warn', 'could not check for leftover agent processes', { reason: String(error) });
     }

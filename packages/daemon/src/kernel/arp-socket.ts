@@ -13,8 +13,6 @@ export interface ArpMessage {
   readonly interfaceIndex: number;
   readonly kind: 'request' | 'reply';
   readonly sender: { readonly address: string; readonly hardwareAddress: string };
-  /** MAC address that a reply is addressed to. */
-  readonly targetHardwareAddress: string;
 }
 
 export interface ArpRequest {
@@ -62,7 +60,6 @@ function readMessage(frame: Buffer, interfaceIndex: number): ArpMessage | null {
     interfaceIndex,
     kind: operation === REPLY ? 'reply' : 'request',
     sender: { hardwareAddress: hardwareText(frame.subarray(8, 14)), address: frame.subarray(14, 18).join('.') },
-    targetHardwareAddress: hardwareText(frame.subarray(18, 24)),
   };
 }
 

@@ -27,7 +27,6 @@ export interface CLibrary {
     address: Uint8Array,
     addressByteCount: Uint32Array,
   ): number;
-  getsockopt(fd: number, level: number, option: number, value: Uint8Array, byteCount: Uint32Array): number;
   setsockopt(fd: number, level: number, option: number, value: Uint8Array, byteCount: number): number;
   ioctl(fd: number, request: number, value: Uint8Array): number;
   posix_spawnattr_init(attributes: Uint8Array): number;
@@ -76,7 +75,6 @@ const PROTOTYPES = {
   sendto: 'long sendto(int fd, const uint8_t *bytes, size_t count, int flags, const uint8_t *address, uint32_t length)',
   recvfrom:
     'long recvfrom(int fd, _Out_ uint8_t *bytes, size_t count, int flags, _Out_ uint8_t *address, _Inout_ uint32_t *length)',
-  getsockopt: 'int getsockopt(int fd, int level, int option, _Out_ uint8_t *value, _Inout_ uint32_t *length)',
   setsockopt: 'int setsockopt(int fd, int level, int option, const uint8_t *value, uint32_t length)',
   ioctl: 'int ioctl(int fd, unsigned long request, _Inout_ uint8_t *value)',
   posix_spawnattr_init: 'int posix_spawnattr_init(_Inout_ uint8_t *attributes)',

@@ -64,10 +64,6 @@ export class ClientServer {
     return this.#connections.get(number);
   }
 
-  connections(): IterableIterator<ClientConnection> {
-    return this.#connections.values();
-  }
-
   /** Closes all connections and removes the socket. */
   close(): void {
     for (const connection of this.#connections.values()) connection.close();

@@ -75,11 +75,6 @@ export class SubmissionQueue {
     return this.#backlogBytes.get(client) ?? 0;
   }
 
-  /** Returns the clients that have queued entries. */
-  waitingClients(): Iterable<number> {
-    return this.#backlogBytes.keys();
-  }
-
   get hasSendable(): boolean {
     return this.#head() !== undefined;
   }

@@ -72,11 +72,6 @@ export class Handshake {
     return this.#accepted;
   }
 
-  /** True if the peer has confirmed that it accepts this node's session. */
-  get isAcceptedByPeer(): boolean {
-    return this.#isAcceptedByPeer;
-  }
-
   get peerKeyIds(): readonly string[] {
     return this.#peerKeyIds;
   }

@@ -36,10 +36,6 @@ export class Gathering {
     return this.#sets?.candidates ?? [];
   }
 
-  considers(node: NodeId): boolean {
-    return this.#sets?.considers(node) === true;
-  }
-
   isProposed(node: NodeId): boolean {
     return this.#sets?.proc.includes(node) === true;
   }
