@@ -6,7 +6,7 @@
  */
 
 import type { MessageLanguage, NodeId, NodeName, ResourceId } from '@nyx/foundation';
-import type { LinkPolicy, MulticastOptions, TimingProfile } from '@nyx/membership';
+import type { LinkPolicy, MulticastOptions, TimingProfile, TimingView } from '@nyx/membership';
 import type {
   Condition,
   NodeHealthStrategy,
@@ -34,15 +34,8 @@ export interface NodeConfiguration {
   readonly maintenance: boolean;
 }
 
-/** The ring timings that can be set individually. The names match the membership layer's `TimingView`. */
-export type TimingName =
-  | 'heartbeatIntervalMs'
-  | 'suspicionTimeoutMs'
-  | 'tokenTimeoutMs'
-  | 'tokenRetransmitMs'
-  | 'joinTimeoutMs'
-  | 'consensusTimeoutMs'
-  | 'mergeIntervalMs';
+/** The ring timings that can be set individually. */
+export type TimingName = Exclude<keyof TimingView, 'profile'>;
 
 /** The addresses on which the nodes serve remote API clients. */
 interface ListenerConfiguration {

@@ -1,27 +1,12 @@
 /** The settings that a node reads from its local file at every start, and those that must match on all nodes. */
-import type { NodeName } from '@nyx/foundation';
-import type { LinkPolicy, MulticastOptions } from '@nyx/membership';
-import type {
-  ClusterConfiguration,
-  NodeConfiguration,
-  PortConfiguration,
-  QuorumConfiguration,
-  TimingConfiguration,
-  WatchdogConfiguration,
-} from './cluster-configuration.ts';
 
-export interface LocalSettings {
-  readonly cluster: string;
+import type { NodeName } from '@nyx/foundation';
+import type { ClusterConfiguration } from './cluster-configuration.ts';
+import type { LocalPart } from './local-differences.ts';
+
+export interface LocalSettings extends LocalPart {
   /** This node's name, one of {@link nodes}. */
   readonly self: NodeName;
-  readonly nodes: readonly NodeConfiguration[];
-  readonly keyFile: string;
-  readonly linkPolicy: LinkPolicy;
-  readonly multicast: MulticastOptions | null;
-  readonly ports: PortConfiguration;
-  readonly timing: TimingConfiguration;
-  readonly quorum: QuorumConfiguration;
-  readonly watchdog: WatchdogConfiguration | null;
   /**
    * The settings that must be equal on all nodes and can change only with a restart, by configuration key. A manager
    * rejects a peer whose values differ, and names the keys. The ring compares the reloadable settings itself.
@@ -34,14 +19,6 @@ export function settingsOfNode(configuration: ClusterConfiguration, node: string
   const self = configuration.nodes.find(({ name }) => name === node);
   if (!self) return null;
   const { cluster, nodes, keyFile, linkPolicy, multicast, ports, timing, quorum, watchdog } = configuration;
-  const shared = sharedSettings(configuration);
+  const shared = { cluster, 'self-fencing': String(watchdog?.selfFencing ?? false) };
   return { cluster, self: self.name, nodes, keyFile, linkPolicy, multicast, ports, timing, quorum, watchdog, shared };
-}
-
-function sharedSettings(configuration: ClusterConfiguration): Readonly<Record<string, string>> {
-  const { cluster, watchdog } = configuration;
-  return {
-    cluster,
-    'self-fencing': String(watchdog?.selfFencing ?? false),
-  };
 }

@@ -28,30 +28,16 @@ const REGISTRY_FRAME_BYTES_MAX = 16 * 1024;
 /** Maximum interval. Node.js timers support only about 24 days and fire immediately for longer delays. */
 const INTERVAL_MS_MAX = 24 * 3600 * 1000;
 
-export type ClientRequest =
-  | { readonly type: 'watch-membership' }
-  | { readonly type: 'join-group'; readonly group: string }
-  | { readonly type: 'leave-group'; readonly group: string }
+type ConvertedRequest =
   | { readonly type: 'multicast'; readonly group: string; readonly payload: Uint8Array; readonly isSafe: boolean }
   | { readonly type: 'report-fenced'; readonly node: NodeId; readonly incarnation: Incarnation | null }
   | { readonly type: 'give-up'; readonly node: NodeId; readonly incarnation: Incarnation }
   | { readonly type: 'supervise'; readonly processId: number | null; readonly terms: SupervisionTerms }
-  | { readonly type: 'start-checks' }
-  | { readonly type: 'stop-checks' }
-  | { readonly type: 'beat' }
-  | { readonly type: 'store-state'; readonly state: Uint8Array }
-  | { readonly type: 'mark-failed'; readonly reason: string }
   | { readonly type: 'registry'; readonly operation: RegistryOperation }
-  | { readonly type: 'watchdog'; readonly operation: WatchdogOperation }
-  | { readonly type: 'report-occupied'; readonly occupied: boolean }
-  | { readonly type: 'get-status' }
-  | { readonly type: 'expect-votes'; readonly votes: number }
-  | { readonly type: 'end-wait-for-all'; readonly reason: string }
-  | { readonly type: 'reload-files' }
-  | { readonly type: 'rotate-key' }
-  | { readonly type: 'check-restart' }
-  | { readonly type: 'leave-cluster' }
-  | { readonly type: 'disconnect' };
+  | { readonly type: 'watchdog'; readonly operation: WatchdogOperation };
+
+/** A validated request. Most have the same fields as in the frame. */
+export type ClientRequest = ConvertedRequest | Exclude<RequestBody, { readonly type: ConvertedRequest['type'] }>;
 
 export interface NumberedRequest {
   /** The request number, or 0 if no reply is expected. */

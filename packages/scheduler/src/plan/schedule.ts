@@ -2,6 +2,7 @@
  * The scheduler's output: the node assignments, the transition graph, a summary of the changes, and the reasons for
  * them.
  */
+import type { InFlightAction, ParameterDigests } from '../model/history.ts';
 
 export type AssignedRole = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
 
@@ -76,23 +77,7 @@ export interface Assignment {
   readonly resources: readonly ResourceAssignment[];
 }
 
-export type ActionKind =
-  | 'probe'
-  | 'start'
-  | 'stop'
-  | 'monitor'
-  | 'promote'
-  | 'demote'
-  | 'notify'
-  | 'migrateTo'
-  | 'migrateFrom'
-  | 'reload'
-  | 'cancel'
-  | 'fence'
-  | 'clearFailCount'
-  | 'deleteHistory'
-  | 'shutdown'
-  | 'pseudo';
+export type ActionKind = InFlightAction['kind'] | 'clearFailCount' | 'deleteHistory' | 'shutdown' | 'pseudo';
 
 /** One action of a transition. */
 export interface GraphAction {
@@ -137,7 +122,7 @@ export interface GraphAction {
    * The digests to record with the result (`OperationRecord.digests`), so that later plans can detect parameter
    * changes.
    */
-  readonly digests: import('../model/history.ts').ParameterDigests | null;
+  readonly digests: ParameterDigests | null;
   /**
    * True if the operation is already executing and must not be started again. The action completes when that operation
    * does.
