@@ -46,6 +46,7 @@ export {
   truncated,
 } from './language/message.ts';
 export { capitalized, joinClauses, joinSentences, listed, listedInFull, withoutPeriod, withPeriod } from './listed.ts';
+export { memoized } from './memoized.ts';
 export { misspelledWord, nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable, printableMessage, shellWord } from './printable.ts';

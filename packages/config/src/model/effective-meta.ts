@@ -1,5 +1,5 @@
 /** Resolves a resource's effective meta attributes: its own, then its group's or clone's, then the defaults. */
-import { indexBy } from '@nyx/foundation';
+import { indexBy, memoized } from '@nyx/foundation';
 import type {
   CloneConfiguration,
   ClusterConfiguration,
@@ -51,22 +51,11 @@ const conditionalSettings = (configuration: ClusterConfiguration, placed: Placed
     (meta) => meta?.when ?? [],
   );
 
-interface Placed {
-  readonly all: readonly PlacedPrimitive[];
-  readonly byId: ReadonlyMap<string, PlacedPrimitive>;
-}
-
 /** Cached per configuration, because the scheduler looks up each resource often and configurations are immutable. */
-const known = new WeakMap<ClusterConfiguration, Placed>();
-
-function placedIn(configuration: ClusterConfiguration): Placed {
-  const before = known.get(configuration);
-  if (before) return before;
+const placedIn = memoized((configuration: ClusterConfiguration) => {
   const all = placeAll(configuration);
-  const placed = { all, byId: new Map(all.map((each) => [each.primitive.id, each])) };
-  known.set(configuration, placed);
-  return placed;
-}
+  return { all, byId: new Map<string, PlacedPrimitive>(all.map((each) => [each.primitive.id, each])) };
+});
 
 /** Returns all primitives with their effective meta attributes, in configuration order. */
 export const placedPrimitives = (configuration: ClusterConfiguration): readonly PlacedPrimitive[] =>

@@ -5,7 +5,7 @@
  * assumed to power off the plug that it is given and to verify the result. Nyx reboots with `off` and then `on`, so the unverified
  * `method=cycle` and `action=diag` never take effect and need no rule.
  */
-import { forAnyReader, listed, t } from '@nyx/foundation';
+import { forAnyReader, listed, memoized, t } from '@nyx/foundation';
 import type { FenceDevice } from './cluster-configuration.ts';
 
 type AgentBehavior =
@@ -195,21 +195,12 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
   };
 }
 
-/**
- * Caches the defects of each list of fence devices. The status and fencing code look them up very often, and
- * configurations are immutable.
- */
-const knownDefects = new WeakMap<readonly FenceDevice[], ReadonlyMap<string, DeviceDefect>>();
-
 /** Returns the unsafe devices by ID, each with its most basic defect. The result is the same for every host and reader. */
-export function deviceDefects(devices: readonly FenceDevice[]): ReadonlyMap<string, DeviceDefect> {
-  const known = knownDefects.get(devices);
-  if (known) return known;
+export const deviceDefects = memoized((devices: readonly FenceDevice[]): ReadonlyMap<string, DeviceDefect> => {
   const defects = new Map(forAnyReader(() => sameMachineDefects(devices)));
   for (const device of devices) {
     const defect = forAnyReader(() => ownDefect(device, devices));
     if (defect) defects.set(device.id, defect);
   }
-  knownDefects.set(devices, defects);
   return defects;
-}
+});

@@ -2,7 +2,7 @@
  * Decides which `requires` values the cluster honors. `quorum` and `nothing` let a resource start before a lost node is
  * fenced, so they are the only exception to the rule that a resource never runs twice (decision 0057).
  */
-import { t } from '@nyx/foundation';
+import { memoized, t } from '@nyx/foundation';
 import type {
   CloneConfiguration,
   ClusterConfiguration,
@@ -89,20 +89,13 @@ export function unsafeRequirements(configuration: ClusterConfiguration): readonl
   });
 }
 
-/** Cached because every plan and every start asks, and configurations are immutable. */
-const honored = new WeakMap<ClusterConfiguration, ClusterConfiguration>();
-
 /**
  * Returns the configuration with each `requires` replaced by the value that the cluster honors. If fencing is enabled,
  * an unsafe resource gets the default value, and with `two-node` and no witness, `quorum` becomes `fencing`, because both sides of a
  * partition have quorum. Without a device that unfences, `unfencing` also becomes `fencing`: the scheduler would make
  * every resource wait for an unfencing that never happens.
  */
-export function withHonoredRequirements(configuration: ClusterConfiguration): ClusterConfiguration {
-  const known = honored.get(configuration) ?? honor(configuration);
-  honored.set(configuration, known);
-  return known;
-}
+export const withHonoredRequirements = memoized(honor);
 
 function honor(configuration: ClusterConfiguration): ClusterConfiguration {
   const { fencing, quorum, defaults, resources } = configuration;

@@ -1,4 +1,5 @@
 /** Derives the services from the resources and their mandatory constraints. See docs/reference/status.md. */
+import { memoized } from '@nyx/foundation';
 import { type ClusterConfiguration, type ConstraintConfiguration, SCORE_INFINITY } from './cluster-configuration.ts';
 import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
 import { floatingAddresses } from './floating-addresses.ts';
@@ -37,14 +38,8 @@ export interface ServiceLayout {
 /** The id of the top-level resource that a primitive belongs to. */
 export const topLevelOf = ({ primitive, group, clone }: PlacedPrimitive): string => clone?.id ?? group ?? primitive.id;
 
-const layouts = new WeakMap<ClusterConfiguration, ServiceLayout>();
-
 /** Computed once for each configuration. */
-export function serviceLayout(configuration: ClusterConfiguration): ServiceLayout {
-  const layout = layouts.get(configuration) ?? buildLayout(configuration);
-  layouts.set(configuration, layout);
-  return layout;
-}
+export const serviceLayout = memoized(buildLayout);
 
 function buildLayout(configuration: ClusterConfiguration): ServiceLayout {
   const all = placedPrimitives(configuration);

@@ -2,20 +2,15 @@
  * Derives the stop order from groups and order constraints. It is needed for resources that have been removed from the
  * configuration, whose constraints the scheduler no longer sees.
  */
+import { memoized } from '@nyx/foundation';
 import type { ClusterConfiguration, OrderedStep } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
-
-const orders = new WeakMap<ClusterConfiguration, (primitive: string) => readonly string[]>();
 
 /**
  * Returns a function that lists the primitives that must stop before a given one, directly or transitively. Primitives
  * that form a cycle with the given one are omitted.
  */
-export function stoppingBefore(configuration: ClusterConfiguration): (primitive: string) => readonly string[] {
-  const order = orders.get(configuration) ?? stopOrderOf(configuration);
-  orders.set(configuration, order);
-  return order;
-}
+export const stoppingBefore = memoized(stopOrderOf);
 
 function stopOrderOf(configuration: ClusterConfiguration): (primitive: string) => readonly string[] {
   const direct = Map.groupBy([...inGroups(configuration), ...inOrders(configuration)], ({ later }) => later);

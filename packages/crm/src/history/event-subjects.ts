@@ -1,22 +1,13 @@
 /** Determines which nodes and resources an event is about, and how important it is. */
+
 import { type ClusterConfiguration, placedPrimitives, primitiveOf, topLevelOf, withoutNumber } from '@nyx/config';
 import type { EventFilter, EventLevel } from '@nyx/contract';
 import { traitsOfKind } from '@nyx/contract/event-kinds';
+import { memoized } from '@nyx/foundation';
 import type { ClusterEvent, StoredEntry } from '../reporting/catalog.ts';
 
-/** Remembers a result for each entry. Entries never change, and the whole log is grouped again after each new one. */
-function perEntry<Result>(compute: (entry: StoredEntry) => Result): (entry: StoredEntry) => Result {
-  const results = new WeakMap<StoredEntry, Result>();
-  return (entry) => {
-    const known = results.get(entry);
-    if (known !== undefined) return known;
-    const result = compute(entry);
-    results.set(entry, result);
-    return result;
-  };
-}
-
-export const eventMs = perEntry(({ at }) => Date.parse(at));
+/** Cached, because the whole log is grouped again after each new entry. */
+export const eventMs = memoized(({ at }: StoredEntry) => Date.parse(at));
 
 /** The parameters that hold names, at any depth. The `targets` of a maintenance can be of both kinds. */
 const NAME_PARAMETERS = {
@@ -39,8 +30,8 @@ function findNames(entry: StoredEntry, kind: 'node' | 'resource'): string[] {
 }
 
 const NAMES = {
-  node: perEntry((entry) => findNames(entry, 'node')),
-  resource: perEntry((entry) => findNames(entry, 'resource')),
+  node: memoized((entry: StoredEntry) => findNames(entry, 'node')),
+  resource: memoized((entry: StoredEntry) => findNames(entry, 'resource')),
 };
 
 /** Returns the nodes or resources that an event names, without instance numbers. */
