@@ -4,7 +4,7 @@
  * An action succeeds only if the agent exits in time and reports success. After a timeout, a signal or a failure to run
  * the agent, the target's state is unknown.
  */
-import { type Log, NyxError, t } from '@nyx/foundation';
+import { type Log, NyxError, t, within } from '@nyx/foundation';
 import {
   type FenceExecutor,
   type FenceRequest,
@@ -83,18 +83,6 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
   }
 }
 
-/**
- * Returns the metadata, or `null` if it is not available in time. Fencing then proceeds without metadata, using the
- * newer parameter names.
- */
-async function within(reading: Promise<AgentMetadata | NyxError>, limitMs: number): Promise<AgentMetadata | null> {
-  const late = Promise.withResolvers<null>();
-  const timer = setTimeout(() => late.resolve(null), limitMs);
-  const answer = await Promise.race([reading, late.promise]);
-  clearTimeout(timer);
-  return answer instanceof NyxError ? null : answer;
-}
-
 export class NodeFenceExecutor implements FenceExecutor {
   readonly #parts: FenceExecutorParts;
   readonly #running = new Map<string, Running>();
@@ -147,7 +135,9 @@ export class NodeFenceExecutor implements FenceExecutor {
     const deadlineMs = surroundings.clock.nowMs() + request.timeoutMs;
     const file = await findFenceAgent(searchPath, request.agent);
     if ('missing' in file) return ending('not-installed', file.missing);
-    const metadata = await within(reader.read(request.agent, file), request.timeoutMs * METADATA_SHARE);
+    const read = await within(reader.read(request.agent, file), request.timeoutMs * METADATA_SHARE);
+    // If the metadata is not available in time, fencing proceeds without it, using the newer parameter names.
+    const metadata = read instanceof NyxError ? null : read;
     const run = (invocation: FenceInvocation): Promise<Ending> =>
       this.#runOnce(request, { file, metadata, ...invocation }, deadlineMs - surroundings.clock.nowMs(), running);
     const marker = surroundings.pipes.freshPath();

@@ -2,9 +2,10 @@
  * Runs the `validate-all` action of resource agents for the preview of a change. The result is only advice: an agent
  * sees this node as it is now, where the resource's disk may not be mounted.
  */
+
 import { randomUUID } from 'node:crypto';
 import type { CloneContext, OperationRequest } from '@nyx/agents/contract';
-import type { KnownAgents } from '@nyx/config';
+import { type KnownAgents, splitSecrets } from '@nyx/config';
 import type { ChangedPrimitive } from '@nyx/config/editing';
 import { t } from '@nyx/foundation';
 import { clip, type ResourceAgentPorts, resolveSecrets } from './resource-agent-work.ts';
@@ -48,11 +49,7 @@ function cloneContext(
 }
 
 async function parametersOf(ports: ValidationPorts, { parameters }: ChangedPrimitive) {
-  const [plain, secrets]: [Record<string, string>, Record<string, string>] = [{}, {}];
-  for (const [name, value] of Object.entries(parameters)) {
-    if (typeof value === 'string') plain[name] = value;
-    else secrets[name] = value.secret;
-  }
+  const { parameters: plain, secrets } = splitSecrets(parameters);
   return {
     parameters: { ...plain, ...(await resolveSecrets(ports, secrets)) },
     secretParameters: Object.keys(secrets),

@@ -4,7 +4,7 @@
  */
 
 import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
-import { errorMessage, type Log, t, truncated } from '@nyx/foundation';
+import { errorMessage, type Log, t, truncated, within } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../effects.ts';
 import type { DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
 import type { AgentRecommendations } from '../replicated/messages/agent-messages.ts';
@@ -84,7 +84,7 @@ export class ResourceAgentRunner {
   async #execute(operation: OperationInFlight): Promise<void> {
     const metadataRead = operation.kind === 'probe' ? this.#readMetadataAgain(operation.agent) : null;
     const ending = await this.#run(operation);
-    if (metadataRead) await settledWithin(metadataRead, METADATA_WAIT_MS);
+    if (metadataRead) await within(metadataRead, METADATA_WAIT_MS);
     const detection = this.#detection(operation.resource);
     this.#feed({ type: 'operation-ended', operationId: operation.operationId, detection, ...ending });
   }
@@ -213,16 +213,6 @@ export class ResourceAgentRunner {
     );
     this.#feed({ type: 'described', agents: Object.fromEntries(described) });
   }
-}
-
-function settledWithin(work: Promise<void>, limitMs: number): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, limitMs);
-    void work.finally(() => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
 }
 
 /** Returns the values of the secrets, by parameter. Rejects if a secret cannot be read. */

@@ -5,8 +5,7 @@
  */
 
 import { detectionSkewMs } from '@nyx/config';
-import type { Log, NyxErrorCode } from '@nyx/foundation';
-import { within } from '@nyx/foundation';
+import { type Incarnation, type Log, type NodeId, type NyxErrorCode, within } from '@nyx/foundation';
 import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStatus } from '@nyx/membership/client';
 import type { InputBody } from '../effects.ts';
 import { deliveryOf, type MessageBody } from '../replicated/messages/messages.ts';
@@ -200,10 +199,7 @@ export class RingSession {
 
   async reportFenced(id: number, incarnation: number): Promise<void> {
     try {
-      await this.#ring.reportFenced(
-        id as Parameters<RingClient['reportFenced']>[0],
-        incarnation as Parameters<RingClient['reportFenced']>[1],
-      );
+      await this.#ring.reportFenced(id as NodeId, incarnation as Incarnation);
     } catch (error) {
       this.#log.log('warn', 'could not report a fenced node to the local ring process', {
         node: id,
@@ -215,10 +211,7 @@ export class RingSession {
   /** Reports that this incarnation of a node is dead, so that the ring evicts it without waiting for the timeout. */
   async giveUp(id: number, incarnation: number): Promise<void> {
     try {
-      await this.#ring.giveUp(
-        id as Parameters<RingClient['giveUp']>[0],
-        incarnation as Parameters<RingClient['giveUp']>[1],
-      );
+      await this.#ring.giveUp(id as NodeId, incarnation as Incarnation);
     } catch (error) {
       this.#log.log('warn', 'could not report a dead node to the local ring process', {
         node: id,
