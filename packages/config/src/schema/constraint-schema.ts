@@ -1,8 +1,9 @@
 /** The schema of the `constraints` section. */
+
 import { t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { SCORE_INFINITY } from '../model/cluster-configuration.ts';
-import { Mapping, OneOf, Text } from './schema-vocabulary.ts';
+import { Flag, Mapping, OneOf, Text } from './schema-vocabulary.ts';
 
 const Score = Type.Union([Type.Integer({ minimum: 0, maximum: SCORE_INFINITY - 1 }), Type.Literal('must')], {
   description: 'The score of the location preference, which is weighed against stickiness. Default: 50.',
@@ -61,11 +62,8 @@ const SameAttribute = Type.Optional(
   ),
 );
 
-const Influence = Type.Optional(
-  Type.Boolean({
-    description:
-      'Whether failures of the dependent resource can move the resource that it is colocated with. Default: true if the dependent resource is `critical`.',
-  }),
+const Influence = Flag(
+  'Whether failures of the dependent resource can move the resource that it is colocated with. Default: true if the dependent resource is `critical`.',
 );
 
 const Colocation = Mapping(
@@ -131,11 +129,8 @@ const Order = Mapping(
         '`mandatory` (the default): each step requires the previous one. `optional`: the order applies only if both steps are scheduled. `serialize`: the steps never overlap.',
       ),
     ),
-    symmetrical: Type.Optional(
-      Type.Boolean({
-        description:
-          'Whether the opposite actions (such as stop for start) run in reverse order. Default: true, except with `serialize`.',
-      }),
+    symmetrical: Flag(
+      'Whether the opposite actions (such as stop for start) run in reverse order. Default: true, except with `serialize`.',
     ),
   },
   { description: 'An order constraint: the sequence in which resources start or stop.', nyx: { chosenBy: 'order' } },

@@ -10,7 +10,7 @@ import { LIMITS } from '../model/limits.ts';
 import { Constraint } from './constraint-schema.ts';
 import { meta } from './meta-schema.ts';
 import { Operations } from './operation-schema.ts';
-import { Duration, Entries, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
+import { Duration, Entries, Flag, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
 import { NODE_LINKS_MAX, PortsSchema, TransportSchema } from './transport-schema.ts';
 import { WitnessSchema } from './witness.ts';
 
@@ -44,9 +44,7 @@ const Node = Mapping({
   capacity: Type.Optional(
     Entries('attribute-name', Quantity, "The node's capacity for resource utilization, such as `{ memory: 16000 }`."),
   ),
-  maintenance: Type.Optional(
-    Type.Boolean({ description: 'If true, resources on this node are not started, stopped or monitored.' }),
-  ),
+  maintenance: Flag('If true, resources on this node are not started, stopped or monitored.'),
 });
 
 const Profile = (description: string) => OneOf(['fast', 'default', 'wide-area', 'vm'], description);
@@ -91,13 +89,9 @@ const Timing = Type.Union([
 ]);
 
 const Quorum = Mapping({
-  'two-node': Type.Optional(
-    Type.Boolean({ description: 'Lets one of two nodes keep quorum alone. Default: true with exactly two nodes.' }),
-  ),
-  'wait-for-all': Type.Optional(
-    Type.Boolean({
-      description: 'After startup, withhold quorum until every node has been seen. Default: the value of `two-node`.',
-    }),
+  'two-node': Flag('Lets one of two nodes keep quorum alone. Default: true with exactly two nodes.'),
+  'wait-for-all': Flag(
+    'After startup, withhold quorum until every node has been seen. Default: the value of `two-node`.',
   ),
 });
 
@@ -127,11 +121,8 @@ const FenceDevice = Mapping({
   delay: Type.Optional(
     Duration('How long to wait after a node is lost before using this fence device. Default: no delay.', 0, HOUR),
   ),
-  unfence: Type.Optional(
-    Type.Boolean({
-      description:
-        'Set to true for fabric fencing that requires unfencing, such as fence_scsi. Each node is unfenced before it runs resources. Default: false.',
-    }),
+  unfence: Flag(
+    'Set to true for fabric fencing that requires unfencing, such as fence_scsi. Each node is unfenced before it runs resources. Default: false.',
   ),
 });
 
@@ -234,23 +225,12 @@ const cloneSettings = {
     0,
     'How many instances must run before resources ordered after the clone start. Default: all that can run.',
   ),
-  unique: Type.Optional(
-    Type.Boolean({
-      description: 'Whether each instance is distinct (globally unique). Default: true if `per-node` is above 1.',
-    }),
+  unique: Flag('Whether each instance is distinct (globally unique). Default: true if `per-node` is above 1.'),
+  interleave: Flag(
+    'Whether a resource ordered after the clone waits only for the instance on its own node. Default: true.',
   ),
-  interleave: Type.Optional(
-    Type.Boolean({
-      description:
-        'Whether a resource ordered after the clone waits only for the instance on its own node. Default: true.',
-    }),
-  ),
-  ordered: Type.Optional(Type.Boolean({ description: 'Whether instances start one at a time. Default: false.' })),
-  notify: Type.Optional(
-    Type.Boolean({
-      description: 'Whether instances receive clone notifications. Default: true if the agent supports `notify`.',
-    }),
-  ),
+  ordered: Flag('Whether instances start one at a time. Default: false.'),
+  notify: Flag('Whether instances receive clone notifications. Default: true if the agent supports `notify`.'),
 };
 
 const Clone = Mapping(
@@ -307,10 +287,8 @@ const Defaults = Mapping({
       'What a partition without quorum does with its resources: `stop` them (the default), `freeze` (keep them, recover nothing), `demote` and keep them, or `ignore` the loss of quorum.',
     ),
   ),
-  'start-failure-is-fatal': Type.Optional(
-    Type.Boolean({
-      description: 'Whether one failed start moves a resource, regardless of its `migration-threshold`. Default: true.',
-    }),
+  'start-failure-is-fatal': Flag(
+    'Whether one failed start moves a resource, regardless of its `migration-threshold`. Default: true.',
   ),
   'concurrent-starts': Type.Optional(
     Type.Integer({
@@ -334,11 +312,8 @@ const Watchdog = Mapping({
   timeout: Type.Optional(
     Duration('The watchdog resets the host if it is not fed for this long. Default: 10s.', 2 * SECOND, 255 * SECOND),
   ),
-  'self-fencing': Type.Optional(
-    Type.Boolean({
-      description:
-        'Treat a lost node as fenced after enough time has passed for its watchdog to reset it. Not allowed with `two-node`. Default: false.',
-    }),
+  'self-fencing': Flag(
+    'Treat a lost node as fenced after enough time has passed for its watchdog to reset it. Not allowed with `two-node`. Default: false.',
   ),
 });
 
@@ -388,9 +363,7 @@ const ListenerSchema = Mapping(
         },
       ),
     ),
-    'exclude-floating': Type.Optional(
-      Type.Boolean({ description: 'Do not listen on the floating addresses of resources. Default: false.' }),
-    ),
+    'exclude-floating': Flag('Do not listen on the floating addresses of resources. Default: false.'),
   },
   { description: 'The addresses on which the nodes serve the API and the web console.' },
 );
@@ -403,11 +376,7 @@ const HealthScore = (description: string) =>
   );
 
 const Placement = Mapping({
-  'opt-in': Type.Optional(
-    Type.Boolean({
-      description: 'If true, a resource runs only on nodes that a location constraint prefers. Default: false.',
-    }),
-  ),
+  'opt-in': Flag('If true, a resource runs only on nodes that a location constraint prefers. Default: false.'),
   strategy: Type.Optional(
     OneOf(
       ['default', 'utilization', 'minimal', 'balanced'],
@@ -477,11 +446,7 @@ export const DocumentSchema = Mapping({
   'time-zone': Type.Optional(
     Text('time-zone', 'The time zone of all time conditions, as an IANA name such as `Asia/Tokyo`. Default: UTC.'),
   ),
-  maintenance: Type.Optional(
-    Type.Boolean({
-      description: 'Cluster-wide maintenance mode. If true, no resource is started, stopped or monitored.',
-    }),
-  ),
+  maintenance: Flag('Cluster-wide maintenance mode. If true, no resource is started, stopped or monitored.'),
   defaults: Type.Optional(
     Mapping(Defaults.properties, { description: 'Defaults for all resources, and cluster-wide options.' }),
   ),

@@ -85,6 +85,9 @@ export const Text = (form: TextForm, description: string) => Type.String({ descr
 export const Duration = (description: string, minMs: number, maxMs: number) =>
   Type.String({ description, pattern: DURATION_PATTERN, nyx: { form: 'duration', minMs, maxMs } });
 
+/** An optional key that is true or false. */
+export const Flag = (description: string) => Type.Optional(Type.Boolean({ description }));
+
 /** An enumeration of strings. */
 export const OneOf = <const Words extends readonly [string, ...string[]]>(words: Words, description: string) =>
   Type.Unsafe<Words[number]>(

@@ -12,7 +12,7 @@ import {
   type WitnessConfiguration,
   type WitnessLocation,
 } from '../model/witness-settings.ts';
-import { Duration, Mapping, OneOf, Text } from './schema-vocabulary.ts';
+import { Duration, Flag, Mapping, OneOf, Text } from './schema-vocabulary.ts';
 
 const REQUEST_TIMEOUT_MS = 1500;
 const WATCHDOG_TIMEOUT_MS = 3000;
@@ -44,9 +44,7 @@ export const WitnessSchema = Mapping(
         },
       ),
     ),
-    disarmed: Type.Optional(
-      Type.Boolean({ description: 'Suspend the witness and its watchdogs, for planned network work. Default: false.' }),
-    ),
+    disarmed: Flag('Suspend the witness and its watchdogs, for planned network work. Default: false.'),
   },
   { description: 'The witness, which decides which of two nodes continues.' },
 );
