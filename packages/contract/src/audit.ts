@@ -1,14 +1,16 @@
 /** The records of the audit trail, which each node keeps outside the replicated state. See `docs/guides/audit.md`. */
-import { type Static, Type } from 'typebox';
 
-const textOrNull = (description: string) => Type.Union([Type.String(), Type.Null()], { description });
+import { type Static, Type } from 'typebox';
+import { Closed, Nullable } from './schema-vocabulary.ts';
+
+const textOrNull = (description: string) => Nullable(Type.String(), { description });
 
 export const AuditRecord = Type.Object({
   id: Type.String({ description: 'Identifies the record, in the log too.' }),
   at: Type.String({ description: "The time in UTC, by the node's clock. For several requests, that of the last one." }),
   node: Type.String({ description: 'The node that received the request.' }),
   user: textOrNull('The caller, or the existing user that a failed sign-in named.'),
-  credential: Type.Union([Type.Object({ kind: Type.String(), id: Type.String() }), Type.Null()], {
+  credential: Nullable(Type.Object({ kind: Type.String(), id: Type.String() }), {
     description: 'The kind is `socket`, `session`, `token`, `invitation` or `node`. Null without a valid credential.',
   }),
   address: textOrNull("The client's IP address. Null on the local socket."),
@@ -23,22 +25,19 @@ export const AuditRecord = Type.Object({
 });
 export type AuditRecord = Static<typeof AuditRecord>;
 
-export const AuditQuery = Type.Object(
-  {
-    user: Type.Optional(Type.String({ maxLength: 64, description: 'Only the records of this user.' })),
-    since: Type.Optional(Type.String({ format: 'date-time', description: 'Only records at or after this time.' })),
-    until: Type.Optional(Type.String({ format: 'date-time', description: 'Only records at or before this time.' })),
-    failed: Type.Optional(Type.Boolean({ description: 'True for only failed requests, false for all others.' })),
-    limit: Type.Optional(
-      Type.Integer({
-        minimum: 1,
-        maximum: 1000,
-        description: 'How many of the newest records to return; 100 by default.',
-      }),
-    ),
-  },
-  { additionalProperties: false },
-);
+export const AuditQuery = Closed({
+  user: Type.Optional(Type.String({ maxLength: 64, description: 'Only the records of this user.' })),
+  since: Type.Optional(Type.String({ format: 'date-time', description: 'Only records at or after this time.' })),
+  until: Type.Optional(Type.String({ format: 'date-time', description: 'Only records at or before this time.' })),
+  failed: Type.Optional(Type.Boolean({ description: 'True for only failed requests, false for all others.' })),
+  limit: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: 1000,
+      description: 'How many of the newest records to return; 100 by default.',
+    }),
+  ),
+});
 export type AuditQuery = Static<typeof AuditQuery>;
 
 /** One node's answer to a query. */
@@ -60,11 +59,8 @@ export const AuditListing = Type.Object(
 export type AuditListing = Static<typeof AuditListing>;
 
 /** An action that `nyxctl` has performed through files or the ring's socket. */
-export const LocalAction = Type.Object(
-  {
-    action: Type.Enum(['backup', 'prepareWitness', 'rotateKey', 'reloadFiles', 'expectVotes']),
-    result: Type.String({ pattern: '^(ok|failed|NYX_[A-Z_]{1,60})$' }),
-  },
-  { additionalProperties: false },
-);
+export const LocalAction = Closed({
+  action: Type.Enum(['backup', 'prepareWitness', 'rotateKey', 'reloadFiles', 'expectVotes']),
+  result: Type.String({ pattern: '^(ok|failed|NYX_[A-Z_]{1,60})$' }),
+});
 export type LocalAction = Static<typeof LocalAction>;

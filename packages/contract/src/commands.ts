@@ -10,6 +10,7 @@
 import { type Static, Type } from 'typebox';
 import { FailoverStep } from './failover-step.ts';
 import { GrantCommand } from './grants.ts';
+import { Closed, Named, Nullable } from './schema-vocabulary.ts';
 import { EndSessions, PutUser, RemoveUser, SetRole } from './users.ts';
 
 /**
@@ -65,7 +66,7 @@ export const ClusterCommand = Type.Union(
     Type.Object({
       type: Type.Literal('move'),
       resource: Type.String(),
-      node: Type.Union([Type.String(), Type.Null()], {
+      node: Nullable(Type.String(), {
         description: 'The node to move the resource to. If null, the best node other than the current one.',
       }),
     }),
@@ -118,10 +119,10 @@ export const ClusterCommand = Type.Union(
       skipsFenceDevices: Type.Optional(
         Type.Literal(true, { description: 'Keep the errors of fence devices, and any distrust of them.' }),
       ),
-      resource: Type.Union([Type.String(), Type.Null()], {
+      resource: Nullable(Type.String(), {
         description: 'The resource whose failures are cleared. If null, all resources.',
       }),
-      node: Type.Union([Type.String(), Type.Null()], {
+      node: Nullable(Type.String(), {
         description: 'The node on which failures are cleared. If null, all nodes.',
       }),
     }),
@@ -145,7 +146,7 @@ export const ClusterCommand = Type.Union(
       {
         type: Type.Literal('report-failover-test'),
         node: Type.String(),
-        downtimeMs: Type.Union([Type.Integer({ minimum: 0 }), Type.Null()], {
+        downtimeMs: Nullable(Type.Integer({ minimum: 0 }), {
           description:
             'How long the services were down for clients during the failover test; null if that could not be measured.',
         }),
@@ -228,75 +229,69 @@ export const PlannedCommand = Type.Unsafe<PlannedCommand>(
   Type.Union(
     ClusterCommand.anyOf
       .filter(({ properties }) => PLANNED.some((type) => type === properties.type.const))
-      .map(({ properties }) => Type.Object(properties, { additionalProperties: false })),
+      .map(({ properties }) => Closed(properties)),
   ),
 );
 
 /** A request to replace the configuration: the fields of the `configure` command. */
 export type ConfigurationChange = Omit<Extract<ClusterCommand, { type: 'configure' }>, 'type'>;
 
-export const CommandAcceptance = Type.Object(
-  {
-    seq: Type.Integer({
+export const CommandAcceptance = Named('CommandAcceptance', {
+  seq: Type.Integer({
+    description:
+      'The sequence number of the event that logs the command. Events that result from the command have it as their `cause`. If nothing changed, the number of the latest event.',
+  }),
+  version: Type.Integer({ description: 'The configuration version after the command.' }),
+  summary: Type.String({ description: 'One sentence that says what the command changed.' }),
+  interruptsServices: Type.Optional(
+    Type.Boolean({
       description:
-        'The sequence number of the event that logs the command. Events that result from the command have it as their `cause`. If nothing changed, the number of the latest event.',
+        'Only for `announce-restart`: true if the other nodes lose quorum, and stop resources, until this node is back.',
     }),
-    version: Type.Integer({ description: 'The configuration version after the command.' }),
-    summary: Type.String({ description: 'One sentence that says what the command changed.' }),
-    interruptsServices: Type.Optional(
-      Type.Boolean({
-        description:
-          'Only for `announce-restart`: true if the other nodes lose quorum, and stop resources, until this node is back.',
-      }),
-    ),
-  },
-  { $id: 'CommandAcceptance', additionalProperties: false },
-);
+  ),
+});
 export type CommandAcceptance = Static<typeof CommandAcceptance> & {
   /** The declared state already held, so there is no new version or event. */
   readonly isUnchanged?: true;
 };
 
-export const CommandOutcome = Type.Object(
-  {
-    settled: Type.Boolean({ description: 'False if the timeout expired before the cluster settled.' }),
-    moved: Type.Array(
-      Type.Object({
-        resource: Type.String(),
-        from: Type.Union([Type.String(), Type.Null()]),
-        to: Type.Union([Type.String(), Type.Null()]),
-        isPromotion: Type.Boolean({
-          description:
-            'If true, the promoted role moved: `from` and `to` are the old and new node of the promoted instance.',
-        }),
-        isRemoved: Type.Boolean({ description: 'The resource was removed from the configuration.' }),
-      }),
-      {
+export const CommandOutcome = Named('CommandOutcome', {
+  settled: Type.Boolean({ description: 'False if the timeout expired before the cluster settled.' }),
+  moved: Type.Array(
+    Type.Object({
+      resource: Type.String(),
+      from: Nullable(Type.String()),
+      to: Nullable(Type.String()),
+      isPromotion: Type.Boolean({
         description:
-          'The resources whose location changed, in configuration order, followed by running resources that the command removed.',
-      },
-    ),
-    restarted: Type.Array(Type.Object({ resource: Type.String(), on: Type.String() }), {
-      description: 'The resources that were restarted on the same node.',
+          'If true, the promoted role moved: `from` and `to` are the old and new node of the promoted instance.',
+      }),
+      isRemoved: Type.Boolean({ description: 'The resource was removed from the configuration.' }),
     }),
-    blocked: Type.Array(
-      Type.Object({
-        resource: Type.String(),
-        why: Type.String(),
-        wasBefore: Type.Boolean({
-          description: 'The resource was already blocked before the command, and the command did not try to start it.',
-        }),
+    {
+      description:
+        'The resources whose location changed, in configuration order, followed by running resources that the command removed.',
+    },
+  ),
+  restarted: Type.Array(Type.Object({ resource: Type.String(), on: Type.String() }), {
+    description: 'The resources that were restarted on the same node.',
+  }),
+  blocked: Type.Array(
+    Type.Object({
+      resource: Type.String(),
+      why: Type.String(),
+      wasBefore: Type.Boolean({
+        description: 'The resource was already blocked before the command, and the command did not try to start it.',
       }),
-      { description: 'The resources that should be running but are not.' },
-    ),
-    incidents: Type.Optional(
-      Type.Array(Type.Object({ resource: Type.String(), message: Type.String() }), {
-        description:
-          'The latest incident of each resource since the command. ' +
-          'An incident is a failure, or being found running or promoted on too many nodes.',
-      }),
-    ),
-  },
-  { $id: 'CommandOutcome', additionalProperties: false },
-);
+    }),
+    { description: 'The resources that should be running but are not.' },
+  ),
+  incidents: Type.Optional(
+    Type.Array(Type.Object({ resource: Type.String(), message: Type.String() }), {
+      description:
+        'The latest incident of each resource since the command. ' +
+        'An incident is a failure, or being found running or promoted on too many nodes.',
+    }),
+  ),
+});
 export type CommandOutcome = Static<typeof CommandOutcome>;

@@ -1,52 +1,44 @@
 /** Changes to single entries of the configuration, as `nyxctl` and the console's forms make them. */
+
 import { type Static, Type } from 'typebox';
 import type { ConfigurationPlan } from './configuration-plan.ts';
+import { Closed } from './schema-vocabulary.ts';
 
-const CLOSED = { additionalProperties: false } as const;
 const OptionalText = (description: string) => Type.Optional(Type.String({ description }));
 const Settings = (description: string) => Type.Record(Type.String(), Type.String(), { description });
 const Mode = Type.Enum(['single', 'clone', 'promotable']);
 
-const NamedEntryChange = Type.Object(
-  {
-    noun: Type.Enum(['resource', 'fence', 'node', 'alert', 'defaults']),
-    verb: Type.Enum(['add', 'set', 'remove']),
-    id: Type.String(),
-    agent: OptionalText('For `add`: the agent, or the kind of an alert.'),
-    set: Type.Optional(Settings('Values by key, as in `nyxctl resource set`.')),
-    unset: Type.Optional(Type.Array(Type.String())),
-    when: OptionalText('The condition under which the settings apply.'),
-    group: OptionalText('The group to put the resource in; empty for none.'),
-    before: OptionalText('The group member that follows the resource.'),
-    after: OptionalText('The group member that precedes the resource.'),
-    mode: Type.Optional(Mode),
-    replace: Type.Optional(Type.Boolean({ description: 'For `add`: replace an entry of this name.' })),
-  },
-  CLOSED,
-);
+const NamedEntryChange = Closed({
+  noun: Type.Enum(['resource', 'fence', 'node', 'alert', 'defaults']),
+  verb: Type.Enum(['add', 'set', 'remove']),
+  id: Type.String(),
+  agent: OptionalText('For `add`: the agent, or the kind of an alert.'),
+  set: Type.Optional(Settings('Values by key, as in `nyxctl resource set`.')),
+  unset: Type.Optional(Type.Array(Type.String())),
+  when: OptionalText('The condition under which the settings apply.'),
+  group: OptionalText('The group to put the resource in; empty for none.'),
+  before: OptionalText('The group member that follows the resource.'),
+  after: OptionalText('The group member that precedes the resource.'),
+  mode: Type.Optional(Mode),
+  replace: Type.Optional(Type.Boolean({ description: 'For `add`: replace an entry of this name.' })),
+});
 export type NamedEntryChange = Static<typeof NamedEntryChange>;
 
-const ConstraintChange = Type.Object(
-  {
-    noun: Type.Literal('constraint'),
-    add: OptionalText('A constraint in the syntax of `nyxctl constraint add`, or as JSON.'),
-    remove: OptionalText('The constraint to remove, or to replace with `add`.'),
-  },
-  CLOSED,
-);
+const ConstraintChange = Closed({
+  noun: Type.Literal('constraint'),
+  add: OptionalText('A constraint in the syntax of `nyxctl constraint add`, or as JSON.'),
+  remove: OptionalText('The constraint to remove, or to replace with `add`.'),
+});
 export type ConstraintChange = Static<typeof ConstraintChange>;
 export type EntryChange = NamedEntryChange | ConstraintChange;
 
-export const EntryDraftRequest = Type.Object(
-  {
-    base: Type.Integer({ minimum: 1, description: 'The configuration version to change.' }),
-    change: Type.Union([NamedEntryChange, ConstraintChange]),
-    secretKeys: Type.Optional(
-      Type.Array(Type.String(), { description: 'Further keys to set, whose values the client will store as secrets.' }),
-    ),
-  },
-  CLOSED,
-);
+export const EntryDraftRequest = Closed({
+  base: Type.Integer({ minimum: 1, description: 'The configuration version to change.' }),
+  change: Type.Union([NamedEntryChange, ConstraintChange]),
+  secretKeys: Type.Optional(
+    Type.Array(Type.String(), { description: 'Further keys to set, whose values the client will store as secrets.' }),
+  ),
+});
 export type EntryDraftRequest = Static<typeof EntryDraftRequest>;
 
 export const EntryDifference = Type.Object({

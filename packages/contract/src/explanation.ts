@@ -2,34 +2,28 @@
  * Schemas of the responses to `why`, `why-not` and `what-if`. Their sentences use the names from the configuration and
  * have no final period.
  */
+
 import { Type } from 'typebox';
-import { Nullable } from './nullable.ts';
+import { Closed, Named, Nullable, OneOf } from './schema-vocabulary.ts';
+import { SummaryEntry } from './simulation.ts';
 
 export type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/scheduler';
 
-const CLOSED = { additionalProperties: false } as const;
-const words = (...all: readonly string[]) => Type.Union(all.map((word) => Type.Literal(word)));
 const text = (description: string) => Type.String({ description });
 const texts = Type.Array(Type.String());
-const Role = words('Stopped', 'Started', 'Unpromoted', 'Promoted');
+const Role = OneOf('Stopped', 'Started', 'Unpromoted', 'Promoted');
 
 /** A node's score and verdict as a candidate for running or promoting one primitive or clone instance. */
-export const CandidateReasonsSchema = Type.Object(
-  {
-    node: Type.String(),
-    verdict: words('chosen', 'possible', 'forbidden', 'unavailable'),
-    score: Type.Integer({
-      description: "The node's total score for the resource, from -1000000 (never) to 1000000 (must).",
-    }),
-    parts: Type.Array(
-      Type.Object(
-        { kind: Type.String(), source: Type.String(), score: Type.Integer(), sentence: Type.String() },
-        CLOSED,
-      ),
-    ),
-  },
-  { $id: 'CandidateReasons', ...CLOSED },
-);
+export const CandidateReasonsSchema = Named('CandidateReasons', {
+  node: Type.String(),
+  verdict: OneOf('chosen', 'possible', 'forbidden', 'unavailable'),
+  score: Type.Integer({
+    description: "The node's total score for the resource, from -1000000 (never) to 1000000 (must).",
+  }),
+  parts: Type.Array(
+    Closed({ kind: Type.String(), source: Type.String(), score: Type.Integer(), sentence: Type.String() }),
+  ),
+});
 
 const EXPLANATION = {
   resource: Type.String(),
@@ -37,20 +31,17 @@ const EXPLANATION = {
     'The summary: where the resource runs and what happens to it next, or whether it could run on the given node.',
   ),
   reasons: Type.Array(
-    Type.Object(
-      {
-        sentence: Type.String(),
-        depth: Type.Integer({
-          description:
-            'The nesting level of this reason: level 0 explains the summary, level 1 explains the preceding level 0 reason, and so on.',
-        }),
-      },
-      CLOSED,
-    ),
+    Closed({
+      sentence: Type.String(),
+      depth: Type.Integer({
+        description:
+          'The nesting level of this reason: level 0 explains the summary, level 1 explains the preceding level 0 reason, and so on.',
+      }),
+    }),
   ),
   remarks: Type.Array(Type.String(), { description: 'Constraints on the resource that have no effect, and why.' }),
   suggestion: Nullable(
-    Type.Object(
+    Closed(
       {
         instructions: Nullable(
           text('Instructions for the operator, if a command alone cannot carry out the suggestion.'),
@@ -60,141 +51,103 @@ const EXPLANATION = {
           text('The assumption to pass to `nyxctl what-if` to preview the effect of the suggested step.'),
         ),
       },
-      { ...CLOSED, description: 'The suggested next step.' },
+      { description: 'The suggested next step.' },
     ),
   ),
   isDecidedByScore: Type.Boolean({
     description: 'True if scores determine the placement, so that they are worth showing.',
   }),
   members: Type.Array(
-    Type.Object(
-      {
-        resource: text('The id of a primitive resource, or `id:N` for an instance of a clone.'),
-        currentRole: Role,
-        currentNodes: texts,
-        nextRole: Role,
-        nextNode: Nullable(Type.String()),
-        managed: Type.Boolean(),
-        candidates: Type.Array(Type.Ref('CandidateReasons'), {
-          description: 'The candidate nodes for running the resource, best first.',
-        }),
-      },
-      CLOSED,
-    ),
+    Closed({
+      resource: text('The id of a primitive resource, or `id:N` for an instance of a clone.'),
+      currentRole: Role,
+      currentNodes: texts,
+      nextRole: Role,
+      nextNode: Nullable(Type.String()),
+      managed: Type.Boolean(),
+      candidates: Type.Array(Type.Ref('CandidateReasons'), {
+        description: 'The candidate nodes for running the resource, best first.',
+      }),
+    }),
   ),
   promotions: Type.Array(Type.Ref('CandidateReasons'), {
     description: 'The promotion score of each instance of a promotable clone, best first.',
   }),
 };
 
-export const WhyAnswerSchema = Type.Object(
-  {
-    ...EXPLANATION,
-    actions: Type.Array(
-      Type.Object(
-        {
-          action: Type.String(),
-          kind: Type.String(),
-          sentence: text('A description of the planned action.'),
-          purpose: text('Why the scheduler planned the action.'),
-          waitsFor: Type.Array(Type.String(), {
-            description: 'The actions that must complete first; empty if this action starts immediately.',
-          }),
-        },
-        CLOSED,
-      ),
-      { description: "The resource's planned actions, preceded by any fencing actions that they wait for." },
-    ),
-    orders: Type.Array(Type.String(), {
-      description: 'A description of each order constraint that involves the resource.',
+export const WhyAnswerSchema = Named('WhyAnswer', {
+  ...EXPLANATION,
+  actions: Type.Array(
+    Closed({
+      action: Type.String(),
+      kind: Type.String(),
+      sentence: text('A description of the planned action.'),
+      purpose: text('Why the scheduler planned the action.'),
+      waitsFor: Type.Array(Type.String(), {
+        description: 'The actions that must complete first; empty if this action starts immediately.',
+      }),
     }),
-  },
-  { $id: 'WhyAnswer', ...CLOSED },
-);
+    { description: "The resource's planned actions, preceded by any fencing actions that they wait for." },
+  ),
+  orders: Type.Array(Type.String(), {
+    description: 'A description of each order constraint that involves the resource.',
+  }),
+});
 
-export const WhyNotAnswerSchema = Type.Object(
-  {
-    ...EXPLANATION,
-    node: Type.String(),
-    role: Nullable(Type.String()),
-    isAssigned: Type.Boolean({
-      description: 'True if the scheduler does assign the resource to the node that was asked about.',
-    }),
-  },
-  { $id: 'WhyNotAnswer', ...CLOSED },
-);
+export const WhyNotAnswerSchema = Named('WhyNotAnswer', {
+  ...EXPLANATION,
+  node: Type.String(),
+  role: Nullable(Type.String()),
+  isAssigned: Type.Boolean({
+    description: 'True if the scheduler does assign the resource to the node that was asked about.',
+  }),
+});
 
-const Places = Type.Array(Type.Object({ node: Type.String(), role: Role }, CLOSED));
+const Places = Type.Array(Closed({ node: Type.String(), role: Role }));
 const Impact = Type.Enum(['none', 'interrupted', 'down'], {
   description: 'What clients would notice: nothing, an outage until a restart or failover, or a lasting outage.',
 });
 
-export const WhatIfAnswerSchema = Type.Object(
-  {
-    assumed: Type.Array(Type.String(), {
-      description: 'The hypothetical changes of the what-if query, as Nyx parsed them.',
-    }),
-    differences: Type.Array(
-      Type.Object(
-        {
-          resource: Type.String(),
-          before: Type.String(),
-          after: Type.String(),
-          runsBefore: Type.Boolean({
-            description: 'True if, without the what-if assumptions, every member of the resource runs on some node.',
-          }),
-          runsAfter: Type.Boolean({
-            description: 'True if, with the what-if assumptions, every member of the resource runs on some node.',
-          }),
-        },
-        CLOSED,
-      ),
-      { description: 'The resources that the what-if assumptions would cause to be placed differently.' },
-    ),
-    placements: Type.Array(
-      Type.Object({ resource: Type.String(), before: Places, after: Places, impact: Impact }, CLOSED),
-      {
-        description:
-          'The working instances of each primitive once the cluster has settled, without and with the assumptions.',
-      },
-    ),
-    lostNodes: Type.Array(Type.String(), { description: 'The nodes that are unreachable under the assumptions.' }),
-    services: Type.Array(Type.Object({ id: Type.String(), impact: Impact, from: texts, to: texts }, CLOSED), {
-      description: 'The impact on each service, and the nodes on which it runs or is promoted before and after.',
-    }),
-    obstacle: Type.Optional(
-      text(
-        'A known problem that would prevent the failover, or why the prediction is uncertain. Only `placements` and `services` take it into account.',
-      ),
-    ),
-    isUncertain: Type.Optional(
-      Type.Boolean({
-        description: 'True if the services that would stop may fail over, once an agent has set a score.',
+export const WhatIfAnswerSchema = Named('WhatIfAnswer', {
+  assumed: Type.Array(Type.String(), {
+    description: 'The hypothetical changes of the what-if query, as Nyx parsed them.',
+  }),
+  differences: Type.Array(
+    Closed({
+      resource: Type.String(),
+      before: Type.String(),
+      after: Type.String(),
+      runsBefore: Type.Boolean({
+        description: 'True if, without the what-if assumptions, every member of the resource runs on some node.',
       }),
+      runsAfter: Type.Boolean({
+        description: 'True if, with the what-if assumptions, every member of the resource runs on some node.',
+      }),
+    }),
+    { description: 'The resources that the what-if assumptions would cause to be placed differently.' },
+  ),
+  placements: Type.Array(Closed({ resource: Type.String(), before: Places, after: Places, impact: Impact }), {
+    description:
+      'The working instances of each primitive once the cluster has settled, without and with the assumptions.',
+  }),
+  lostNodes: Type.Array(Type.String(), { description: 'The nodes that are unreachable under the assumptions.' }),
+  services: Type.Array(Closed({ id: Type.String(), impact: Impact, from: texts, to: texts }), {
+    description: 'The impact on each service, and the nodes on which it runs or is promoted before and after.',
+  }),
+  obstacle: Type.Optional(
+    text(
+      'A known problem that would prevent the failover, or why the prediction is uncertain. Only `placements` and `services` take it into account.',
     ),
-    changes: Type.Array(Type.String(), { description: 'All actions that the cluster would take, one sentence each.' }),
-    summary: Type.Array(
-      Type.Object(
-        {
-          verb: Type.String(),
-          resource: Nullable(Type.String()),
-          node: Nullable(Type.String()),
-          fenceOperation: Nullable(Type.String()),
-          fromRole: Nullable(Type.String()),
-          fromNode: Nullable(Type.String()),
-          toRole: Nullable(Type.String()),
-          toNode: Nullable(Type.String()),
-          blocked: Type.Boolean(),
-          reason: Nullable(Type.String()),
-        },
-        CLOSED,
-      ),
-      { description: 'The same actions as `changes`, in machine-readable form.' },
-    ),
-    blocked: Type.Array(Type.Object({ resource: Type.String(), sentence: Type.String() }, CLOSED)),
-    witness: Type.Optional(
-      Type.String({ description: 'With a witness: which node would continue, and when it would take over.' }),
-    ),
-  },
-  { $id: 'WhatIfAnswer', ...CLOSED },
-);
+  ),
+  isUncertain: Type.Optional(
+    Type.Boolean({
+      description: 'True if the services that would stop may fail over, once an agent has set a score.',
+    }),
+  ),
+  changes: Type.Array(Type.String(), { description: 'All actions that the cluster would take, one sentence each.' }),
+  summary: Type.Array(SummaryEntry, { description: 'The same actions as `changes`, in machine-readable form.' }),
+  blocked: Type.Array(Closed({ resource: Type.String(), sentence: Type.String() })),
+  witness: Type.Optional(
+    Type.String({ description: 'With a witness: which node would continue, and when it would take over.' }),
+  ),
+});

@@ -1,14 +1,16 @@
 /** A step of a failover, as the client that ran a failover test reports it. */
+
 import { describeDuration, t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
+import { Closed } from './schema-vocabulary.ts';
 
-export const FailoverStep = Type.Object(
+export const FailoverStep = Closed(
   {
     kind: Type.Union([Type.Literal('fencing'), Type.Literal('start'), Type.Literal('promote')]),
     subject: Type.String({ maxLength: 256, description: 'The fenced node, or the resource.' }),
     durationMs: Type.Number({ minimum: 0 }),
   },
-  { description: 'The slowest step of the failover.', additionalProperties: false },
+  { description: 'The slowest step of the failover.' },
 );
 export type FailoverStep = Static<typeof FailoverStep>;
 

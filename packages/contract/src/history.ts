@@ -1,6 +1,8 @@
 /** The history of the cluster: the event log grouped into incidents, and the filters for both. */
+
 import { type Static, Type } from 'typebox';
 import type { JournalEntry } from './journal.ts';
+import { Closed, Nullable } from './schema-vocabulary.ts';
 
 const Time = (description: string) => Type.String({ format: 'date-time', description });
 const ObjectName = (description: string) => Type.String({ minLength: 1, maxLength: 256, description });
@@ -13,20 +15,17 @@ export const EventFilter = Type.Object({
 });
 export type EventFilter = Static<typeof EventFilter>;
 
-export const IncidentQuery = Type.Object(
-  {
-    ...EventFilter.properties,
-    only: Type.Optional(
-      Type.Union([
-        Type.Literal('outages', { description: 'A service was down. The time range then applies to the outage.' }),
-        Type.Literal('problems', { description: 'The level is `warning` or `error`.' }),
-      ]),
-    ),
-    search: Type.Optional(Type.String({ maxLength: 256, description: 'Text in any event. Case is ignored.' })),
-    limit: Type.Optional(Type.Integer({ minimum: 1, description: 'Return only this many of the newest incidents.' })),
-  },
-  { additionalProperties: false },
-);
+export const IncidentQuery = Closed({
+  ...EventFilter.properties,
+  only: Type.Optional(
+    Type.Union([
+      Type.Literal('outages', { description: 'A service was down. The time range then applies to the outage.' }),
+      Type.Literal('problems', { description: 'The level is `warning` or `error`.' }),
+    ]),
+  ),
+  search: Type.Optional(Type.String({ maxLength: 256, description: 'Text in any event. Case is ignored.' })),
+  limit: Type.Optional(Type.Integer({ minimum: 1, description: 'Return only this many of the newest incidents.' })),
+});
 export type IncidentQuery = Static<typeof IncidentQuery>;
 
 const EventLevel = Type.Union([Type.Literal('info'), Type.Literal('warning'), Type.Literal('error')]);
@@ -46,8 +45,8 @@ export type IncidentStep = Static<typeof IncidentStep>;
 const IncidentOutage = Type.Object({
   services: Type.Array(Type.String()),
   startedAt: Time('When the first service was last known to be up or, if that is unknown, was found to be down.'),
-  endedAt: Type.Union([Time('When the last service was running again. Null while the outage lasts.'), Type.Null()]),
-  downtimeMs: Type.Union([Type.Number(), Type.Null()], {
+  endedAt: Nullable(Time('When the last service was running again. Null while the outage lasts.')),
+  downtimeMs: Nullable(Type.Number(), {
     description: 'The longest downtime of a service. Null if it is unknown, and while the outage lasts.',
   }),
   estimated: Type.Boolean({ description: 'The downtime was not measured with requests.' }),
@@ -59,10 +58,10 @@ export const Incident = Type.Object({
   id: Type.Integer({ description: 'The `seq` of its cause.' }),
   level: EventLevel,
   cause: IncidentStep,
-  error: Type.Union([IncidentStep, Type.Null()], { description: 'The latest error other than the cause.' }),
+  error: Nullable(IncidentStep, { description: 'The latest error other than the cause.' }),
   ongoing: Type.Boolean({ description: 'A service, node, link or replica has not recovered yet.' }),
-  recoveredAt: Type.Union([Time('The last recovery. Null while it is ongoing, and if none was logged.'), Type.Null()]),
-  outage: Type.Union([IncidentOutage, Type.Null()]),
+  recoveredAt: Nullable(Time('The last recovery. Null while it is ongoing, and if none was logged.')),
+  outage: Nullable(IncidentOutage),
   eventCount: Type.Integer(),
 });
 export type Incident = Static<typeof Incident>;
@@ -81,7 +80,7 @@ const IncidentPhase = Type.Object({
   operation: Type.Optional(Type.String()),
   failed: Type.Optional(Type.Boolean()),
   startedAt: Time('The start of the period.'),
-  endedAt: Type.Union([Time('Null while it lasts.'), Type.Null()]),
+  endedAt: Nullable(Time('Null while it lasts.')),
 });
 export type IncidentPhase = Static<typeof IncidentPhase>;
 

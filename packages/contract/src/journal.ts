@@ -2,8 +2,10 @@
  * The event log (called the journal in the code): the cluster's events in agreed order. An event refers to the event
  * that caused it, if any, so a failover can be traced back from its end to its trigger.
  */
+
 import { type Static, Type } from 'typebox';
 import { EVENT_KINDS, type JournalKind, LATER_KIND, type LaterKind } from './event-kinds.ts';
+import { Nullable } from './schema-vocabulary.ts';
 
 export const JournalKindSchema = Type.Unsafe<JournalKind | LaterKind>(
   Type.Union(
@@ -33,9 +35,9 @@ export const JournalEntry = Type.Object(
       description: 'The values in the message, such as names and numbers. They depend on `code`.',
     }),
     message: Type.String({ description: 'The event as an English sentence, rendered from `code` and `parameters`.' }),
-    node: Type.Union([Type.String(), Type.Null()]),
-    resource: Type.Union([Type.String(), Type.Null()]),
-    cause: Type.Union([Type.Integer(), Type.Null()], {
+    node: Nullable(Type.String()),
+    resource: Nullable(Type.String()),
+    cause: Nullable(Type.Integer(), {
       description: 'The sequence number of the event that caused this event.',
     }),
     data: Type.Unsafe<Record<string, string | number | boolean | null>>(

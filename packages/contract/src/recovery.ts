@@ -2,8 +2,9 @@
  * The information that an operator needs before confirming that absent nodes are powered off: the evidence, and the
  * risk if the confirmation is wrong.
  */
+
 import { type Static, Type } from 'typebox';
-import { Nullable } from './nullable.ts';
+import { Nullable } from './schema-vocabulary.ts';
 
 /** An absent node that blocks the cluster, as seen by the local node. */
 export const UnconfirmedNode = Type.Object(

@@ -1,15 +1,17 @@
 /** The details of a primitive, group or clone, as `nyxctl resource show` and the console display them. */
+
 import { type Static, Type } from 'typebox';
 import type { WhyAnswer } from './explanation.ts';
 import type { JournalEntry } from './journal.ts';
+import { Nullable } from './schema-vocabulary.ts';
 import type { FailureStatus, ResourceStatus } from './status-view.ts';
 
 const ResourceArrival = Type.Object({
   at: Type.String({ format: 'date-time' }),
   resource: Type.String(),
-  from: Type.Union([Type.String(), Type.Null()], { description: 'The previous node. Null unless it moved.' }),
+  from: Nullable(Type.String(), { description: 'The previous node. Null unless it moved.' }),
   to: Type.String(),
-  cause: Type.Union([Type.String(), Type.Null()], { description: 'The first event in the chain of causes.' }),
+  cause: Nullable(Type.String(), { description: 'The first event in the chain of causes.' }),
 });
 export type ResourceArrival = Static<typeof ResourceArrival>;
 

@@ -1,5 +1,7 @@
 /** The logs of resource agents, which each node keeps outside the replicated state. See `docs/guides/logs.md`. */
+
 import { type Static, Type } from 'typebox';
+import { Closed } from './schema-vocabulary.ts';
 
 export const ResourceLogLine = Type.Object({
   at: Type.String({ description: "The time in UTC, by the node's clock." }),
@@ -11,20 +13,17 @@ export const ResourceLogLine = Type.Object({
 });
 export type ResourceLogLine = Static<typeof ResourceLogLine>;
 
-export const ResourceLogQuery = Type.Object(
-  {
-    node: Type.Optional(Type.String({ maxLength: 255, description: 'Only the lines of this node.' })),
-    since: Type.Optional(Type.String({ format: 'date-time', description: 'Only lines at or after this time.' })),
-    lines: Type.Optional(
-      Type.Integer({
-        minimum: 1,
-        maximum: 1000,
-        description: 'How many of the newest lines to return; 100 by default.',
-      }),
-    ),
-  },
-  { additionalProperties: false },
-);
+export const ResourceLogQuery = Closed({
+  node: Type.Optional(Type.String({ maxLength: 255, description: 'Only the lines of this node.' })),
+  since: Type.Optional(Type.String({ format: 'date-time', description: 'Only lines at or after this time.' })),
+  lines: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: 1000,
+      description: 'How many of the newest lines to return; 100 by default.',
+    }),
+  ),
+});
 export type ResourceLogQuery = Static<typeof ResourceLogQuery>;
 
 /** A query as the nodes receive it. */

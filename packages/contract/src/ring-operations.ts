@@ -3,32 +3,28 @@
  *
  * The resource manager makes no decisions here. Clients can send the same requests directly to the ring's socket.
  */
+
 import type { RingStatus } from '@nyx/membership/client';
 import { type Static, Type } from 'typebox';
+import { Named } from './schema-vocabulary.ts';
 
 /** A human-readable report of a completed ring operation. */
-export const RingReport = Type.Object(
-  {
-    done: Type.Array(Type.String(), {
-      description: 'The steps that the operation performed, one sentence each; empty if no change was needed.',
-    }),
-  },
-  { $id: 'RingReport', additionalProperties: false },
-);
+export const RingReport = Named('RingReport', {
+  done: Type.Array(Type.String(), {
+    description: 'The steps that the operation performed, one sentence each; empty if no change was needed.',
+  }),
+});
 export type RingReport = Static<typeof RingReport>;
 
 /** The result of a request to change the expected votes. */
-export const ExpectedVotesReport = Type.Object(
-  {
-    changed: Type.Boolean({ description: "False if this node's ring already expected these votes." }),
-    votes: Type.Integer(),
-    committed: Type.Boolean({
-      description:
-        'True if every current member has written the new expected votes to disk; false if that is still in progress.',
-    }),
-  },
-  { $id: 'ExpectedVotes', additionalProperties: false },
-);
+export const ExpectedVotesReport = Named('ExpectedVotes', {
+  changed: Type.Boolean({ description: "False if this node's ring already expected these votes." }),
+  votes: Type.Integer(),
+  committed: Type.Boolean({
+    description:
+      'True if every current member has written the new expected votes to disk; false if that is still in progress.',
+  }),
+});
 export type ExpectedVotesReport = Static<typeof ExpectedVotesReport>;
 
 /**

@@ -1,75 +1,55 @@
 /** The API schema of `RingStatus`. The ring's client library defines that type and documents its fields. */
+
 import { Type } from 'typebox';
-import { Nullable } from './nullable.ts';
+import { Closed, Named, Nullable, OneOf } from './schema-vocabulary.ts';
 
-const closed = { additionalProperties: false } as const;
-const OneOf = (...words: readonly string[]) => Type.Union(words.map((word) => Type.Literal(word)));
+const RingId = Closed({ seq: Type.Integer(), representative: Type.Integer() });
+const RingMember = Closed({ node: Type.Integer(), name: Type.String(), incarnation: Type.Integer() });
+const GroupMember = Closed({ node: Type.Integer(), incarnation: Type.Integer(), client: Type.Integer() });
 
-const RingId = Type.Object({ seq: Type.Integer(), representative: Type.Integer() }, closed);
-const RingMember = Type.Object({ node: Type.Integer(), name: Type.String(), incarnation: Type.Integer() }, closed);
-const GroupMember = Type.Object({ node: Type.Integer(), incarnation: Type.Integer(), client: Type.Integer() }, closed);
+const Quorum = Closed({
+  quorate: Type.Boolean(),
+  votes: Type.Integer(),
+  expectedVotes: Type.Integer(),
+  twoNode: Type.Boolean(),
+  waitForAll: Type.Boolean(),
+  waitingFor: Type.Array(Type.String()),
+  reason: Type.String({ description: 'Why this partition has or lacks quorum.' }),
+});
 
-const Quorum = Type.Object(
-  {
-    quorate: Type.Boolean(),
-    votes: Type.Integer(),
-    expectedVotes: Type.Integer(),
-    twoNode: Type.Boolean(),
-    waitForAll: Type.Boolean(),
-    waitingFor: Type.Array(Type.String()),
-    reason: Type.String({ description: 'Why this partition has or lacks quorum.' }),
-  },
-  closed,
-);
+const Membership = Closed({
+  self: RingMember,
+  configuration: Closed({ kind: OneOf('regular', 'transitional'), ring: RingId, members: Type.Array(RingMember) }),
+  absent: Type.Array(
+    Closed({
+      node: Type.Integer(),
+      name: Type.String(),
+      state: OneOf('never-seen', 'lost', 'fenced', 'left'),
+      incarnation: Nullable(Type.Integer()),
+    }),
+  ),
+  quorum: Quorum,
+  guards: Type.Array(
+    Closed({
+      node: Type.Integer(),
+      incarnation: Type.Integer(),
+      watchdogTimeoutMs: Type.Integer(),
+      detectionMs: Type.Integer(),
+    }),
+    { description: 'The nodes that have an armed watchdog.' },
+  ),
+});
 
-const Membership = Type.Object(
-  {
-    self: RingMember,
-    configuration: Type.Object(
-      { kind: OneOf('regular', 'transitional'), ring: RingId, members: Type.Array(RingMember) },
-      closed,
-    ),
-    absent: Type.Array(
-      Type.Object(
-        {
-          node: Type.Integer(),
-          name: Type.String(),
-          state: OneOf('never-seen', 'lost', 'fenced', 'left'),
-          incarnation: Nullable(Type.Integer()),
-        },
-        closed,
-      ),
-    ),
-    quorum: Quorum,
-    guards: Type.Array(
-      Type.Object(
-        {
-          node: Type.Integer(),
-          incarnation: Type.Integer(),
-          watchdogTimeoutMs: Type.Integer(),
-          detectionMs: Type.Integer(),
-        },
-        closed,
-      ),
-      { description: 'The nodes that have an armed watchdog.' },
-    ),
-  },
-  closed,
-);
-
-const Timing = Type.Object(
-  {
-    profile: Type.String(),
-    heartbeatIntervalMs: Type.Number(),
-    suspicionTimeoutMs: Type.Number(),
-    tokenTimeoutMs: Type.Number(),
-    tokenRetransmitMs: Type.Number(),
-    joinTimeoutMs: Type.Number(),
-    consensusTimeoutMs: Type.Number(),
-    mergeIntervalMs: Type.Number(),
-  },
-  closed,
-);
+const Timing = Closed({
+  profile: Type.String(),
+  heartbeatIntervalMs: Type.Number(),
+  suspicionTimeoutMs: Type.Number(),
+  tokenTimeoutMs: Type.Number(),
+  tokenRetransmitMs: Type.Number(),
+  joinTimeoutMs: Type.Number(),
+  consensusTimeoutMs: Type.Number(),
+  mergeIntervalMs: Type.Number(),
+});
 
 // The schema of the ring's counters. It allows any key, because later releases may add counters.
 const Counters = Type.Record(Type.String(), Type.Integer());
@@ -98,83 +78,62 @@ const Statistics = Type.Object(
   { description: 'Statistics counters since the ring process started. Later releases may add more counters.' },
 );
 
-const Supervised = Type.Object(
-  {
-    name: Type.String(),
-    phase: OneOf('registered', 'waiting-for-quorum', 'checked', 'silent', 'ending', 'restarting', 'failed'),
-    sinceMs: Type.Number(),
-    processId: Nullable(Type.Integer()),
-    instance: Type.Integer(),
-    recovery: OneOf('quit', 'restart', 'report'),
-    check: OneOf('event', 'ping'),
-    intervalMs: Type.Number(),
-    whileQuorate: Type.Boolean(),
-    vital: Type.Boolean(),
-    reason: Type.String(),
-  },
-  closed,
-);
+const Supervised = Closed({
+  name: Type.String(),
+  phase: OneOf('registered', 'waiting-for-quorum', 'checked', 'silent', 'ending', 'restarting', 'failed'),
+  sinceMs: Type.Number(),
+  processId: Nullable(Type.Integer()),
+  instance: Type.Integer(),
+  recovery: OneOf('quit', 'restart', 'report'),
+  check: OneOf('event', 'ping'),
+  intervalMs: Type.Number(),
+  whileQuorate: Type.Boolean(),
+  vital: Type.Boolean(),
+  reason: Type.String(),
+});
 
-const Watchdog = Type.Object(
-  {
-    state: OneOf('fed', 'starved', 'unusable'),
-    timeoutMs: Nullable(Type.Number()),
-    reason: Type.String(),
-    fedMsAgo: Nullable(Type.Number()),
-  },
-  closed,
-);
+const Watchdog = Closed({
+  state: OneOf('fed', 'starved', 'unusable'),
+  timeoutMs: Nullable(Type.Number()),
+  reason: Type.String(),
+  fedMsAgo: Nullable(Type.Number()),
+});
 
 /** The ring's status. */
-export const RingView = Type.Object(
-  {
-    cluster: Type.String(),
-    membership: Membership,
-    state: OneOf('gather', 'commit', 'recovery', 'operational'),
-    links: Type.Array(Type.Ref('LinkStatus')),
-    timing: Timing,
-    suspicionTimeoutMs: Type.Number({
-      description:
-        'The current failure detection timeout. It increases while this node is slow or its links lose heartbeats.',
+export const RingView = Named('RingView', {
+  cluster: Type.String(),
+  membership: Membership,
+  state: OneOf('gather', 'commit', 'recovery', 'operational'),
+  links: Type.Array(Type.Ref('LinkStatus')),
+  timing: Timing,
+  suspicionTimeoutMs: Type.Number({
+    description:
+      'The current failure detection timeout. It increases while this node is slow or its links lose heartbeats.',
+  }),
+  stalls: Type.Array(Closed({ agoMs: Type.Number(), stallMs: Type.Number() }), {
+    description: "Recent stalls of the event loop of this node's ring process, newest first.",
+  }),
+  groups: Type.Array(Closed({ group: Type.String(), members: Type.Array(GroupMember) })),
+  statistics: Statistics,
+  supervised: Type.Array(Supervised),
+  watchdog: Watchdog,
+  realtime: Closed({ active: Type.Boolean(), reason: Type.String() }),
+  drops: Type.Record(Type.String(), Type.Integer(), { description: 'The number of dropped datagrams, by reason.' }),
+  refusedPeers: Type.Array(
+    Closed({
+      peer: Type.String(),
+      reason: Type.String(),
+      cause: Type.Optional(OneOf('duplicate-node', 'ring-state-unwritable', 'unauthenticated')),
     }),
-    stalls: Type.Array(Type.Object({ agoMs: Type.Number(), stallMs: Type.Number() }, closed), {
-      description: "Recent stalls of the event loop of this node's ring process, newest first.",
-    }),
-    groups: Type.Array(Type.Object({ group: Type.String(), members: Type.Array(GroupMember) }, closed)),
-    statistics: Statistics,
-    supervised: Type.Array(Supervised),
-    watchdog: Watchdog,
-    realtime: Type.Object({ active: Type.Boolean(), reason: Type.String() }, closed),
-    drops: Type.Record(Type.String(), Type.Integer(), { description: 'The number of dropped datagrams, by reason.' }),
-    refusedPeers: Type.Array(
-      Type.Object(
-        {
-          peer: Type.String(),
-          reason: Type.String(),
-          cause: Type.Optional(OneOf('duplicate-node', 'ring-state-unwritable', 'unauthenticated')),
-        },
-        closed,
-      ),
-    ),
-    differingTimings: Type.Array(
-      Type.Object(
-        { peer: Type.String(), heartbeatIntervalMs: Type.Number(), suspicionTimeoutMs: Type.Number() },
-        closed,
-      ),
-      { description: "Peers whose failure detection settings differ from this node's." },
-    ),
-    conflictingPeers: Type.Array(
-      Type.Object({ node: Type.Integer(), address: Type.String(), isListed: Type.Boolean() }, closed),
-      {
-        description:
-          'Nodes that have the cluster key but form a separate quorum. ' +
-          'They cannot merge with this node, because only one side has the other in its node list.',
-      },
-    ),
-    manager: Type.Object(
-      { state: OneOf('up', 'restarting', 'down'), restarts: Type.Integer(), reason: Type.String() },
-      closed,
-    ),
-  },
-  { $id: 'RingView', additionalProperties: false },
-);
+  ),
+  differingTimings: Type.Array(
+    Closed({ peer: Type.String(), heartbeatIntervalMs: Type.Number(), suspicionTimeoutMs: Type.Number() }),
+    { description: "Peers whose failure detection settings differ from this node's." },
+  ),
+  conflictingPeers: Type.Array(Closed({ node: Type.Integer(), address: Type.String(), isListed: Type.Boolean() }), {
+    description:
+      'Nodes that have the cluster key but form a separate quorum. ' +
+      'They cannot merge with this node, because only one side has the other in its node list.',
+  }),
+  manager: Closed({ state: OneOf('up', 'restarting', 'down'), restarts: Type.Integer(), reason: Type.String() }),
+});

@@ -1,41 +1,37 @@
 /** The request and response of a cluster simulation, which is similar to `crm_simulate` and changes nothing. */
+
 import type { SimulationInput } from '@nyx/scheduler';
 import { Type } from 'typebox';
-import { Nullable } from './nullable.ts';
+import { Closed, Named, Nullable, OneOf } from './schema-vocabulary.ts';
 
 export type { Simulation } from '@nyx/scheduler';
 
 const Text = Type.String({ minLength: 1, maxLength: 500 });
-const words = (...all: readonly string[]) => Type.Union(all.map((word) => Type.Literal(word)));
-const CLOSED = { additionalProperties: false } as const;
 const LISTED_MAX = 1000;
 
-export const SimulationRequest = Type.Object(
-  {
-    assume: Type.Array(Text, {
-      maxItems: LISTED_MAX,
-      description: 'The hypothetical changes to the cluster, applied in order, as for `what-if`.',
+export const SimulationRequest = Named('SimulationRequest', {
+  assume: Type.Array(Text, {
+    maxItems: LISTED_MAX,
+    description: 'The hypothetical changes to the cluster, applied in order, as for `what-if`.',
+  }),
+  failures: Type.Array(Text, {
+    maxItems: LISTED_MAX,
+    description: 'Operations that fail once in the simulation, such as `web_start_0@node1=timeout`.',
+  }),
+  fencingFails: Type.Array(Text, {
+    maxItems: LISTED_MAX,
+    description: 'Nodes whose fencing is made to fail in the simulation.',
+  }),
+  run: Type.Boolean({
+    description: 'If true, keep scheduling and simulating the planned actions until no actions are left.',
+  }),
+  at: Type.Optional(
+    Type.String({
+      format: 'date-time',
+      description: 'The simulated time, which affects date rules and failure expiry.',
     }),
-    failures: Type.Array(Text, {
-      maxItems: LISTED_MAX,
-      description: 'Operations that fail once in the simulation, such as `web_start_0@node1=timeout`.',
-    }),
-    fencingFails: Type.Array(Text, {
-      maxItems: LISTED_MAX,
-      description: 'Nodes whose fencing is made to fail in the simulation.',
-    }),
-    run: Type.Boolean({
-      description: 'If true, keep scheduling and simulating the planned actions until no actions are left.',
-    }),
-    at: Type.Optional(
-      Type.String({
-        format: 'date-time',
-        description: 'The simulated time, which affects date rules and failure expiry.',
-      }),
-    ),
-  },
-  { $id: 'SimulationRequest', ...CLOSED },
-);
+  ),
+});
 export type SimulationRequest = SimulationInput & { readonly at?: string };
 
 const names = Type.Array(Type.String());
@@ -44,110 +40,86 @@ const optionalText = Nullable(Type.String());
 /** One resource in a simulated status: a primitive, or a group or clone with its members. */
 export const SimulatedResource = Type.Union(
   [
-    Type.Object(
-      {
-        kind: Type.Literal('primitive'),
-        id: Type.String(),
-        agent: Type.String(),
-        role: Type.String(),
-        failed: Type.Boolean(),
-        removed: Type.Boolean({ description: 'True if the resource was removed from the configuration.' }),
-        flags: names,
-        nodes: names,
-      },
-      CLOSED,
-    ),
-    Type.Object(
-      {
-        kind: words('group', 'clone'),
-        id: Type.String(),
-        of: optionalText,
-        flags: names,
-        parts: Type.Array(Type.Ref('SimulatedResource')),
-        instances: Type.Array(Type.Object({ role: Type.String(), flags: names, nodes: names }, CLOSED)),
-      },
-      CLOSED,
-    ),
+    Closed({
+      kind: Type.Literal('primitive'),
+      id: Type.String(),
+      agent: Type.String(),
+      role: Type.String(),
+      failed: Type.Boolean(),
+      removed: Type.Boolean({ description: 'True if the resource was removed from the configuration.' }),
+      flags: names,
+      nodes: names,
+    }),
+    Closed({
+      kind: OneOf('group', 'clone'),
+      id: Type.String(),
+      of: optionalText,
+      flags: names,
+      parts: Type.Array(Type.Ref('SimulatedResource')),
+      instances: Type.Array(Closed({ role: Type.String(), flags: names, nodes: names })),
+    }),
   ],
   { $id: 'SimulatedResource' },
 );
 
-const ClusterStatus = Type.Object(
-  {
-    nodes: Type.Array(
-      Type.Object(
-        {
-          node: Type.String(),
-          state: Type.String({ description: 'The state for display: `online`, `standby`, `unclean (offline)`, ...' }),
-          plain: Type.Boolean({ description: 'True if the node is simply online or offline, with no special state.' }),
-        },
-        CLOSED,
-      ),
-    ),
-    resources: Type.Array(Type.Ref('SimulatedResource')),
-  },
-  CLOSED,
-);
+const ClusterStatus = Closed({
+  nodes: Type.Array(
+    Closed({
+      node: Type.String(),
+      state: Type.String({ description: 'The state for display: `online`, `standby`, `unclean (offline)`, ...' }),
+      plain: Type.Boolean({ description: 'True if the node is simply online or offline, with no special state.' }),
+    }),
+  ),
+  resources: Type.Array(Type.Ref('SimulatedResource')),
+});
 
-const Transition = Type.Object(
-  {
-    summary: Type.Array(
-      Type.Object(
-        {
-          verb: Type.String(),
-          resource: optionalText,
-          node: optionalText,
-          fenceOperation: optionalText,
-          fromRole: optionalText,
-          fromNode: optionalText,
-          toRole: optionalText,
-          toNode: optionalText,
-          blocked: Type.Boolean(),
-          reason: optionalText,
-        },
-        CLOSED,
-      ),
-      { description: 'A summary of the plan, with one entry for each change.' },
-    ),
-    actions: Type.Array(
-      Type.Object(
-        {
-          id: Type.String(),
-          kind: Type.String(),
-          operation: Type.String(),
-          resource: optionalText,
-          node: optionalText,
-          intervalMs: Type.Integer(),
-          notify: Nullable(Type.Object({ type: Type.String(), operation: Type.String() }, CLOSED)),
-          reason: optionalText,
-          outcome: words('planned', 'done', 'failed', 'skipped'),
-        },
-        CLOSED,
-      ),
-    ),
-    edges: Type.Array(Type.Object({ first: Type.String(), then: Type.String() }, CLOSED), {
-      description: 'The ordering dependencies between actions, by action id.',
-    }),
-    scores: Type.Array(Type.Object({ resource: Type.String(), node: Type.String(), score: Type.Integer() }, CLOSED)),
-  },
-  CLOSED,
-);
+/** One change in the summary of a plan. */
+export const SummaryEntry = Closed({
+  verb: Type.String(),
+  resource: optionalText,
+  node: optionalText,
+  fenceOperation: optionalText,
+  fromRole: optionalText,
+  fromNode: optionalText,
+  toRole: optionalText,
+  toNode: optionalText,
+  blocked: Type.Boolean(),
+  reason: optionalText,
+});
 
-export const SimulationSchema = Type.Object(
-  {
-    assumed: Type.Array(Type.String(), { description: 'One sentence for each assumption.' }),
-    before: ClusterStatus,
-    remarks: Type.Array(Type.String(), {
-      description: 'Constraints that have no effect, and why. Also the actions that the DC would hold back.',
+const Transition = Closed({
+  summary: Type.Array(SummaryEntry, { description: 'A summary of the plan, with one entry for each change.' }),
+  actions: Type.Array(
+    Closed({
+      id: Type.String(),
+      kind: Type.String(),
+      operation: Type.String(),
+      resource: optionalText,
+      node: optionalText,
+      intervalMs: Type.Integer(),
+      notify: Nullable(Closed({ type: Type.String(), operation: Type.String() })),
+      reason: optionalText,
+      outcome: OneOf('planned', 'done', 'failed', 'skipped'),
     }),
-    transitions: Type.Array(Transition, {
-      minItems: 1,
-      description: "The scheduler's next plan. If the request set `run`, every simulated plan that had actions.",
-    }),
-    settled: Type.Union([Type.Boolean(), Type.Null()], {
-      description: 'True if no actions are left at the end of the simulation; null if the request did not set `run`.',
-    }),
-    after: Nullable(ClusterStatus),
-  },
-  { $id: 'Simulation', ...CLOSED },
-);
+  ),
+  edges: Type.Array(Closed({ first: Type.String(), then: Type.String() }), {
+    description: 'The ordering dependencies between actions, by action id.',
+  }),
+  scores: Type.Array(Closed({ resource: Type.String(), node: Type.String(), score: Type.Integer() })),
+});
+
+export const SimulationSchema = Named('Simulation', {
+  assumed: Type.Array(Type.String(), { description: 'One sentence for each assumption.' }),
+  before: ClusterStatus,
+  remarks: Type.Array(Type.String(), {
+    description: 'Constraints that have no effect, and why. Also the actions that the DC would hold back.',
+  }),
+  transitions: Type.Array(Transition, {
+    minItems: 1,
+    description: "The scheduler's next plan. If the request set `run`, every simulated plan that had actions.",
+  }),
+  settled: Nullable(Type.Boolean(), {
+    description: 'True if no actions are left at the end of the simulation; null if the request did not set `run`.',
+  }),
+  after: Nullable(ClusterStatus),
+});

@@ -4,9 +4,10 @@
  * This is the response of `GET /api/v1/status`, which `nyxctl status` and scripts read. Names are those of the
  * configuration. Absent values are `null` rather than omitted.
  */
+
 import { type Static, Type } from 'typebox';
-import { Nullable } from './nullable.ts';
 import type { Override } from './overrides.ts';
+import { Closed, Named, Nullable } from './schema-vocabulary.ts';
 import type { ClusterVerdict, ServiceStatus } from './verdict.ts';
 
 const WitnessState = Type.Union([
@@ -43,7 +44,7 @@ const WitnessNode = Type.Object({
   ),
 });
 
-export const WitnessStatus = Type.Object(
+export const WitnessStatus = Closed(
   {
     backend: Type.String({ description: 'The kind of store: `nyx`, `etcd` or `s3`.' }),
     url: Type.String(),
@@ -60,46 +61,39 @@ export const WitnessStatus = Type.Object(
     }),
     nodes: Type.Array(WitnessNode),
   },
-  {
-    $id: 'WitnessStatus',
-    additionalProperties: false,
-    description: 'Present while a witness is configured or in use.',
-  },
+  { $id: 'WitnessStatus', description: 'Present while a witness is configured or in use.' },
 );
 export type WitnessStatus = Static<typeof WitnessStatus>;
 
 /** Whether a watchdog driver, given by its module name or its identity, is the kernel's software watchdog. */
 export const isSoftdog = (driver: string | null): boolean => driver === 'softdog' || driver === 'Software Watchdog';
 
-export const LinkStatus = Type.Object(
-  {
-    peer: Type.String(),
-    link: Type.Integer({ minimum: 0 }),
-    localAddress: Type.String(),
-    peerAddress: Type.String(),
-    state: Type.Union([Type.Literal('up'), Type.Literal('down')]),
-    sinceMs: Type.Number(),
-    roundTripUs: Nullable(Type.Number()),
-    flaps: Type.Integer(),
-    heardMsAgo: Type.Number(),
-    repliedMsAgo: Type.Optional(Type.Number()),
-    multicast: Type.Optional(
-      Type.Object(
-        {
-          group: Type.String(),
-          state: Type.Union([
-            Type.Literal('active'),
-            Type.Literal('unverified'),
-            Type.Literal('failed'),
-            Type.Literal('disabled-on-peer'),
-          ]),
-        },
-        { description: 'Present with the multicast transport. The peer gets unicast unless the state is `active`.' },
-      ),
+export const LinkStatus = Named('LinkStatus', {
+  peer: Type.String(),
+  link: Type.Integer({ minimum: 0 }),
+  localAddress: Type.String(),
+  peerAddress: Type.String(),
+  state: Type.Union([Type.Literal('up'), Type.Literal('down')]),
+  sinceMs: Type.Number(),
+  roundTripUs: Nullable(Type.Number()),
+  flaps: Type.Integer(),
+  heardMsAgo: Type.Number(),
+  repliedMsAgo: Type.Optional(Type.Number()),
+  multicast: Type.Optional(
+    Type.Object(
+      {
+        group: Type.String(),
+        state: Type.Union([
+          Type.Literal('active'),
+          Type.Literal('unverified'),
+          Type.Literal('failed'),
+          Type.Literal('disabled-on-peer'),
+        ]),
+      },
+      { description: 'Present with the multicast transport. The peer gets unicast unless the state is `active`.' },
     ),
-  },
-  { $id: 'LinkStatus', additionalProperties: false },
-);
+  ),
+});
 export type LinkStatus = Static<typeof LinkStatus>;
 
 export const NodeState = Type.Union(
@@ -119,33 +113,30 @@ export const NodeState = Type.Union(
 );
 export type NodeState = Static<typeof NodeState>;
 
-export const NodeStatus = Type.Object(
-  {
-    name: Type.String(),
-    id: Type.Integer(),
-    version: Type.Optional(
-      Type.String({ description: 'The Nyx version that the node runs; absent while its manager cannot be reached.' }),
-    ),
-    state: NodeState,
-    standby: Type.Boolean(),
-    dc: Type.Boolean(),
-    links: Type.Array(Type.Ref('LinkStatus'), {
-      description:
-        'The links from the node that answered the request to the listed node; empty if they are the same node.',
+export const NodeStatus = Named('NodeStatus', {
+  name: Type.String(),
+  id: Type.Integer(),
+  version: Type.Optional(
+    Type.String({ description: 'The Nyx version that the node runs; absent while its manager cannot be reached.' }),
+  ),
+  state: NodeState,
+  standby: Type.Boolean(),
+  dc: Type.Boolean(),
+  links: Type.Array(Type.Ref('LinkStatus'), {
+    description:
+      'The links from the node that answered the request to the listed node; empty if they are the same node.',
+  }),
+  downLinks: Type.Optional(
+    Type.Array(Type.Object({ link: Type.Integer(), peer: Type.String() }), {
+      description: 'The links that are down between the listed node and any online node. Absent if there are none.',
     }),
-    downLinks: Type.Optional(
-      Type.Array(Type.Object({ link: Type.Integer(), peer: Type.String() }), {
-        description: 'The links that are down between the listed node and any online node. Absent if there are none.',
-      }),
-    ),
-    pending: Nullable(
-      Type.String({
-        description: 'What the cluster is waiting for regarding this node, such as its fencing, in one sentence.',
-      }),
-    ),
-  },
-  { $id: 'NodeStatus', additionalProperties: false },
-);
+  ),
+  pending: Nullable(
+    Type.String({
+      description: 'What the cluster is waiting for regarding this node, such as its fencing, in one sentence.',
+    }),
+  ),
+});
 export interface NodeStatus extends Omit<Static<typeof NodeStatus>, 'links'> {
   links: LinkStatus[];
 }
@@ -172,270 +163,243 @@ export const ResourceState = Type.Union(
 export type ResourceState = Static<typeof ResourceState>;
 
 /** One active instance of a clone. */
-export const InstanceStatus = Type.Object(
-  {
-    id: Type.String({ description: 'The id of the clone, followed by `:N` for a unique clone.' }),
-    node: Type.String(),
-    role: Type.Union([Type.Literal('Started'), Type.Literal('Unpromoted'), Type.Literal('Promoted')]),
-    failed: Type.Boolean(),
-  },
-  { $id: 'InstanceStatus', additionalProperties: false },
-);
+export const InstanceStatus = Named('InstanceStatus', {
+  id: Type.String({ description: 'The id of the clone, followed by `:N` for a unique clone.' }),
+  node: Type.String(),
+  role: Type.Union([Type.Literal('Started'), Type.Literal('Unpromoted'), Type.Literal('Promoted')]),
+  failed: Type.Boolean(),
+});
 export type InstanceStatus = Static<typeof InstanceStatus>;
 
-export const ResourceStatus = Type.Object(
-  {
-    id: Type.String(),
-    agent: Type.String(),
-    group: Nullable(Type.String()),
-    state: ResourceState,
-    managed: Type.Boolean({
-      description: 'If false, the resource is monitored but not started, stopped or recovered.',
-    }),
-    node: Nullable(
-      Type.String({
-        description:
-          'The node where the resource runs or is promoted. In the states `unknown` and `maintenance`, where it was last seen.',
-      }),
-    ),
-    since: Nullable(
-      Type.String({
-        format: 'date-time',
-        description:
-          'When the resource was started or promoted on that node. Null if it is inactive, or was already active when first probed.',
-      }),
-    ),
-    activeOn: Type.Array(Type.String(), {
+export const ResourceStatus = Named('ResourceStatus', {
+  id: Type.String(),
+  agent: Type.String(),
+  group: Nullable(Type.String()),
+  state: ResourceState,
+  managed: Type.Boolean({
+    description: 'If false, the resource is monitored but not started, stopped or recovered.',
+  }),
+  node: Nullable(
+    Type.String({
       description:
-        'All nodes where the resource is active, even if failed. More than one is an error, except for a clone.',
+        'The node where the resource runs or is promoted. In the states `unknown` and `maintenance`, where it was last seen.',
     }),
-    instances: Nullable(
-      Type.Array(Type.Ref('InstanceStatus'), {
-        description: 'The active instances of a clone. Null for other resources.',
-      }),
-    ),
-    lastSeen: Type.Optional(
-      Type.Array(Type.Ref('InstanceStatus'), {
-        description:
-          'The instances of a clone that cannot be checked now, because of an unreachable node or maintenance mode, as they were last seen. Absent if there are none.',
-      }),
-    ),
-    operation: Nullable(Type.String({ description: 'The operation in progress, such as `start on nyx-secondary`.' })),
-    failCounts: Type.Record(Type.String(), Type.Integer()),
-    detection: Nullable(
-      Type.String({ description: 'How a failure of the resource is detected: `kernel event` or `monitor every 10s`.' }),
-    ),
-    implementation: Nullable(
-      Type.String({
-        description:
-          'For an agent that exists both built in and as a script, the one in use: `built-in`, or `script` with the reason. Otherwise null.',
-      }),
-    ),
-    why: Type.String({ description: 'One sentence that explains where the resource runs, or why it is not running.' }),
-  },
-  { $id: 'ResourceStatus', additionalProperties: false },
-);
+  ),
+  since: Nullable(
+    Type.String({
+      format: 'date-time',
+      description:
+        'When the resource was started or promoted on that node. Null if it is inactive, or was already active when first probed.',
+    }),
+  ),
+  activeOn: Type.Array(Type.String(), {
+    description:
+      'All nodes where the resource is active, even if failed. More than one is an error, except for a clone.',
+  }),
+  instances: Nullable(
+    Type.Array(Type.Ref('InstanceStatus'), {
+      description: 'The active instances of a clone. Null for other resources.',
+    }),
+  ),
+  lastSeen: Type.Optional(
+    Type.Array(Type.Ref('InstanceStatus'), {
+      description:
+        'The instances of a clone that cannot be checked now, because of an unreachable node or maintenance mode, as they were last seen. Absent if there are none.',
+    }),
+  ),
+  operation: Nullable(Type.String({ description: 'The operation in progress, such as `start on nyx-secondary`.' })),
+  failCounts: Type.Record(Type.String(), Type.Integer()),
+  detection: Nullable(
+    Type.String({ description: 'How a failure of the resource is detected: `kernel event` or `monitor every 10s`.' }),
+  ),
+  implementation: Nullable(
+    Type.String({
+      description:
+        'For an agent that exists both built in and as a script, the one in use: `built-in`, or `script` with the reason. Otherwise null.',
+    }),
+  ),
+  why: Type.String({ description: 'One sentence that explains where the resource runs, or why it is not running.' }),
+});
 export interface ResourceStatus extends Omit<Static<typeof ResourceStatus>, 'instances' | 'lastSeen'> {
   lastSeen?: InstanceStatus[];
   instances: InstanceStatus[] | null;
 }
 
-export const FailureStatus = Type.Object(
-  {
-    resource: Type.String(),
-    node: Type.String(),
-    operation: Type.String(),
-    exitCode: Nullable(Type.Integer()),
-    reason: Type.String(),
-    at: Type.String({ format: 'date-time' }),
-  },
-  { $id: 'FailureStatus', additionalProperties: false },
-);
+export const FailureStatus = Named('FailureStatus', {
+  resource: Type.String(),
+  node: Type.String(),
+  operation: Type.String(),
+  exitCode: Nullable(Type.Integer()),
+  reason: Type.String(),
+  at: Type.String({ format: 'date-time' }),
+});
 export type FailureStatus = Static<typeof FailureStatus>;
 
-export const Warning = Type.Object(
-  {
-    code: Type.String({ description: 'A code from the error catalog.' }),
-    message: Type.String(),
-    remedy: Type.String({ description: 'How to fix the problem, with a command if there is one.' }),
-  },
-  { $id: 'Warning', additionalProperties: false },
-);
+export const Warning = Named('Warning', {
+  code: Type.String({ description: 'A code from the error catalog.' }),
+  message: Type.String(),
+  remedy: Type.String({ description: 'How to fix the problem, with a command if there is one.' }),
+});
 export type Warning = Static<typeof Warning>;
 
-export const FencingStatus = Type.Object(
-  {
-    enabled: Type.Boolean({ description: 'False only if fencing is explicitly disabled in the configuration.' }),
-    devices: Type.Array(
-      Type.Object({
-        id: Type.String(),
-        agent: Type.String(),
-        targets: Type.Array(Type.String()),
-        state: Type.Union([Type.Literal('unknown'), Type.Literal('working'), Type.Literal('failing')]),
-        lastOffMs: Nullable(
-          Type.Number({ description: "The duration of the fence device's slowest recent `off` action." }),
-        ),
-      }),
-    ),
-    delay: Type.Object(
-      {
-        ms: Type.Number(),
-        origin: Type.String({ description: 'An explanation of how the fencing delay was computed.' }),
-        except: Type.Optional(
-          Type.Array(Type.String(), {
-            description:
-              'The nodes that no device would fence now, because they have no usable one or because no resource is managed.',
-          }),
-        ),
-      },
-      { description: 'How long this node would delay fencing if its peer became unreachable now.' },
-    ),
-    pending: Type.Array(
-      Type.Object({
-        target: Type.String(),
-        attempt: Type.Integer(),
-        state: Type.Union([
-          Type.Literal('delayed'),
-          Type.Literal('running'),
-          Type.Literal('retrying'),
-          Type.Literal('no-device'),
-          Type.Literal('self-fencing', { description: 'The target counts as fenced once its watchdog has expired.' }),
-        ]),
-        reason: Type.String(),
-        lastError: Nullable(Type.String()),
-      }),
-    ),
-  },
-  { $id: 'FencingStatus', additionalProperties: false },
-);
+export const FencingStatus = Named('FencingStatus', {
+  enabled: Type.Boolean({ description: 'False only if fencing is explicitly disabled in the configuration.' }),
+  devices: Type.Array(
+    Type.Object({
+      id: Type.String(),
+      agent: Type.String(),
+      targets: Type.Array(Type.String()),
+      state: Type.Union([Type.Literal('unknown'), Type.Literal('working'), Type.Literal('failing')]),
+      lastOffMs: Nullable(
+        Type.Number({ description: "The duration of the fence device's slowest recent `off` action." }),
+      ),
+    }),
+  ),
+  delay: Type.Object(
+    {
+      ms: Type.Number(),
+      origin: Type.String({ description: 'An explanation of how the fencing delay was computed.' }),
+      except: Type.Optional(
+        Type.Array(Type.String(), {
+          description:
+            'The nodes that no device would fence now, because they have no usable one or because no resource is managed.',
+        }),
+      ),
+    },
+    { description: 'How long this node would delay fencing if its peer became unreachable now.' },
+  ),
+  pending: Type.Array(
+    Type.Object({
+      target: Type.String(),
+      attempt: Type.Integer(),
+      state: Type.Union([
+        Type.Literal('delayed'),
+        Type.Literal('running'),
+        Type.Literal('retrying'),
+        Type.Literal('no-device'),
+        Type.Literal('self-fencing', { description: 'The target counts as fenced once its watchdog has expired.' }),
+      ]),
+      reason: Type.String(),
+      lastError: Nullable(Type.String()),
+    }),
+  ),
+});
 export type FencingStatus = Static<typeof FencingStatus>;
 
-export const ReplicaStatus = Type.Object(
-  {
-    resource: Type.String(),
-    node: Type.String(),
-    disk: Type.String({ description: 'The DRBD disk state: `UpToDate`, `Inconsistent`, `Diskless`, ...' }),
-    connection: Type.String({
-      description: 'The DRBD connection state, which is `Connected` during normal replication.',
+export const ReplicaStatus = Named('ReplicaStatus', {
+  resource: Type.String(),
+  node: Type.String(),
+  disk: Type.String({ description: 'The DRBD disk state: `UpToDate`, `Inconsistent`, `Diskless`, ...' }),
+  connection: Type.String({
+    description: 'The DRBD connection state, which is `Connected` during normal replication.',
+  }),
+  donePercent: Nullable(Type.Number({ description: 'The progress of the resynchronization, if one is running.' })),
+  differingKib: Type.Number({
+    description: 'The amount of out-of-sync DRBD data, as reported by the node of this replica.',
+  }),
+  frozen: Type.Optional(
+    Type.Boolean({
+      description:
+        'True if the DRBD replica has lost its peer and I/O is suspended until the cluster allows it to resume.',
     }),
-    donePercent: Nullable(Type.Number({ description: 'The progress of the resynchronization, if one is running.' })),
-    differingKib: Type.Number({
-      description: 'The amount of out-of-sync DRBD data, as reported by the node of this replica.',
-    }),
-    frozen: Type.Optional(
-      Type.Boolean({
-        description:
-          'True if the DRBD replica has lost its peer and I/O is suspended until the cluster allows it to resume.',
-      }),
-    ),
-  },
-  { $id: 'ReplicaStatus', additionalProperties: false },
-);
+  ),
+});
 export type ReplicaStatus = Static<typeof ReplicaStatus>;
 /** The resources that could not fail over if a node died now. */
-export const TakeoverGap = Type.Object(
-  {
-    node: Type.String(),
-    resources: Type.Array(Type.String(), {
-      description: 'The ids of the top-level resources that would not be able to fail over if the node failed now.',
+export const TakeoverGap = Named('TakeoverGap', {
+  node: Type.String(),
+  resources: Type.Array(Type.String(), {
+    description: 'The ids of the top-level resources that would not be able to fail over if the node failed now.',
+  }),
+  why: Type.String({
+    description: 'Why no other node would be able to take over the resources if this node failed.',
+  }),
+  isUncertain: Type.Optional(
+    Type.Boolean({
+      description: 'True if the takeover depends only on a promotion score that an agent has yet to set.',
     }),
-    why: Type.String({
-      description: 'Why no other node would be able to take over the resources if this node failed.',
-    }),
-    isUncertain: Type.Optional(
-      Type.Boolean({
-        description: 'True if the takeover depends only on a promotion score that an agent has yet to set.',
-      }),
-    ),
-  },
-  { $id: 'TakeoverGap', additionalProperties: false },
-);
+  ),
+});
 export type TakeoverGap = Static<typeof TakeoverGap>;
 
 /** The result of the most recent failover test. */
-export const FailoverTestResult = Type.Object(
-  {
-    node: Type.String({ description: 'The node that the failover test powered off.' }),
-    at: Type.String({ format: 'date-time' }),
-    downtimeMs: Nullable(
-      Type.Integer({ description: 'How long the services were down for clients during the failover test.' }),
-    ),
-    rejoined: Type.Boolean({
-      description: 'True if the node rejoined the cluster on its own after the failover test.',
-    }),
-    failure: Type.Optional(Type.String({ description: 'Why the failover test failed; absent if it succeeded.' })),
-  },
-  { $id: 'FailoverTestResult', additionalProperties: false },
-);
+export const FailoverTestResult = Named('FailoverTestResult', {
+  node: Type.String({ description: 'The node that the failover test powered off.' }),
+  at: Type.String({ format: 'date-time' }),
+  downtimeMs: Nullable(
+    Type.Integer({ description: 'How long the services were down for clients during the failover test.' }),
+  ),
+  rejoined: Type.Boolean({
+    description: 'True if the node rejoined the cluster on its own after the failover test.',
+  }),
+  failure: Type.Optional(Type.String({ description: 'Why the failover test failed; absent if it succeeded.' })),
+});
 export type FailoverTestResult = Static<typeof FailoverTestResult>;
 
-export const StatusView = Type.Object(
-  {
-    cluster: Type.String(),
-    seenBy: Type.String({ description: 'The node that handled the request.' }),
-    at: Type.String({ format: 'date-time' }),
-    verdict: Type.Ref('ClusterVerdict'),
-    services: Type.Array(Type.Ref('ServiceStatus')),
-    manager: Type.Object({
-      state: Type.Union([
-        Type.Literal('dc', { description: 'This node is the DC.' }),
-        Type.Literal('member'),
-        Type.Literal('joining', { description: 'This node is synchronizing the cluster state.' }),
-        Type.Literal('refused', { description: 'This node was refused membership; a warning gives the reason.' }),
-        Type.Literal('down', {
-          description: 'The resource manager is not running. Only nodes, links and quorum are known.',
-        }),
-      ]),
-      reason: Type.String(),
-    }),
-    quorum: Type.Object({
-      quorate: Type.Boolean(),
-      votes: Type.Integer(),
-      expectedVotes: Type.Integer(),
-      twoNode: Type.Boolean(),
-      waitingFor: Type.Array(Type.String()),
-      reason: Type.String(),
-    }),
-    dc: Nullable(Type.String()),
-    settled: Type.Boolean({ description: 'True if no actions are running or planned.' }),
-    configuration: Type.Object({
-      version: Type.Integer({ description: 'The configuration version; 0 before the cluster is created.' }),
-      digest: Type.String(),
-      author: Type.String({ description: 'The user, token or node that submitted this configuration version.' }),
-    }),
-    requiredFeatureLevel: Type.Optional(
-      Type.Integer({ description: 'The feature level that a Nyx release must support in order to join this cluster.' }),
-    ),
-    overrides: Type.Array(Type.Ref('Override'), {
-      description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
-    }),
-    tickets: Type.Optional(
-      Type.Array(Type.Object({ id: Type.String(), granted: Type.Boolean(), standby: Type.Boolean() }), {
-        description: 'The tickets named in constraints; absent if there are none.',
+export const StatusView = Named('StatusView', {
+  cluster: Type.String(),
+  seenBy: Type.String({ description: 'The node that handled the request.' }),
+  at: Type.String({ format: 'date-time' }),
+  verdict: Type.Ref('ClusterVerdict'),
+  services: Type.Array(Type.Ref('ServiceStatus')),
+  manager: Type.Object({
+    state: Type.Union([
+      Type.Literal('dc', { description: 'This node is the DC.' }),
+      Type.Literal('member'),
+      Type.Literal('joining', { description: 'This node is synchronizing the cluster state.' }),
+      Type.Literal('refused', { description: 'This node was refused membership; a warning gives the reason.' }),
+      Type.Literal('down', {
+        description: 'The resource manager is not running. Only nodes, links and quorum are known.',
       }),
-    ),
-    fencing: Type.Ref('FencingStatus'),
-    witness: Type.Optional(Type.Ref('WitnessStatus')),
-    nodes: Type.Array(Type.Ref('NodeStatus')),
-    resources: Type.Array(Type.Ref('ResourceStatus')),
-    replicas: Type.Array(Type.Ref('ReplicaStatus'), {
-      description: 'The state of each replicated disk on each present node.',
+    ]),
+    reason: Type.String(),
+  }),
+  quorum: Type.Object({
+    quorate: Type.Boolean(),
+    votes: Type.Integer(),
+    expectedVotes: Type.Integer(),
+    twoNode: Type.Boolean(),
+    waitingFor: Type.Array(Type.String()),
+    reason: Type.String(),
+  }),
+  dc: Nullable(Type.String()),
+  settled: Type.Boolean({ description: 'True if no actions are running or planned.' }),
+  configuration: Type.Object({
+    version: Type.Integer({ description: 'The configuration version; 0 before the cluster is created.' }),
+    digest: Type.String(),
+    author: Type.String({ description: 'The user, token or node that submitted this configuration version.' }),
+  }),
+  requiredFeatureLevel: Type.Optional(
+    Type.Integer({ description: 'The feature level that a Nyx release must support in order to join this cluster.' }),
+  ),
+  overrides: Type.Array(Type.Ref('Override'), {
+    description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
+  }),
+  tickets: Type.Optional(
+    Type.Array(Type.Object({ id: Type.String(), granted: Type.Boolean(), standby: Type.Boolean() }), {
+      description: 'The tickets named in constraints; absent if there are none.',
     }),
-    takeoverGaps: Nullable(
-      Type.Array(Type.Ref('TakeoverGap'), {
-        description:
-          'The nodes whose failure would stop a service now. Empty if every service could fail over. Null if nothing runs or the answer is not known yet.',
-      }),
-    ),
-    lastFailoverTest: Nullable(Type.Ref('FailoverTestResult')),
-    failures: Type.Array(Type.Ref('FailureStatus')),
-    warnings: Type.Array(Type.Ref('Warning')),
-    lastEvent: Type.Integer({
-      description: 'The sequence number of the newest event. Pass it as `after` to receive only later events.',
+  ),
+  fencing: Type.Ref('FencingStatus'),
+  witness: Type.Optional(Type.Ref('WitnessStatus')),
+  nodes: Type.Array(Type.Ref('NodeStatus')),
+  resources: Type.Array(Type.Ref('ResourceStatus')),
+  replicas: Type.Array(Type.Ref('ReplicaStatus'), {
+    description: 'The state of each replicated disk on each present node.',
+  }),
+  takeoverGaps: Nullable(
+    Type.Array(Type.Ref('TakeoverGap'), {
+      description:
+        'The nodes whose failure would stop a service now. Empty if every service could fail over. Null if nothing runs or the answer is not known yet.',
     }),
-  },
-  { $id: 'StatusView', additionalProperties: false },
-);
+  ),
+  lastFailoverTest: Nullable(Type.Ref('FailoverTestResult')),
+  failures: Type.Array(Type.Ref('FailureStatus')),
+  warnings: Type.Array(Type.Ref('Warning')),
+  lastEvent: Type.Integer({
+    description: 'The sequence number of the newest event. Pass it as `after` to receive only later events.',
+  }),
+});
 export interface StatusView
   extends Omit<
     Static<typeof StatusView>,

@@ -2,7 +2,9 @@
  * The health of the cluster and of each service, as the manager computes it. The CLI, the console, alerts and metrics
  * display these values and derive none of their own.
  */
+
 import { type Static, Type } from 'typebox';
+import { Named, Nullable } from './schema-vocabulary.ts';
 
 export const HealthState = Type.Union([
   Type.Literal('healthy', { description: 'Running, and every problem is acknowledged.' }),
@@ -21,7 +23,7 @@ export const HealthSeverity = Type.Union(
 );
 export type HealthSeverity = Static<typeof HealthSeverity>;
 
-const OptionalText = (description: string) => Type.Union([Type.String(), Type.Null()], { description });
+const OptionalText = (description: string) => Nullable(Type.String(), { description });
 
 /** The command of a next step, for clients that offer it as a button. */
 export const StepAction = Type.Object({
@@ -41,7 +43,7 @@ export type StepAction = Static<typeof StepAction>;
 
 export const NextStep = Type.Object({
   text: Type.String({ description: 'What the operator should do, including the `nyxctl` command if there is one.' }),
-  action: Type.Union([StepAction, Type.Null()]),
+  action: Nullable(StepAction),
 });
 export type NextStep = Static<typeof NextStep>;
 
@@ -63,7 +65,7 @@ export const HealthProblem = Type.Object({
   summary: Type.String({ description: 'What is wrong, in one short sentence.' }),
   cause: OptionalText('Why, if the summary does not say it. An error from an agent appears only here.'),
   countdown: Type.Optional(Countdown),
-  nextStep: Type.Union([NextStep, Type.Null()]),
+  nextStep: Nullable(NextStep),
   details: Type.Optional(Type.String({ description: 'Further causes, alternatives and risks, to show on request.' })),
   services: Type.Array(Type.String(), { description: 'The affected services.' }),
   nodes: Type.Array(Type.String(), { description: 'The affected nodes.' }),
@@ -74,45 +76,38 @@ export const HealthProblem = Type.Object({
     ),
   ),
   acknowledgeable: Type.Boolean(),
-  acknowledgment: Type.Union([
+  acknowledgment: Nullable(
     Type.Object({ by: Type.String(), reason: Type.String(), at: Type.String({ format: 'date-time' }) }),
-    Type.Null(),
-  ]),
+  ),
 });
 export type HealthProblem = Static<typeof HealthProblem>;
 
 /** What clients use, together with the resources that it depends on. */
-export const ServiceStatus = Type.Object(
-  {
-    id: Type.String({ description: 'The id of a top-level primitive, group or clone.' }),
-    state: HealthState,
-    severity: HealthSeverity,
-    resources: Type.Array(Type.String(), { description: 'Its own entries of `resources`, in start order.' }),
-    dependencies: Type.Array(Type.String(), { description: 'The other entries of `resources` that it needs.' }),
-    nodes: Type.Array(Type.String(), { description: 'Where it runs or is promoted, or was last seen if unknown.' }),
-    addresses: Type.Optional(Type.Array(Type.String(), { description: 'Its floating addresses, if it has any.' })),
-    since: OptionalText('Since when it has been running there, in ISO 8601.'),
-    failCount: Type.Integer({ description: 'The sum over its resources and dependencies on all nodes.' }),
-    takeoverNode: OptionalText('The node that would take it over if its node failed now.'),
-    cause: OptionalText('Why it is not healthy.'),
-    nextStep: Type.Union([NextStep, Type.Null()]),
-  },
-  { $id: 'ServiceStatus', additionalProperties: false },
-);
+export const ServiceStatus = Named('ServiceStatus', {
+  id: Type.String({ description: 'The id of a top-level primitive, group or clone.' }),
+  state: HealthState,
+  severity: HealthSeverity,
+  resources: Type.Array(Type.String(), { description: 'Its own entries of `resources`, in start order.' }),
+  dependencies: Type.Array(Type.String(), { description: 'The other entries of `resources` that it needs.' }),
+  nodes: Type.Array(Type.String(), { description: 'Where it runs or is promoted, or was last seen if unknown.' }),
+  addresses: Type.Optional(Type.Array(Type.String(), { description: 'Its floating addresses, if it has any.' })),
+  since: OptionalText('Since when it has been running there, in ISO 8601.'),
+  failCount: Type.Integer({ description: 'The sum over its resources and dependencies on all nodes.' }),
+  takeoverNode: OptionalText('The node that would take it over if its node failed now.'),
+  cause: OptionalText('Why it is not healthy.'),
+  nextStep: Nullable(NextStep),
+});
 export type ServiceStatus = Static<typeof ServiceStatus>;
 
-export const ClusterVerdict = Type.Object(
-  {
-    state: HealthState,
-    severity: HealthSeverity,
-    headline: Type.String({ description: 'Whether the services are running, and where, in one short sentence.' }),
-    takeover: OptionalText(
-      'What happens if a node fails now. Null unless a takeover is expected, or depends on an agent.',
-    ),
-    problems: Type.Array(HealthProblem, {
-      description: 'The most urgent first and acknowledged ones last. The first has the cause and the next step.',
-    }),
-  },
-  { $id: 'ClusterVerdict', additionalProperties: false },
-);
+export const ClusterVerdict = Named('ClusterVerdict', {
+  state: HealthState,
+  severity: HealthSeverity,
+  headline: Type.String({ description: 'Whether the services are running, and where, in one short sentence.' }),
+  takeover: OptionalText(
+    'What happens if a node fails now. Null unless a takeover is expected, or depends on an agent.',
+  ),
+  problems: Type.Array(HealthProblem, {
+    description: 'The most urgent first and acknowledged ones last. The first has the cause and the next step.',
+  }),
+});
 export type ClusterVerdict = Static<typeof ClusterVerdict>;
