@@ -1,7 +1,7 @@
 /** The result of validating a configuration. */
 
 import { type Static, Type } from 'typebox';
-import { Named, Nullable } from './schema-vocabulary.ts';
+import { Named, Nullable, Ref } from './schema-vocabulary.ts';
 
 export const ConfigurationProblem = Named('ConfigurationProblem', {
   severity: Type.Union([Type.Literal('error'), Type.Literal('warning')]),
@@ -27,12 +27,8 @@ export const ConfigurationCheck = Named('ConfigurationCheck', {
       description: 'The feature level that a Nyx release needs to read the configuration, if it is valid.',
     }),
   ),
-  problems: Type.Array(Type.Ref('ConfigurationProblem'), {
+  problems: Type.Array(Ref(ConfigurationProblem), {
     description: 'All errors and warnings, in file order.',
   }),
 });
-export interface ConfigurationCheck {
-  valid: boolean;
-  featureLevel?: number;
-  problems: ConfigurationProblem[];
-}
+export type ConfigurationCheck = Static<typeof ConfigurationCheck>;

@@ -1,7 +1,7 @@
 /** The result of `nyxctl doctor`: the problems found on the cluster's hosts, and the commands that fix them. */
 
 import { type Static, Type } from 'typebox';
-import { Named } from './schema-vocabulary.ts';
+import { Named, Ref } from './schema-vocabulary.ts';
 
 export const HostFinding = Named('HostFinding', {
   kind: Type.String({
@@ -25,14 +25,12 @@ export const Examination = Named('Examination', {
   at: Type.String({ format: 'date-time' }),
   seenBy: Type.String({ description: 'The node that handled the request.' }),
   nodes: Type.Array(Type.String(), { description: 'The nodes that ran the `nyxctl doctor` checks.' }),
-  findings: Type.Array(Type.Ref('HostFinding'), { description: 'The findings, most severe first.' }),
+  findings: Type.Array(Ref(HostFinding), { description: 'The findings, most severe first.' }),
   passed: Type.Array(Type.String(), {
     description: 'The diagnostic checks that passed, each described in one sentence.',
   }),
 });
-export interface Examination extends Omit<Static<typeof Examination>, 'findings'> {
-  findings: HostFinding[];
-}
+export type Examination = Static<typeof Examination>;
 
 /** Runs the diagnostic checks of `nyxctl doctor`. */
 export interface Doctor {

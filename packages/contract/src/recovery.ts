@@ -4,7 +4,7 @@
  */
 
 import { type Static, Type } from 'typebox';
-import { Nullable } from './schema-vocabulary.ts';
+import { Nullable, Ref } from './schema-vocabulary.ts';
 
 /** An absent node that blocks the cluster, as seen by the local node. */
 export const UnconfirmedNode = Type.Object(
@@ -34,7 +34,7 @@ export const Recovery = Type.Object(
     seenBy: Type.String({ description: 'The node that handled the request.' }),
     at: Type.String({ format: 'date-time' }),
     blockedBy: Nullable(Type.String({ description: 'What this node is waiting for, in one sentence.' })),
-    absent: Type.Array(Type.Ref('UnconfirmedNode'), {
+    absent: Type.Array(Ref(UnconfirmedNode), {
       description: 'The nodes that an operator must verify to be powered off; empty if a confirmation would not help.',
     }),
     needsRoot: Type.Boolean({
@@ -64,6 +64,4 @@ export const Recovery = Type.Object(
   },
   { $id: 'Recovery', additionalProperties: false },
 );
-export interface Recovery extends Omit<Static<typeof Recovery>, 'absent'> {
-  absent: UnconfirmedNode[];
-}
+export type Recovery = Static<typeof Recovery>;

@@ -3,8 +3,8 @@
 import { type Static, Type } from 'typebox';
 import type { WhyAnswer } from './explanation.ts';
 import type { JournalEntry } from './journal.ts';
-import { Nullable } from './schema-vocabulary.ts';
-import type { FailureStatus, ResourceStatus } from './status-view.ts';
+import { Nullable, Ref } from './schema-vocabulary.ts';
+import { FailureStatus, ResourceStatus } from './status-view.ts';
 
 const ResourceArrival = Type.Object({
   at: Type.String({ format: 'date-time' }),
@@ -22,8 +22,8 @@ export const ResourceDetails = Type.Object(
       description: 'The entry in the configuration, without defaults. Secrets are redacted for every role.',
     }),
     constraints: Type.Array(Type.String(), { description: 'As arguments of `nyxctl constraint add`.' }),
-    resources: Type.Array(Type.Unsafe<ResourceStatus>(Type.Ref('ResourceStatus'))),
-    failures: Type.Array(Type.Unsafe<FailureStatus>(Type.Ref('FailureStatus'))),
+    resources: Type.Array(Ref(ResourceStatus)),
+    failures: Type.Array(Ref(FailureStatus)),
     placement: Type.Optional(
       Type.Unsafe<WhyAnswer>(Type.Ref('WhyAnswer', { description: 'Absent while the node cannot explain it.' })),
     ),

@@ -1,5 +1,5 @@
 /** The building blocks of the schemas in this package. */
-import { type TProperties, type TSchema, type TSchemaOptions, Type } from 'typebox';
+import { type Static, type TProperties, type TSchema, type TSchemaOptions, Type } from 'typebox';
 
 /** A field that is always present, but may be `null`. */
 export const Nullable = <Schema extends TSchema>(schema: Schema, options: TSchemaOptions = {}) =>
@@ -15,3 +15,7 @@ export const Closed = <Properties extends TProperties>(properties: Properties, o
 /** A closed object that has its own name in the API description, so that other schemas can refer to it. */
 export const Named = <Properties extends TProperties>($id: string, properties: Properties) =>
   Closed(properties, { $id });
+
+/** A reference to a named schema. Unlike `Type.Ref`, it keeps the static type. */
+export const Ref = <Schema extends TSchema>(schema: Schema & { readonly $id?: string }) =>
+  Type.Unsafe<Static<Schema>>(Type.Ref(String(schema.$id)));

@@ -6,9 +6,9 @@
  */
 
 import { type Static, Type } from 'typebox';
-import type { Override } from './overrides.ts';
-import { Closed, Named, Nullable } from './schema-vocabulary.ts';
-import type { ClusterVerdict, ServiceStatus } from './verdict.ts';
+import { Override } from './overrides.ts';
+import { Closed, Named, Nullable, Ref } from './schema-vocabulary.ts';
+import { ClusterVerdict, ServiceStatus } from './verdict.ts';
 
 const WitnessState = Type.Union([
   Type.Literal('ready', { description: 'Either node would take over without an operator if its peer failed now.' }),
@@ -122,7 +122,7 @@ export const NodeStatus = Named('NodeStatus', {
   state: NodeState,
   standby: Type.Boolean(),
   dc: Type.Boolean(),
-  links: Type.Array(Type.Ref('LinkStatus'), {
+  links: Type.Array(Ref(LinkStatus), {
     description:
       'The links from the node that answered the request to the listed node; empty if they are the same node.',
   }),
@@ -137,9 +137,7 @@ export const NodeStatus = Named('NodeStatus', {
     }),
   ),
 });
-export interface NodeStatus extends Omit<Static<typeof NodeStatus>, 'links'> {
-  links: LinkStatus[];
-}
+export type NodeStatus = Static<typeof NodeStatus>;
 
 export const ResourceState = Type.Union(
   [
@@ -197,12 +195,12 @@ export const ResourceStatus = Named('ResourceStatus', {
       'All nodes where the resource is active, even if failed. More than one is an error, except for a clone.',
   }),
   instances: Nullable(
-    Type.Array(Type.Ref('InstanceStatus'), {
+    Type.Array(Ref(InstanceStatus), {
       description: 'The active instances of a clone. Null for other resources.',
     }),
   ),
   lastSeen: Type.Optional(
-    Type.Array(Type.Ref('InstanceStatus'), {
+    Type.Array(Ref(InstanceStatus), {
       description:
         'The instances of a clone that cannot be checked now, because of an unreachable node or maintenance mode, as they were last seen. Absent if there are none.',
     }),
@@ -220,10 +218,7 @@ export const ResourceStatus = Named('ResourceStatus', {
   ),
   why: Type.String({ description: 'One sentence that explains where the resource runs, or why it is not running.' }),
 });
-export interface ResourceStatus extends Omit<Static<typeof ResourceStatus>, 'instances' | 'lastSeen'> {
-  lastSeen?: InstanceStatus[];
-  instances: InstanceStatus[] | null;
-}
+export type ResourceStatus = Static<typeof ResourceStatus>;
 
 export const FailureStatus = Named('FailureStatus', {
   resource: Type.String(),
@@ -340,8 +335,8 @@ export const StatusView = Named('StatusView', {
   cluster: Type.String(),
   seenBy: Type.String({ description: 'The node that handled the request.' }),
   at: Type.String({ format: 'date-time' }),
-  verdict: Type.Ref('ClusterVerdict'),
-  services: Type.Array(Type.Ref('ServiceStatus')),
+  verdict: Ref(ClusterVerdict),
+  services: Type.Array(Ref(ServiceStatus)),
   manager: Type.Object({
     state: Type.Union([
       Type.Literal('dc', { description: 'This node is the DC.' }),
@@ -372,7 +367,7 @@ export const StatusView = Named('StatusView', {
   requiredFeatureLevel: Type.Optional(
     Type.Integer({ description: 'The feature level that a Nyx release must support in order to join this cluster.' }),
   ),
-  overrides: Type.Array(Type.Ref('Override'), {
+  overrides: Type.Array(Ref(Override), {
     description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
   }),
   tickets: Type.Optional(
@@ -380,52 +375,24 @@ export const StatusView = Named('StatusView', {
       description: 'The tickets named in constraints; absent if there are none.',
     }),
   ),
-  fencing: Type.Ref('FencingStatus'),
-  witness: Type.Optional(Type.Ref('WitnessStatus')),
-  nodes: Type.Array(Type.Ref('NodeStatus')),
-  resources: Type.Array(Type.Ref('ResourceStatus')),
-  replicas: Type.Array(Type.Ref('ReplicaStatus'), {
+  fencing: Ref(FencingStatus),
+  witness: Type.Optional(Ref(WitnessStatus)),
+  nodes: Type.Array(Ref(NodeStatus)),
+  resources: Type.Array(Ref(ResourceStatus)),
+  replicas: Type.Array(Ref(ReplicaStatus), {
     description: 'The state of each replicated disk on each present node.',
   }),
   takeoverGaps: Nullable(
-    Type.Array(Type.Ref('TakeoverGap'), {
+    Type.Array(Ref(TakeoverGap), {
       description:
         'The nodes whose failure would stop a service now. Empty if every service could fail over. Null if nothing runs or the answer is not known yet.',
     }),
   ),
-  lastFailoverTest: Nullable(Type.Ref('FailoverTestResult')),
-  failures: Type.Array(Type.Ref('FailureStatus')),
-  warnings: Type.Array(Type.Ref('Warning')),
+  lastFailoverTest: Nullable(Ref(FailoverTestResult)),
+  failures: Type.Array(Ref(FailureStatus)),
+  warnings: Type.Array(Ref(Warning)),
   lastEvent: Type.Integer({
     description: 'The sequence number of the newest event. Pass it as `after` to receive only later events.',
   }),
 });
-export interface StatusView
-  extends Omit<
-    Static<typeof StatusView>,
-    | 'verdict'
-    | 'services'
-    | 'overrides'
-    | 'fencing'
-    | 'witness'
-    | 'nodes'
-    | 'resources'
-    | 'replicas'
-    | 'takeoverGaps'
-    | 'lastFailoverTest'
-    | 'failures'
-    | 'warnings'
-  > {
-  verdict: ClusterVerdict;
-  services: ServiceStatus[];
-  overrides: Override[];
-  fencing: FencingStatus;
-  witness?: WitnessStatus;
-  nodes: NodeStatus[];
-  resources: ResourceStatus[];
-  replicas: ReplicaStatus[];
-  takeoverGaps: TakeoverGap[] | null;
-  lastFailoverTest: FailoverTestResult | null;
-  failures: FailureStatus[];
-  warnings: Warning[];
-}
+export type StatusView = Static<typeof StatusView>;
