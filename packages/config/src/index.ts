@@ -1,28 +1,13 @@
 export { checkDocument } from './check-document.ts';
 export type { ConfigurationError, ConfigurationErrorCode } from './document/configuration-error.ts';
-export {
-  type DocumentEdit,
-  type DocumentPath,
-  editDocument,
-  flowYaml,
-  readValue,
-  scalarText,
-} from './document/edit-document.ts';
+export * from './document/edit-document.ts';
 export { localPartOf } from './document/local-part.ts';
 export type { NeededSecret } from './document/needed-secrets.ts';
 export { neededSecrets } from './document/needed-secrets.ts';
 export type { Path } from './document/places.ts';
 export { nodesNamed } from './document/text-forms.ts';
 export { toDocument } from './document/to-document.ts';
-export type {
-  AgentDescription,
-  CheckTiming,
-  FileFacts,
-  HostFiles,
-  KnownAgents,
-  ValidationEnvironment,
-} from './document/validation-environment.ts';
-export { SECRETS_DIRECTORY, writeSecret } from './document/validation-environment.ts';
+export * from './document/validation-environment.ts';
 export { splitVersionComment, withVersion } from './document/version-comment.ts';
 export type { DocumentComment } from './document/write-document.ts';
 export { writeDocument } from './document/write-document.ts';
@@ -85,30 +70,10 @@ export {
 } from './model/effective-meta.ts';
 export { exclusiveRole } from './model/exclusive-role.ts';
 export { deviceDefects, isFabricAgent, needsUnfencing, plugsOf } from './model/fence-agents.ts';
-export {
-  type DeviceUse,
-  devicesFor,
-  fencingLevelOf,
-  isFabricLevel,
-  levelDefect,
-  powerLevels,
-  splitSecrets,
-  stagesOf,
-  unfencingDevices,
-  useOf,
-} from './model/fence-devices.ts';
+export * from './model/fence-devices.ts';
 export { type FloatingAddress, floatingAddresses } from './model/floating-addresses.ts';
 export { type HostIdentity, nodeNamedLike, nodeOfHost } from './model/host-identity.ts';
-export {
-  instanceCount,
-  isPromotable,
-  nameInState,
-  namesInState,
-  type Places,
-  placesOf,
-  primitiveOf,
-  withoutNumber,
-} from './model/instances.ts';
+export * from './model/instances.ts';
 export { isInNetwork, isMulticastGroup, parseAddress, parseNetwork } from './model/ip-address.ts';
 export { LIMITS } from './model/limits.ts';
 export { isHostName, linkNames, withLinkAddresses } from './model/link-names.ts';
@@ -119,25 +84,13 @@ export { isExcludedFrom, locationsOf } from './model/node-exclusion.ts';
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
 export { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './model/replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './model/requirements.ts';
-export {
-  detectionExcessMs,
-  detectionSkewMs,
-  pauseAllowanceMs,
-  ringFormationExcessMs,
-  suspicionTimeoutOf,
-} from './model/ring-timing.ts';
+export * from './model/ring-timing.ts';
 export type { ServiceDefinition } from './model/service-layout.ts';
 export { serviceLayout, topLevelOf } from './model/service-layout.ts';
 export { stoppingBefore } from './model/stop-order.ts';
 export type { WitnessConfiguration, WitnessLocation } from './model/witness-settings.ts';
 export { CONTEST_DELAY_MS, WITNESS_BACKENDS, WITNESS_CHECK_INTERVAL_MS } from './model/witness-settings.ts';
-export {
-  agentsNamed,
-  type ReadConfigurationResult,
-  readConfiguration,
-  readNewConfiguration,
-  secretsNamed,
-} from './read-configuration.ts';
+export * from './read-configuration.ts';
 export { DocumentSchema, SETTINGS } from './schema/document-schema.ts';
 export { editorSchema } from './schema/editor-schema.ts';
 export { type SchemaNode, schemaNode } from './schema/schema-vocabulary.ts';

@@ -1,39 +1,11 @@
 export type { Registry, RegistryEntry, RegistryType, RegistryWatch } from '@nyx/membership/client';
 export { AuditListing, AuditQuery, AuditRecord, LocalAction, NodeAuditRecords } from './audit.ts';
-export type {
-  CheckScope,
-  ClusterCommands,
-  ClusterQueries,
-  ClusterService,
-  ServiceCheck,
-  TrendSample,
-} from './cluster-service.ts';
-export {
-  ClusterCommand,
-  CommandAcceptance,
-  CommandOutcome,
-  type ConfigurationChange,
-  PlannedCommand,
-  RESTART_WITHIN_MAX_MS,
-  RESTART_WITHIN_MIN_MS,
-  Requester,
-  TicketState,
-} from './commands.ts';
+export type * from './cluster-service.ts';
+export * from './commands.ts';
 export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
 export { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
 export { CommandPlan, CommandRefusals, ConfigurationPlan } from './configuration-plan.ts';
-export {
-  type ConfigurationEditor,
-  type ConstraintChange,
-  EditableEntries,
-  type EditableEntry,
-  type EntryChange,
-  EntryDifference,
-  EntryDraftAnswer,
-  EntryDraftRequest,
-  type FieldProblem,
-  type NamedEntryChange,
-} from './entry-change.ts';
+export * from './entry-change.ts';
 export {
   AgentManual,
   AlertRecipientSummary,
@@ -44,29 +16,11 @@ export {
 } from './equipment.ts';
 export type { JournalKind } from './event-kinds.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
-export {
-  CandidateReasonsSchema,
-  type WhatIfAnswer,
-  WhatIfAnswerSchema,
-  type WhyAnswer,
-  WhyAnswerSchema,
-  type WhyNotAnswer,
-  WhyNotAnswerSchema,
-} from './explanation.ts';
+export * from './explanation.ts';
 export { describeFailoverStep, FailoverStep } from './failover-step.ts';
 export type { AccessState, GrantCommand, UserDirectory } from './grants.ts';
 export { Grants, NO_GRANTS, type StoredInvitation, type StoredToken, TokenName } from './grants.ts';
-export type { EventLevel } from './history.ts';
-export {
-  type ClusterHistory,
-  EventFilter,
-  Incident,
-  IncidentDetail,
-  type IncidentOutage,
-  type IncidentPhase,
-  IncidentQuery,
-  type IncidentStep,
-} from './history.ts';
+export * from './history.ts';
 export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKindSchema } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
@@ -74,43 +28,11 @@ export { Override } from './overrides.ts';
 export { Recovery, UnconfirmedNode } from './recovery.ts';
 export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
 export { type ResourceArrival, type ResourceDefinition, ResourceDetails } from './resource-details.ts';
-export {
-  mergeLogParts,
-  ResourceLogLine,
-  ResourceLogListing,
-  ResourceLogPart,
-  ResourceLogQuery,
-  ResourceLogQuestion,
-} from './resource-log.ts';
+export * from './resource-log.ts';
 export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';
 export { RingView } from './ring-view.ts';
 export { SecretChange, SecretSummary, type Secrets, type SecretUse, SITE_CERTIFICATE_SECRET } from './secrets.ts';
 export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
-export {
-  FailoverTestResult,
-  FailureStatus,
-  FencingStatus,
-  InstanceStatus,
-  isSoftdog,
-  LinkStatus,
-  NodeState,
-  NodeStatus,
-  ReplicaStatus,
-  ResourceState,
-  ResourceStatus,
-  StatusView,
-  TakeoverGap,
-  Warning,
-  WitnessStatus,
-} from './status-view.ts';
+export * from './status-view.ts';
 export { describeRole, hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
-export {
-  ClusterVerdict,
-  Countdown,
-  HealthProblem,
-  HealthSeverity,
-  HealthState,
-  NextStep,
-  ServiceStatus,
-  StepAction,
-} from './verdict.ts';
+export * from './verdict.ts';

@@ -9,29 +9,8 @@ export {
 } from './duration.ts';
 export { ERROR_CATALOGUE, type NyxErrorCode } from './errors/catalogue.ts';
 export type { ErrorDescription } from './errors/error-description.ts';
-export {
-  defaultRemedy,
-  errorMessage,
-  isNyxError,
-  NyxError,
-  type NyxErrorData,
-  type NyxErrorOptions,
-} from './errors/nyx-error.ts';
-export {
-  type Incarnation,
-  incarnation,
-  isIdentifier,
-  isIncarnation,
-  isNodeId,
-  isNodeName,
-  NODE_ID_MAX,
-  type NodeId,
-  type NodeName,
-  nodeId,
-  nodeName,
-  type ResourceId,
-  resourceId,
-} from './identifiers.ts';
+export * from './errors/nyx-error.ts';
+export * from './identifiers.ts';
 export { indexBy } from './index-by.ts';
 export {
   forAnyReader,
@@ -51,17 +30,6 @@ export { misspelledWord, nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable, printableMessage, shellWord } from './printable.ts';
 export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
-export {
-  embeddedSecrets,
-  embeddedSecretValues,
-  hasCredential,
-  hasSecret,
-  isSecretName,
-  isSecretParameter,
-  matchesIn,
-  REDACTED,
-  secretsInParameter,
-  withoutCredentials,
-} from './secrets/recognition.ts';
+export * from './secrets/recognition.ts';
 export { shared } from './shared.ts';
 export { within } from './within.ts';

@@ -7,85 +7,24 @@ export type { XmlElement } from './cib/xml-tree.ts';
 export { assume } from './explain/assumption.ts';
 export { type Consequences, consequences } from './explain/consequences.ts';
 export { failureWords, noTakeoverWords, placementWords } from './explain/placement-words.ts';
-export type {
-  ActionReason,
-  CandidateReasons,
-  MemberReasons,
-  ScorePart,
-  WhatIfAnswer,
-  WhyAnswer,
-  WhyNotAnswer,
-} from './explain/reasons.ts';
-export {
-  type SimulatedAction,
-  type SimulatedScore,
-  type SimulatedTransition,
-  type Simulation,
-  type SimulationInput,
-  simulate,
-} from './explain/simulate.ts';
+export type * from './explain/reasons.ts';
+export * from './explain/simulate.ts';
 export { whatIf } from './explain/what-if.ts';
 export { why, whyNot } from './explain/why.ts';
 export { intervalWords, operationWords, reasonWords } from './explain/words.ts';
 export type { EndedOperation, FailureSelection, OperationHistory, RecordingRules } from './history/record-result.ts';
 export type { ResultMeaning } from './history/result.ts';
 export type { ClusterModel, FenceDeviceModel, FencingLevel, OverrideModel } from './model/cluster-model.ts';
-export type {
-  ColocationConstraint,
-  ColocationSetConstraint,
-  ConstraintRole,
-  ConstraintsModel,
-  LocationConstraint,
-  LocationRule,
-  OrderConstraint,
-  OrderedOperation,
-  OrderKind,
-  OrderSetConstraint,
-  ResourceSet,
-  TicketConstraint,
-  TicketModel,
-} from './model/constraint.ts';
-export type {
-  FailCount,
-  InFlightAction,
-  OperationRecord,
-  ParameterDigests,
-  RecordStatus,
-  ResourceHistory,
-} from './model/history.ts';
+export type * from './model/constraint.ts';
+export type * from './model/history.ts';
 export type { NodeKind, NodeModel, NodePresence } from './model/node.ts';
 export type { OnFail } from './model/on-fail.ts';
 export type { ClusterOptions, NodeHealthStrategy, NoQuorumPolicy, PlacementStrategy } from './model/options.ts';
-export type {
-  CloneModel,
-  ConditionalMeta,
-  GroupModel,
-  MetaAttributes,
-  OperationModel,
-  Parameters,
-  PrimitiveModel,
-  ResourceAgent,
-  ResourceModel,
-  Role,
-} from './model/resource.ts';
+export type * from './model/resource.ts';
 export type { Condition } from './model/rule.ts';
 export { addScores, formatScore, parseScore } from './model/score.ts';
 export { withSharedNames } from './model/shared-names.ts';
-export type {
-  ActionKind,
-  AssignedRole,
-  Assignment,
-  Candidate,
-  GraphAction,
-  GraphEdge,
-  NodeVerdict,
-  ResourceAssignment,
-  Schedule,
-  ScoreContribution,
-  SummaryEntry,
-  SummaryVerb,
-  TransitionGraph,
-} from './plan/schedule.ts';
+export type * from './plan/schedule.ts';
 export * from './replay/index.ts';
 export type { PresentFailure, ResourceActivity } from './replay/resource-activity.ts';
 export { parseIntervalMs } from './rules/calendar.ts';
@@ -98,12 +37,5 @@ export type { InjectedNodeState, Injection } from './simulate/injection.ts';
 export { withMaskedDigests } from './simulate/mask-digests.ts';
 export { type Round, type Settled, settle } from './simulate/settle.ts';
 export { withPresentSettings } from './state/present-settings.ts';
-export type {
-  ClusterStatus,
-  CollectiveStatus,
-  DescribedNode,
-  DescribedResource,
-  InstancesStatus,
-  PrimitiveStatus,
-} from './status/cluster-status.ts';
+export type * from './status/cluster-status.ts';
 export { describeStatus } from './status/describe-status.ts';
