@@ -8,9 +8,5 @@ export { readResourceLog } from './io/read-resource-log.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';
 export { ManagerCore } from './manager-core.ts';
 export type * from './ports.ts';
-export type {
-  AdvertisedOperation,
-  AgentRecommendations,
-  ReplicatedCopy,
-} from './replicated/messages/agent-messages.ts';
+export type { ReplicatedCopy } from './replicated/messages/agent-messages.ts';
 export type { AddressConflict } from './replicated/messages/messages.ts';
