@@ -22,7 +22,6 @@ const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
 const fencingFails: FindingKind = {
   severity: 'fault',
-  commands: 'none',
   look: ({ hosts, configuration }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.devices
@@ -41,14 +40,12 @@ const fencingFails: FindingKind = {
               : t`Until then, the resources on ${answer.target} cannot fail over.`,
             usualFix(answer, configuration),
           ]),
-          commands: [],
         })),
     ),
 };
 
 const fencingLies: FindingKind = {
   severity: 'fault',
-  commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.devices
@@ -57,14 +54,12 @@ const fencingLies: FindingKind = {
           nodes: [node],
           message: t`${device} (${agent}) reports to ${node} that ${target} is off, but ${target} is running: if it becomes unreachable, its resources may run on two nodes`,
           remedy: t`Check whether the fence device's address or plug belongs to another machine, and whether the fence agent parses the device's replies correctly.`,
-          commands: [],
         })),
     ),
 };
 
 const fencingSlow: FindingKind = {
   severity: 'hint',
-  commands: 'none',
   look: ({ hosts, configuration }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.devices
@@ -75,14 +70,12 @@ const fencingSlow: FindingKind = {
           remedy:
             usualFix(answer, configuration) ??
             t`Some fence devices are always this slow. Check whether the device is overloaded or its network is slow.`,
-          commands: [],
         })),
     ),
 };
 
 const bmcPasswordExposed: FindingKind = {
   severity: 'hint',
-  commands: 'none',
   look: ({ configuration }) =>
     (configuration?.fencing.devices ?? []).flatMap(({ id, agent, parameters }) => {
       const causes = exposingIpmiParameters(agent, parameters);
@@ -91,14 +84,12 @@ const bmcPasswordExposed: FindingKind = {
         nodes: [],
         message: t`local users can read the BMC password or key of ${id} in the command line of ipmitool, because the device sets ${listedInFull(causes)}`,
         remedy: t`Remove ${listedInFull(causes)} if possible. Otherwise mount /proc with hidepid=invisible, and use a BMC account that can only control power.`,
-        commands: [],
       };
     }),
 };
 
 const notFenced: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look({ configuration }) {
     if (
       !configuration ||
@@ -123,7 +114,6 @@ const notFenced: FindingKind = {
           nodes.length === 2 && !configuration.witness
             ? t`Add a fence device for each node, such as its BMC, or a witness. See: nyxctl fence add --help, nyxctl witness add --help`
             : t`Add a fence device for each node, such as its BMC. See: nyxctl fence add --help`,
-        commands: [],
       },
     ];
   },
@@ -131,14 +121,12 @@ const notFenced: FindingKind = {
 
 const drbdCallsPacemaker: FindingKind = {
   severity: 'fault',
-  commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts: { drbdHandlers } }) =>
       drbdHandlers.map(({ path, handler }) => ({
         nodes: [node],
         message: t`${path} on ${node} uses the Pacemaker handler ${handler}: when replication breaks, DRBD can freeze or an outdated replica can be promoted`,
         remedy: drbdHandlerRemedy(),
-        commands: [],
       })),
     ),
 };
@@ -170,7 +158,6 @@ const watchdogUnusable: FindingKind = {
 
 const watchdogUnused: FindingKind = {
   severity: 'hint',
-  commands: 'none',
   look({ configuration, hosts }) {
     const having = hosts.filter(({ facts }) => facts.hasWatchdogDevice).map(({ node }) => node);
     if (!configuration || configuration.watchdog || configuration.witness?.watchdog || having.length === 0) return [];
@@ -179,7 +166,6 @@ const watchdogUnused: FindingKind = {
         nodes: having,
         message: t`${listed(having)} ${having.length === 1 ? 'has' : 'have'} a watchdog that Nyx does not use: a hung host does not reset itself`,
         remedy: t`Make sure that no other program uses the watchdog device, then add \`watchdog\` to the configuration.`,
-        commands: [],
       },
     ];
   },
@@ -187,7 +173,6 @@ const watchdogUnused: FindingKind = {
 
 const vmTimingUnused: FindingKind = {
   severity: 'hint',
-  commands: 'none',
   look({ configuration, hosts }) {
     const nodes = hosts.filter(({ facts }) => facts.isVirtualMachine).map(({ node }) => node);
     if (!configuration || configuration.timing.profile === 'vm' || nodes.length === 0) return [];
@@ -196,7 +181,6 @@ const vmTimingUnused: FindingKind = {
         nodes,
         message: t`the hypervisor can pause ${listed(nodes)}, for example for a snapshot: with the current timing, a short pause gets a node fenced`,
         remedy: t`To tolerate a pause of 30 s, set timing: vm. Failover from a hung node then takes 35 s longer. See /usr/share/doc/nyx/guides/virtual-machines.md`,
-        commands: [],
       },
     ];
   },
@@ -226,7 +210,6 @@ const secretDiffers: FindingKind = {
 
 const diskNearlyFull: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts: { disk } }) =>
       disk === null || disk.freeBytes >= DISK_FREE_MIN_BYTES
@@ -236,7 +219,6 @@ const diskNearlyFull: FindingKind = {
               nodes: [node],
               message: t`${node} has only ${Math.floor(disk.freeBytes / 1024 ** 2)} MB free for ${disk.path}: if the disk fills up, the cluster cannot accept changes`,
               remedy: t`Free some disk space. To find the largest directories: du -xh --max-depth=2 / | sort -h | tail`,
-              commands: [],
             },
           ],
     ),
@@ -257,7 +239,6 @@ function unprobedServices(configuration: ClusterConfiguration) {
 
 const serviceUnprobed: FindingKind = {
   severity: 'hint',
-  commands: 'none',
   look({ configuration }) {
     const services =
       configuration && configuration.clients.length < LIMITS.clients ? unprobedServices(configuration) : [];
@@ -269,7 +250,6 @@ const serviceUnprobed: FindingKind = {
         nodes: [],
         message: t`no client probe checks the floating address of ${listed(services.map(({ id }) => id))}, so the status does not show whether clients get a response`,
         remedy: t`Add a probe with an HTTP URL or tcp://ADDRESS:PORT, for example: nyxctl resource set ${first.id} clients=http://${host}/`,
-        commands: [],
       },
     ];
   },
@@ -277,7 +257,6 @@ const serviceUnprobed: FindingKind = {
 
 const failoverUntested: FindingKind = {
   severity: 'hint',
-  commands: 'none',
   look: ({ lastFailoverTest, configuration }) =>
     lastFailoverTest !== null || (configuration?.nodes.length ?? 0) < 2
       ? []
@@ -286,14 +265,12 @@ const failoverUntested: FindingKind = {
             nodes: [],
             message: t`failover has never been tested`,
             remedy: t`Test failover from a node that is not running the service: nyxctl failover test`,
-            commands: [],
           },
         ],
 };
 
 const fencingUnmeasured: FindingKind = {
   severity: 'hint',
-  commands: 'none',
   look: ({ configuration, unmeasuredDevices }) => {
     // A witness replaces the fence race, whose turns depend on the measured time.
     if (!configuration?.quorum.twoNode || configuration.witness) return [];
@@ -306,7 +283,6 @@ const fencingUnmeasured: FindingKind = {
         nodes: [],
         message: t`failover to ${name} can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
         remedy: t`Put ${name} in standby, then power-cycle it from the other node: nyxctl fence measure ${name}`,
-        commands: [],
       };
     });
   },
@@ -314,7 +290,6 @@ const fencingUnmeasured: FindingKind = {
 
 const failoverTestFailed: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look: ({ lastFailoverTest }) =>
     lastFailoverTest?.failure
       ? [
@@ -322,7 +297,6 @@ const failoverTestFailed: FindingKind = {
             nodes: [lastFailoverTest.node],
             message: t`the last failover test failed on ${lastFailoverTest.at.slice(0, 10)}: ${lastFailoverTest.failure}`,
             remedy: t`Fix the cause, run nyxctl cleanup, and repeat the test: nyxctl failover test`,
-            commands: [],
           },
         ]
       : [],

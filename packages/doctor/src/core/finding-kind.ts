@@ -42,16 +42,16 @@ export interface Examined {
   readonly events?: readonly OperationEvent[] | undefined;
 }
 
-export type Occurrence = Pick<HostFinding, 'nodes' | 'message' | 'remedy' | 'commands'>;
+export type Occurrence = Pick<HostFinding, 'nodes' | 'message' | 'remedy'> & Partial<Pick<HostFinding, 'commands'>>;
 
 export interface FindingKind {
   readonly severity: HostFinding['severity'];
   look(examined: Examined): readonly Occurrence[];
   /**
    * Whether the fix commands that this finding suggests are tested: `tried` if `test/namespaces/doctor.test.ts` runs
-   * them, `none` if there are no commands, or else the reason why no test can run them.
+   * them, or else the reason why no test can run them. Absent if the finding suggests no commands.
    */
-  readonly commands: 'tried' | 'none' | { readonly untriedBecause: string };
+  readonly commands?: 'tried' | { readonly untriedBecause: string };
 }
 
 /** Returns all pairs of items, each pair in list order. */

@@ -31,7 +31,7 @@ const SEVERITIES = ['fault', 'warning', 'hint'] as const;
 export function judge(examined: Examined): Pick<Examination, 'findings' | 'passed'> {
   const findings = [
     ...Object.entries(FINDING_KINDS).flatMap(([kind, { severity, look }]) =>
-      look(examined).map((found) => ({ kind, severity, ...found })),
+      look(examined).map((found) => ({ kind, severity, ...found, commands: found.commands ?? [] })),
     ),
     ...configurationFindings(examined),
   ];

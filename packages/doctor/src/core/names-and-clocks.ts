@@ -66,14 +66,12 @@ const nameElsewhere: FindingKind = {
 
 const drbdHostRenamed: FindingKind = {
   severity: 'fault',
-  commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts: { hostName, drbdMisnamed } }) =>
       drbdMisnamed.map(({ path, name }) => ({
         nodes: [node],
         message: t`${path} on ${node} calls this host ${name}, but its host name is ${hostName}: DRBD cannot run there`,
         remedy: t`Change \`on ${name}\` to \`on ${hostName}\` in that file on ${node}.`,
-        commands: [],
       })),
     ),
 };

@@ -1,16 +1,16 @@
 /** Findings about the network links between the hosts. */
 
 import { isInNetwork, isListenAddress, parseNetwork } from '@nyx/config';
+import type { HostFinding } from '@nyx/contract';
 import { listed, type NyxErrorCode, t } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
-import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
-import { pairs } from './finding-kind.ts';
+import { type Examined, type ExaminedHost, type FindingKind, type Occurrence, pairs } from './finding-kind.ts';
 
 const hostOf = ({ hosts }: Examined, node: string): ExaminedHost | undefined =>
   hosts.find((host) => host.node === node);
 
 /** Returns the `nft` commands that accept the given packets on a host, ahead of all existing rules. */
-const acceptAt = (host: ExaminedHost | undefined, packets: string): Occurrence['commands'] =>
+const acceptAt = (host: ExaminedHost | undefined, packets: string): HostFinding['commands'] =>
   host?.facts.inputChains.map((chain) => ({
     node: host.node,
     command: `nft insert rule ${chain} ${packets} accept`,
@@ -77,7 +77,6 @@ const heartbeatsFiltered: FindingKind = {
 
 const linkDead: FindingKind = {
   severity: 'fault',
-  commands: 'none',
   look: (examined) =>
     deadLinks(examined)
       .filter(({ answers }) => !answers)
@@ -85,22 +84,19 @@ const linkDead: FindingKind = {
         nodes: [one.node, other.node],
         message: t`link ${link} between ${one.node} and ${other.node} is down: no traffic gets through`,
         remedy: t`Check the link's cables and switches.`,
-        commands: [],
       })),
 };
 
 const addressConflict: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look: ({ warnings = [] }) =>
     warnings
       .filter(({ code }) => code === ('NYX_CLUSTER_ADDRESS_CONFLICT' satisfies NyxErrorCode))
-      .map(({ message, remedy }) => ({ nodes: [], message, remedy, commands: [] })),
+      .map(({ message, remedy }) => ({ nodes: [], message, remedy })),
 };
 
 const multicastUnused: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look({ hosts, configuration }) {
     const firstPort = configuration?.multicast?.port ?? configuration?.ports.ring ?? 0;
     const paths = hosts.flatMap(({ node, facts }) =>
@@ -120,7 +116,6 @@ const multicastUnused: FindingKind = {
           state === 'failed'
             ? t`Allow UDP port ${firstPort + link} to ${group}, and IGMP or MLD, in the firewalls. If the switch uses IGMP or MLD snooping, enable a querier. On a routed link, raise \`transport.multicast.ttl\`.`
             : t`Check that the configuration file of ${peer} has the current \`transport\`, and restart nyxd there.`,
-        commands: [],
       }));
     });
   },
@@ -191,28 +186,24 @@ type LinkOf = ExaminedHost['facts']['links'][number];
 
 const linksSharePort: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look: (examined) =>
     linksAlike(examined, (one, other) => new Set([...one.ports, ...other.ports]).size === 1).map(
       ({ node, links, on }) => ({
         nodes: [node],
         message: t`links ${links} of ${node} use the same physical port, ${on.ports[0] ?? on.name}: one broken cable takes down both`,
         remedy: t`Move one link to a separate interface, ideally with a separate switch or a direct cable.`,
-        commands: [],
       }),
     ),
 };
 
 const linksShareNetwork: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look: (examined) =>
     linksAlike(examined, (one, other) => one.name !== other.name && one.network === other.network).map(
       ({ node, links, on }) => ({
         nodes: [node],
         message: t`links ${links} of ${node} are in the same subnet, ${on.network}: the kernel routes both through one interface`,
         remedy: t`Use a separate subnet for each link.`,
-        commands: [],
       }),
     ),
 };
@@ -223,7 +214,6 @@ const linksShareNetwork: FindingKind = {
  */
 const linksShareSwitch: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look({ hosts }) {
     const links = hosts.flatMap(({ node, facts }) =>
       facts.links.flatMap(({ link, interface: own }) => (own ? [{ node, link, own }] : [])),
@@ -242,7 +232,6 @@ const linksShareSwitch: FindingKind = {
           nodes: hosts.map(({ node }) => node),
           message: t`links ${first} and ${second} use the same switch or connected switches: one switch failure can take down both`,
           remedy: t`Move one link to a separate switch or a direct cable.`,
-          commands: [],
         },
       ];
     });
@@ -253,7 +242,6 @@ const BMC_AGENTS = /^fence_(ipmilan|redfish|i?drac|ilo|imm|rsa|rsb|amt)/;
 
 const firstLinkOnBmcNetwork: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look({ hosts, configuration }) {
     const bmcs = (configuration?.fencing.devices ?? [])
       .filter(({ agent }) => BMC_AGENTS.test(agent))
@@ -271,7 +259,6 @@ const firstLinkOnBmcNetwork: FindingKind = {
         nodes,
         message: t`link 0 of ${listed(nodes)} is on the network of the BMCs: DRBD replicates over link 0 by default, and one network failure would then break both replication and fencing`,
         remedy: t`Put another network first in each node's \`links\`. If DRBD already uses link 0, change the addresses in its resource file too.`,
-        commands: [],
       },
     ];
   },
@@ -279,7 +266,6 @@ const firstLinkOnBmcNetwork: FindingKind = {
 
 const singleLink: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look({ configuration }) {
     const nodes = configuration?.nodes ?? [];
     if (nodes.length < 2 || nodes.some(({ links }) => links.length > 1)) return [];
@@ -288,7 +274,6 @@ const singleLink: FindingKind = {
         nodes: nodes.map(({ name }) => name),
         message: t`the cluster has only one link: if it fails, the nodes lose contact and one of them is fenced`,
         remedy: t`Add a second link on another network, such as a direct cable, to each node's \`links\`.`,
-        commands: [],
       },
     ];
   },

@@ -62,7 +62,6 @@ const nyxNotEnabled: FindingKind = {
 
 const versionDiffers: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look({ hosts }): readonly Occurrence[] {
     const versions = [...new Set(hosts.map(({ facts }) => facts.version))];
     if (versions.length < 2) return [];
@@ -75,7 +74,6 @@ const versionDiffers: FindingKind = {
         nodes: hosts.map(({ node }) => node),
         message: t`${listedInFull(each)}: mixed versions are meant only for the duration of an upgrade`,
         remedy: t`Install the same version on all nodes, one node at a time.`,
-        commands: [],
       },
     ];
   },
@@ -114,7 +112,6 @@ const nodeMute: FindingKind = {
 
 const hostHalfSeen: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look: ({ hosts }) =>
     hosts
       .filter(({ facts }) => facts.missed.length > 0)
@@ -122,13 +119,11 @@ const hostHalfSeen: FindingKind = {
         nodes: [node],
         message: t`${node} could not check ${listedInFull(facts.missed)}: the check failed or timed out`,
         remedy: t`Run the checks again when the host is less busy. If they keep failing, look for a hung process on that host.`,
-        commands: [],
       })),
 };
 
 const nodeRefused: FindingKind = {
   severity: 'fault',
-  commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts }) =>
       (facts.ring?.refused ?? [])
@@ -142,14 +137,12 @@ const nodeRefused: FindingKind = {
           remedy:
             REFUSAL_REMEDIES[cause ?? '']?.() ??
             t`Use the same settings on both nodes, then restart Nyx on the node that you changed.`,
-          commands: [],
         })),
     ),
 };
 
 const datagramsRejected: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts }) =>
       (facts.ring?.refused ?? [])
@@ -158,7 +151,6 @@ const datagramsRejected: FindingKind = {
           nodes: [node],
           message: t`${node} drops unauthenticated datagrams that claim to be from ${peer}: ${reason}`,
           remedy: t`If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall. Never block the address of a node, because the source address may be forged.`,
-          commands: [],
         })),
     ),
 };

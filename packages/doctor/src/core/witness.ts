@@ -19,18 +19,16 @@ const floatingIn = ({ configuration }: Examined) => (configuration ? floatingAdd
 
 const witnessFails: FindingKind = {
   severity: 'fault',
-  commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts: { witness } }) => {
       if (!witness?.error) return [];
       const { message, remedy } = witness.error;
-      return [{ nodes: [node], message: t`${node} cannot use the witness: ${message}`, remedy, commands: [] }];
+      return [{ nodes: [node], message: t`${node} cannot use the witness: ${message}`, remedy }];
     }),
 };
 
 const witnessOnNode: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look(examined) {
     const fixed = witnessAddresses(examined).filter(
       (address) => !isLoopback(address) && !floatingIn(examined).some((floating) => floating.address === address),
@@ -41,14 +39,13 @@ const witnessOnNode: FindingKind = {
         [...links, ...(facts?.addresses ?? [])].find((address) => fixed.includes(address)) ??
         facts?.witness?.addresses.find(isLoopback);
       const message = t`the witness runs on ${name} (${shared ?? ''}): if that host fails, its peer cannot continue`;
-      return shared ? [{ nodes: [name], message, remedy: moveWitness(), commands: [] }] : [];
+      return shared ? [{ nodes: [name], message, remedy: moveWitness() }] : [];
     });
   },
 };
 
 const witnessOnFloatingAddress: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look: (examined) =>
     floatingIn(examined)
       .filter(({ address }) => witnessAddresses(examined).includes(address))
@@ -56,17 +53,15 @@ const witnessOnFloatingAddress: FindingKind = {
         nodes: [],
         message: t`the witness is at ${address}, the floating address of ${resource}: it fails together with the active node`,
         remedy: moveWitness(),
-        commands: [],
       })),
 };
 
 const witnessDisarmed: FindingKind = {
   severity: 'warning',
-  commands: 'none',
   look({ configuration }) {
     const message = t`the witness is disarmed: services do not fail over from the node with the casting vote`;
     const remedy = t`When the planned work is done, run: nyxctl witness arm`;
-    return configuration?.witness?.isDisarmed ? [{ nodes: [], message, remedy, commands: [] }] : [];
+    return configuration?.witness?.isDisarmed ? [{ nodes: [], message, remedy }] : [];
   },
 };
 
@@ -77,10 +72,9 @@ const weakWatchdog = (
   remedy: () => string,
 ): FindingKind => ({
   severity: 'warning',
-  commands: 'none',
   look({ hosts }) {
     const nodes = hosts.filter(({ facts }) => facts.witness?.watchdog && applies(facts)).map(({ node }) => node);
-    return nodes.length === 0 ? [] : [{ nodes, message: message(listed(nodes)), remedy: remedy(), commands: [] }];
+    return nodes.length === 0 ? [] : [{ nodes, message: message(listed(nodes)), remedy: remedy() }];
   },
 });
 
@@ -95,9 +89,7 @@ export function outageCosts(
 
 const costlyOutage = (outcome: OutageCost['outcome'], severity: FindingKind['severity']): FindingKind => ({
   severity,
-  commands: 'none',
-  look: (examined) =>
-    outageCosts(examined, outcome).map(({ message, remedy }) => ({ nodes: [], message, remedy, commands: [] })),
+  look: (examined) => outageCosts(examined, outcome).map(({ message, remedy }) => ({ nodes: [], message, remedy })),
 });
 
 export const WITNESS_FINDINGS = {
