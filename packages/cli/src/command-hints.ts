@@ -51,6 +51,7 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
     'fence add': ['stonith create'],
     'fence set': ['stonith update'],
     'fence remove': ['stonith delete', 'stonith remove'],
+    'secret set': ['secret add'],
     'alert list': ['alert config', 'alert show'],
     'alert add': ['alert create'],
     'defaults show': ['defaults list', 'property', 'resource defaults'],
