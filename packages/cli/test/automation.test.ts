@@ -216,6 +216,26 @@ describe('a declaration', { timeout: 60_000 }, () => {
     await jsonOf('unstandby beta');
   });
 
+  it('never ends the maintenance or the standby of a node by starting the cluster', async () => {
+    const standby = () =>
+      manager()
+        .status()
+        .nodes.map((node) => node.standby);
+    await jsonOf('standby --all --yes');
+    await jsonOf('maintenance on beta');
+    expect((await jsonOf('cluster stop --all --yes', 4)).error.remedy).toContain('maintenance off beta');
+    await jsonOf('maintenance off beta');
+    await jsonOf('cluster stop --all --yes');
+    await jsonOf('maintenance on beta');
+    expect((await jsonOf('cluster start --all', 4)).error.remedy).toContain('maintenance off beta');
+    await jsonOf('maintenance off beta');
+    const { stdout, stderr } = await run('cluster start --all');
+    expect(stdout + stderr).toContain('All nodes are in standby');
+    expect(standby()).toEqual([true, true]);
+    await jsonOf('unstandby alpha');
+    await jsonOf('unstandby beta');
+  });
+
   it('is listed with its effective settings, and without a webhook address', async () => {
     await jsonOf('alert add hook webhook webhook=https://chat.example.org/hunter2');
     const hook = { id: 'hook', kind: 'webhook', events: ['service', 'redundancy'], recipients: [] };

@@ -24,7 +24,7 @@ export * from './history.ts';
 export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKindSchema } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
-export { Override } from './overrides.ts';
+export { BY_CONFIGURATION, Override } from './overrides.ts';
 export { Recovery, UnconfirmedNode } from './recovery.ts';
 export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
 export { type ResourceArrival, type ResourceDefinition, ResourceDetails } from './resource-details.ts';

@@ -7,6 +7,9 @@ import { type Static, Type } from 'typebox';
 import { Requester } from './commands.ts';
 import { Named, Nullable } from './schema-vocabulary.ts';
 
+/** The `by` of an override that the configuration sets, and that no command can end. */
+export const BY_CONFIGURATION = 'the configuration';
+
 const Name = Nullable(Type.String());
 
 export const Override = Named('Override', {

@@ -4,7 +4,7 @@
  * A stopped cluster is a cluster in maintenance mode in which no resource is active. That mode survives a reboot, fences no
  * lost node and disarms a witness's watchdogs, so hosts and switches may go down and come back in any order.
  */
-import type { ResourceStatus, StatusView } from '@nyx/contract';
+import { BY_CONFIGURATION, type ResourceStatus, type StatusView } from '@nyx/contract';
 import { listed, NyxError } from '@nyx/foundation';
 import { printMoves, runChange, TIMEOUT_DEFAULT_MS, WAITING_OPTIONS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -41,6 +41,21 @@ function refuseUnmanaged({ resources }: StatusView): void {
   });
 }
 
+/** Ending the cluster's maintenance mode also ends that of single nodes and resources, which is someone else's work. */
+function refuseOtherMaintenance({ overrides }: StatusView): void {
+  const targets = overrides.flatMap(({ kind, by, node, resource }) =>
+    kind === 'maintenance' && by !== BY_CONFIGURATION ? (node ?? resource ?? []) : [],
+  );
+  if (targets.length === 0) return;
+  throw new NyxError(
+    'NYX_CLUSTER_NOT_MANAGED',
+    `Starting the cluster would end the maintenance of ${listed(targets)}.`,
+    {
+      remedy: `If that work is finished, run: nyxctl maintenance off ${targets.join(' ')}`,
+    },
+  );
+}
+
 /** Puts all nodes in standby at once, so that resources stop in order and none moves. Throws if one may still run. */
 async function stopResources(context: CommandContext, timeoutMs: number): Promise<void> {
   const { outcome } = await withProgress(context, () => context.api().standby('all', true, { timeoutMs }));
@@ -51,7 +66,7 @@ async function stopResources(context: CommandContext, timeoutMs: number): Promis
   throw new NyxError(
     outcome?.settled ? 'NYX_CLI_NOT_STOPPED' : 'NYX_API_TIMED_OUT',
     `The cluster is not stopped: ${problem}. All nodes are in standby.`,
-    { remedy: 'Check nyxctl status, and repeat the command. To run the services again: nyxctl unstandby --all' },
+    { remedy: 'Check nyxctl status, and repeat the command. To run the services again: nyxctl unstandby NODE...' },
   );
 }
 
@@ -78,6 +93,7 @@ export const clusterStop: Command = {
     const before = await configuredStatus(context);
     refuseUnmanaged(before);
     const changed = !isInMaintenance(before);
+    if (changed) refuseOtherMaintenance(before);
     if (changed && !(await confirmAction(context, options, 'Stop all services of the cluster?'))) return EXIT.refused;
     if (changed) await stopCluster(context, before, timeoutMs);
     await untilStatus(
@@ -107,8 +123,8 @@ export const clusterStart: Command = {
   argumentsUsage: '--all',
   options: { ...ALL, ...WAITING_OPTIONS },
   details: [
-    'Undoes cluster stop. Waits until all nodes are online, so that none is fenced, and ends every maintenance mode. The ' +
-      'resources are probed, and start in order. A node that was in standby before the stop stays in it, unless all nodes were.',
+    'Undoes cluster stop. Waits until all nodes are online, so that none is fenced, and ends maintenance mode. The ' +
+      'resources are probed, and start in order. A node that is in standby stays in it.',
   ],
   examples: ['nyxctl cluster start --all --timeout 10min'],
   async run(context, _given, options): Promise<ExitCode> {
@@ -126,8 +142,10 @@ export const clusterStart: Command = {
       return showResult(context, { changed: false }, ['unchanged: the cluster is not stopped']);
     // Maintenance mode with running resources is another operator's work, not a stopped cluster.
     refuseUnmanaged(status);
-    // An interrupted stop leaves all nodes in standby.
-    if (status.nodes.every(({ standby }) => standby)) await context.api().unstandby('all', { timeoutMs });
+    refuseOtherMaintenance(status);
+    // An interrupted stop leaves all nodes in standby, and only the operator knows which of them are fit for service.
+    if (status.nodes.every(({ standby }) => standby))
+      context.terminal.note(`All nodes are in standby. To run the services: ${context.program} unstandby NODE...`);
     return runChange(context, options, {
       ask: (wait) => context.api().maintenance({ on: false, ...WHOLE_CLUSTER }, wait),
       next: 'status',

@@ -1,6 +1,6 @@
 /** The form of a catalog entry, and the phrases that templates of several subjects share. */
 
-import type { JournalKind, Requester } from '@nyx/contract';
+import { BY_CONFIGURATION, type JournalKind, type Requester } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 
 /** The kind of an event and its text. `Parameters` must survive a JSON round trip, because they are replicated. */
@@ -26,9 +26,6 @@ export type EventOf<Catalog> = {
 export type Names = readonly string[];
 
 export const isOrAre = (subjects: readonly unknown[]): string => (subjects.length === 1 ? 'is' : 'are');
-
-/** Stands for the user in a setting that comes from the configuration. */
-export const BY_CONFIGURATION = 'the configuration';
 
 /** The user who gave a command, and the reason if there is one: `alice: more memory`. */
 export function describeRequester({ by, reason }: Requester): string {

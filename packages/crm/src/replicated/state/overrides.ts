@@ -3,9 +3,8 @@
  */
 
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
-import type { Override } from '@nyx/contract';
+import { BY_CONFIGURATION, type Override } from '@nyx/contract';
 import { indexBy } from '@nyx/foundation';
-import { BY_CONFIGURATION } from '../../reporting/template.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 type OverrideList = readonly Readonly<Override>[];

@@ -1,11 +1,10 @@
 /** The problems of resources, other than outages: overrides, remembered failures, and members that do not run. */
 
 import { SCORE_INFINITY, withoutNumber } from '@nyx/config';
-import type { Override, ResourceStatus } from '@nyx/contract';
+import { BY_CONFIGURATION, type Override, type ResourceStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { listed, t } from '@nyx/foundation';
 import { describeOutageCause } from '../../reporting/service-events.ts';
-import { BY_CONFIGURATION } from '../../reporting/template.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { cleanupStep, explainStep } from './outage-problems.ts';
 import { stateSentence } from './wording.ts';

@@ -4,10 +4,9 @@
  */
 
 import { type ClusterConfiguration, isPromotable, namesInState, type PlacedPrimitive } from '@nyx/config';
-import type { Override, Requester } from '@nyx/contract';
+import { BY_CONFIGURATION, type Override, type Requester } from '@nyx/contract';
 import type { CommandSummary } from '../../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
-import { BY_CONFIGURATION } from '../../../reporting/template.ts';
 import type { ClusterState, CommittedState } from '../../state/cluster-state.ts';
 import { mayRunAt } from '../../state/instance-queries.ts';
 import { isOfCluster, stopOf, unmanagedBy } from '../../state/overrides.ts';
