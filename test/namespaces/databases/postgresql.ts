@@ -65,9 +65,12 @@ export const postgresql: Database = {
   },
 
   async rejoin(pair, roles) {
-    await pair.session.untilStatus('a refused start on the former primary', DEADLINE_MS, ({ failures }) =>
-      failures.some(({ node, reason }) => node === roles.replica && reason.includes('needs a new copy')),
-    );
+    // After an interrupted crash recovery, PAF promotes the standby, and the former primary is already a standby itself.
+    const wasDemoted = (await pair.ask(roles.replica, 'ls /var/lib/postgresql/15/main/standby.signal')) !== '';
+    if (!wasDemoted)
+      await pair.session.untilStatus('a refused start on the former primary', DEADLINE_MS, ({ failures }) =>
+        failures.some(({ node, reason }) => node === roles.replica && reason.includes('needs a new copy')),
+      );
     await rebuild(pair, roles);
   },
 
