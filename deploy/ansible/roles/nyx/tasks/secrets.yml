@@ -1,7 +1,7 @@
 ---
 - name: Compare the secrets in check mode
   ansible.builtin.copy:
-    # nyxctl drops one final newline.
+    # The value is stored without its final newline.
     content: "{{ nyx_secrets[item] | string | regex_replace('\\r?\\n\\Z', '') }}"
     dest: /etc/nyx/secrets/{{ item }}
     owner: root
