@@ -23,7 +23,6 @@ function scriptedSecrets(): Secrets {
     set: change,
     remove: (name) => change(name, null),
     read: async (name) => values.get(name) ?? Promise.reject(new NyxError('NYX_HOST_SECRET_MISSING', name)),
-    warnings: () => [],
     onChange(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

@@ -31,7 +31,14 @@ export { type ResourceArrival, type ResourceDefinition, ResourceDetails } from '
 export * from './resource-log.ts';
 export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';
 export { RingView } from './ring-view.ts';
-export { SecretChange, SecretSummary, type Secrets, type SecretUse, SITE_CERTIFICATE_SECRET } from './secrets.ts';
+export {
+  SecretChange,
+  SecretSummary,
+  type Secrets,
+  type SecretUse,
+  type SecretWarning,
+  SITE_CERTIFICATE_SECRET,
+} from './secrets.ts';
 export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
 export * from './status-view.ts';
 export { describeRole, hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';

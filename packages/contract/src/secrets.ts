@@ -35,6 +35,14 @@ export const SecretChange = Type.Object({
 });
 export type SecretChange = Static<typeof SecretChange>;
 
+/** A secret whose current value is missing or in doubt. All online nodes compute the same warnings. */
+export interface SecretWarning extends Warning {
+  readonly secret: string;
+  readonly version: string;
+  /** The nodes that lack the value. Empty if the value itself is in doubt. */
+  readonly nodes: readonly string[];
+}
+
 /** Changes need no quorum, because a wrong BMC password must be correctable while a lost node waits to be fenced. */
 export interface Secrets {
   /** Returns the secrets of all online nodes, ordered by name. */
@@ -48,8 +56,6 @@ export interface Secrets {
   remove(name: string): Promise<SecretChange>;
   /** Returns this node's value, even if it is outdated. Rejects with `NYX_HOST_SECRET_MISSING` or `NYX_HOST_SECRET_EXPOSED`. */
   read(name: string): Promise<string>;
-  /** Returns a warning for each secret whose current value is missing on an online node. */
-  warnings(): Warning[];
-  /** Calls `listener` when values or warnings may have changed, until the returned function is called. */
+  /** Calls `listener` when values may have changed, until the returned function is called. */
   onChange(listener: () => void): () => void;
 }

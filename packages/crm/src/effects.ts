@@ -2,7 +2,14 @@
 
 import type { AlertPayload, OperationStatus } from '@nyx/agents/contract';
 import type { DeviceUse, NeededSecret, WitnessLocation } from '@nyx/config';
-import type { ClusterCommand, CommandAcceptance, DeviceTest, JournalEntry, Requester } from '@nyx/contract';
+import type {
+  ClusterCommand,
+  CommandAcceptance,
+  DeviceTest,
+  JournalEntry,
+  Requester,
+  SecretWarning,
+} from '@nyx/contract';
 import type {
   GroupConfiguration,
   GroupMember,
@@ -182,6 +189,8 @@ export type InputBody =
       readonly commandId: string;
       readonly unreadable: (NeededSecret & { readonly reason: string }) | null;
     }
+  /** All current warnings about the secrets, which are replicated outside the cluster state. */
+  | { readonly type: 'secret-warnings'; readonly warnings: readonly SecretWarning[] }
   /** The agent processes that a previous manager left running have ended. */
   | { readonly type: 'swept' }
   /**

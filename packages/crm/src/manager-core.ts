@@ -5,7 +5,7 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { CommandOutcome, Recovery, StatusView, TrendSample } from '@nyx/contract';
+import type { CommandOutcome, Recovery, SecretWarning, StatusView, TrendSample } from '@nyx/contract';
 import { forAnyReader } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
@@ -59,6 +59,7 @@ export class ManagerCore {
   readonly #witness: WitnessHandler;
   readonly #checkpoint: Checkpoint;
   readonly #writeHold: WriteHold;
+  #secretWarnings: readonly SecretWarning[] = [];
   #reportedSeq: number;
   #nowMs = 0;
   #epochMs = 0;
@@ -155,6 +156,8 @@ export class ManagerCore {
         return this.#reports.takeWritten(input.token, input.reason, this.#effects);
       case 'secrets-checked':
         return this.#disk.takeSecretCheck(input, this.#replica, this.#effects);
+      case 'secret-warnings':
+        return this.#takeSecretWarnings(input);
       case 'timer':
         return this.#takeTimer(input.id);
       case 'plan':
@@ -205,6 +208,13 @@ export class ManagerCore {
     this.#effects.statusChanged = true;
     if (quorum && this.#isDc()) this.#reports.observe({ quorum }, this.#effects);
     if (this.#isDc()) this.#reports.reportAbsent(this.#effects);
+  }
+
+  #takeSecretWarnings({ warnings }: InputOf<'secret-warnings'>): void {
+    if (JSON.stringify(warnings) === JSON.stringify(this.#secretWarnings)) return;
+    this.#secretWarnings = warnings;
+    // They change no plan, but the DC reviews the problems when it plans.
+    this.#noteChange();
   }
 
   #takeSilence(silence: InputOf<'silence'>): void {
@@ -494,6 +504,7 @@ export class ManagerCore {
       freeze: this.#freeze,
       witness: this.#witness,
       unsent: this.#unsent,
+      secretWarnings: this.#secretWarnings,
     };
   }
 

@@ -118,6 +118,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   });
   started = manager;
   secrets.onChange(() => manager.refreshSecrets());
+  secrets.reportWarnings();
   const programCalls = await listenForPrograms(programs.socket, answeringBy(manager, agents), log);
   stopped.then(() => leave(manager, log));
   const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network, secrets });
@@ -140,6 +141,7 @@ const shareSecrets = async (
     versionsFile: join(options.stateDirectory, 'secret-versions.json'),
     nodes: () => (manager()?.configuration() ?? local.configuration).nodes,
     uses: () => manager()?.secretUses() ?? null,
+    onWarnings: (warnings) => manager()?.noteSecretWarnings(warnings),
     wallClock,
     log,
   });

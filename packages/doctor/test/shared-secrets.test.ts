@@ -194,6 +194,7 @@ it('a node that cannot store the value is named, and gets it once it can', async
   await expectEverywhere('first');
   expect(await change('a', 'second')).toMatchObject({ missingOn: ['c'] });
   for (const node of NODES) expect(bed.warnings(node)).toEqual([expect.stringMatching(/missing on c,.*log of c/)]);
+  expect(bed.reported.get('a')).toMatchObject([{ secret: 'bmc', nodes: ['c'] }]);
   rmSync(obstacle, { recursive: true });
   await bed.on('c').check();
   expect(bed.values()).toEqual(everywhere('second'));

@@ -113,7 +113,6 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     ...certificates.warnings,
     ...remote.warnings,
     ...audit.warnings(),
-    ...secrets.warnings(),
   ];
   const stopRenewing = secrets.onChange(() => void remote.renew());
   const app = await createApi({
@@ -132,12 +131,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     },
     setSiteCertificate: (site, scope) => certificates.setSite(site, scope),
     warnings,
-    onWarnings: (observer) => {
-      const subscriptions = [remote.onWarnings(observer), secrets.onChange(observer)];
-      return () => {
-        for (const unsubscribe of subscriptions) unsubscribe();
-      };
-    },
+    onWarnings: (observer) => remote.onWarnings(observer),
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));
   log.log('info', 'The API is listening', { address: socketPath });

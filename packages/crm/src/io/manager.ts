@@ -23,6 +23,7 @@ import type {
   RevisionWithDocument,
   RingOperations,
   SecretUse,
+  SecretWarning,
   ServiceCheck,
   Simulation,
   SimulationRequest,
@@ -106,6 +107,8 @@ export interface RunningManager extends ClusterService {
   secretUses(): readonly SecretUse[] | null;
   /** Gives the current values of their secrets to this node's recurring monitors. Starts and stops nothing. */
   refreshSecrets(): void;
+  /** Replaces the warnings about secrets. They are problems of the verdict, so the DC alerts on those that last. */
+  noteSecretWarnings(warnings: readonly SecretWarning[]): void;
   /** Stops the manager immediately. Resources on this node keep running. */
   stop(): Promise<void>;
 }
@@ -361,6 +364,10 @@ class Manager implements RunningManager {
 
   refreshSecrets(): void {
     void this.#agents.refreshSecrets();
+  }
+
+  noteSecretWarnings(warnings: readonly SecretWarning[]): void {
+    this.#feed({ type: 'secret-warnings', warnings });
   }
 
   status(): StatusView {

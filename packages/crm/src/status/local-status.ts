@@ -31,6 +31,7 @@ export interface StatusSources {
   readonly freeze: Freeze;
   readonly witness: WitnessHandler;
   readonly unsent: UnsentMessages;
+  readonly secretWarnings: StatusInput['secretWarnings'];
 }
 
 export function localStatus(sources: StatusSources): StatusView {
@@ -82,6 +83,7 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     witness: witness.view,
     detectionSkewMs: ring.detectionSkewMs,
     ownNetworkFailure: reports.conditions.networkFailure,
+    secretWarnings: sources.secretWarnings,
     localWarnings: [
       ...freeze.warnings(),
       ...unsent.warnings,

@@ -1,7 +1,7 @@
 /** The input from which the status is built. */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { Warning } from '@nyx/contract';
+import type { SecretWarning, Warning } from '@nyx/contract';
 import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/client';
 import type { Schedule } from '@nyx/scheduler';
 import type { LocalRoleState } from '../member/local-role-machine.ts';
@@ -43,4 +43,5 @@ export interface StatusInput {
   readonly ownNetworkFailure: string | null;
   /** The warnings that only this node knows about. */
   readonly localWarnings: readonly Warning[];
+  readonly secretWarnings: readonly SecretWarning[];
 }

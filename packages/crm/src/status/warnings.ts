@@ -51,6 +51,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...banWarnings(input),
     ...standbyWarnings(input),
     ...removalWarnings(input),
+    ...secretWarnings(input),
     ...(witness ? witnessWarnings(input, witness) : []),
   ];
 }
@@ -135,6 +136,13 @@ const alertWarnings = ({ state }: StatusInput): Warning[] =>
       ? [warning('NYX_CLUSTER_ALERT_UNDELIVERED', t`${node.name} cannot deliver ${node.alertError}`)]
       : [],
   );
+
+/** A new version ends an acknowledgment. */
+const secretWarnings = (input: StatusInput): DetailedWarning[] =>
+  input.secretWarnings.map(({ secret, version, nodes, ...rest }) => ({
+    ...rest,
+    problem: { identity: [secret, version], nodes },
+  }));
 
 function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   if (!configuration) return [];

@@ -6,7 +6,7 @@
  * begins an exchange when the group changes, when its own entries change, and regularly while it lacks a value.
  */
 import { randomBytes } from 'node:crypto';
-import type { SecretChange, SecretSummary, Secrets, SecretUse, Warning } from '@nyx/contract';
+import type { SecretChange, SecretSummary, Secrets, SecretUse, SecretWarning } from '@nyx/contract';
 import { errorMessage, type Log, listed, NyxError, t, type WallClock, within } from '@nyx/foundation';
 import { generateEnvelopeKeys, openKey, sealKey } from '@nyx/foundation/envelope';
 import type { GroupHandle } from '@nyx/membership/client';
@@ -40,6 +40,8 @@ interface SharedSecretsOptions {
   readonly nodes: () => readonly { readonly id: number; readonly name: string }[];
   /** Returns `null` while this node has no configuration. */
   readonly uses: () => readonly SecretUse[] | null;
+  /** Receives all current warnings whenever they may have changed, and with each regular check. */
+  readonly onWarnings: (warnings: readonly SecretWarning[]) => void;
   readonly wallClock: WallClock;
   readonly log: Log;
 }
@@ -93,6 +95,7 @@ export class SharedSecrets implements Secrets {
     await this.#refresh();
     const isWaiting = this.#hasStrangers || this.#store.entries().some(({ state }) => state === 'outdated');
     if (isWaiting || this.#hasNews()) await this.#fetch();
+    this.reportWarnings();
   }
 
   async list(): Promise<SecretSummary[]> {
@@ -147,13 +150,14 @@ export class SharedSecrets implements Secrets {
     return secretsIn(this.#options.directory)(name);
   }
 
-  warnings(): Warning[] {
+  /** Passes a warning for each secret whose current value is missing on an online node to `onWarnings`. */
+  reportWarnings(): void {
     const entries = this.#store.entries();
     const inventories = this.#byName(new Map(this.#reported).set(this.#survey.node, entries));
     const used = new Set(
       entries.some(({ isRemoved }) => isRemoved) ? this.#options.uses()?.map(({ secret }) => secret) : [],
     );
-    return entries.flatMap((entry) => secretWarnings(entry, inventories, used.has(entry.name)));
+    this.#options.onWarnings(entries.flatMap((entry) => secretWarnings(entry, inventories, used.has(entry.name))));
   }
 
   onChange(listener: () => void): () => void {
@@ -237,6 +241,7 @@ export class SharedSecrets implements Secrets {
     this.#reported.set(node, question.entries);
     this.#store.learn(question.entries);
     for (const listener of this.#listeners) listener();
+    this.reportWarnings();
     if (question.isAnnouncement && node !== this.#survey.node) await this.#fetch();
     else if (this.#hasNews()) void this.#fetch();
     const wanted = valuesFor(this.#store.entries(), question.entries).slice(0, VALUES_PER_ANSWER);
