@@ -52,6 +52,7 @@ import { refuseManyEntries } from './server/json-size.ts';
 import { completeDocument, OPENAPI_BASE } from './server/openapi.ts';
 import { hideDigests } from './server/redaction.ts';
 import type { RouteOptions } from './server/route-options.ts';
+import { guardStaleNode } from './server/stale-node.ts';
 
 export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
   readonly log: Log;
@@ -278,6 +279,7 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   const authenticator = authenticatorOf(options);
   const authorizeAgain = guardAccess(app, authenticator, options);
   auditRequests(app, authenticator, options);
+  guardStaleNode(app, options.service);
   app.addHook('preHandler', authorizeAgain);
   app.addHook('preValidation', async ({ body }) => refuseManyKeys(body));
   app.addHook('preValidation', async (request) => refuseUndescribed(request));

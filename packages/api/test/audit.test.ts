@@ -219,14 +219,25 @@ it("counts an operator's changes after the first hundred in an hour, and still r
   expect([ofOtto.length, total(ofOtto), ofOlga?.length]).toEqual([101, 130, 3]);
 });
 
-it('accepts a recovery only from root while the node may have missed a revocation', async () => {
+it('accepts changes that need no quorum only from root while the node may have missed a revocation', async () => {
   const { call, signIn, local, service } = await auditBed();
   const alice = await signIn('alice');
   const confirm = ['nyx-secondary'];
   expect(await call('POST /api/v1/recovery', alice, { confirm })).toMatchObject({ changed: true });
+  expect(await call('PUT /api/v1/secrets/bmc', alice, { value: 'first' })).toMatchObject({ changed: true });
   service.evidence = { ...service.evidence, needsRoot: true };
   const refusal = { code: 'NYX_API_FORBIDDEN' };
-  expect(await call('POST /api/v1/recovery', alice, { confirm })).toMatchObject(refusal);
+  const requests = {
+    'POST /api/v1/recovery': { confirm },
+    'PUT /api/v1/secrets/bmc': { value: 'second' },
+    'DELETE /api/v1/secrets/bmc': undefined,
+    'PUT /api/v1/certificate': { keyPem: 'key', certificatePem: 'certificate' },
+    'DELETE /api/v1/certificate': undefined,
+    'PUT /api/v1/ring/expected-votes': { votes: 1 },
+  };
+  for (const [route, body] of Object.entries(requests))
+    expect(await call(route, alice, body), route).toMatchObject(refusal);
+  expect(await local.setSecret('bmc', 'second')).toMatchObject({ changed: true });
   const commands = [{ type: 'recover', confirm }];
   expect(await call('POST /api/v1/plan/refusals', alice, { commands })).toMatchObject([refusal]);
   expect(await local.recover(confirm, null)).toMatchObject({ changed: true });

@@ -1,24 +1,8 @@
 /** `recovery`: shows what is known about absent nodes, and lets an operator confirm that they are powered off. */
-import type { ClusterService } from '@nyx/contract';
-import { NyxError, t } from '@nyx/foundation';
-import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
-import { isForwarded } from '../server/access.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand, requireKnownNode } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
-
-/** Returns why this client cannot confirm a recovery, or `null`. A deleted administrator must not make a stale state win. */
-export async function remoteRecoveryError(request: FastifyRequest, service: ClusterService): Promise<NyxError | null> {
-  if (!isForwarded(request)) return null;
-  const { needsRoot, seenBy } = await service.recovery();
-  if (!needsRoot) return null;
-  return new NyxError(
-    'NYX_API_FORBIDDEN',
-    t`Only root on ${seenBy} can confirm this recovery, because the node has restarted and may have missed the revocation of a credential.`,
-    { remedy: t`Run as root on ${seenBy}: nyxctl recover` },
-  );
-}
 
 export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
   app.get(
@@ -62,8 +46,6 @@ export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
     async (request, reply) => {
       const { body, query } = request;
       for (const name of body.confirm) requireKnownNode(service, name);
-      const error = await remoteRecoveryError(request, service);
-      if (error) throw error;
       return executeCommand(service, { type: 'recover', confirm: body.confirm }, query, reply);
     },
   );

@@ -3,7 +3,7 @@ import { CommandPlan, CommandRefusals, PlannedCommand, type Simulation, Simulati
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
-import { remoteRecoveryError } from './recovery-routes.ts';
+import { staleNodeError } from '../server/stale-node.ts';
 
 /** The size limit of a simulation request, large enough for hundreds of assumptions. */
 const REQUEST_BYTES_MAX = 256 * 1024;
@@ -59,7 +59,9 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
     async (request) => {
       const { commands } = request.body;
       const refusals = await forReader(request, () => service.checkCommands(commands, request.caller));
-      const error = commands.some(({ type }) => type === 'recover') && (await remoteRecoveryError(request, service));
+      const error =
+        commands.some(({ type }) => type === 'recover') &&
+        (await staleNodeError(request, service, 'POST /api/v1/recovery'));
       if (!error) return refusals;
       const { code, message, remedy } = error;
       return refusals.map((each, index) => (commands[index]?.type === 'recover' ? { code, message, remedy } : each));
