@@ -172,6 +172,12 @@ describe('a declaration', { timeout: 60_000 }, () => {
     expect(readFileSync(path, 'utf8')).toBe(shown);
   });
 
+  it('refuses a secret that agents would get changed or empty, and repeats no value', async () => {
+    for (const value of ['\n\n', 'hunter2\uFFFD', 'hunter2\0']) await jsonOf('secret set odd', 2, value);
+    expect(JSON.stringify(await jsonOf('secret set odd=hunter2', 2))).not.toContain('hunter2');
+    expect(await jsonOf('secret list')).toEqual([]);
+  });
+
   it('notices a different password, inline secret or token, and shows no secret', async () => {
     for (const password of ['hunter2-first', 'hunter2-second']) {
       expect((await jsonOf('user password bob', 0, password)).changed).toBe(true);

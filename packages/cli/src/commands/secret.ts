@@ -1,6 +1,6 @@
 /** `secret set`, `secret list` and `secret remove`: manage the passwords that the configuration refers to by name. */
 import type { SecretChange } from '@nyx/contract';
-import { listedInFull, printable } from '@nyx/foundation';
+import { isIdentifier, listedInFull, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { formatTable } from '../screens/table.ts';
@@ -26,6 +26,25 @@ function printUsers({ terminal, program }: CommandContext, usedBy: SecretChange[
   }
 }
 
+/** The message omits the name, because it may have the form NAME=VALUE. */
+function checkName(name: string): void {
+  if (isIdentifier(name)) return;
+  throw new UsageError(
+    'The name of the secret is invalid.',
+    'Use letters, digits and _ . -, and start with a letter or _. The value is read from the terminal or from stdin.',
+  );
+}
+
+/** Refuses a value that agents would not get as it was given. */
+async function askValue({ terminal }: CommandContext, name: string): Promise<string> {
+  const value = (await terminal.askSecret(`Value of ${name}: `)).replace(/\r?\n$/, '');
+  if (value.trim() === '') throw new UsageError('No value was given. Nothing was changed.');
+  // Decoding has replaced each invalid byte with U+FFFD.
+  if (value.includes('\uFFFD') || value.includes('\0'))
+    throw new UsageError('The value is not UTF-8 text. Nothing was changed.', 'Convert it, for example with iconv.');
+  return value;
+}
+
 export const secretSet: Command = {
   argumentsUsage: 'NAME',
   options: {},
@@ -37,9 +56,8 @@ export const secretSet: Command = {
   examples: ['nyxctl secret set bmc'],
   async run(context, [name = '']) {
     const { terminal } = context;
-    const value = (await terminal.askSecret(`Value of ${name}: `)).replace(/\r?\n$/, '');
-    if (value === '') throw new UsageError('No value was given. Nothing was changed.');
-    const result = await context.api().setSecret(name, value);
+    checkName(name);
+    const result = await context.api().setSecret(name, await askValue(context, name));
     context.result(result);
     terminal.print(result.changed ? `Stored the secret ${name}.` : `unchanged: ${name} already has this value`);
     if (result.changed) printUsers(context, result.usedBy);
@@ -84,6 +102,7 @@ export const secretRemove: Command = {
   examples: ['nyxctl secret remove pdu'],
   async run(context, [name = '']) {
     const { terminal } = context;
+    checkName(name);
     const result = await context.api().removeSecret(name);
     context.result(result);
     terminal.print(result.changed ? `Removed the secret ${name}.` : `unchanged: there is no secret ${name}`);
