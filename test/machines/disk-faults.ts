@@ -283,7 +283,7 @@ async function failedHandlerIsSurvived(holder: Guest, other: Guest): Promise<voi
 async function standbyIsUpgraded(holder: Guest, other: Guest): Promise<void> {
   await submitChange(holder, `nodes/${other.name}/standby`);
   await eventually('replication to the standby node stops', () => hasDrbdState(holder, 'ro:Primary/Unknown'));
-  const preinst = readFileSync(join(REPOSITORY, 'deploy/debian/nyx.preinst'), 'utf8');
+  const preinst = readFileSync(join(REPOSITORY, 'deploy/debian/nyx-cluster.preinst'), 'utf8');
   for (const guest of [holder, other]) await guest.write('/run/preinst', preinst);
   const upgrade = 'sh /run/preinst upgrade 0.2.0 0.2.0';
   const refused = await holder.run(upgrade);

@@ -34,7 +34,7 @@ const SECRETS = { bmc: BMC_USER.password, mattermost: WEBHOOK_URL };
  */
 const adaptCommand = (line: string): string =>
   line
-    .replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx')
+    .replace('./nyx-cluster_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx')
     .replace('apt install', 'apt install --no-upgrade');
 
 const type = (host: SystemdHost, title: string): Promise<string> => runGuideBlock(host, title, SECRETS, adaptCommand);

@@ -13,9 +13,9 @@ Environment=NYX_RESTART_WITHIN=10min
 
 /** Installs the package, configuration and key, but does not start nyxd. */
 export async function installNyx(machine: VirtualMachine, configuration: string, key: Buffer): Promise<void> {
-  await machine.must('mount -o ro /dev/vdb /mnt && cp /mnt/nyx_*.deb . && umount /mnt');
+  await machine.must('mount -o ro /dev/vdb /mnt && cp /mnt/nyx-cluster_*.deb . && umount /mnt');
   await machine.write('/etc/systemd/system/nyxd.service.d/slow.conf', SLOW_MACHINE);
-  await machine.must('apt-get install --yes ./nyx_*.deb');
+  await machine.must('apt-get install --yes ./nyx-cluster_*.deb');
   await machine.write('/etc/nyx/nyx.yaml', configuration);
   await machine.must('base64 -d | install -m 600 /dev/stdin /etc/nyx/cluster.key', key.toString('base64'));
 }

@@ -73,10 +73,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     for (const log of [output, ...(await onAll('journalctl'))])
       expect(log).not.toMatch(new RegExp(`${BMC_USER.password}|nyxi_`));
     expect
-      .soft(await site().first.run(`diff -r ${PLAYBOOKS} /usr/share/doc/nyx/examples/ansible`))
+      .soft(await site().first.run(`diff -r ${PLAYBOOKS} /usr/share/doc/nyx-cluster/examples/ansible`))
       .toMatchObject({ status: 0 });
-    // Debian has an unrelated package of the same name, which patching must not install.
-    expect.soft(await site().first.must('apt-get --simulate dist-upgrade')).not.toContain('Inst nyx ');
     // From here on, the tests decide which updates exist.
     await onAll(
       `rm -f /etc/apt/sources.list.d/*; echo 'deb [trusted=yes] file:/mnt/shared/apt ./' >/etc/apt/sources.list`,
@@ -102,12 +100,12 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
 
   extended('upgrades no further node after an upgrade has failed', async () => {
     const preinst = `printf '#!/bin/sh\\nhostname >>/mnt/shared/attempts; exit 1' | install /dev/stdin DEBIAN/preinst`;
-    await site().first.must(tinyPackage('nyx', 99, preinst));
+    await site().first.must(tinyPackage('nyx-cluster', 99, preinst));
     await expectStop(
       /upgrade of host\d has not finished/,
       'cluster.yml',
       '-e',
-      `nyx_package_file=${site().shared}/apt/nyx.deb`,
+      `nyx_package_file=${site().shared}/apt/nyx-cluster.deb`,
     );
     expect(await site().first.must('wc -l </mnt/shared/attempts')).toBe('1');
   });
@@ -117,7 +115,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     await site().first.must(`dpkg-deb --raw-extract /mnt/shared/nyx.deb /tmp/nyx &&
       sed -i 's/^Version: .*/&+next/' /tmp/nyx/DEBIAN/control && dpkg-deb -Zzstd -z1 --build /tmp/nyx /mnt/shared/nyx.deb && rm -r /tmp/nyx`);
     await play('cluster.yml');
-    for (const version of await onAll(versionOf('nyx'))) expect(version).toMatch(/\+next$/);
+    for (const version of await onAll(versionOf('nyx-cluster'))) expect(version).toMatch(/\+next$/);
     expect(await onAll(SERVICE_PROCESS)).toEqual(before);
   });
 

@@ -26,7 +26,7 @@ const SECRETS: Readonly<Record<string, string>> = { bmc: BMC_USER.password, matt
  * packages saves time, and shows that Nyx does not need them.
  */
 const asHere = (line: string): string =>
-  line.replace('./nyx_*.deb nginx drbd-utils', '--no-install-recommends /mnt/shared/nyx.deb nginx');
+  line.replace('./nyx-cluster_*.deb nginx drbd-utils', '--no-install-recommends /mnt/shared/nyx.deb nginx');
 
 const RECORD_IPMITOOL = `mv /usr/bin/ipmitool /opt
 printf '#!/bin/sh\necho "$*" >>/mnt/shared/ipmitool-calls\nexec /opt/ipmitool "$@"\n' | install /dev/stdin /usr/bin/ipmitool`;
@@ -135,11 +135,6 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
     const calls = readFileSync(join(site().shared, 'ipmitool-calls'), 'utf8');
     expect(calls).toMatch(/^-E .* chassis power off$/m);
     for (const password of [BMC_USER.password, NEW_PASSWORD]) expect(calls).not.toContain(password);
-  });
-
-  it("keeps apt from replacing Nyx with Debian's unrelated package of the same name", async () => {
-    const host = await untilServed(site());
-    expect(await host.must('apt-get --simulate dist-upgrade')).not.toContain('Inst nyx ');
   });
 
   it("runs the listener and the witness in the sandboxes of this release's systemd", async () => {

@@ -65,7 +65,7 @@ async function install(host: SystemdHost, disk: string): Promise<void> {
     cp /mnt/shared/fence_nyx_lab /usr/sbin
     install -d -m 700 /etc/nyx/secrets
     cp -p /mnt/shared/bmc /mnt/shared/mattermost /etc/nyx/secrets
-    sed 's|device: /srv/page|device: ${disk}|' /usr/share/doc/nyx/examples/nyx.yaml >/etc/nyx/nyx.yaml`);
+    sed 's|device: /srv/page|device: ${disk}|' /usr/share/doc/nyx-cluster/examples/nyx.yaml >/etc/nyx/nyx.yaml`);
 }
 
 /** Returns the host's cluster status, or `null` if `nyxctl status` fails. */

@@ -19,7 +19,7 @@ const EDITS: readonly (readonly [path: string, pattern: RegExp, replacement: str
   ['package.json', /"version": ".*"/, `"version": "${VERSION}"`],
   ['CHANGELOG.md', /^## /m, `## ${VERSION} (unreleased)\n\n## `],
   [LEVEL_FILE, /FEATURE_LEVEL = \d+/, `FEATURE_LEVEL = ${level}`],
-  ['deploy/debian/nyx.preinst', /^level=\d+$/m, `level=${level}`],
+  ['deploy/debian/nyx-cluster.preinst', /^level=\d+$/m, `level=${level}`],
   [
     'packages/config/src/schema/document-schema.ts',
     /const DocumentSchema = Mapping\(\{/,
@@ -31,7 +31,7 @@ const COPY = `git -C "$0" ls-files -z --cached --others --exclude-standard |
   tar --create --directory="$0" --null --ignore-failed-read --files-from=- | tar --extract`;
 const BUILD = `npx -y pnpm@12 install --frozen-lockfile --prefer-offline
 deploy/package --quick
-install -m 644 .cache/dist/nyx_*.deb "$0"`;
+install -m 644 .cache/dist/nyx-cluster_*.deb "$0"`;
 
 /** Writes the uncompressed package to `destination`. Throws if an edit no longer fits the source. */
 export function buildNextRelease(destination: string): void {

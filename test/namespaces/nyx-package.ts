@@ -64,7 +64,9 @@ function buildIfOutdated(): string {
 function builtPackage(architecture: string): string {
   const built = join(REPOSITORY, '.cache', 'dist');
   try {
-    const name = readdirSync(built).find((file) => file.startsWith('nyx_') && file.endsWith(`_${architecture}.deb`));
+    const name = readdirSync(built).find(
+      (file) => file.startsWith('nyx-cluster_') && file.endsWith(`_${architecture}.deb`),
+    );
     return name === undefined ? '' : join(built, name);
   } catch {
     return '';

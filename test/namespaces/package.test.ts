@@ -44,7 +44,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   }, BUILD_DEADLINE_MS);
 
   it('depends only on packages that Debian provides', async () => {
-    expect(await host.must('apt-get --simulate install /mnt/shared/nyx.deb')).toContain('Inst nyx ');
+    expect(await host.must('apt-get --simulate install /mnt/shared/nyx.deb')).toContain('Inst nyx-cluster ');
   });
 
   it('enables the service without starting it, and installs the manuals and the documentation', async () => {
@@ -53,7 +53,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await property('UnitFileState', 'nyxd.service')).toBe('enabled');
     expect(await host.must('man --where nyxctl nyxd')).toContain('nyxd.8');
     await host.must(
-      'cd /usr/share/doc/nyx && ls CHANGELOG.md README.md troubleshooting.md guides/fencing.md reference/errors.md',
+      'cd /usr/share/doc/nyx-cluster && ls CHANGELOG.md README.md troubleshooting.md guides/fencing.md reference/errors.md',
     );
   });
 
@@ -124,17 +124,17 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   it("refuses to be purged while the host's policy keeps nyxd running", async () => {
     writeFileSync(join(site().shared, 'policy-rc.d'), '#!/bin/sh\nexit 101\n', { mode: 0o755 });
     const { stderr } = await host.run(
-      'cp /mnt/shared/policy-rc.d /usr/sbin; dpkg --purge nyx; rm /usr/sbin/policy-rc.d',
+      'cp /mnt/shared/policy-rc.d /usr/sbin; dpkg --purge nyx-cluster; rm /usr/sbin/policy-rc.d',
     );
     expect(stderr).toContain('Cannot remove Nyx while nyxd is running');
     await host.must('test -e /etc/nyx/cluster.key');
   });
 
   it('keeps the configuration on remove, and deletes everything on purge', async () => {
-    await host.must('dpkg --remove nyx');
+    await host.must('dpkg --remove nyx-cluster');
     expect(await property('ActiveState', 'nyxd.service')).not.toBe('active');
     await host.must('test -e /etc/nyx/nyx.yaml');
-    await host.must('dpkg --purge nyx');
+    await host.must('dpkg --purge nyx-cluster');
     await host.must('! ls -d /etc/nyx /var/lib/nyx /usr/lib/nyx');
   });
 });

@@ -21,9 +21,10 @@ describe.skipIf(reason !== null)('the .rpm', () => {
       const debian = currentPackage();
       const directory = join(debian, '..');
       execFileSync(join(import.meta.dirname, '../../deploy/package-rpm'), [debian], { stdio: 'pipe' });
-      const built = readdirSync(directory).find((file) => file.startsWith('nyx-') && file.endsWith('.rpm')) ?? '';
+      const built =
+        readdirSync(directory).find((file) => file.startsWith('nyx-cluster-') && file.endsWith('.rpm')) ?? '';
       const files = linesOf(`dpkg-deb --fsys-tarfile "$0" | tar --list | grep -v '/$'`, debian)
-        .filter((file) => !file.startsWith('./usr/share/lintian/') && !file.startsWith('./etc/apt/'))
+        .filter((file) => !file.startsWith('./usr/share/lintian/'))
         .map((file) => file.slice(1).replace(/^\/lib\//, '/usr/lib/'));
       const query = `rpm --query --package --queryformat '[%{FILEMODES:perms} %{FILENAMES}\\n]' "$0"`;
       const own = linesOf(query, join(directory, built)).filter((line) => !line.startsWith('d'));

@@ -18,7 +18,7 @@ describe.skipIf(reason !== null)('the bill of materials', () => {
   beforeAll(() => {
     root = mkdtempSync(join(tmpdir(), 'nyx-sbom-'));
     execFileSync('dpkg-deb', ['--extract', currentPackage(), root]);
-    components = JSON.parse(readFileSync(join(root, 'usr/share/doc/nyx/sbom.cdx.json'), 'utf8')).components;
+    components = JSON.parse(readFileSync(join(root, 'usr/share/doc/nyx-cluster/sbom.cdx.json'), 'utf8')).components;
     return () => rmSync(root, { recursive: true });
   }, BUILD_DEADLINE_MS);
 

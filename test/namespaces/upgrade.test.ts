@@ -108,7 +108,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster of this release', {
     const before = await processesOf(other);
     const { status, stderr } = await other.run(INSTALL.older);
     expect([status, stderr]).toEqual([1, expect.stringContaining(`Cannot downgrade Nyx: ${because}`)]);
-    expect(await other.must('dpkg --audit nyx; dpkg-query --show nyx')).toBe(`nyx\t${versions.newer}`);
+    expect(await other.must('dpkg --audit nyx-cluster; dpkg-query --show nyx-cluster')).toBe(
+      `nyx-cluster\t${versions.newer}`,
+    );
     expect(await processesOf(other)).toEqual(before);
   }
 
@@ -148,7 +150,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster of this release', {
       expect(metrics).toContain(`nyx_node_info{node="${name}",version="${version}"} 1`);
     }
     expect(await holder.must('nyxctl --version')).toBe(`nyxctl ${versions.newer}`);
-    const bill = JSON.parse(await holder.must('cat /usr/share/doc/nyx/sbom.cdx.json'));
+    const bill = JSON.parse(await holder.must('cat /usr/share/doc/nyx-cluster/sbom.cdx.json'));
     expect(bill.metadata.component.version).toBe(versions.newer);
     for (const host of site().hosts) {
       const { findings }: Examination = JSON.parse((await host.run('nyxctl doctor --json')).stdout);

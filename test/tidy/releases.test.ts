@@ -63,7 +63,7 @@ describe.skipIf(!hasDpkg)('the check before an upgrade', () => {
   function check(nyxctl: string, { alone = '' } = {}) {
     write('nyxctl', `#!/bin/sh\n${nyxctl}\n`);
     write('systemctl', '#!/bin/sh\n');
-    const script = pageAt('deploy/debian/nyx.preinst')
+    const script = pageAt('deploy/debian/nyx-cluster.preinst')
       .replaceAll('/usr/lib/nyx', directory)
       .replace(`${directory}/bin/node`, `'${process.execPath}'`);
     const env = { PATH: `${directory}:${process.env.PATH}`, NYX_UPGRADE_ALONE: alone };

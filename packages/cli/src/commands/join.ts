@@ -191,7 +191,7 @@ export const join: Command = {
             admission.offered.find((each) => each.address === localAddress) ?? { address: localAddress },
         ),
       );
-      terminal.print('To change the links, see /usr/share/doc/nyx/guides/network.md');
+      terminal.print('To change the links, see /usr/share/doc/nyx-cluster/guides/network.md');
     }
     const isKeyRotated = await retireKeys(context, timeoutMs);
     const changed = admission !== null || isServiceChanged || isKeyRotated;

@@ -22,7 +22,7 @@ const OTHER_LINKS =
   'In a new setup, pass --link ADDRESS for each link.';
 const VM_TIMING =
   'This host is a virtual machine. With the default timing, a node that is paused for two seconds is fenced. ' +
-  'To tolerate pauses, set timing: vm. See /usr/share/doc/nyx/guides/virtual-machines.md';
+  'To tolerate pauses, set timing: vm. See /usr/share/doc/nyx-cluster/guides/virtual-machines.md';
 
 async function writeInitialFiles(context: CommandContext, cluster: string, options: GivenOptions): Promise<void> {
   await refuseMember(context);

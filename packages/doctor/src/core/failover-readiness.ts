@@ -180,7 +180,7 @@ const vmTimingUnused: FindingKind = {
       {
         nodes,
         message: t`the hypervisor can pause ${listed(nodes)}, for example for a snapshot: with the current timing, a short pause gets a node fenced`,
-        remedy: t`To tolerate a pause of 30 s, set timing: vm. Failover from a hung node then takes 35 s longer. See /usr/share/doc/nyx/guides/virtual-machines.md`,
+        remedy: t`To tolerate a pause of 30 s, set timing: vm. Failover from a hung node then takes 35 s longer. See /usr/share/doc/nyx-cluster/guides/virtual-machines.md`,
       },
     ];
   },

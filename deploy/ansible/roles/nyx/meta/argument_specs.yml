@@ -20,7 +20,7 @@ argument_specs:
         description: The path of the Debian package on the control node.
         type: str
       nyx_package:
-        description: Without nyx_package_file, the package to install from an APT repository, as nyx=VERSION.
+        description: Without nyx_package_file, the package to install from an APT repository, as nyx-cluster=VERSION.
         type: str
       nyx_node_name:
         description: The node name of a new host. The default is its short host name.

@@ -1,9 +1,9 @@
 ---
-# There is no default, because Debian has an unrelated package named nyx.
+# There is no default, so that a new release in the repository does not upgrade the cluster unasked.
 - name: Require a source of the package
   ansible.builtin.assert:
-    that: nyx_package_file | length > 0 or '=' in nyx_package
-    fail_msg: The package is not specified. Set nyx_package_file, or set nyx_package to nyx=VERSION.
+    that: nyx_package_file | length > 0 or nyx_package is match('nyx-cluster(=|$)')
+    fail_msg: The package is not specified. Set nyx_package_file, or set nyx_package to nyx-cluster=VERSION.
     quiet: true
 
 # These tasks run apt-get, because the apt module resolves the dependencies of a package file differently from APT.
@@ -25,7 +25,7 @@
     argv: "{{ nyx_apt_install + ['--simulate'] }}"
   register: nyx_simulation
   check_mode: false
-  changed_when: nyx_simulation.stdout is search('(?m)^(Inst|Conf) nyx ')
+  changed_when: nyx_simulation.stdout is search('(?m)^(Inst|Conf) nyx-cluster ')
   when: not (ansible_check_mode and nyx_copy is changed)
 
 - name: Install or upgrade the package

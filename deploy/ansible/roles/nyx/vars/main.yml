@@ -1,6 +1,6 @@
 ---
 nyx_poll_seconds: 3
-nyx_package_copy: /var/cache/nyx.deb
+nyx_package_copy: /var/cache/nyx-cluster.deb
 nyx_apt_install:
   - apt-get
   - install
