@@ -8,7 +8,7 @@ import { pageAt } from '../documentation/command-lines.ts';
 
 const { version } = JSON.parse(pageAt('package.json'));
 const level = Number(/FEATURE_LEVEL = (\d+)/.exec(pageAt('packages/crm/src/replicated/apply/feature-level.ts'))?.[1]);
-const hasDpkg = spawnSync('dpkg', ['--version']).status === 0;
+const [hasDpkg, hasRpm] = ['dpkg', 'rpm'].map((program) => spawnSync(program, ['--version']).status === 0);
 
 let directory: string;
 const shell = (script: string): string =>
@@ -22,14 +22,20 @@ beforeEach(() => {
 
 it('the changelog and the compatibility policy describe this version', () => {
   expect(/^## (\S+) \((?:unreleased|\d{4}-\d\d-\d\d)\)$/m.exec(pageAt('CHANGELOG.md'))?.[1]).toBe(version);
-  expect(pageAt('docs/reference/compatibility.md')).toContain(`| ${version.replace(/\d+$/, '0')} | ${level} |`);
+  expect(pageAt('docs/reference/compatibility.md')).toContain(
+    `| ${version.replace(/\d+(-rc\.\d+)?$/, '0')} | ${level} |`,
+  );
 });
 
 describe.skipIf(!hasDpkg)('a history of releases', () => {
+  const dates = new Map<string, string>();
+
   /** Commits a version and its changelog heading, and returns the version of a build. */
   function commit(release: string, date: string): string {
     write('package.json', JSON.stringify({ version: release, private: true }, null, 2));
-    write('CHANGELOG.md', `## ${release} (${date})\n`);
+    for (const [name, earlier] of dates) if (earlier === 'unreleased') dates.delete(name);
+    const headings = [...dates.set(release, date)].map(([name, day]) => `## ${name} (${day})\n`);
+    write('CHANGELOG.md', headings.toReversed().join(''));
     return shell(`git add .
       git -c user.name=test -c user.email=test@localhost commit --quiet --no-gpg-sign --allow-empty --message=change
       deploy/version`);
@@ -40,16 +46,21 @@ describe.skipIf(!hasDpkg)('a history of releases', () => {
     shell('git init');
   });
 
-  it('gives each build a higher version than the one before, and only the release a plain one', () => {
+  it('gives each build a higher version than the one before, and only a release or a candidate a plain one', () => {
     const modify = (): string => shell('echo >>CHANGELOG.md; deploy/version');
     const versions = [
       ...[commit('0.9.0', 'unreleased'), modify(), commit('0.9.0', 'unreleased')],
       ...[commit('0.9.0', '2027-01-01'), modify(), commit('0.9.0', '2027-01-01')],
-      commit('0.10.0', 'unreleased'),
+      ...[commit('0.10.0', 'unreleased'), commit('0.10.0-rc.1', 'unreleased')],
+      ...[commit('0.10.0-rc.1', '2027-02-01'), commit('0.10.0-rc.1', '2027-02-01'), commit('0.10.0', 'unreleased')],
+      ...[commit('0.10.0-rc.2', 'unreleased'), commit('0.10.0-rc.2', '2027-03-01'), commit('0.10.0', 'unreleased')],
+      commit('0.10.0', '2027-04-01'),
     ];
-    expect(versions[3]).toBe('0.9.0');
-    for (const [index, later] of versions.slice(1).entries())
+    expect(versions.filter((each) => !each.includes('.g'))).toEqual(['0.9.0', '0.10.0~rc.1', '0.10.0~rc.2', '0.10.0']);
+    for (const [index, later] of versions.slice(1).entries()) {
       shell(`dpkg --compare-versions ${versions[index]} lt ${later}`);
+      if (hasRpm) expect(shell(`rpm --eval '%{lua:print(rpm.vercmp("${versions[index]}", "${later}"))}'`)).toBe('-1');
+    }
   });
 });
 
