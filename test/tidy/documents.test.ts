@@ -58,6 +58,17 @@ describe('documents', () => {
     expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
   });
 
+  test('the index of decisions has the number, title and status of every record, in order', () => {
+    const records = documents.filter(({ path }) => /^docs\/decisions\/(?!README)/.test(path));
+    const rows = records.map(({ path, text }) => {
+      const [, number, title] = /^# (\d{4}): (.*)/.exec(text) ?? [];
+      const successor = /^Status: superseded by \[?(\d{4})/m.exec(text)?.[1];
+      expect(path).toContain(`/${number}-`);
+      return `| [${number}](${posix.basename(path)}) | ${title}${successor ? ` (superseded by ${successor})` : ''} |`;
+    });
+    expect(pageAt('docs/decisions/README.md').match(/^\| \[.*/gm)).toEqual(rows.toSorted());
+  });
+
   test('docs/architecture.md shows the import table that is enforced', () => {
     const page = documents.find(({ path }) => path === 'docs/architecture.md')?.text ?? '';
     for (const [name, allowed] of Object.entries(MAY_IMPORT)) {
