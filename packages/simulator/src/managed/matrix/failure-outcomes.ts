@@ -1,6 +1,6 @@
 /**
  * States what a cluster must do about a failing agent. The sources are "Operations and monitors" in
- * docs/reference/configuration.md and "When a resource cannot be stopped" in docs/guides/fencing.md.
+ * docs/reference/configuration.md and "When a resource cannot be stopped" in docs/reference/fencing.md.
  *
  * An explanation in the status is accepted in place of a running service only if the fault is on every node, or if the
  * `on-fail` policy asks for no recovery.
