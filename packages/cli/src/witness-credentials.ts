@@ -8,7 +8,7 @@ import type { Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
 const PROMPTS = {
-  nyx: 'Token (from nyxd witness token): ',
+  nyx: 'Token (from nyx-witness token): ',
   etcd: 'USER:PASSWORD for etcd (empty if it needs none): ',
   s3: 'ACCESS_KEY:SECRET_KEY for the bucket: ',
 } as const;

@@ -1,4 +1,4 @@
-/** `nyxd witness`: runs the witness server, or manages its tokens. It reads no cluster configuration or key. */
+/** `nyx-witness`, and `nyxd witness` on a node: runs the witness server, or manages its tokens. It reads no cluster configuration or key. */
 import { once } from 'node:events';
 import { isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
@@ -16,7 +16,7 @@ const OPTIONS = {
   help: { type: 'boolean', default: false },
 } as const;
 
-const USAGE = `Usage: nyxd witness [COMMAND] [options]
+export const WITNESS_USAGE = `Usage: nyx-witness [COMMAND] [options]
 
 Run a witness server for two-node clusters in the foreground, or manage its tokens.
 
@@ -39,7 +39,7 @@ function parse(words: readonly string[]) {
     if (!/^\d+$/.test(values.port) || port > 65_535) throw new Error(`Invalid value "${values.port}" for --port`);
     return { ...values, port, command: positionals[0], name: positionals[1] ?? '' };
   } catch (error) {
-    throw new NyxError('NYX_HOST_WRONG_OPTION', errorText(error), { remedy: 'See: nyxd witness --help' });
+    throw new NyxError('NYX_HOST_WRONG_OPTION', errorText(error), { remedy: 'See: nyx-witness --help' });
   }
 }
 type Options = ReturnType<typeof parse>;
@@ -81,13 +81,13 @@ async function manageTokens(options: Options): Promise<string> {
   }
   const clusters = await tokens.list();
   if (json) return JSON.stringify({ clusters });
-  return clusters.join('\n') || 'No cluster has a token. Create one with: nyxd witness token NAME';
+  return clusters.join('\n') || 'No cluster has a token. Create one with: nyx-witness token NAME';
 }
 
-/** Takes the words after `witness`. Rejects with `NYX_HOST_WRONG_OPTION` or `NYX_WITNESS_SERVER_FAILED`. */
+/** Takes the words after the command. Rejects with `NYX_HOST_WRONG_OPTION` or `NYX_WITNESS_SERVER_FAILED`. */
 export async function runWitnessMode(words: readonly string[]): Promise<void> {
   const options = parse(words);
-  if (options.help) return void process.stdout.write(USAGE);
+  if (options.help) return void process.stdout.write(WITNESS_USAGE);
   try {
     await enterStateDirectory(options['state-dir']);
     if (options.command === undefined) await serve(options);

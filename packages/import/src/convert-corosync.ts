@@ -196,7 +196,7 @@ function witnessProposal(corosync: CorosyncConf): string {
   const host = valueAt(corosync, 'quorum.device.net.host') ?? 'HOST';
   const url = `https://${host.includes(':') ? `[${host}]` : host}:2225`;
   return (
-    `a witness replaces the quorum device and diskless SBD. Install Nyx on ${host}, and run \`systemctl enable --now nyx-witness\` and \`nyxd witness token NAME\` there. ` +
+    `a witness replaces the quorum device and diskless SBD. Install the package nyx-witness on ${host}, and run \`systemctl enable --now nyx-witness\` and \`nyx-witness token NAME\` there. ` +
     'Store the token in /etc/nyx/secrets/witness on both nodes. In the imported configuration, remove `quorum` and `timing`, and add ' +
     `\`witness: { backend: nyx, url: "${url}", fingerprint: FINGERPRINT, credentials: { secret: witness }, watchdog: {} }\`. Stop sbd and Corosync before Nyx starts`
   );

@@ -32,6 +32,6 @@ export const WITNESS_ERRORS = {
   },
   NYX_WITNESS_SERVER_FAILED: {
     meaning: 'The witness server could not start, or could not change its tokens.',
-    remedy: 'Check the state directory, its owner and the port. See: nyxd witness --help',
+    remedy: 'Check the state directory, its owner and the port. See: nyx-witness --help',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

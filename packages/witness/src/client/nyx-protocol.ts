@@ -6,7 +6,7 @@ import type { StoreProtocol } from './store.ts';
 import type { StoreConnections } from './store-connections.ts';
 
 export function nyxProtocol(connections: StoreConnections, token: string | null): StoreProtocol {
-  if (token === null || !/^[!-~]+$/.test(token)) throw malformedCredentials(t`that \`nyxd witness token\` prints`);
+  if (token === null || !/^[!-~]+$/.test(token)) throw malformedCredentials(t`that \`nyx-witness token\` prints`);
   const authorization = `Bearer ${token}`;
   const pathOf = (key: string): string => `${connections.basePath}/v1/records/${encodeURIComponent(key)}`;
   return {

@@ -25,7 +25,7 @@ export class ClusterTokens {
     const token = `${name}.${randomBytes(32).toString('hex')}`;
     await createDurableDirectory(this.#directory);
     if (await createFileOnce(join(this.#directory, name), hash('sha256', token))) return token;
-    throw refusal(`the cluster ${name} already has a token`, `To replace it, first run: nyxd witness revoke ${name}`);
+    throw refusal(`the cluster ${name} already has a token`, `To replace it, first run: nyx-witness revoke ${name}`);
   }
 
   async list(): Promise<readonly string[]> {
@@ -38,7 +38,7 @@ export class ClusterTokens {
     const name = this.clusterOf(nameOrToken) ?? nameOrToken;
     if (!(await this.list()).includes(name)) {
       const problem = name.includes('.') ? 'no cluster has this token' : `the cluster ${name} has no token`;
-      throw refusal(problem, 'See: nyxd witness list');
+      throw refusal(problem, 'See: nyx-witness list');
     }
     await unlink(join(this.#directory, name));
     await syncDirectory(this.#directory);
