@@ -1,33 +1,15 @@
 /**
- * Generates the man pages of `nyxctl` and `nyxd` from the same text as their `--help`.
+ * Generates the man pages of a cluster node. Those of `nyxctl` and `nyxd` have the same text as their `--help`.
  *
- * Usage: `node deploy/build/manual-pages.ts DIRECTORY`
+ * Usage: `node deploy/build/manual-pages.ts MAN_DIRECTORY`
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Command, OptionDescriptions, TableEntry } from '../../packages/cli/src/command.ts';
 import { GLOBAL_OPTIONS } from '../../packages/cli/src/command-line.ts';
 import { COMMANDS } from '../../packages/cli/src/command-table.ts';
 import { EXIT } from '../../packages/cli/src/exit-code.ts';
 import { DAEMON_USAGE } from '../../packages/daemon/src/command-line.ts';
-
-/** Escapes text for roff (see groff_char(7)). A leading `.` or `'` would otherwise start a roff request. */
-const plain = (text: string): string =>
-  text
-    .replaceAll('\\', '\\e')
-    .replaceAll('-', '\\-')
-    .replaceAll('`', '\\(ga')
-    .replaceAll('…', '\\&...')
-    .replace(/^[.']/gmu, '\\&$&');
-const bold = (text: string): string => `\\fB${plain(text)}\\fR`;
-const italic = (text: string): string => `\\fI${plain(text)}\\fR`;
-const literal = (lines: readonly string[]): string[] => ['.nf', ...lines.map(plain), '.fi'];
-
-const header = (name: string, summary: string): string[] => [
-  `.TH ${name.toUpperCase()} 8 "" "Nyx" "Nyx cluster manager"`,
-  '.SH NAME',
-  `${name} \\- ${plain(summary)}`,
-];
+import { configurationManual } from './configuration-manual.ts';
+import { bold, italic, literal, plain, usageSections, writeManual } from './roff.ts';
 
 const optionLines = (options: OptionDescriptions): string[] =>
   Object.entries(options).flatMap(([name, { value, help }]) => [
@@ -55,7 +37,6 @@ async function manualOfCommand(): Promise<string[]> {
     for (const entry of entries) lines.push(...commandLines(entry, await entry.load()));
   }
   return [
-    ...header('nyxctl', 'inspect and manage a Nyx high-availability cluster'),
     '.SH SYNOPSIS',
     `${bold('nyxctl')} ${italic('COMMAND')} [${italic('ARGUMENT')}...] [${italic('OPTION')}...]`,
     ...lines,
@@ -68,28 +49,22 @@ async function manualOfCommand(): Promise<string[]> {
       plain(meaning.replace('timedOut', 'timed out')),
     ]),
     '.SH SEE ALSO',
+    '.BR nyx.yaml (5),',
     '.BR nyxd (8)',
   ];
 }
 
-const manualOfDaemon = (): string[] => {
-  const [usage = '', , ...rest] = DAEMON_USAGE.trimEnd().split('\n');
-  return [
-    ...header('nyxd', 'Nyx high-availability cluster manager daemon'),
-    '.SH SYNOPSIS',
-    plain(usage.replace(/^Usage: /u, '')),
-    '.SH DESCRIPTION',
-    ...literal(rest),
-    '.SH FILES',
-    ...['.TP', bold('/etc/nyx/nyx.yaml'), 'The cluster configuration.'],
-    ...['.TP', bold('/etc/nyx/cluster.key'), 'The cluster key, which authenticates the nodes to each other.'],
-    '.SH SEE ALSO',
-    '.BR nyxctl (8)',
-  ];
-};
+const MANUAL_OF_DAEMON = [
+  ...usageSections(DAEMON_USAGE),
+  '.SH FILES',
+  ...['.TP', bold('/etc/nyx/nyx.yaml'), 'The cluster configuration.'],
+  ...['.TP', bold('/etc/nyx/cluster.key'), 'The cluster key, which authenticates the nodes to each other.'],
+  '.SH SEE ALSO',
+  '.BR nyx.yaml (5),',
+  '.BR nyxctl (8)',
+];
 
-const [directory] = process.argv.slice(2);
-if (directory === undefined) throw new Error('missing argument: the output directory for the man pages');
-mkdirSync(directory, { recursive: true });
-writeFileSync(join(directory, 'nyxctl.8'), `${(await manualOfCommand()).join('\n')}\n`);
-writeFileSync(join(directory, 'nyxd.8'), `${manualOfDaemon().join('\n')}\n`);
+const [, , directory] = process.argv;
+writeManual(directory, 'nyxctl.8', 'inspect and manage a Nyx high-availability cluster', await manualOfCommand());
+writeManual(directory, 'nyxd.8', 'Nyx high-availability cluster manager daemon', MANUAL_OF_DAEMON);
+writeManual(directory, 'nyx.yaml.5', 'configuration of a Nyx cluster', configurationManual());

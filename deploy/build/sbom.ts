@@ -2,22 +2,15 @@
  * Prints the software bill of materials (SBOM) of an installation, as CycloneDX 1.6 JSON. It has no timestamp or serial
  * number, so that the build is reproducible.
  *
- * Usage: `node deploy/build/sbom.ts NODE_DIRECTORY METAFILE.json... PACKAGE_DIRECTORY...`
- *
- * The Node.js in NODE_DIRECTORY may be for another architecture, so the versions of its libraries come from the Node.js
- * that runs this program. Fails unless both are the same release.
+ * Usage: `node deploy/build/sbom.ts PACKAGE_NAME NODE_DIRECTORY METAFILE.json... PACKAGE_DIRECTORY...`
  */
 import { execFileSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundledPackages, type Package, packageAt } from './bundled-packages.ts';
+import { type Runtime, runtimeAt, type Supplier, sha256Of } from './runtime.ts';
 
-/** The entries of `process.versions` that are not libraries inside Node.js. */
-const NOT_LIBRARIES = ['node', 'modules', 'napi', 'unicode'];
 /** The libraries of Node.js whose advisories are published for the npm package of the same name. */
 const FROM_NPM = ['acorn', 'amaro', 'undici'];
-const LIBRARY_NAMES: Readonly<Record<string, string>> = { ares: 'c-ares', uv: 'libuv', tz: 'tzdata' };
 /** The `vendor:product` by which the National Vulnerability Database identifies a component. */
 const CPE_PRODUCTS: Readonly<Record<string, string>> = {
   node: 'nodejs:node.js',
@@ -35,6 +28,14 @@ const CPE_PRODUCTS: Readonly<Record<string, string>> = {
   zstd: 'facebook:zstandard',
 };
 
+const SUPPLIERS: Readonly<Record<Supplier, string>> = {
+  nodejs: 'The Node.js project',
+  'conda-forge': 'conda-forge',
+  npm: 'A third party on npm (development build)',
+};
+
+const hashes = (content: string) => [{ alg: 'SHA-256', content }];
+
 const purlOf = (type: 'npm' | 'generic', name: string, version: string): string =>
   `pkg:${type}/${name.replace('@', '%40')}@${encodeURIComponent(version)}`;
 
@@ -44,10 +45,12 @@ function packageComponent({ name, version, license }: Package, type: 'npm' | 'ge
   return { 'bom-ref': purl, type: 'library', name, version, purl, licenses };
 }
 
-function runtimeComponent(name: string, version: string) {
+function runtimeComponent({ supplier, archives }: Runtime, name: string, version: string) {
   const product = CPE_PRODUCTS[name];
   // Advisories name the upstream version, without suffixes such as V8's `-node.66`.
   const upstream = version.replace(/[-+].*/u, '');
+  // A library without an archive of its own is compiled into Node.js.
+  const origins = archives.filter(({ component }) => component === name);
   return {
     'bom-ref': `runtime/${name}`,
     type: 'library',
@@ -55,33 +58,28 @@ function runtimeComponent(name: string, version: string) {
     version,
     purl: purlOf(FROM_NPM.includes(name) ? 'npm' : 'generic', name, version),
     ...(product !== undefined && { cpe: `cpe:2.3:a:${product}:${upstream}:*:*:*:*:*:*:*` }),
+    supplier: { name: SUPPLIERS[supplier] },
+    externalReferences: origins.map(({ url, sha256 }) => ({
+      type: 'distribution',
+      url,
+      ...(sha256 !== undefined && { hashes: hashes(sha256) }),
+    })),
   };
 }
 
-function nodeComponent({ directory, version, license }: Package) {
-  if (version !== process.versions.node) {
-    throw new Error(
-      `${directory} has Node.js ${version}, but the build runs on ${process.versions.node}. Use one version in package.json.`,
-    );
-  }
-  const binary = readFileSync(join(directory, 'bin/node'));
-  return {
-    ...runtimeComponent('node', version),
-    type: 'application',
-    description: 'Node.js, installed as /usr/lib/nyx/bin/node',
-    licenses: [{ expression: license }],
-    hashes: [{ alg: 'SHA-256', content: createHash('sha256').update(binary).digest('hex') }],
-  };
-}
-
-const [nodeDirectory = '', ...paths] = process.argv.slice(2);
+const [name = '', nodeDirectory = '', ...paths] = process.argv.slice(2);
 const source = packageAt(join(import.meta.dirname, '../..'));
 const built = execFileSync(join(source.directory, 'deploy/version'), { encoding: 'utf8' }).trim();
-const nyx = { ...packageComponent({ ...source, version: built }, 'generic'), type: 'application' };
-const node = nodeComponent(packageAt(nodeDirectory));
-const libraries = Object.entries(process.versions).flatMap(([key, version]) =>
-  version && !NOT_LIBRARIES.includes(key) ? [runtimeComponent(LIBRARY_NAMES[key] ?? key, version)] : [],
-);
+const nyx = { ...packageComponent({ ...source, name, version: built }, 'generic'), type: 'application' };
+const runtime = runtimeAt(nodeDirectory);
+const node = {
+  ...runtimeComponent(runtime, 'node', runtime.version),
+  type: 'application',
+  description: 'Node.js. The hash is that of the installed file bin/node.',
+  licenses: [{ expression: 'MIT' }],
+  hashes: hashes(sha256Of(join(nodeDirectory, 'bin/node'))),
+};
+const libraries = Object.entries(runtime.libraries).map((library) => runtimeComponent(runtime, ...library));
 const packages = bundledPackages(paths).map((each) => packageComponent(each, 'npm'));
 const bill = {
   bomFormat: 'CycloneDX',

@@ -12,7 +12,7 @@ import { documentedBlock, guideLines, runGuideBlock } from '../machines/document
 import { useHosts } from './bed.ts';
 import { BMC_USER } from './host-site.ts';
 import { untilServed, untilStatus, webServer } from './installed-hosts.ts';
-import { BUILD_DEADLINE_MS, currentPackage, skipReasonForPackage } from './nyx-package.ts';
+import { BUILD_DEADLINE_MS, currentPackage, skipReasonForPackage, unpackCommand } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
 import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
@@ -139,7 +139,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
 
   it("runs the listener and the witness in the sandboxes of this release's systemd", async () => {
     const host = await untilServed(site());
-    await host.must('systemctl start nyx-witness');
+    await host.must(`${unpackCommand('nyx-witness')} && systemctl start nyx-witness`);
     await host.until('curl -fsSk https://127.0.0.1:2224/ && curl -sSk https://127.0.0.1:2225/');
   });
 

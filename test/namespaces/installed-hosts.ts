@@ -28,7 +28,7 @@ const OUTLET_AGENT = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'agen
  * Boots the hosts and copies Nyx's files to them, without a package or a configuration. Also adds a unit `web.service`
  * for the cluster to manage.
  */
-export async function installUnconfigured({ hosts }: HostSite): Promise<void> {
+export async function installUnconfigured({ hosts }: Pick<HostSite, 'hosts'>): Promise<void> {
   const unpack = unpackCommand();
   for (const host of hosts) host.powerOn();
   for (const host of hosts) {

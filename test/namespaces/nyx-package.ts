@@ -1,4 +1,4 @@
-/** Provides the Debian package of this source tree, and rebuilds it when a source file is newer. */
+/** Provides the Debian packages of this source tree, and rebuilds them when a source file is newer. */
 import { execFileSync } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,6 +8,8 @@ const REPOSITORY = join(import.meta.dirname, '..', '..');
 export const BUILD_DEADLINE_MS = 1_200_000;
 /** The Debian packages that are needed to build the package, or to satisfy its dependencies on the test hosts. */
 const NEEDED = ['debhelper', 'lintian', 'ipmitool', 'kmod', 'resource-agents'];
+
+type PackageName = 'nyx-cluster' | 'nyx-witness';
 
 const outputOf = (program: string, words: readonly string[]): string =>
   execFileSync(program, words, { cwd: REPOSITORY, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
@@ -26,24 +28,24 @@ export function skipReasonForPackage(): string | null {
  * Returns the path of an up-to-date package, which is not compressed. If several processes call this, one builds and
  * the others wait.
  */
-export function currentPackage(): string {
+export function currentPackage(name: PackageName = 'nyx-cluster'): string {
   mkdirSync(join(REPOSITORY, '.cache'), { recursive: true });
   const lock = openSync(join(REPOSITORY, '.cache', 'package.lock'), 'w');
   try {
     // The lock belongs to the open file description, so it is held after `flock` exits and is released when this
     // process dies.
     execFileSync('flock', ['3'], { stdio: ['ignore', 'ignore', 'inherit', lock], timeout: BUILD_DEADLINE_MS });
-    return buildIfOutdated();
+    return buildIfOutdated(name);
   } finally {
     closeSync(lock);
   }
 }
 
 /** Returns the command that gives a test host the package's files, without running its scripts. */
-export const unpackCommand = (): string =>
-  `dpkg-deb --fsys-tarfile '${currentPackage()}' | tar -C / --keep-directory-symlink -x`;
+export const unpackCommand = (name?: PackageName): string =>
+  `dpkg-deb --fsys-tarfile '${currentPackage(name)}' | tar -C / --keep-directory-symlink -x`;
 
-function buildIfOutdated(): string {
+function buildIfOutdated(name: PackageName): string {
   const sources = outputOf('git', [
     'ls-files',
     'packages',
@@ -55,19 +57,19 @@ function buildIfOutdated(): string {
   ]).split('\n');
   const changedMs = Math.max(...sources.map((path) => modifiedMs(join(REPOSITORY, path))));
   const architecture = outputOf('dpkg', ['--print-architecture']);
-  if (modifiedMs(builtPackage(architecture)) <= changedMs)
+  if (modifiedMs(builtPackage(name, architecture)) <= changedMs)
     execFileSync(join(REPOSITORY, 'deploy/package'), ['--quick'], { stdio: 'pipe', timeout: BUILD_DEADLINE_MS });
-  return builtPackage(architecture);
+  return builtPackage(name, architecture);
 }
 
 /** Returns the path of the package in `.cache/dist/`, or an empty string if there is none. */
-function builtPackage(architecture: string): string {
+function builtPackage(name: PackageName, architecture: string): string {
   const built = join(REPOSITORY, '.cache', 'dist');
   try {
-    const name = readdirSync(built).find(
-      (file) => file.startsWith('nyx-cluster_') && file.endsWith(`_${architecture}.deb`),
+    const found = readdirSync(built).find(
+      (file) => file.startsWith(`${name}_`) && file.endsWith(`_${architecture}.deb`),
     );
-    return name === undefined ? '' : join(built, name);
+    return found === undefined ? '' : join(built, found);
   } catch {
     return '';
   }

@@ -1,4 +1,4 @@
-/** The Debian package, installed, upgraded and removed on a host with a real systemd. */
+/** The Debian packages, installed, upgraded and removed on a host with a real systemd. */
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -52,20 +52,29 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await property('ActiveState', 'nyxd.service')).toBe('inactive');
     expect(await property('UnitFileState', 'nyxd.service')).toBe('enabled');
     expect(await host.must('man --where nyxctl nyxd')).toContain('nyxd.8');
+    const manual = await host.must('man nyx.yaml');
+    const schema = await host.must('nyxctl config schema');
+    const keys = new Set<string>();
+    JSON.parse(schema, (name, value) => {
+      if (name === 'properties') for (const key of Object.keys(value)) keys.add(key);
+      return value;
+    });
+    expect(keys).toContain('stickiness');
+    expect([...keys].filter((key) => !new RegExp(`^ +${key}: `, 'm').test(manual))).toEqual([]);
     await host.must(
       'cd /usr/share/doc/nyx-cluster && ls CHANGELOG.md README.md troubleshooting.md guides/fencing.md reference/errors.md',
     );
   });
 
-  it('ships a disabled witness service, which runs unprivileged and accepts a token that root creates', async () => {
+  it('admits the witness package, whose disabled service runs unprivileged and accepts a token that root creates', async () => {
+    await host.must(`apt-get install --yes --no-remove '${currentPackage('nyx-witness')}' && man --where nyx-witness`);
     expect(await property('UnitFileState', 'nyx-witness.service')).toBe('disabled');
     await host.must('systemctl start nyx-witness');
-    const { token } = JSON.parse(await host.must('nyxd witness token first --json'));
+    const { token } = JSON.parse(await host.must('nyx-witness token first --json'));
     await host.until(
       `curl -fsSk -XPUT -H 'If-None-Match: *' --oauth2-bearer ${token} https://127.0.0.1:2225/v1/records/key`,
     );
     await host.must('test "$(stat -c %u /var/lib/nyx-witness/records/first/key.record)" != 0');
-    await host.must('systemctl stop nyx-witness');
   });
 
   it('runs resources once the host has a configuration', async () => {
@@ -135,6 +144,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await property('ActiveState', 'nyxd.service')).not.toBe('active');
     await host.must('test -e /etc/nyx/nyx.yaml');
     await host.must('dpkg --purge nyx-cluster');
-    await host.must('! ls -d /etc/nyx /var/lib/nyx /usr/lib/nyx');
+    await host.must('test ! -e /etc/nyx && test ! -e /var/lib/nyx && test ! -e /usr/lib/nyx');
+  });
+
+  it('leaves the witness running, until the purge of its own package stops it and deletes its state', async () => {
+    expect(await property('ActiveState', 'nyx-witness.service')).toBe('active');
+    expect(await host.must('nyx-witness list')).toBe('first');
+    await host.must('dpkg --purge nyx-witness');
+    expect(await property('ActiveState', 'nyx-witness.service')).toBe('inactive');
+    expect(await host.must("find /var/lib /usr/lib -maxdepth 2 -name 'nyx-witness*'")).toBe('');
   });
 });

@@ -8,6 +8,7 @@ import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { BMC_USER } from './host-site.ts';
 import { installUnconfigured, skipReasonForHosts, untilStatus } from './installed-hosts.ts';
+import { unpackCommand } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
 import type { SystemdHost } from './systemd-host.ts';
 
@@ -88,9 +89,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('replacing a host', () => {
   });
 
   it('keeps the witness, at which the old host cannot win', async () => {
-    await host(4).must('systemctl enable --now nyx-witness');
+    await host(4).must(`${unpackCommand('nyx-witness')} && systemctl enable --now nyx-witness`);
     await host(4).until('curl --silent --insecure https://192.168.2.124:2225');
-    const { token, fingerprint } = JSON.parse(await host(4).must('nyxd witness token web --json'));
+    const { token, fingerprint } = JSON.parse(await host(4).must('nyx-witness token web --json'));
     const options = `--store-fingerprint ${fingerprint} --no-watchdog --request-timeout 8s`;
     await host(1).must(`echo '${token}' | nyxctl witness add https://192.168.2.124:2225 ${options}`);
     await replace(3, 2);

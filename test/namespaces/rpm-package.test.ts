@@ -29,6 +29,13 @@ describe.skipIf(reason !== null)('the .rpm', () => {
       const query = `rpm --query --package --queryformat '[%{FILEMODES:perms} %{FILENAMES}\\n]' "$0"`;
       const own = linesOf(query, join(directory, built)).filter((line) => !line.startsWith('d'));
       expect(own.map((line) => line.slice(line.indexOf(' ') + 1)).toSorted()).toEqual(files.toSorted());
+      const version = linesOf('dpkg-deb --field "$0" Version', debian);
+      const label = linesOf(
+        `rpm --query --package --queryformat '%{EVR}\\n%{DESCRIPTION}' "$0"`,
+        join(directory, built),
+      );
+      expect(label[0]).toBe(`${version}-1`);
+      expect(label.join(' ')).toContain('never been run');
       for (const part of ['PREIN', 'POSTIN', 'PREUN'])
         linesOf(`rpm --query --package --queryformat '%{${part}}' "$0" | sh -n`, join(directory, built));
     },

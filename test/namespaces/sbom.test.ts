@@ -31,6 +31,13 @@ describe.skipIf(reason !== null)('the bill of materials', () => {
     }
   });
 
+  it('says that the Node.js of a development build is from npm', () => {
+    expect(components.find(({ name }) => name === 'node')).toMatchObject({
+      supplier: { name: expect.stringContaining('third party') },
+      externalReferences: [{ url: expect.stringMatching(/^pkg:npm\/node-linux-/) }],
+    });
+  });
+
   it('lists every npm package of the programs, the native modules and the console, and no build tool', () => {
     // esbuild writes the path of each source file into the bundle as a comment.
     const bundled = textsOf('usr/lib/nyx/lib/*.js')

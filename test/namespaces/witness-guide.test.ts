@@ -8,7 +8,7 @@ import { CLIENT_NAME } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { installUnconfigured, untilStatus } from './installed-hosts.ts';
-import { skipReasonForPackage } from './nyx-package.ts';
+import { currentPackage, skipReasonForPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
 import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
@@ -49,7 +49,10 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
   const adding = (line: string, credentials: string): string => `echo '${credentials}' | ${line} ${TIMEOUT}`;
 
   beforeAll(async () => {
-    await installUnconfigured(site());
+    third().powerOn();
+    await installUnconfigured({ hosts: [site().first, site().second] });
+    await third().until('systemctl is-system-running');
+    await third().must(`dpkg --install '${currentPackage('nyx-witness')}'`);
     for (const host of [site().first, site().second])
       closers.push(await attachWatchdog(host, site().shared, () => resets.push(host.name)));
   });
@@ -64,7 +67,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
     expect(await second.must(`echo ${invitation} | nyxctl join 10.77.1.1`)).toContain('nyxctl witness add');
     await third().must('systemctl enable --now nyx-witness');
     await third().until('curl --silent --insecure https://192.168.2.123:2225');
-    const { token, fingerprint } = JSON.parse(await third().must('nyxd witness token web --json'));
+    const { token, fingerprint } = JSON.parse(await third().must('nyx-witness token web --json'));
     const add = pages.take('nyxctl witness add https://192.168.2.10:2225 --store-fingerprint FINGERPRINT', {
       '192.168.2.10': '192.168.2.123',
       FINGERPRINT: fingerprint,
@@ -113,8 +116,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
   });
 
   it('replaces a revoked token, and says what a network outage costs', async () => {
-    await third().must('nyxd witness revoke web');
-    const { token, fingerprint } = JSON.parse(await third().must('nyxd witness token web --json'));
+    await third().must('nyx-witness revoke web');
+    const { token, fingerprint } = JSON.parse(await third().must('nyx-witness token web --json'));
     const add = `nyxctl witness add https://192.168.2.123:2225 --store-fingerprint ${fingerprint}`;
     const output = (await site().first.must(adding(add, token))).replaceAll(/\s+/g, ' ');
     expect(output).toMatch(/a network outage of more than 8 s can .* State ready/);

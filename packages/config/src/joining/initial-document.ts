@@ -11,7 +11,7 @@ export interface FirstNode {
 
 export const initialDocument = ({ cluster, node, links, isUnfenced }: FirstNode): string => `\
 # Cluster configuration. Change it with nyxctl config edit on any node; Nyx then updates this file automatically.
-# The available keys are in /usr/share/doc/nyx-cluster/reference/configuration.md. For editor completion, see nyxctl config schema.
+# For the available keys, see man nyx.yaml. For editor completion, see nyxctl config schema.
 cluster: ${cluster}
 
 nodes:
