@@ -1,0 +1,116 @@
+/**
+ * `pnpm release`: adds the version of this commit to a directory that a static web server can host. It uploads nothing.
+ * See docs/internals/releasing.md.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { writeAptRepository } from './apt-repository.ts';
+import { publishedUrl } from './publisher.ts';
+import { publicKeyOf, signChecksums, verifiedPackages } from './signing.ts';
+
+const REPOSITORY = join(import.meta.dirname, '..', '..');
+/** The Debian package of each program that a release needs. */
+const TOOLS = { dh: 'debhelper', rpmbuild: 'rpm', aptly: 'aptly', gpg: 'gnupg', git: 'git' };
+
+const USAGE = `Usage: pnpm release --key FINGERPRINT [--output DIRECTORY] RUNTIME...
+
+Build the packages, their bills of materials and checksums, and a signed apt repository.
+
+  RUNTIME             the Node.js for one architecture: a tarball of the Node.js project, with its
+                      SHASUMS256.txt beside it, or a conda-forge environment
+  --key FINGERPRINT   the GnuPG key that signs the release
+  --output DIRECTORY  the directory to publish, with the earlier versions (dist/release)`;
+
+const outputOf = (program: string, ...words: readonly string[]): string =>
+  execFileSync(program, words, { cwd: REPOSITORY, encoding: 'utf8', stdio: 'pipe' });
+
+/** Runs a build script, which explains its own errors. */
+function build(script: string, words: readonly string[], env = process.env): void {
+  const { status } = spawnSync(join(REPOSITORY, script), words, { env, stdio: 'inherit' });
+  if (status !== 0) throw new Error(`${script} failed. Nothing was released.`);
+}
+
+function requireTools(): void {
+  const missing = Object.entries(TOOLS).flatMap(([program, name]) =>
+    spawnSync('sh', ['-c', `command -v ${program}`]).status === 0 ? [] : name,
+  );
+  if (missing.length > 0) throw new Error(`Build tools are missing. Run: apt-get install ${missing.join(' ')}`);
+}
+
+/** The packages would include untracked documents, so those count as changes too. */
+function requireCommit(): void {
+  const changes = outputOf('git', 'status', '--porcelain');
+  if (changes !== '') throw new Error(`A release is built from a commit. Commit or remove these changes:\n${changes}`);
+}
+
+/** Writes the files of this version into `directory`. */
+function buildVersion(directory: string, runtimes: readonly string[]): void {
+  build('deploy/package', runtimes, { ...process.env, NYX_OUTPUT: directory });
+  const packages = globSync(join(directory, '*.deb'));
+  for (const path of packages) {
+    const bill = `./usr/share/doc/${basename(path).replace(/_.*/u, '')}/sbom.cdx.json`;
+    const text = outputOf('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar --extract --to-stdout "$1"', path, bill);
+    writeFileSync(path.replace(/deb$/u, 'cdx.json'), text);
+  }
+  build('deploy/package-rpm', packages);
+  mkdirSync(join(directory, 'untested-rpm'));
+  for (const name of globSync('*.rpm', { cwd: directory }))
+    renameSync(join(directory, name), join(directory, 'untested-rpm', name));
+  writeFileSync(join(directory, 'CHANGELOG.md'), readFileSync(join(REPOSITORY, 'CHANGELOG.md')));
+}
+
+/** Changes `output` only after everything has been built and signed. */
+function release(output: string, key: string, runtimes: readonly string[]): void {
+  const publisher = readFileSync(join(REPOSITORY, 'deploy/publisher'), 'utf8');
+  const url = publishedUrl(publisher);
+  requireTools();
+  requireCommit();
+  const publicKey = publicKeyOf(key);
+  const version = outputOf(join(REPOSITORY, 'deploy/version')).trim();
+  const published = join(output, 'versions', version);
+  if (existsSync(published))
+    throw new Error(`${published} exists, and a version must never change. If it was not uploaded, delete it.`);
+  const earlier = globSync('versions/*', { cwd: output }).flatMap((each) => verifiedPackages(join(output, each), key));
+
+  const staging = `${output}.new`;
+  const [files, index] = [join(staging, 'version'), join(staging, 'index')];
+  rmSync(staging, { recursive: true, force: true });
+  try {
+    mkdirSync(index, { recursive: true });
+    buildVersion(files, runtimes);
+    signChecksums(files, key);
+    writeAptRepository(index, [...earlier, ...verifiedPackages(files, key)], url, key);
+    writeFileSync(join(index, 'nyx.asc'), publicKey);
+    writeFileSync(join(index, 'publisher'), publisher);
+    mkdirSync(join(output, 'versions'), { recursive: true });
+    for (const name of readdirSync(index)) {
+      rmSync(join(output, name), { recursive: true, force: true });
+      renameSync(join(index, name), join(output, name));
+    }
+    renameSync(files, published);
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+  }
+  if (version.includes('.g'))
+    console.log('This is a development build, because this commit did not date the changelog.');
+  console.log(`Version ${version} is ready. Upload ${output} to ${url}.`);
+}
+
+try {
+  // The web server must be able to read the files.
+  process.umask(0o022);
+  const { values, positionals } = parseArgs({
+    options: { key: { type: 'string' }, output: { type: 'string' }, help: { type: 'boolean' } },
+    allowPositionals: true,
+  });
+  // pnpm runs scripts in the repository's root. An absolute path is also never taken for an architecture.
+  const fromCaller = (path: string): string => resolve(process.env.INIT_CWD ?? '', path);
+  if (values.help) console.log(USAGE);
+  else if (values.key === undefined || positionals.length === 0) throw new Error(USAGE);
+  else release(fromCaller(values.output ?? join(REPOSITORY, 'dist/release')), values.key, positionals.map(fromCaller));
+} catch (error) {
+  console.error((error as Error).message);
+  process.exitCode = 1;
+}

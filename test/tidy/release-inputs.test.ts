@@ -1,0 +1,57 @@
+/** Tests which publishers and runtimes a release refuses. `pnpm test:release` tests the releases that it accepts. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { prepareRuntimes } from '../../deploy/build/prepare-runtimes.ts';
+import { publishedUrl } from '../../deploy/build/publisher.ts';
+
+describe('the publisher', () => {
+  const COMPLETE = 'URL: https://example.org/nyx/\nMaintainer: A B <a@example.org>\nSecurity-Contact: s@example.org\n';
+
+  it('gives the URL without its final slash', () => {
+    expect(publishedUrl(`# URL: a comment\n${COMPLETE}`)).toBe('https://example.org/nyx');
+  });
+
+  it.each([
+    ['URL', ' https://example.org/nyx/', ''],
+    ['URL', 'https://', 'https://user:password@'],
+    ['URL', 'Maintainer', 'URL: https://example.net\nMaintainer'],
+    ['Maintainer', 'a@example.org', 'root@localhost'],
+    ['Security-Contact', ' s@example.org', ''],
+  ])('is refused for its %s if %j becomes %j', (field, valid, invalid) => {
+    expect(() => publishedUrl(COMPLETE.replace(valid, invalid))).toThrow(new RegExp(`commit:\n  ${field}: .*$`));
+  });
+});
+
+describe('a runtime', () => {
+  const tarball = (version: string): string => `top=node-v${version}-linux-x64
+    mkdir -p $top/bin && touch $top/bin/node $top/LICENSE && tar -czf $top.tar.gz $top
+    sha256sum $top.tar.gz >SHASUMS256.txt`;
+  const { node } = process.versions;
+  const NAME = `node-v${node}-linux-x64.tar.gz`;
+  /** An environment whose `bin/node` is a small program that needs only glibc. */
+  const conda = (record: object): string => `mkdir bin conda-meta && cp /bin/true bin/node
+    echo '${JSON.stringify({
+      ...{ name: 'nodejs', channel: 'conda-forge', depends: [] },
+      ...{ paths_data: { paths: [{ _path: 'bin/node', sha256: 'SUM' }] }, ...record },
+    })}' | sed "s/SUM/$(sha256sum bin/node | cut -c -64)/" >conda-meta/nodejs.json`;
+
+  it.each([
+    ['from npm', 'mkdir bin && touch bin/node package.json', ['.'], 'A copy from npm is not accepted'],
+    ['without checksums', `${tarball(node)}; rm SHASUMS256.txt`, [NAME], 'SHASUMS256.txt is missing'],
+    ['with another checksum', `${tarball(node)}; echo >>${NAME}`, [NAME], 'does not have the checksum'],
+    ['of another major version', tarball('22.0.0'), ['node-v22.0.0-linux-x64.tar.gz'], 'has Node.js 22.0.0'],
+    ['for the same architecture', tarball(node), [NAME, NAME], 'second runtime for amd64'],
+    ['from another channel', conda({ channel: 'not-conda-forge' }), ['.'], 'not from a package of conda-forge'],
+    ['that was modified', `${conda({})}; echo >>bin/node`, ['.'], 'has changed'],
+    ['for a newer glibc', conda({ depends: ['__glibc >=2.34,<3'] }), ['.'], 'needs glibc 2.34'],
+  ])('%s is refused', (_, script, sources, message) => {
+    const cwd = mkdtempSync(join(tmpdir(), 'nyx-runtime-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    execFileSync('sh', ['-euc', script], { cwd });
+    const paths = sources.map((source) => join(cwd, source));
+    expect(() => prepareRuntimes(join(cwd, 'prepared'), paths)).toThrow(message);
+  });
+});
