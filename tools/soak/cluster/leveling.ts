@@ -22,6 +22,9 @@ const LOGS = [
   { name: 'audit trail', path: /\/audit\/[a-z]+\.jsonl(\.1)?$/, limitKiB: 4096 },
   { name: 'daemon log', path: /\/log\/nyx(d|-manager)\.log(\.1)?$/, limitKiB: 2048 },
   { name: 'black box', path: /\/log\/black-box-[a-z]+\.log(\.1)?$/, limitKiB: 256 },
+  // These two keep the latest 40 outages and 200 events. Their sizes vary with the kinds of steps, around 400 and 100 KiB.
+  { name: 'outage list', path: /\/api\/outages\.json$/, limitKiB: 768 },
+  { name: 'checkpoint', path: /\/checkpoint-state$/, limitKiB: 256 },
   // Their number is not judged: the logs of a removed resource stay until an operator deletes them.
   { name: 'agent log', path: /\/agent-logs\/[^/]+\.jsonl(\.1)?$/, limitKiB: 256 },
 ];
