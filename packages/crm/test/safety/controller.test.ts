@@ -1,0 +1,253 @@
+/** Tables for the controller of `dc/cycle.ts`: when the DC plans, and which decisions a plan sends. */
+import { expect, it } from 'vitest';
+import { Controller, type ControllerView, mayRunWhileFrozen, warmUpPlanner } from '../../src/dc/cycle.ts';
+import { type Effects, noEffects } from '../../src/effects.ts';
+import { fencingStep } from '../../src/replicated/messages/fencing-messages.ts';
+import type { Dispatch, MessageBody } from '../../src/replicated/messages/messages.ts';
+import type { AgentAttribute } from '../../src/replicated/state/agent-attributes.ts';
+import {
+  access,
+  cluster,
+  environment,
+  fencing,
+  operation,
+  planOf,
+  REQUESTED,
+  record,
+  SHARED_DISK,
+  type Situation,
+  WATCHDOG,
+} from './situation.ts';
+
+/** Returns the view of the DC alpha. Every plan has the listed actions. */
+function viewOf(
+  situation: Situation,
+  planned: readonly string[] = [],
+  changes: Partial<ControllerView> = {},
+): ControllerView {
+  const context = cluster({ ...situation, state: { agents: { 'ocf:heartbeat:Dummy': null }, ...situation.state } });
+  const schedule: ControllerView['schedule'] = (model) => {
+    const plan = environment.schedule(model);
+    return { ...plan, summary: [], graph: { ...plan.graph, ...planOf(...planned).graph } };
+  };
+  return {
+    ...{
+      ...context,
+      schedule,
+      self: { name: 'alpha', id: 1 },
+      nowMs: 0,
+      epochMs: 0,
+      quorate: true,
+      isFrozen: false,
+      idPrefix: 'dc',
+    },
+    ...{ detectionSkewMs: 0, silentMs: () => 0, agreedHolder: 'alpha', together: null, ownNetworkFailure: null },
+    ...{ mayPeerResume: false, lacksStatus: () => false, problems: () => [], silenceSince: () => null },
+    ...changes,
+  } as ControllerView;
+}
+
+function effectsOf(act: (effects: Effects) => void): Effects {
+  const effects = noEffects();
+  act(effects);
+  return effects;
+}
+
+function decisionsOf(controller: Controller, view: ControllerView | null): readonly MessageBody[] {
+  controller.noteChange(null, noEffects());
+  return effectsOf((effects) => controller.plan(view, effects)).send.filter(({ type }) => type !== 'incidents');
+}
+
+function wordsOf(body: MessageBody): readonly string[] {
+  if (body.type === 'dispatch') return body.shutdowns.map((node) => `shutdown ${node}`);
+  return ['step' in body ? `${body.type} ${body.step}` : body.type];
+}
+
+const FROZEN = { isFrozen: true };
+const INQUORATE = { quorate: false };
+const SHUTDOWN = ['shutdown - beta'];
+const PROBED = { history: [record('monitor', { exitCode: 7, expectedExitCode: 7 })] };
+const UNRECORDED: Situation = { nodeCount: 3, primary: { recordedOn: ['alpha'] } };
+const DRAINING: Situation = { beta: { condition: 'leaving', ...access('fabric-fenced') }, role: 'non-primary' };
+
+it.each<[string, Situation, readonly string[], Partial<ControllerView>, string]>([
+  ['nothing to do', {}, [], {}, 'settled'],
+  ['a settled cluster', { state: { settled: true } }, [], {}, ''],
+  ['an agent without metadata', { state: { agents: {} } }, [], {}, ''],
+  ['an operation in flight', { on: { 'web@beta': { pending: [operation('probe')] } } }, [], {}, ''],
+  ['an uncertain node that is catching up', { beta: { condition: 'joining', uncertain: true } }, [], {}, ''],
+  ['an unfencing in progress', { beta: access('granting') }, [], {}, ''],
+  ['a fencing in progress', { beta: { condition: 'lost', fencing: fencing('running') } }, [], {}, ''],
+  ['a fencing without a device', { beta: { condition: 'lost', fencing: fencing('no-device') } }, [], {}, 'settled'],
+  ['a membership that disks are recording', UNRECORDED, [], {}, ''],
+  [
+    'a membership that no disk can record',
+    { ...UNRECORDED, beta: { diskError: 'full' }, gamma: 'fenced' },
+    [],
+    {},
+    'settled',
+  ],
+  [
+    'a membership that a majority has recorded',
+    { nodeCount: 3, primary: { recordedOn: ['alpha', 'beta'] } },
+    [],
+    {},
+    'settled',
+  ],
+  ['a watchdog that is being armed', { terms: { watchdogs: { beta: WATCHDOG } } }, [], {}, ''],
+  ['the watchdog of an absent node', { terms: { watchdogs: { beta: WATCHDOG } }, beta: 'fenced' }, [], {}, 'settled'],
+  [
+    'a watchdog outside the primary partition',
+    { terms: { watchdogs: { beta: WATCHDOG } }, role: 'non-primary' },
+    [],
+    {},
+    'settled',
+  ],
+  ['a lost node', { beta: 'lost' }, [], {}, 'fencing wanted'],
+  ['a lost node and no quorum', { beta: 'lost' }, [], INQUORATE, 'settled'],
+  ['a node without access', { fencing: SHARED_DISK, beta: 'fenced' }, [], {}, 'unfencing started'],
+  ['a node without access and no quorum', { fencing: SHARED_DISK }, [], INQUORATE, 'settled'],
+  ['a shutdown', {}, SHUTDOWN, {}, 'shutdown beta'],
+  [
+    'the shutdown of a draining node that is not probed',
+    { ...DRAINING, on: { 'web@beta': null } },
+    SHUTDOWN,
+    {},
+    'settled',
+  ],
+  ['a shutdown of another node beside a draining one', DRAINING, ['shutdown - alpha'], {}, 'shutdown alpha'],
+  ['a frozen state', { beta: 'lost' }, SHUTDOWN, FROZEN, ''],
+  ['a frozen state and a request', { beta: { fenceRequests: REQUESTED } }, [], FROZEN, 'fencing wanted'],
+  ['a frozen state and a shutdown', { beta: 'leaving' }, SHUTDOWN, FROZEN, 'shutdown beta'],
+  [
+    'a frozen state and a busy node',
+    { beta: 'leaving', on: { 'web@beta': { ...PROBED, state: 'stopping' } } },
+    SHUTDOWN,
+    FROZEN,
+    '',
+  ],
+])('with %s, a plan decides as listed', (_, situation, planned, changes, expected) => {
+  expect(
+    decisionsOf(new Controller(), viewOf(situation, planned, changes))
+      .flatMap(wordsOf)
+      .join(),
+  ).toBe(expected);
+});
+
+it.each([{}, FROZEN])(
+  'in the view %j, a shutdown is sent once in each epoch, unless it could not be sent',
+  (changes) => {
+    const [controller, view] = [
+      new Controller(),
+      viewOf({ beta: 'leaving', state: { settled: true } }, SHUTDOWN, changes),
+    ];
+    const [dispatch = expect.fail()] = decisionsOf(controller, view);
+    const countAfter = (act: (effects: Effects) => void): number => {
+      effectsOf(act);
+      return decisionsOf(controller, view).length;
+    };
+    const counts = [
+      countAfter((effects) => controller.noteUnsent(dispatch, effects)),
+      countAfter((effects) => controller.noteUnsent({ ...dispatch, shutdowns: ['alpha'] } as Dispatch, effects)),
+      countAfter((effects) => controller.noteEpoch(effects)),
+    ];
+    expect(counts).toEqual([1, 0, 1]);
+  },
+);
+
+const step = (name: 'wanted' | 'failed') => fencingStep({ epoch: 'epoch', target: 'beta', step: name });
+
+it.each([
+  [{ type: 'dispatch' }, true],
+  [{ type: 'settled' }, true],
+  [{ type: 'unfencing', step: 'started' }, true],
+  [{ type: 'unfencing', step: 'failed' }, false],
+  [{ type: 'result', step: 'started' }, false],
+  [step('wanted'), true],
+  [step('failed'), false],
+] as [MessageBody, boolean][])(
+  'row %#: the next plan waits for the delivery of each decision, and of nothing else',
+  (body, isDecision) => {
+    const controller = new Controller();
+    const deliver = () => effectsOf((effects) => controller.noteDelivery(body, effects)).planWanted;
+    expect([deliver(), decisionsOf(controller, viewOf({})).length, decisionsOf(controller, viewOf({})).length]).toEqual(
+      [false, 1, 0],
+    );
+    const parts = [{ type: 'dispatch' }, { type: 'dispatch' }] as Dispatch[];
+    expect(effectsOf((effects) => controller.sendInParts(parts, effects)).send).toEqual(parts);
+    expect([deliver(), deliver()]).toEqual([false, isDecision]);
+  },
+);
+
+it('a change asks for one plan, and a member that is not the DC drops it', () => {
+  const controller = new Controller();
+  const change = () => effectsOf((effects) => controller.noteChange(null, effects)).planWanted;
+  const expire = (id: string) => effectsOf((effects) => controller.takeTimer(null, id, effects)).planWanted;
+  expect([change(), change(), decisionsOf(controller, null), change()]).toEqual([true, false, [], true]);
+  const plansAt = (id: string) => decisionsOf(controller, null) && expire(id);
+  expect(['controller/recheck', 'controller/plan-pause', 'absence/beta'].map(plansAt)).toEqual([true, true, false]);
+});
+
+it.each([
+  [{}, ['fencing wanted'], []],
+  [INQUORATE, [], ['settled']],
+])('in the view %j, a lost node causes %j before the plan, which then decides %j', (changes, urgent, planned) => {
+  const [controller, view] = [new Controller(), viewOf({ beta: 'lost' }, [], changes)];
+  expect(effectsOf((effects) => controller.noteChange(view, effects)).send.flatMap(wordsOf)).toEqual(urgent);
+  expect(decisionsOf(controller, view).flatMap(wordsOf)).toEqual(planned);
+});
+
+it.each<[boolean, Partial<ControllerView> | null, number, readonly string[]]>([
+  [true, {}, 1, ['fencing succeeded']],
+  [true, {}, 2, []],
+  [true, INQUORATE, 1, []],
+  [true, null, 1, []],
+  [false, {}, 1, []],
+])('row %#: only a DC with authority takes "off" for fencing', (mayDecide, changes, question, expected) => {
+  const [controller, view] = [new Controller(), viewOf({ beta: 'lost' }, [], changes ?? {})];
+  controller.power.ask(view, 'beta', noEffects());
+  const answer = { type: 'power-known', question, target: 'beta', powerStatus: 'off', aliveMsAgo: 1 } as const;
+  const { send } = effectsOf((effects) =>
+    controller.notePower(mayDecide ? view : null, changes && view, answer, effects),
+  );
+  expect(send.flatMap(wordsOf)).toEqual(expected);
+  expect(controller.power.contactOf(view.state, 'beta', 'power-beta').askedMs !== null).toBe(question !== 1);
+});
+
+it.each([
+  [null, { type: 'cancel' }],
+  [1001, { delayMs: 100 }],
+  [6000, { delayMs: 5000 }],
+])('a plan that is valid until %s sets its timer to %j', (recheckAtMs, timer) => {
+  const schedule: ControllerView['schedule'] = (model) => ({ ...viewOf({}).schedule(model), recheckAtMs });
+  const controller = new Controller();
+  controller.noteChange(null, noEffects());
+  const { timers } = effectsOf((effects) => controller.plan(viewOf({}, [], { schedule, epochMs: 1000 }), effects));
+  expect(timers.filter(({ id }) => id === 'controller/recheck')).toMatchObject([timer]);
+});
+
+it('a warm-up plans a takeover, and leaves the state unchanged', () => {
+  const presences: string[] = [];
+  const view = viewOf({ role: 'contender' }, [], { quorate: false });
+  const schedule: ControllerView['schedule'] = (model) => {
+    presences.push(`${model.quorate} ${model.nodes.map(({ presence }) => presence === 'member')}`);
+    return view.schedule(model);
+  };
+  warmUpPlanner({ ...view, schedule });
+  expect([presences[0], view.state]).toEqual(['true true,false', viewOf({}).state]);
+});
+
+it.each([
+  [['site granted', 'other granted'], false],
+  [['site granted', 'site standby'], true],
+  [['other granted'], true],
+])('with the tickets %j, a frozen cluster stops resources: %s', (tickets, stops) => {
+  const agentAttributes = tickets.map((words) => {
+    const [owner, name] = words.split(' ');
+    return { scope: 'ticket', owner, name, value: 'true', planned: 'true' } as AgentAttribute;
+  });
+  const more = 'constraints: [{ locate: web, prefer: alpha }, { ticket: site, allows: web }]';
+  expect(mayRunWhileFrozen({ ...cluster({ more, state: { agentAttributes } }), quorate: true }, 'stop', 'alpha')).toBe(
+    stops,
+  );
+});

@@ -1,0 +1,442 @@
+/** Tables for the beginning of an operation, its result, and the reports of monitors: `apply/instances`. */
+import { describe, expect, it } from 'vitest';
+import {
+  beginOperation,
+  cancelMonitor,
+  endedOperation,
+  recordInterruption,
+} from '../../src/replicated/apply/instances/operations.ts';
+import { applyReport, applyResult } from '../../src/replicated/apply/instances/results.ts';
+import type { Report, Result } from '../../src/replicated/messages/messages.ts';
+import { noTransition } from '../../src/replicated/state/cluster-state.ts';
+import { type Instance, instanceRecord, type OperationInFlight } from '../../src/replicated/state/instance.ts';
+import {
+  cluster,
+  DUMMY,
+  eventsOf,
+  failure,
+  MAINTENANCE,
+  operation,
+  record,
+  type Situation,
+  SUSPECTED,
+  TO_BETA,
+  WEB,
+} from './situation.ts';
+
+type Kind = OperationInFlight['kind'];
+type Context = ReturnType<typeof cluster>;
+
+const KEY = { resource: 'web', node: 'alpha' };
+const ENDING = { status: 'done', exitCode: 0, exitReason: '', durationMs: 1, detection: 'poll' } as const;
+const PROMOTABLE = { resources: `web: { promotable: {}, primitive: { ${DUMMY} } }` };
+const CLONE = { resources: `web: { clone: {}, primitive: { ${DUMMY} } }` };
+const UNMANAGED = { more: MAINTENANCE };
+const onFail = (policy: string): Situation => ({
+  resources: `web: { ${DUMMY}, operations: { monitor: { interval: 10s, on-fail: ${policy} } } }`,
+});
+
+/** Returns a cluster in which `web` has this record on alpha. */
+const withWeb = (web: Instance['state'] | Partial<Instance>, situation: Situation = {}): Context =>
+  cluster({ ...situation, on: { 'web@alpha': web, ...situation.on } });
+const webIn = ({ state }: Context, node = 'alpha'): Instance => instanceRecord(state, { ...KEY, node });
+const outputOf = (context: Context): string =>
+  [...eventsOf(context), ...context.consequences.map(({ type }) => type)].join(' ');
+
+describe('an operation', () => {
+  it.each<[Kind, Situation, Instance['state'] | null, readonly Kind[]]>([
+    ['start', {}, 'starting', ['start']],
+    ['start', { alpha: 'leaving' }, null, []],
+    ['promote', { alpha: 'leaving' }, null, []],
+    ['migrateFrom', { alpha: 'leaving' }, null, []],
+    ['stop', { alpha: 'leaving', beta: 'lost' }, 'stopping', ['stop']],
+    ['stop', { alpha: 'joining' }, null, []],
+    ['migrateTo', {}, 'migrating', ['migrateTo']],
+    ['migrateTo', { beta: 'leaving' }, null, []],
+    ['stop', { on: { 'web@alpha': { pending: [operation('monitor')] } } }, 'stopping', ['stop']],
+    ['notify', { on: { 'web@alpha': { pending: [operation('monitor')] } } }, 'stopped', ['monitor', 'notify']],
+    [
+      'stop',
+      { on: { 'web@alpha': { pending: [operation('monitor'), operation('probe')] } } },
+      null,
+      ['monitor', 'probe'],
+    ],
+  ])('row %#, %s, begins only on a node that can run it', (kind, situation, current, pending) => {
+    const context = cluster({ ...situation, state: { settled: true } });
+    beginOperation(context, operation(kind, TO_BETA), null);
+    expect([webIn(context).state, webIn(context).pending.map((each) => each.kind)]).toEqual([
+      current ?? 'stopped',
+      pending,
+    ]);
+    expect([outputOf(context), context.state.settled]).toEqual(
+      current ? ['operation-started execute', false] : ['', true],
+    );
+    expect(webIn(context).startedWith !== null).toBe(current === 'starting');
+    const receiving = { state: 'receiving', startedWith: {}, history: [{ status: 'pending', migrateSource: 'alpha' }] };
+    expect(webIn(context, 'beta')).toMatchObject(current === 'migrating' ? receiving : { state: 'stopped' });
+  });
+
+  it('that starts a member of a group ends the attraction of its other nodes', () => {
+    const stopped = ['web alpha', 'web beta', 'disk beta', 'mail beta'].map(
+      (words) => words.split(' ') as [string, string],
+    );
+    const transition = { ...noTransition(), stopped: stopped.map(([resource, node]) => ({ resource, node })) };
+    const context = cluster({
+      resources: `site: { group: { disk: { ${DUMMY} }, ${WEB} } }, mail: { ${DUMMY} }`,
+      state: { transition },
+    });
+    beginOperation(context, operation('start'), null);
+    expect(context.state.transition.stopped).toEqual([KEY, { resource: 'mail', node: 'beta' }]);
+  });
+
+  it.each([
+    [[record('start')], 'started'],
+    [[], 'unknown'],
+  ])('that cancels a monitor beside the history %j leaves the state %s', (others, current) => {
+    const context = withWeb({ state: 'started', history: [...others, record('monitor', { intervalMs: 1 })] });
+    cancelMonitor(context, { ...KEY, operation: 'monitor', intervalMs: 1 });
+    expect([webIn(context), outputOf(context)]).toMatchObject([
+      { state: current, history: others },
+      'cancel-recurring',
+    ]);
+  });
+
+  it('that another node has interrupted leaves the instance failed, without a failure', () => {
+    const context = withWeb('receiving');
+    recordInterruption(
+      context,
+      webIn(context),
+      endedOperation(context, operation('migrateFrom'), { ...ENDING, exitCode: 1 }),
+    );
+    expect(webIn(context)).toMatchObject({ state: 'failed', history: [{ exitCode: 1 }], failures: [] });
+  });
+});
+
+describe('a result', () => {
+  function ended(
+    before: Parameters<typeof withWeb>[0],
+    run: Kind | OperationInFlight,
+    changes: Partial<Result>,
+    situation: Situation,
+  ) {
+    const context = withWeb(before, situation);
+    const begun = typeof run === 'string' ? operation(run, { parameters: { new: '1' } }) : run;
+    beginOperation(context, begun, null);
+    context.state.journal.length = 0;
+    context.consequences.length = 0;
+    applyResult(context, { type: 'result', operationId: begun.operationId, ...ENDING, ...changes });
+    return context;
+  }
+
+  const [DONE, FAILED] = ['operation-completed', 'operation-failed resource-failed'];
+  const RUNS_ON_BETA = { on: { 'web@beta': { state: 'started', history: [record('monitor')] } } } as const;
+  const RAN_ON_BETA = { state: { lastNode: { web: 'beta' }, lastPromoted: { web: 'beta' } } };
+  const NEW = { startedWith: { parameters: { new: '1' } } };
+  const OLD = { startedWith: expect.objectContaining({ parameters: {} }) };
+  const ARRIVING = { on: { 'web@beta': 'stopped' } } as const;
+
+  it.each<[Parameters<typeof withWeb>[0], Kind | OperationInFlight, Partial<Result>, Situation, object, string]>([
+    [
+      'stopped',
+      'start',
+      { implementation: 'script' },
+      {},
+      { state: 'started', pending: [], detection: 'poll', implementation: 'script', ownership: { start: 'active' } },
+      DONE,
+    ],
+    [
+      { implementation: 'script', failures: [failure('monitor', 1, true)] },
+      'start',
+      {},
+      RAN_ON_BETA,
+      { implementation: 'script', failures: [{ predatesProbe: false }] },
+      `${DONE} resource-moved`,
+    ],
+    ['stopped', 'start', {}, { state: { lastNode: { web: 'alpha' } } }, {}, DONE],
+    ['stopped', 'start', {}, { ...CLONE, ...RAN_ON_BETA }, {}, DONE],
+    ['stopped', 'start', {}, RUNS_ON_BETA, {}, DONE],
+    ['stopped', 'start', { operationId: 'earlier' }, {}, { state: 'starting' }, ''],
+    [
+      { failures: [failure('stop', 1, true)] },
+      'start',
+      { exitCode: 1 },
+      RAN_ON_BETA,
+      {
+        state: 'failed',
+        detection: null,
+        failures: [{ predatesProbe: true }, { count: 1_000_000, predatesProbe: false }],
+      },
+      FAILED,
+    ],
+    [
+      'stopped',
+      'start',
+      { exitCode: 1 },
+      { more: 'defaults: { start-failure-is-fatal: false }' },
+      { failures: [{ count: 1 }] },
+      FAILED,
+    ],
+    ['stopped', 'start', { exitCode: 1 }, UNMANAGED, { failures: [{ count: 0 }] }, FAILED],
+    ['stopped', 'start', { status: 'timed-out' }, {}, { state: 'failed' }, FAILED],
+    [
+      'stopped',
+      'start',
+      { status: 'cancelled', exitCode: 1 },
+      {},
+      { state: 'failed', failures: [{ latest: { status: 'error' } }] },
+      FAILED,
+    ],
+    [
+      'started',
+      'stop',
+      { status: 'cancelled', exitCode: 1 },
+      { alpha: 'leaving' },
+      { state: 'failed', failures: [] },
+      'operation-failed',
+    ],
+    [
+      { state: 'started', failures: [failure('start', 1, true)] },
+      'stop',
+      {},
+      { alpha: 'leaving' },
+      { state: 'stopped', detection: null, failures: [{ predatesProbe: true }] },
+      DONE,
+    ],
+    ['started', operation('stop', { asStarted: true }), {}, {}, { state: 'unknown' }, DONE],
+    ['started', 'stop', {}, { resources: `mail: { ${DUMMY} }` }, { state: 'unknown' }, DONE],
+    [
+      'started',
+      'promote',
+      {},
+      { ...PROMOTABLE, ...RAN_ON_BETA },
+      { state: 'promoted', ...OLD },
+      `${DONE} promotion-moved`,
+    ],
+    [
+      'started',
+      'promote',
+      {},
+      { resources: `web: { promotable: { promoted: 2 }, primitive: { ${DUMMY} } }`, ...RAN_ON_BETA },
+      {},
+      DONE,
+    ],
+    ['started', 'reload', {}, {}, { state: 'started', ...NEW, ownership: { start: 'none' } }, DONE],
+    ['started', 'reload', { exitCode: 1 }, {}, OLD, FAILED],
+    [
+      'started',
+      'notify',
+      { status: 'not-launched', exitCode: 1 },
+      {},
+      { state: 'started', history: [], launchFailure: null },
+      'operation-failed',
+    ],
+    ['unknown', 'probe', { exitCode: 7 }, RUNS_ON_BETA, { state: 'stopped', startedWith: null }, DONE],
+    ['unknown', 'probe', { exitCode: 5 }, {}, { state: 'stopped' }, DONE],
+    ['unknown', 'probe', { exitCode: 1 }, {}, { state: 'failed', ...NEW }, FAILED],
+    [
+      'unknown',
+      'probe',
+      { status: 'cancelled', exitCode: 1 },
+      { alpha: 'leaving' },
+      { state: 'unknown', history: [], startedWith: null },
+      DONE,
+    ],
+    ['unknown', 'probe', { exitCode: 8 }, RAN_ON_BETA, { state: 'started', ...NEW }, DONE],
+    [
+      SUSPECTED,
+      'probe',
+      { exitCode: 8 },
+      { ...PROMOTABLE, ...RAN_ON_BETA },
+      { state: 'promoted', detection: 'poll', ...OLD },
+      DONE,
+    ],
+    ['unknown', 'probe', { exitCode: 8 }, { resources: `mail: { ${DUMMY} }` }, { state: 'promoted' }, DONE],
+    [
+      'started',
+      operation('migrateTo', TO_BETA),
+      {},
+      ARRIVING,
+      { state: 'migrated' },
+      `${DONE} operation-started execute`,
+    ],
+    ['started', operation('migrateTo', TO_BETA), {}, { ...ARRIVING, ...UNMANAGED }, { state: 'migrated' }, DONE],
+    ['started', operation('migrateTo', TO_BETA), { exitCode: 1 }, ARRIVING, { state: 'failed' }, FAILED],
+  ])('row %# has the listed effect', (before, run, changes, situation, after, output) => {
+    const context = ended(before, run, changes, situation);
+    expect([webIn(context), outputOf(context)]).toMatchObject([after, output]);
+  });
+
+  it('of a probe that finds a second instance triggers a plan', () => {
+    const { state } = ended('unknown', 'probe', {}, RUNS_ON_BETA);
+    expect(state.journal[0]).toMatchObject({
+      code: 'probe-found-duplicate',
+      seq: state.transition.triggerSeq,
+      data: { alsoOn: 'beta' },
+    });
+    expect(state.lastNode).toEqual({});
+  });
+
+  it.each([
+    ['start', true],
+    ['promote', false],
+  ] as const)(
+    'of a %s that succeeds after a failure keeps its own on-fail policy in effect: %s',
+    (kind, predatesProbe) => {
+      const operations = 'operations: { start: { on-fail: stop }, promote: { on-fail: restart } }';
+      const resources = `web: { promotable: {}, primitive: { ${DUMMY}, ${operations} } }`;
+      const before = { history: [record(kind, { exitCode: 1 })], failures: [failure('stop'), failure(kind)] };
+      expect(webIn(ended(before, kind, {}, { resources })).failures).toMatchObject([
+        { predatesProbe: false },
+        { predatesProbe },
+      ]);
+    },
+  );
+
+  it('of a migration begins its second half, with the cause of the transition', () => {
+    const causes = [5, null].map((transitionSeq) => {
+      const transition = { ...noTransition(), transitionSeq, triggerSeq: 4 };
+      return ended('started', operation('migrateTo', TO_BETA), {}, { state: { transition } }).state.journal.at(-1)
+        ?.cause;
+    });
+    expect(causes).toEqual([5, 4]);
+  });
+
+  it('records where the resource has stopped, run and been promoted', () => {
+    const stopped = [KEY, { ...KEY, node: 'beta' }, { ...KEY, resource: 'mail' }];
+    const { state } = ended('started', 'stop', {}, { state: { transition: { ...noTransition(), stopped } } });
+    expect([state.transition.stopped, state.lastNode]).toEqual([[...stopped.slice(1), KEY], {}]);
+    const { lastNode, lastPromoted, transition, callId } = ended('stopped', 'start', {}, {}).state;
+    expect([lastNode, lastPromoted, transition.stopped, callId]).toEqual([{ web: 'alpha' }, {}, [], 1]);
+  });
+
+  it.each<[Kind, number, boolean]>([
+    ['start', 0, true],
+    ['promote', 0, true],
+    ['start', 1, false],
+    ['stop', 0, false],
+  ])('of a %s with the exit code %i names its origin: %s', (kind, exitCode, hasOrigin) => {
+    const [entry] = ended('stopped', kind, { exitCode }, PROMOTABLE).state.journal;
+    expect(['originSeq', 'alsoOn'].map((key) => key in (entry?.data ?? {}))).toEqual([hasOrigin, false]);
+  });
+});
+
+describe('the report of a monitor', () => {
+  const monitor = (exitCode: number) => record('monitor', { intervalMs: 10_000, exitCode });
+  const FIRST: Partial<Instance> = { state: 'started', pending: [operation('monitor'), operation('notify')] };
+  const HEALTHY: Partial<Instance> = { state: 'started', history: [record('start'), monitor(0)] };
+  const BROKEN: Partial<Instance> = {
+    state: 'failed',
+    history: [record('start'), monitor(7)],
+    failures: [{ ...failure('monitor'), latest: monitor(7) }],
+  };
+  const DETECTED = 'resource-failure-detected';
+  const PACKAGE_STOP = { exitCode: 7, isPackageStop: true } as const;
+
+  function reported(before: Partial<Instance>, changes: Partial<Report>, situation: Situation): Context {
+    const context = withWeb(before, situation);
+    const fields = {
+      operationId: 'monitor',
+      resource: 'web',
+      operation: 'monitor',
+      intervalMs: 10_000,
+      expectedExitCode: 0,
+    };
+    applyReport(context, { type: 'report', ...fields, ...ENDING, trigger: 'interval', digest: null, ...changes });
+    return context;
+  }
+
+  it.each<[Partial<Instance>, Partial<Report>, Situation, object, string]>([
+    [FIRST, {}, {}, { pending: [{ kind: 'notify' }], history: [{ exitCode: 0 }], detection: 'poll' }, ''],
+    [{ ...FIRST, state: 'unknown' }, {}, {}, { state: 'started', startedWith: {} }, ''],
+    [
+      { ...FIRST, state: 'stopped' },
+      { exitCode: 7, expectedExitCode: 7 },
+      { resources: `mail: { ${DUMMY} }` },
+      { state: 'stopped' },
+      '',
+    ],
+    [{ ...FIRST, ...HEALTHY }, { exitCode: 7, operationId: 'canceled' }, {}, { state: 'started' }, ''],
+    [HEALTHY, { exitCode: 7, resource: 'mail' }, {}, { state: 'started' }, ''],
+    [HEALTHY, { exitCode: 7, expectedExitCode: 7 }, {}, { state: 'started' }, ''],
+    [HEALTHY, { exitCode: 7 }, {}, { state: 'failed', failures: [{ count: 1 }] }, DETECTED],
+    [HEALTHY, { exitCode: 7 }, UNMANAGED, { failures: [{ count: 0 }] }, DETECTED],
+    [HEALTHY, { exitCode: 1 }, onFail('ignore'), { state: 'started', failures: [{ count: 0 }] }, DETECTED],
+    [BROKEN, { exitCode: 7 }, {}, { failures: [{ count: 1 }] }, ''],
+    [BROKEN, { exitCode: 1 }, {}, { failures: [{ count: 1, latest: { exitCode: 1 } }] }, DETECTED],
+    [BROKEN, {}, onFail('stop'), { state: 'started', failures: [{ predatesProbe: true }] }, ''],
+    [BROKEN, {}, onFail('restart'), { failures: [{ predatesProbe: false }] }, ''],
+    [
+      { ...BROKEN, failures: [{ ...failure('monitor', 0), latest: monitor(7) }] },
+      {},
+      onFail('stop'),
+      { failures: [{ predatesProbe: false }] },
+      '',
+    ],
+    [{ ...BROKEN, ...FIRST, history: [] }, {}, onFail('stop'), { failures: [{ predatesProbe: false }] }, ''],
+    [
+      { ...HEALTHY, failures: [{ ...failure('monitor', 1, true), latest: monitor(7) }] },
+      { exitCode: 7 },
+      {},
+      { failures: [{ count: 2, predatesProbe: true }] },
+      DETECTED,
+    ],
+    [HEALTHY, PACKAGE_STOP, {}, { state: 'unknown', failures: [] }, 'package-stop cancel-recurring'],
+    [HEALTHY, PACKAGE_STOP, UNMANAGED, { state: 'failed' }, DETECTED],
+    [{ ...HEALTHY, state: 'promoted' }, PACKAGE_STOP, PROMOTABLE, { state: 'failed' }, DETECTED],
+  ])('row %# has the listed effect', (before, changes, situation, after, output) => {
+    const context = reported(before, changes, situation);
+    expect([webIn(context), outputOf(context)]).toMatchObject([after, output]);
+  });
+
+  it.each([
+    [FIRST, 'not-launched', 1],
+    [HEALTHY, 'not-installed', null],
+  ] as const)('row %#, that could not run, is a launch failure', (before, status, cause) => {
+    const context = reported(before, { status }, {});
+    expect(webIn(context)).toMatchObject({ launchFailure: {}, failures: [] });
+    expect([context.consequences, context.state.journal]).toMatchObject([[{ type: 'cancel-recurring' }], [{ cause }]]);
+  });
+
+  it.each<[Partial<Instance>, number, Record<string, string>, object]>([
+    [FIRST, 0, {}, [{ web: 'alpha' }, {}]],
+    [FIRST, 8, { web: 'beta' }, [{ web: 'beta' }, { web: 'alpha' }]],
+    [{ ...FIRST, state: 'stopped' }, 7, {}, [{}, {}]],
+    [BROKEN, 8, {}, [{}, {}]],
+  ])('row %#: records the location only with its first result', (before, exitCode, lastNode, expected) => {
+    const { state } = reported(
+      before,
+      { exitCode, expectedExitCode: exitCode },
+      { ...PROMOTABLE, state: { lastNode } },
+    );
+    expect([state.lastNode, state.lastPromoted]).toEqual(expected);
+  });
+
+  it.each<[Situation, string, readonly string[]]>([
+    [{}, 'mail', ['mail beta', 'web alpha']],
+    [{}, 'web', ['web beta']],
+    [{ resources: `site: { group: { ${WEB} } }` }, 'mail', ['mail beta', 'site alpha']],
+    [CLONE, 'mail', ['mail beta']],
+  ])(
+    'row %#: after a package stop keeps the resource on its node, unless it is being moved',
+    (situation, resource, expected) => {
+      const moves = [{ resource, to: 'beta', from: 'alpha', seq: 1 }];
+      const { state } = reported(HEALTHY, PACKAGE_STOP, {
+        ...situation,
+        state: { transition: { ...noTransition(), moves } },
+      });
+      expect(state.transition.moves.map((move) => `${move.resource} ${move.to}`)).toEqual(expected);
+    },
+  );
+
+  it.each([
+    ['interval', FIRST, 1],
+    ['kernel event', HEALTHY, null],
+  ] as const)('names the trigger %s and the cause in its event', (trigger, before, cause) => {
+    const [entry] = reported(before, { exitCode: 7, trigger }, {}).state.journal;
+    expect(entry).toMatchObject({
+      cause,
+      parameters: { isKernelEvent: trigger === 'kernel event' },
+      data: { trigger },
+    });
+  });
+});
