@@ -242,6 +242,10 @@ async function runScenario(bed: MigrationCluster, name: string, scenario: Scenar
 
 async function main(): Promise<number> {
   const { values, positionals } = parseArgs({ options: { tell: { type: 'boolean' } }, allowPositionals: true });
+  if (!positionals.every((name) => name in SCENARIOS)) {
+    process.stderr.write(`Unknown scenario. Choose from: ${Object.keys(SCENARIOS).join(' ')}\n`);
+    return 2;
+  }
   const tools = Object.entries(TOOLS).flatMap(([program, name]) => (findProgram(program) === null ? [name] : []));
   const missing = [...missingPackages(), ...tools];
   const refusals = [
@@ -249,9 +253,6 @@ async function main(): Promise<number> {
     ...(missing.length > 0
       ? [`Packages are missing. Run: apt-get install --no-install-recommends ${missing.join(' ')}`]
       : []),
-    ...(positionals.every((name) => name in SCENARIOS)
-      ? []
-      : [`Unknown scenario. Choose from: ${Object.keys(SCENARIOS).join(' ')}`]),
   ];
   if (refusals.length > 0) {
     process.stderr.write(`${refusals.join('\n')}\n`);

@@ -42,7 +42,7 @@ async function main(words: readonly string[]): Promise<number> {
     for (const line of reportLines(summary)) say(line);
     if (options.json) process.stdout.write(`${JSON.stringify(summary)}\n`);
     const isKept = summary.promises.every(({ kept }) => kept);
-    return summary.ok && (isKept || !options.strict) ? EXIT.done : EXIT.failed;
+    return summary.ok && summary.broken.length === 0 && (isKept || !options.strict) ? EXIT.done : EXIT.failed;
   } catch (error) {
     process.stderr.write(
       isNyxError(error) ? `${error.code}: ${error.message}\n${error.remedy}\n` : `${String(error)}\n`,

@@ -43,7 +43,7 @@ On a busy 2-CPU machine, one run of all configurations takes about 20 minutes, a
 2 minutes. An idle machine is much faster. Missing Debian packages are installed, but their services are not started or
 enabled on this machine.
 
-Exit status: 0 every Nyx failover passed its checks, 1 failure, 2 usage error, 3 missing packages.
+Exit status: 0 all runs ended and Nyx passed its checks, 1 failure, 2 usage error, 3 missing packages.
 `;
 
 export interface BenchOptions {

@@ -13,7 +13,7 @@
  * - `--quick`: use 3 failures, 1 minute, 20 seconds and 1500 ms, which takes ten minutes instead of two hours
  *
  * Requires root for the namespaces. On Debian it installs Corosync and its client's build dependencies. If Corosync is
- * unavailable, its results are null and the exit status is 2.
+ * unavailable, its results are null and the exit status is 3.
  */
 import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
@@ -59,7 +59,7 @@ if (unknown.length > 0) {
 }
 if (process.getuid?.() !== 0) {
   console.error('The benchmark creates network namespaces. Run it as root.');
-  process.exit(2);
+  process.exit(3);
 }
 
 const say = (words: string): void => console.error(words);
@@ -229,4 +229,5 @@ const result = {
   },
 };
 console.log(JSON.stringify(result));
-process.exit(corosync === null ? 2 : 0);
+if (corosync === null) say('Corosync was not measured. Install the Debian packages corosync and libcpg-dev.');
+process.exit(corosync === null ? 3 : 0);

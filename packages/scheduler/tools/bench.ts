@@ -9,7 +9,7 @@
  * `firstMs` is the first run in a process; neither includes process startup. The `crm_simulate` time includes its
  * startup, which is reported as `crmSimulateStartMs`.
  *
- * If `crm_simulate` is unavailable, its results are null and the exit status is 2. If it exceeds the time limit, that
+ * If `crm_simulate` is unavailable, its results are null and the exit status is 3. If it exceeds the time limit, that
  * result is null, `crmSimulateMissing` gives the reason, and the exit status is not affected.
  */
 import { execFileSync } from 'node:child_process';
@@ -140,4 +140,7 @@ for (const subject of subjects.filter(({ cib }) => cib.includes(values.only))) {
   console.log(line([cib, ms, crm, timesFaster, firstMs, usPerResourceAndNode, rssMiB, actions]));
 }
 console.log(JSON.stringify({ crmSimulateStartMs: withCrm ? rounded(startMs()) : null, limitSeconds, runs }));
-process.exitCode = withCrm ? 0 : 2;
+if (!withCrm) {
+  console.error('crm_simulate is not installed; install the Debian package pacemaker-cli-utils.');
+  process.exitCode = 3;
+}

@@ -15,7 +15,7 @@
  *
  * Prints each disagreement, then a JSON object on the last line. `strictAgreement` counts all disagreements.
  * `agreement` excludes those caused only by rules that Pacemaker has changed since the installed version (see
- * `version-differences.ts`). The exit status is 1 if `agreement` is below the minimum, and 2 if `crm_simulate` is not
+ * `version-differences.ts`). The exit status is 1 if `agreement` is below the minimum, and 3 if `crm_simulate` is not
  * installed.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -152,7 +152,7 @@ async function printShrunk(cluster: GeneratedCluster, verdict: Verdict): Promise
 async function main(): Promise<number> {
   if (version === null) {
     console.error('crm_simulate is not installed; install the Debian package pacemaker-cli-utils.');
-    return 2;
+    return 3;
   }
   const counts: Record<Verdict['kind'], number> = {
     same: 0,
