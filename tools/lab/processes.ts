@@ -14,6 +14,7 @@ interface ProcessStat {
   readonly pid: number;
   readonly state: string;
   readonly parent: number;
+  readonly group: number;
   readonly startTime: number;
 }
 
@@ -22,7 +23,13 @@ function statOf(pid: number): ProcessStat | null {
     const text = readFileSync(`/proc/${pid}/stat`, 'latin1');
     // The program name is in parentheses and may contain any character, including parentheses.
     const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-    return { pid, state: fields[0] ?? '?', parent: Number(fields[1]), startTime: Number(fields[19]) };
+    return {
+      pid,
+      state: fields[0] ?? '?',
+      parent: Number(fields[1]),
+      group: Number(fields[2]),
+      startTime: Number(fields[19]),
+    };
   } catch {
     return null;
   }
@@ -52,12 +59,18 @@ export function signalProcess(name: ProcessName, signal: NodeJS.Signals): boolea
 
 const processIds = (): readonly number[] => readdirSync('/proc').map(Number).filter(Number.isInteger);
 
-export function childrenOf(parent: number): readonly ProcessName[] {
-  return processIds()
+const runningProcesses = (matches: (stat: ProcessStat) => boolean): readonly ProcessName[] =>
+  processIds()
     .map(statOf)
-    .filter((stat) => stat !== null && stat.parent === parent && stat.state !== 'Z')
-    .map((stat) => ({ pid: (stat as ProcessStat).pid, startTime: (stat as ProcessStat).startTime }));
-}
+    .flatMap((stat) =>
+      stat && stat.state !== 'Z' && matches(stat) ? { pid: stat.pid, startTime: stat.startTime } : [],
+    );
+
+export const childrenOf = (parent: number): readonly ProcessName[] =>
+  runningProcesses((stat) => stat.parent === parent);
+
+export const membersOfGroup = (group: number): readonly ProcessName[] =>
+  runningProcesses((stat) => stat.group === group);
 
 /** Returns the ancestors of this process, starting with its parent. */
 export function ancestors(): readonly ProcessName[] {
