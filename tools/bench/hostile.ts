@@ -14,12 +14,13 @@ import { requirePackages } from '../lab/packages.ts';
 const HELP = `pnpm bench:hostile: compare a failover on an idle node with one during an attack on its API port
 
   --seconds N   Duration of the attack before the failover (default: 60)
+  --strict      Fail if the failover takes more than twice its idle time; use on an idle machine
 
 The attack combines slow, huge, fragmented and reset HTTP/2 requests with floods of connections, bad tokens and
 sign-ins. Prints a JSON line with the memory use every two seconds, and a summary. The attacker shares this machine's
 CPUs with the nodes.
 
-Exit status: 0 the manager survived and the failover took at most twice its idle time, 1 failure, 2 usage error.
+Exit status: 0 the manager survived and took over, 1 failure, 2 usage error.
 `;
 const SAMPLE_EVERY_MS = 2000;
 
@@ -38,7 +39,7 @@ async function failoverMs(session: ClusterSession, node: string): Promise<number
   return Math.round(takeover.detectionMs + takeover.fencingMs + takeover.startMs);
 }
 
-async function runAttack(directory: LabDirectory, seconds: number): Promise<boolean> {
+async function runAttack(directory: LabDirectory, seconds: number, isStrict: boolean): Promise<boolean> {
   const installed = await layOutInstalled();
   const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true, installed });
   await session.untilServing();
@@ -74,13 +75,17 @@ async function runAttack(directory: LabDirectory, seconds: number): Promise<bool
     listenerRestarts: listeners.size - 1,
     connections,
   });
-  return managers.size === 1 && attackedFailoverMs <= 2 * idleFailoverMs;
+  return managers.size === 1 && (!isStrict || attackedFailoverMs <= 2 * idleFailoverMs);
 }
 
-const { values } = parseArgs({ options: { seconds: { type: 'string', default: '60' } }, strict: false });
-if (Object.keys(values).length > 1 || !/^\d+$/.test(String(values.seconds))) {
+const { seconds, strict, ...others } = parseArgs({
+  options: { seconds: { type: 'string', default: '60' } },
+  strict: false,
+}).values;
+if (Object.keys(others).length > 0 || !/^\d+$/.test(String(seconds))) {
   process.stdout.write(HELP);
-  process.exit(values.help || values.h ? 0 : 2);
+  process.exit(others.help || others.h ? 0 : 2);
 }
 await requirePackages({ ask: false });
-process.exit((await withOwnLab('hostile', (directory) => runAttack(directory, Number(values.seconds)))) ? 0 : 1);
+const hasPassed = await withOwnLab('hostile', (directory) => runAttack(directory, Number(seconds), strict === true));
+process.exit(hasPassed ? 0 : 1);

@@ -96,8 +96,10 @@ export async function measureWithWitness(session: ClusterSession, name: string, 
   const addresses = await AddressWatch.begin(session);
   const atMs = Date.now();
   await fault.strike(scene);
+  const firstPage = () => watch.firstPage(scene.standby, atMs);
+  const status = async () => (await lab.exec(scene.standby, ['sh', '-c', 'nyxctl status; nyxctl events'])).stdout;
   if (fault.targetMs === 0) await pause(OBSERVED_MS);
-  else await waitFor('an HTTP response from the other node', DEADLINE_MS, () => watch.firstPage(scene.standby, atMs));
+  else await waitFor('an HTTP response from the other node', DEADLINE_MS, firstPage, status);
   await watch.untilSteady(STEADY_MS, DEADLINE_MS);
   const { httpOutageMs } = watch.outage(atMs, Date.now());
   const off = (await lab.status()).machines
