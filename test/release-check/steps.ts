@@ -48,7 +48,7 @@ const CI_MINUTES: Readonly<Record<string, number>> = {
   'simulator-matrix-of-failures-first-half': 6,
   'simulator-matrix-of-failures-second-half': 6,
   'simulator-rings': 10,
-  'simulator-every-fault-at-every-message-of-two-nodes': 10,
+  'simulator-every-fault-at-every-message-of-two-nodes': 4,
   'simulator-clusters': 3,
   'simulator-matrix-of-interruptions': 5,
   'simulator-generated-shapes': 2,
