@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { waitFor } from '../../tools/lab/deadline.ts';
-import { membersOfGroup, signalProcess } from '../../tools/lab/processes.ts';
+import { membersOfSession, signalProcess } from '../../tools/lab/processes.ts';
 import { durationOf, type Results, treeOf } from './results.ts';
 import type { Step } from './steps.ts';
 import { verdictOf } from './verdict.ts';
@@ -16,9 +16,9 @@ const CLEAN_UP_MS = 60_000;
 const deadlineMinutesOf = ({ minutes }: Step): number => 30 + 5 * minutes;
 
 /** Ends the remaining processes of a step, so that they cannot disturb the next one. */
-async function endGroup(group: number): Promise<void> {
-  await waitFor('the step to clean up', CLEAN_UP_MS, () => membersOfGroup(group).length === 0).catch(() => {
-    for (const member of membersOfGroup(group)) signalProcess(member, 'SIGKILL');
+async function endSession(session: number): Promise<void> {
+  await waitFor('the step to clean up', CLEAN_UP_MS, () => membersOfSession(session).length === 0).catch(() => {
+    for (const member of membersOfSession(session)) signalProcess(member, 'SIGKILL');
   });
 }
 
@@ -26,10 +26,12 @@ async function endGroup(group: number): Promise<void> {
 async function execute(step: Step, directory: string, log: string, signal: AbortSignal): Promise<number | null> {
   const output = openSync(log, 'w');
   writeSync(output, `$ ${step.command}\n`);
-  // `timeout` starts a process group, and passes signals on to it. `setpriv` signals it even if this process is killed.
+  // `timeout` passes signals on to its process group. `setpriv` signals it even if this process is killed.
   const deadline = [`--kill-after=${CLEAN_UP_MS / 1000}`, `${deadlineMinutesOf(step)}m`];
   const child = spawn('setpriv', ['--pdeathsig=TERM', 'timeout', ...deadline, 'sh', '-c', step.command], {
     cwd: directory,
+    // pnpm gives each script its own process group, so only a session contains all processes of the step.
+    detached: true,
     // Without CI, Vitest would write a missing golden file instead of failing.
     env: { ...process.env, CI: 'true', NO_COLOR: '1' },
     stdio: ['ignore', output, output],
@@ -39,7 +41,7 @@ async function execute(step: Step, directory: string, log: string, signal: Abort
   signal.addEventListener('abort', interrupt);
   const [status] = await once(child, 'exit');
   signal.removeEventListener('abort', interrupt);
-  if (child.pid !== undefined) await endGroup(child.pid);
+  if (child.pid !== undefined) await endSession(child.pid);
   return status;
 }
 

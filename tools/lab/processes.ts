@@ -14,7 +14,7 @@ interface ProcessStat {
   readonly pid: number;
   readonly state: string;
   readonly parent: number;
-  readonly group: number;
+  readonly session: number;
   readonly startTime: number;
 }
 
@@ -27,7 +27,7 @@ function statOf(pid: number): ProcessStat | null {
       pid,
       state: fields[0] ?? '?',
       parent: Number(fields[1]),
-      group: Number(fields[2]),
+      session: Number(fields[3]),
       startTime: Number(fields[19]),
     };
   } catch {
@@ -69,8 +69,8 @@ const runningProcesses = (matches: (stat: ProcessStat) => boolean): readonly Pro
 export const childrenOf = (parent: number): readonly ProcessName[] =>
   runningProcesses((stat) => stat.parent === parent);
 
-export const membersOfGroup = (group: number): readonly ProcessName[] =>
-  runningProcesses((stat) => stat.group === group);
+export const membersOfSession = (session: number): readonly ProcessName[] =>
+  runningProcesses((stat) => stat.session === session);
 
 /** Returns the ancestors of this process, starting with its parent. */
 export function ancestors(): readonly ProcessName[] {
