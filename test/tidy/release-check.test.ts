@@ -50,21 +50,25 @@ const fake = (name: string, command: string): Step => ({ name, minutes: 1, comma
 
 const PARTLY = '↓ a.test.ts (2 tests | 2 skipped)\n✓ b.test.ts (5 tests)\n5 passed, 0 failed, 2 skipped\n';
 it.each([
-  [0, '5 passed, 0 failed\n', {}, 'passed', '5 passed, 0 failed'],
-  [0, PARTLY, {}, 'skipped', '5 passed, 0 failed, 2 skipped in a.test.ts'],
-  [0, PARTLY, { maySkipTests: true }, 'passed', '5 passed, 0 failed, 2 skipped'],
-  [1, `FAILED c.test.ts\n${PARTLY}`, {}, 'failed', 'exit status 1: FAILED c.test.ts'],
-  [3, 'Install QEMU.\n ELIFECYCLE Command failed.\n', {}, 'skipped', 'Install QEMU.'],
-  [1, 'no registry\nbye\n', { unavailable: /no registry/ }, 'skipped', 'no registry'],
-  [1, '2 advisories\n', { unavailable: /no registry/ }, 'failed', 'exit status 1: 2 advisories'],
-  [124, '5 passed, 0 failed\n', {}, 'failed', 'the step did not end before its deadline'],
-  [null, '', {}, 'failed', 'killed: no output'],
-] as const)(
-  'a step with exit status %s, the output %j and the settings %o is %s',
-  (status, output, more, outcome, note) => {
-    expect(verdictOf({ ...fake('step', ''), ...more }, status, output)).toEqual({ outcome, note });
-  },
-);
+  ['succeeds', 'passed', 0, '5 passed, 0 failed\n', {}, '5 passed, 0 failed'],
+  ['skips tests', 'skipped', 0, PARTLY, {}, '5 passed, 0 failed, 2 skipped in a.test.ts'],
+  ['may skip tests', 'passed', 0, PARTLY, { maySkipTests: true }, '5 passed, 0 failed, 2 skipped'],
+  ['fails and skips tests', 'failed', 1, `FAILED c.test.ts\n${PARTLY}`, {}, 'exit status 1: FAILED c.test.ts'],
+  ['exits with 3', 'skipped', 3, 'Install QEMU.\n ELIFECYCLE Command failed.\n', {}, 'Install QEMU.'],
+  ['reports an unreachable service', 'skipped', 1, 'no registry\nbye\n', { unavailable: /no registry/ }, 'no registry'],
+  [
+    'fails for another reason',
+    'failed',
+    1,
+    '2 advisories\n',
+    { unavailable: /no registry/ },
+    'exit status 1: 2 advisories',
+  ],
+  ['times out', 'failed', 124, '5 passed, 0 failed\n', {}, 'the step did not end before its deadline'],
+  ['is killed', 'failed', null, '', {}, 'killed: no output'],
+] as const)('a step that %s counts as %s', (_, outcome, status, output, more, note) => {
+  expect(verdictOf({ ...fake('step', ''), ...more }, status, output)).toEqual({ outcome, note });
+});
 
 describe('a release check', () => {
   let repository: string;
