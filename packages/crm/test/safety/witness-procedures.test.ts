@@ -401,7 +401,7 @@ describe('the watchdog', () => {
     ['is not offered while the peer departs', { terms: { departing: 'beta' } }, '0 disarm', { isDeparting: false }],
     ['is not offered before a restart', { alpha: { backByMs: 9000 } }, '0 disarm', { isDeparting: true }],
     ['is not reported without a witness', { terms: { witness: null }, more: '' }, '0 disarm', null],
-    ['is left alone before the agreement', { replica: { inSync: false } }, '', null],
+    ['is not changed before the agreement', { replica: { inSync: false } }, '', null],
     ['is disarmed without a promise', { ...CONTENDER, ...ON_ALPHA }, '0 disarm', null],
     ['is disarmed on an idle contender', { ...CONTENDER, ...PROMISED }, '0 disarm', null],
     ['is kept on a contender with a resource', { ...CONTENDER, ...PROMISED, ...ON_ALPHA }, '', null],
