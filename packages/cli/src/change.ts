@@ -38,8 +38,8 @@ export interface Change {
   ask(wait: Wait | null): Promise<CommandAnswer>;
   /** The resource or group whose state is printed at the end. */
   readonly about?: string;
-  /** The command to suggest after success. */
-  readonly next: string;
+  /** The command to suggest after success, or `null` if the caller has more to print. */
+  readonly next: string | null;
   /** True if the command is meant to stop resources, so that a stopped resource is not a failure. */
   readonly stopsOnPurpose?: boolean;
 }
@@ -129,7 +129,7 @@ function exitCodeOfOutcome(outcome: Outcome | null, stopsOnPurpose: boolean): Ex
 function printOutcome(
   context: CommandContext,
   answer: CommandAnswer,
-  { next, state }: { readonly next: string; readonly state: readonly string[] },
+  { next, state }: { readonly next: string | null; readonly state: readonly string[] },
   tookMs: number,
 ): void {
   const { terminal, program } = context;
@@ -152,7 +152,7 @@ function printOutcome(
   if (!answer.changed) return;
   const nothing = mentionedIn(outcome).size === 0 ? '; no resources moved' : '';
   terminal.print(`Settled after ${took}${nothing}.`);
-  terminal.print(dim(`Next: ${program} ${next}`));
+  if (next !== null) terminal.print(dim(`Next: ${program} ${next}`));
 }
 
 /** Returns the resource with this name, or the members of the group with this name. */

@@ -128,7 +128,7 @@ export const confirmPrompt = (
 export async function submitDraft(
   context: CommandContext,
   options: GivenOptions,
-  draft: ConfigurationChange,
+  { next = 'status', ...draft }: ConfigurationChange & { readonly next?: string | null },
   taken: (answer: CommandAnswer) => void | Promise<void> = () => {},
   earlier: CommandAnswer['outcome'] = null,
 ): Promise<ExitCode> {
@@ -154,6 +154,6 @@ export async function submitDraft(
       await taken(answer);
       return earlier && answer.outcome ? { ...answer, outcome: combinedOutcome(earlier, answer.outcome) } : answer;
     },
-    next: 'status',
+    next,
   });
 }

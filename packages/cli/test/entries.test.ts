@@ -196,6 +196,13 @@ describe('editing the configuration', () => {
     expect([code, stdout.match(/^(works|FAILS) .*/gm), stderr]).toEqual([0, attempts, expect.stringMatching(note)]);
   });
 
+  it('suggests the next step only after the changed device has passed its test', async () => {
+    const passed = await bed.ask('fence', 'set', 'rack', 'timeout=90s');
+    expect(passed.stdout.match(/^(works|Next)\b/gm)).toEqual(['works', 'Next']);
+    const failed = await bed.ask('fence', 'add', 'dead', 'fence_apc', 'targets=[alpha]');
+    expect(failed.stdout).not.toContain('Next:');
+  });
+
   it('makes a setting or parameter conditional with --when', async () => {
     const condition = 'weekdays 6 and hours 22-23';
     await bed.ask('resource', 'set', 'web', 'stickiness=0', 'port=8080', '--when', condition);

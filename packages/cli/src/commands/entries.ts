@@ -21,8 +21,10 @@ async function changeDocument(
   const { document, version } = await context.api().configuration();
   const change = typeof wanted === 'function' ? wanted(document) : wanted;
   const edited = applyEntryChange(document, change, (note) => context.terminal.note(note));
+  // After a change of a fence device, `testingDevice` suggests the next step, which depends on the test.
+  const next = change.noun === 'fence' && change.verb !== 'remove' ? null : 'status';
   // An unchanged document is submitted too, because it may be outdated. Only the cluster can tell that nothing changes.
-  return submitDraft(context, options, { document: edited, origin: originOfChange(change), base: version });
+  return submitDraft(context, options, { document: edited, origin: originOfChange(change), base: version, next });
 }
 
 /** Parses `KEY=VALUE` arguments. Throws a {@link UsageError} for an argument of any other form. */
@@ -235,6 +237,7 @@ const testingDevice = (command: Command): Command => ({
       terminal.note(
         `${printable(device)} is configured, but has not passed its test. Repeat the test: ${program} fence test ${printable(device)}`,
       );
+    else if (code === EXIT.done) terminal.print(terminal.styles.dim(`Next: ${program} status`));
     return code;
   },
 });
