@@ -62,7 +62,7 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
     'config apply': ['cluster cib-push'],
     'config edit': ['edit', 'configure', 'cluster edit', 'stonith level'],
     'config history': ['config checkpoint'],
-    'config rollback': ['undo', 'config restore', 'config checkpoint restore'],
+    'config rollback': ['undo', 'rollback', 'config undo', 'config restore', 'config checkpoint restore'],
     backup: ['config backup'],
     setup: ['init', 'cluster setup', 'cluster init'],
     'invitation create': ['invite', 'host auth', 'cluster auth', 'cluster node add'],
