@@ -58,7 +58,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
     (status.witness?.castingVote ?? status.seenBy) === status.seenBy
   ) {
     const who = peers.length > 1 && targets.length === peers.length ? 'a node' : targets.join(' or ');
-    const when = delay.ms === 0 ? 'immediately' : `after ${describeDuration(delay.ms)}`;
+    const when = delay.ms === 0 ? 'immediately' : `after ${describeDuration(delay.ms)}, unless it is known to be off`;
     const isSelective = status.witness && status.witness.arbiter !== 'fencing';
     const text = `if ${who} is lost${isSelective ? ' while it runs a service' : ''}, it is fenced ${when}: ${printable(delay.origin)}`;
     lines.push(...fact('', text, columns, styles, styles.dim));

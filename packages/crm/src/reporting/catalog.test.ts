@@ -48,7 +48,7 @@ it.each<[string, Phrase, string]>([
   [
     'nested phrases',
     phrase('with-grace-period', { origin: phrase('no-fence-race'), ms: 1500 }),
-    'only the partition with quorum may fence; the fencing grace period is 1.5 s',
+    'a lost node gets a grace period of 1.5 s to return; only the partition with quorum may fence',
   ],
   ['plain text', 'the peer runs more services', 'the peer runs more services'],
   ['an unknown phrase', JSON.parse('{ "code": "future", "parameters": { "ms": 1 } }'), 'future {"ms":1}'],

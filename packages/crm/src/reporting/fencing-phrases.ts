@@ -50,7 +50,7 @@ export const FENCING_PHRASES = {
   'with-device-delay': ({ origin, device, ms }: With<'origin' | 'device'> & { ms: number }) =>
     t`${origin}; ${device} has a configured delay of ${describeDuration(ms)}`,
   'with-grace-period': ({ origin, ms }: With<'origin'> & { ms: number }) =>
-    t`${origin}; the fencing grace period is ${describeDuration(ms)}`,
+    t`a lost node gets a grace period of ${describeDuration(ms)} to return; ${origin}`,
   'first-by-services': () => t`this node runs more services, so it fences first`,
   'first-by-id': () => t`both nodes run equally many services and this node has the lower ID, so it fences first`,
   'yields-by-services': (turn: PeerTurn) =>

@@ -175,6 +175,9 @@ function deviceRemedy(
   return t`Repair the fence device. Nyx checks it every minute.`;
 }
 
+const fenceAddExample = (node: string): string =>
+  `nyxctl fence add power-${node} fence_ipmilan targets=[${node}] ip=ADDRESS username=USER password='{ secret: bmc }' lanplus=1`;
+
 function fencingWarnings(input: StatusInput): DetailedWarning[] {
   const { state, configuration } = input;
   const warnings: DetailedWarning[] = [];
@@ -185,7 +188,7 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
       warning(
         'NYX_CLUSTER_UNFENCED',
         t`fencing is disabled: a service may run on two nodes at once`,
-        t`Add a fence device for each node, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
+        t`Add a fence device for each node, for example: ${fenceAddExample(name)}`,
       ),
     );
   }
@@ -255,7 +258,7 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): DetailedW
   // The state of the witness says whether a watchdog replaces the device.
   if (configuration.witness) return [];
   const remedyFor = (name: string): string => {
-    const command = `nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`;
+    const command = fenceAddExample(name);
     return configuration.nodes.length === 2
       ? t`Add a witness (nyxctl witness add) or a fence device, for example: ${command}`
       : t`Add a fence device, for example: ${command}`;

@@ -282,7 +282,7 @@ const fencingUnmeasured: FindingKind = {
       return {
         nodes: [],
         message: t`failover to ${name} can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
-        remedy: t`Put ${name} in standby, then power-cycle it from the other node: nyxctl fence measure ${name}`,
+        remedy: t`A failover test that powers off ${name} measures its first device. To measure any device instead, put ${name} in standby, and run on the other node: nyxctl fence measure ${name}`,
       };
     });
   },
