@@ -66,7 +66,8 @@ const realResources = ({ arpCount }: Variant) => ({
 
 function resourceSections(prefix: string, inGroup: object, beside: object): string {
   const data = prefix + LOGGED.data;
-  const monitors = operations({ interval: '11s' }, { interval: '10s', role: 'Promoted' });
+  // A monitor without a role would also run on the promoted instance, and count its crash a second time.
+  const monitors = operations({ interval: '11s', role: 'Unpromoted' }, { interval: '10s', role: 'Promoted' });
   const resources = {
     [data]: { promotable: { notify: true }, primitive: { ...LOGGED_PRIMITIVE, operations: monitors } },
     [SERVICE]: {
