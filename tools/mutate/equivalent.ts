@@ -1,4 +1,11 @@
 /** The mutants that no test can catch, because they change no behavior. Each is listed by its ID, with the reason. */
+
+const EXHAUSTIVE = 'The type checker proves that the switch handles every case, so its `default` never runs.';
+
 export const EQUIVALENT: Readonly<Record<string, string>> = {
-  'authority-91863c': 'The switch handles every kind of intent, so its `default` never runs.',
+  'arbitration-35f249': EXHAUSTIVE,
+  'arbitration-c76a9d': EXHAUSTIVE,
+  'authority-91863c': EXHAUSTIVE,
+  'fencing-reconciler-a947db': EXHAUSTIVE,
+  'grants-ab076d': EXHAUSTIVE,
 };

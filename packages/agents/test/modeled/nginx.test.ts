@@ -99,6 +99,7 @@ test.each<[string, Files, HostModel, string]>([
   ['an untrusted file and a container', UNTRUSTED, processOf(70, { namespace: 'container' }), '7'],
   ['no pid file, outside its cgroup', {}, RUNNING, '7'],
   ['no pid file, in its cgroup', {}, { ...RUNNING, group: [70] }, '0'],
+  ['no configuration, in its cgroup', { conf: null }, { ...RUNNING, group: [70] }, '7'],
   ['no pid file and another master', {}, { ...OTHER, group: [70] }, '7'],
   ['no pid file and a configuration test', {}, { ...processOf(70, { title: 'nginx -t -c @/conf' }), group: [70] }, '7'],
   ['no pid file and an impostor', {}, { ...processOf(70, { stat: '(cat) S' }), group: [70] }, '7'],

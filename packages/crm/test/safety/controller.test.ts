@@ -214,6 +214,66 @@ it.each<[boolean, Partial<ControllerView> | null, number, readonly string[]]>([
   expect(controller.power.contactOf(view.state, 'beta', 'power-beta').askedMs !== null).toBe(question !== 1);
 });
 
+const WAITING: Situation = {
+  beta: { condition: 'lost', fencing: fencing('delayed') },
+  fencing: '{ other: { agent: fence_lab, targets: [alpha] } }',
+};
+
+it.each<[string, Situation, (controller: Controller, view: ControllerView, timer: string, effects: Effects) => void]>([
+  ['a timer', WAITING, (controller, view, timer, effects) => controller.takeTimer(view, timer, effects)],
+  [
+    'a heartbeat',
+    WAITING,
+    (controller, view, _, effects) => controller.noteHeard({ ...view, silentMs: () => 9000 }, 'beta', effects),
+  ],
+  [
+    'a power status',
+    { beta: { condition: 'lost', fencing: fencing('delayed') } },
+    (controller, view, timer, effects) => {
+      controller.takeTimer({ ...view, quorate: true }, timer, effects);
+      const answer = { type: 'power-known', question: 1, target: 'beta', powerStatus: 'on', aliveMsAgo: null } as const;
+      controller.notePower(view, view, answer, effects);
+    },
+  ],
+])('a decision after %s needs authority, and holds the next plan until it is delivered', (_, situation, happen) => {
+  const outcomes = [true, false].map((quorate) => {
+    const [controller, view] = [new Controller(), viewOf(situation)];
+    const { timers } = effectsOf((effects) => controller.noteChange(view, effects));
+    decisionsOf(controller, null);
+    const timer = timers.find(({ type }) => type === 'arm')?.id ?? '';
+    const { send } = effectsOf((effects) => happen(controller, { ...view, quorate, nowMs: 1500 }, timer, effects));
+    const isHeld = decisionsOf(controller, viewOf({})).length === 0;
+    return [isHeld, ...send.map((body) => effectsOf((effects) => controller.noteDelivery(body, effects)).planWanted)];
+  });
+  expect(outcomes).toEqual([[true, true], [false]]);
+});
+
+it.each<[string, Situation['on'], readonly string[] | null, boolean]>([
+  ['has announced them', {}, null, false],
+  ['has found nothing to do', {}, [], false],
+  ['has only probed', { 'web@alpha': null, 'web@beta': null }, null, true],
+  ['was waiting for a result', { 'web@alpha': { pending: [operation('probe')] } }, [], true],
+])('a plan names the attributes that have changed, if the plan before it %s: $3', (_, on, planned, isNamed) => {
+  const controller = new Controller();
+  const state = {
+    agentAttributes: [
+      { scope: 'ticket', owner: 'site', name: 'granted', value: 'true', planned: 'true' } as AgentAttribute,
+    ],
+  };
+  const probed = { 'web@alpha': PROBED, 'web@beta': PROBED };
+  const real = { schedule: environment.schedule };
+  const views = [
+    viewOf({}),
+    viewOf({ state, on: { ...probed, ...on } }, planned ?? [], planned ? {} : real),
+    viewOf({ state, on: probed }, [], real),
+  ];
+  const [, , last] = views.map((view) => {
+    controller.noteEpoch(noEffects());
+    return decisionsOf(controller, view);
+  });
+  expect(last).toMatchObject([{ announce: {}, because: isNamed ? { omitted: 0 } : null }]);
+});
+
 it.each([
   [null, { type: 'cancel' }],
   [1001, { delayMs: 100 }],

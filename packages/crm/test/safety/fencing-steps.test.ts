@@ -596,13 +596,28 @@ describe('the DC', () => {
     [lost(fencing('no-device', { action: 'reboot' })), 1],
     [{ ...lost(), terms: {} }, 1],
     [{ alpha: 'lost', ...member(RUNNING) }, 0],
-  ])('in %j reports a host that is off %i times', (situation, count) => {
-    const dc = new Dc(situation);
-    dc.do((view, effects) => dc.power.ask(view, 'beta', effects));
-    dc.power.take({ type: 'power-known', question: 1, target: 'beta', powerStatus: 'off', aliveMsAgo: 1 }, 10_000);
-    expect(dc.follow().filter((step) => (step as Fencing).target === 'beta')).toMatchObject(
-      Array(count).fill({ step: 'succeeded' }),
-    );
+  ])('in %j reports a host that is off %i times, at the reply or at the next change', (situation, count) => {
+    const [first, second] = [new Dc(situation), new Dc(situation)];
+    for (const dc of [first, second]) dc.do((view, effects) => dc.power.ask(view, 'beta', effects));
+    second.power.take({ type: 'power-known', question: 1, target: 'beta', powerStatus: 'off', aliveMsAgo: 1 }, 10_000);
+    for (const sent of [first.answer('off'), second.follow()])
+      expect(sent.filter((step) => (step as Fencing).target === 'beta')).toMatchObject(
+        Array(count).fill({ step: 'succeeded' }),
+      );
+  });
+
+  it('takes no step before a restarted delay has ended', () => {
+    const dc = new Dc({ ...lost(DELAYED), fencing: NO_DEVICE });
+    expect([dc.follow(), dc.wait(900), dc.hear(), dc.wait(999)].flat()).toEqual([]);
+    expect(dc.wait(1)).toMatchObject([{ step: 'no-device' }]);
+  });
+
+  it('waits for a plan before it fences a member, although another node is lost', () => {
+    const dc = new Dc({ ...THREE, ...member(DELAYED), gamma: 'lost' });
+    expect([dc.follow(), dc.plan('beta', 'gamma')]).toMatchObject([
+      [{ target: 'gamma' }],
+      [started({ target: 'beta' })],
+    ]);
   });
 
   it('settles an order after its time, unless the membership changes or it is no longer the DC', () => {
