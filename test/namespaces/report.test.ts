@@ -58,7 +58,8 @@ describe.skipIf(!canMakeNodes)('nyxctl report', () => {
     const tlsKey = await sh(survivor, 'openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256');
     expect([generated.split('\n').length, tlsKey]).toEqual([4, expect.stringContaining('\n')]);
     const planted = [INLINE.old, INLINE.current, hook, FILE_SECRET, generated, tlsKey].join('\n');
-    secrets.push(...generated.split('\n'));
+    const [token = '', ...others] = generated.split('\n');
+    secrets.push(...others);
     for (const node of cluster().nodes) {
       await cluster().lab.exec(node, ['tee', '/var/planted'], planted);
       await cluster().lab.exec(node, ['tee', '/etc/init.d/talkative'], TALKATIVE_AGENT);
@@ -71,8 +72,9 @@ describe.skipIf(!canMakeNodes)('nyxctl report', () => {
         return secrets.filter((secret) => !log.includes(secret));
       })
       .toEqual([]);
-    // A private key never reaches the log, but the report must not take it from another file either.
-    secrets.push(...tlsKey.split('\n').slice(1, 3));
+    // A token or a private key never reaches the log, but the report must not take it from another file either.
+    expect(await sh(failed, 'cat /var/lib/nyx/log/*')).not.toContain(token);
+    secrets.push(token, ...tlsKey.split('\n').slice(1, 3));
   });
 
   it('explains a failover while the failed node is down', async () => {
