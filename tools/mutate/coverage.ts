@@ -59,6 +59,8 @@ export async function coverageOf(
 
 /** The cost of selecting a test and loading its file. */
 export const RUN_OVERHEAD_MS = 30;
+/** A test that takes less CPU time simulates no cluster, and runs before all that do. */
+const FAST_MS = 60;
 /** Mutants within this many lines count as the same piece of code. */
 const NEAR_LINES = 25;
 
@@ -87,11 +89,13 @@ export function relatedTests(mutant: Mutant, all: readonly Mutant[], files: read
   for (const number of reached.flat()) counts.set(number, (counts.get(number) ?? 0) + 1);
   const ranked = related.map((test, index) => {
     const rarity = (reached[index] ?? []).reduce((sum, number) => sum + 1 / (counts.get(number) ?? 1), 0);
-    return { test, promise: rarity / (test.cpuMs + RUN_OVERHEAD_MS) };
+    return { test, isFast: Number(test.cpuMs < FAST_MS), promise: rarity / (test.cpuMs + RUN_OVERHEAD_MS) };
   });
   const paths = new Set(related.map(({ file }) => file));
   return {
-    tests: ranked.toSorted((one, other) => other.promise - one.promise).map(({ test }) => test),
+    tests: ranked
+      .toSorted((one, other) => other.isFast - one.isFast || other.promise - one.promise)
+      .map(({ test }) => test),
     needsNewProcess,
     digest: digestOf(files.filter(({ tests: [first] }) => first && paths.has(first.file)).map(({ digest }) => digest)),
   };

@@ -8,4 +8,7 @@ export const EQUIVALENT: Readonly<Record<string, string>> = {
   'authority-91863c': EXHAUSTIVE,
   'fencing-reconciler-a947db': EXHAUSTIVE,
   'grants-ab076d': EXHAUSTIVE,
+  'safety-8de687':
+    'No instance has `null` as its resource or node, so the lookup that follows finds no launch failure.',
+  'together-d00340': 'The pause before it ends only when `due()` is not null, and nothing runs in between.',
 };
