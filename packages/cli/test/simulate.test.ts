@@ -100,7 +100,7 @@ describe('invalid input is rejected with a clear message', () => {
     [['--graph', 'dot', '--json'], 2],
     [['--config', 'draft.yaml'], 2],
     [['node eest down'], 1],
-    [['--op-fail', 'wbe_start_0@east=1'], 1],
+    [['--op-fail=wbe_start_0@east=1'], 1],
     [['ticket paris granted'], 1],
   ])('%j', async (argv, exit) => {
     const { code, stdout, stderr } = await runHere('what-if', '--cib', cib, ...argv);
