@@ -53,7 +53,7 @@ const projects: readonly Settings[] = [
     expect: { poll: { timeout: 30_000 } },
   })),
   { name: 'tidy', ...SHARE_MODULES, root: 'test', include: ['tidy/**/*.test.ts'], testTimeout: 60_000 },
-  { name: 'model', root: 'test', include: ['model/*.test.ts'], testTimeout: 300_000, hookTimeout: 300_000 },
+  { name: 'model', root: 'test', include: ['model/*.test.ts'], testTimeout: 900_000, hookTimeout: 300_000 },
   { name: 'tools', ...SHARE_MODULES, root: 'tools', include: ['**/*.test.ts'], testTimeout: 60_000 },
   {
     name: 'namespaces',

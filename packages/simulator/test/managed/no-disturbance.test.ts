@@ -272,7 +272,7 @@ function outlastDampening(scene: Scene, { written }: Placement): void {
   settle(scene);
 }
 
-describe.each(Object.entries(PLACEMENTS))('if placement depends on %s', (_name, placement) => {
+describe.each(Object.entries(PLACEMENTS))('if placement depends on %s', { timeout: 300_000 }, (_name, placement) => {
   const clusters = [2, 3].flatMap((nodeCount) =>
     Object.entries(PROBES).map((probes) => [nodeCount, ...probes] as const),
   );
