@@ -28,6 +28,14 @@ test('encodes the same bytes as the codec and reads the payload back', () => {
   );
 });
 
+test('shares no memory with its example', () => {
+  const example = Buffer.from(encodeEntry({ type: 'multicast', group: 'g', client: 1, payload: new Uint8Array(0) }));
+  const encoding = new PayloadEncoding(example);
+  const head = encoding.head(5);
+  example.fill(0);
+  expect(encoding.head(5)).toEqual(head);
+});
+
 test('accepts corrupted bytes only if the codec decodes them the same way', () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { minLength: 1, maxLength: 3 });
   const short = message.map((each) => ({ ...each, payload: each.payload.subarray(0, 40) }));

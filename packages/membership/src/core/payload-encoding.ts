@@ -31,14 +31,15 @@ export class PayloadEncoding {
   readonly #payloadTag: number;
   #cursor = 0;
 
-  /** `example` is one such message, encoded with an empty payload. */
+  /** `example` is one such message, encoded with an empty payload. The encoding keeps no reference to its memory. */
   constructor(example: Uint8Array) {
     const payloadAt = example.length - 2;
     this.#outerTag = example[0] ?? 0;
     this.#payloadTag = example[payloadAt] ?? 0;
     this.#cursor = 1;
     this.#readVarint(example);
-    this.#fixed = example.slice(this.#cursor, payloadAt);
+    // `slice` does not copy a `Buffer`, so each cached encoding would keep a whole block of Node.js's buffer pool alive.
+    this.#fixed = Uint8Array.from(example.subarray(this.#cursor, payloadAt));
   }
 
   /** Returns the header size for a payload of the given length. */
