@@ -40,6 +40,12 @@ const REALTIME_LIMIT_MS = 2000;
 /** Time that the manager has, after the node has left the ring, to reply to the client that requested the shutdown. */
 const MANAGER_EXIT_GRACE_MS = 2000;
 
+/**
+ * The interval between full garbage collections. An idle ring fills a block of Node.js's buffer pool so slowly that the
+ * block reaches the old generation, which V8 by itself collects only after about 64 MiB of them. The launcher exposes `gc`.
+ */
+const FULL_COLLECTION_INTERVAL_MS = 180_000;
+
 /** Runs the ring until this node leaves, is terminated, or fails. Resolves to the exit status. */
 export async function runRing(parts: RingProcessOptions): Promise<number> {
   const { log, commandLine } = parts;
@@ -72,6 +78,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   manager = superviseManager(commandLine, log, () => void leaveRing(ring, log));
   const notices = new ServiceNotices(service.isAvailable ? service.port : null, ring);
   notices.start(pauseAllowanceMs(parts.settings.timing));
+  setInterval(() => globalThis.gc?.(), FULL_COLLECTION_INTERVAL_MS).unref();
   const how = await Promise.race([ring.ended, leaveOnSignal({ ring, manager, notices, signals: process, log })]);
   await manager.end(how === 'left' ? MANAGER_EXIT_GRACE_MS : 0);
   notices.close();
