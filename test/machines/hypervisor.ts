@@ -112,7 +112,8 @@ async function main(): Promise<number> {
     copyFileSync(built, join(site.shared, 'nyx.deb'));
     await scenario(site);
   } catch (error) {
-    report('the test completed', false, String(error));
+    const journal = await site.hosts[2]?.must('journalctl --no-pager --lines 60').catch(String);
+    report('the test completed', false, `${error}\nThe journal of the hypervisor:\n${journal}`);
   }
   await site.end();
   return failureCount() > 0 ? 1 : 0;
