@@ -16,9 +16,10 @@ import { until } from './machine.ts';
 import { VirtualMachine } from './virtual-machine.ts';
 
 const PORT_BASE = 22_460;
-const TIMEOUT_S = 40;
+/** Must cover a restart of `nyxd`, which takes an emulated machine on a busy host up to a minute. */
+const TIMEOUT_S = 120;
 /** A wait, in seconds, that is long enough for the watchdog to expire if nothing feeds it. */
-const WELL_BEYOND_S = 2 * TIMEOUT_S;
+const WELL_BEYOND_S = TIMEOUT_S + 30;
 const RESET_DEADLINE_MS = 600_000;
 
 const CONFIGURATION = `cluster: guarded
@@ -40,9 +41,12 @@ async function ringOf(machine: VirtualMachine): Promise<RingStatus | null> {
   return status === 0 ? (JSON.parse(stdout) as RingStatus) : null;
 }
 
-const isFed = async (machine: VirtualMachine): Promise<boolean> => (await ringOf(machine))?.watchdog.state === 'fed';
+async function isFed(machine: VirtualMachine): Promise<boolean> {
+  if (!machine.isRunning) throw new Error('the watchdog has reset the machine');
+  return (await ringOf(machine))?.watchdog.state === 'fed';
+}
 
-/** Checks that the machine is still running after twice the watchdog timeout, measured on the machine's own clock. */
+/** Checks that the machine is still running well after the watchdog timeout, measured on the machine's own clock. */
 async function outlives(machine: VirtualMachine, sentence: string): Promise<void> {
   const { status } = await machine.run(`sleep ${WELL_BEYOND_S}`);
   report(sentence, status === 0 && machine.isRunning);
