@@ -13,6 +13,9 @@ import { isOfficialTarball, takeOfficialRuntime } from './official-runtime.ts';
 import { architectureOf, DESCRIPTION_FILE, librariesIn, type Runtime } from './runtime.ts';
 
 const TESTED = process.versions.node;
+/** The oldest release on which the tests have passed. `@types/node` is no newer, so that the compiler rejects later APIs. */
+const OLDEST = '24.16.0';
+const isOlder = (version: string, than: string): boolean => version.localeCompare(than, 'en', { numeric: true }) < 0;
 const majorOf = (version: string): number => Number.parseInt(version, 10);
 
 function take(source: string, directory: string): Runtime {
@@ -51,11 +54,11 @@ export function prepareRuntimes(directory: string, sources: readonly string[]): 
     mkdirSync(unpacked, { recursive: true });
     const runtime = take(source, unpacked);
     const { architecture, version } = runtime;
-    if (majorOf(version) !== majorOf(TESTED))
-      throw new Error(`${source} has Node.js ${version}. Use Node.js ${majorOf(TESTED)}.`);
+    if (majorOf(version) !== majorOf(TESTED) || isOlder(version, OLDEST))
+      throw new Error(`${source} has Node.js ${version}. Use Node.js ${majorOf(TESTED)}, at least ${OLDEST}.`);
     if (existsSync(join(directory, architecture)))
       throw new Error(`${source} is the second runtime for ${architecture}. Pass one for each architecture.`);
-    if (version.localeCompare(TESTED, 'en', { numeric: true }) < 0)
+    if (isOlder(version, TESTED))
       process.stderr.write(`${source} has Node.js ${version}, which may lack security fixes of ${TESTED}.\n`);
     renameSync(unpacked, join(directory, architecture));
     return runtime;

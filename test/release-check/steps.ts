@@ -98,6 +98,7 @@ export const releaseSteps = (): readonly Step[] => [
   { ...step('audit', 1, 'pnpm audit'), unavailable: /The audit endpoint .*/ },
   ...ciSteps(),
   step('test-release', 20, 'pnpm test:release'),
+  step('test-conda-node', 8, 'test/release-check/on-conda-node.sh --mode quick'),
   ...Object.entries({ 12: 'bookworm', 13: 'trixie' }).map(([number, release]) => ({
     ...step(`readme-debian-${number}`, 15, `test/release-check/fresh-clone.sh ${release}`),
     // A newcomer's machine lacks the databases and the other optional software.

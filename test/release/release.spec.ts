@@ -196,6 +196,25 @@ describe.each(['bookworm', 'trixie'] as const)('a host with Debian %s', SLOW, (r
   });
 });
 
+describe("two hosts with conda-forge's Node.js", SLOW, () => {
+  const site = useHosts(2);
+
+  it('form a cluster, and hand a service over', async () => {
+    const { first, second, hosts } = site();
+    server.root = 'candidate';
+    for (const host of hosts) {
+      host.powerOn();
+      await host.until('systemctl is-system-running');
+      await host.must(`${PREPARE_HOST} && ${addRepository('candidates')} && ${UPDATE} && ${INSTALL} nyx-cluster`);
+    }
+    await first.must('nyxctl setup web --protection none && nyxctl resource add web systemd:web --yes');
+    await second.must(`echo ${await first.must('nyxctl invitation create 2>/dev/null')} | nyxctl join 10.77.1.1`);
+    await first.must(`nyxctl standby ${first.name}`);
+    await second.until('systemctl is-active web');
+    await first.must('! systemctl is-active web');
+  });
+});
+
 describe('the final version for arm64', SLOW, () => {
   const NODE = 'qemu-aarch64 -L /usr/aarch64-linux-gnu';
   const program = (home: string, name: string): string =>

@@ -34,7 +34,7 @@ describe('a runtime', () => {
   /** An environment whose `bin/node` is a small program that needs only glibc. */
   const conda = (record: object): string => `mkdir bin conda-meta && cp /bin/true bin/node
     echo '${JSON.stringify({
-      ...{ name: 'nodejs', channel: 'conda-forge', depends: [] },
+      ...{ name: 'nodejs', version: node, channel: 'conda-forge', depends: [] },
       ...{ paths_data: { paths: [{ _path: 'bin/node', sha256: 'SUM' }] }, ...record },
     })}' | sed "s/SUM/$(sha256sum bin/node | cut -c -64)/" >conda-meta/nodejs.json`;
 
@@ -43,6 +43,7 @@ describe('a runtime', () => {
     ['without checksums', `${tarball(node)}; rm SHASUMS256.txt`, [NAME], 'SHASUMS256.txt is missing'],
     ['with another checksum', `${tarball(node)}; echo >>${NAME}`, [NAME], 'does not have the checksum'],
     ['of another major version', tarball('22.0.0'), ['node-v22.0.0-linux-x64.tar.gz'], 'has Node.js 22.0.0'],
+    ['that is too old', tarball('24.15.0'), ['node-v24.15.0-linux-x64.tar.gz'], 'at least 24.16.0'],
     ['for the same architecture', tarball(node), [NAME, NAME], 'second runtime for amd64'],
     ['from another channel', conda({ channel: 'not-conda-forge' }), ['.'], 'not from a package of conda-forge'],
     ['that was modified', `${conda({})}; echo >>bin/node`, ['.'], 'has changed'],

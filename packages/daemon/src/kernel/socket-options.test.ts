@@ -42,14 +42,15 @@ it.for([
   ['udp6', AF_INET6, '::1'],
 ] as const)('a connected %s socket gets no ICMP errors', async ([type, family, address], { skip }) => {
   if (!networkInterfaces().lo?.some((each) => each.address === address)) skip(`this host does not have ${address}`);
-  const connect = () => {
+  const connect = async () => {
     const fd = library.socket(family, SOCK_DGRAM, 0);
     const udp = createSocket(type).bind({ fd });
     onTestFinished(() => void udp.close());
-    udp.connectSync(CLOSED_PORT, address);
+    udp.connect(CLOSED_PORT, address);
+    await once(udp, 'connect');
     return { fd, udp };
   };
-  const [protectedSocket, plainSocket] = [connect(), connect()];
+  const [protectedSocket, plainSocket] = [await connect(), await connect()];
   options.ignoreIcmpErrors(protectedSocket.fd);
   const errors: Error[] = [];
   protectedSocket.udp.on('error', (error) => errors.push(error));

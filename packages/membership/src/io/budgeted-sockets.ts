@@ -78,7 +78,8 @@ export class BudgetedSockets {
 
   /**
    * Opens a socket. Other sockets of the same user can share its address and port (SO_REUSEPORT). With SO_REUSEADDR,
-   * any local user could bind them and take the ring's datagrams. Throws the system error of `bind` or `connect`.
+   * any local user could bind them and take the ring's datagrams. Throws the system error of `bind`, or
+   * `ERR_SOCKET_DGRAM_NOT_CONNECTED` if it cannot connect.
    */
   open(request: SocketRequest): BudgetedSocket {
     const udp = bindSocket(request, true);
@@ -166,12 +167,18 @@ function bindSocket(
   const udp = createSocket({
     type: `udp${family}`,
     reusePort,
-    // Bypass the resolver. The addresses are numeric, and Node.js would delay every datagram by one tick.
+    // Bypass the resolver. The addresses are numeric, and Node.js would delay every datagram by one tick. This also makes
+    // `bind` and `connect` synchronous; `bindSync` and `connectSync` are missing from the oldest supported Node.js.
     lookup: (hostname, _options, callback) => callback(null, hostname, family),
   });
   try {
-    udp.bindSync({ address, port });
-    if (peerAddress !== undefined) udp.connectSync(peerPort, peerAddress);
+    // The socket has no `error` listener yet, so a failure throws.
+    udp.bind({ address, port, exclusive: true });
+    if (peerAddress !== undefined) {
+      // A failure reaches only the callback, a tick later. `remoteAddress` throws at once.
+      udp.connect(peerPort, peerAddress, () => {});
+      udp.remoteAddress();
+    }
     return udp;
   } catch (error) {
     udp.close();

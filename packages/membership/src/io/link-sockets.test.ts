@@ -1,5 +1,6 @@
 import { pbkdf2Sync } from 'node:crypto';
 import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import { nodeId, nodeName } from '@nyx/foundation';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { loopbackAddress } from '../../test/loopback-address.ts';
@@ -113,7 +114,7 @@ it('neither a second ring nor a socket with SO_REUSEADDR can share a port, and t
   expect(second.seen.problems).toEqual([expect.stringContaining('in use by another process')]);
   await second.until(() => log.lines.some((line) => line.includes(`the process ${process.pid} (`)));
   const other = createSocket({ type: 'udp4', reuseAddr: true });
-  expect(() => other.bindSync({ address: addressOf(0), port: PORT })).toThrow('EADDRINUSE');
+  await expect(once(other.bind(PORT, addressOf(0)), 'listening')).rejects.toThrow('EADDRINUSE');
   other.close();
   first.sockets.close();
   await second.until(() => second.seen.problems.at(-1) === null);
