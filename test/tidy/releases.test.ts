@@ -67,6 +67,7 @@ describe.skipIf(!hasDpkg)('a history of releases', () => {
 describe.skipIf(!hasDpkg)('the check before an upgrade', () => {
   const CRASH = `'${process.execPath}' -e null.nodes`;
   const nodes = [{ name: 'alpha', state: 'online' }];
+  const inStandby = { name: 'beta', state: 'standby' };
   const replicas = [{ resource: 'data', node: 'beta', disk: 'Inconsistent', connection: 'Connected' }];
   const prints = (fields: object): string => `echo '${JSON.stringify({ seenBy: 'alpha', nodes, ...fields })}'`;
 
@@ -93,6 +94,8 @@ describe.skipIf(!hasDpkg)('the check before an upgrade', () => {
     ['has only nodes', {}],
     ['requires the feature level of this release', { requiredFeatureLevel: level }],
     ['has an outdated replica, on a node in standby', { replicas, nodes: [{ name: 'alpha', state: 'standby' }] }],
+    ['has one of two other nodes in standby', { nodes: [...nodes, inStandby, { name: 'gamma', state: 'online' }] }],
+    ['has all nodes in standby', { nodes: [{ name: 'alpha', state: 'standby' }, inStandby] }],
   ])('accepts a status that %s', (_, fields) => {
     expect(check(prints(fields))).toEqual({ status: 0, lines: [] });
   });
@@ -106,6 +109,7 @@ describe.skipIf(!hasDpkg)('the check before an upgrade', () => {
     ['crashes on the configuration', `[ $1 = status ] || exec ${CRASH}; ${prints({})}`, 'is not valid'],
     ['reports a fenced node', prints({ nodes: [{ name: 'beta', state: 'fenced' }] }), 'not in the cluster: beta'],
     ['reports an outdated replica', prints({ replicas }), 'not fully replicated: data on beta'],
+    ['reports that the peer is in standby', prints({ nodes: [...nodes, inStandby] }), 'none could take over'],
   ])('prints only a reason and a remedy, and can be overridden, if nyxctl %s', (_, nyxctl, reason) => {
     expect(check(nyxctl)).toEqual(refusal(reason));
     expect(check(nyxctl, { alone: '1' })).toEqual({ status: 0, lines: [] });

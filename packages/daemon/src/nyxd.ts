@@ -26,6 +26,8 @@ async function main(words: readonly string[]): Promise<number> {
     process.stdout.write(DAEMON_USAGE);
     return 0;
   }
+  // Linux adds this suffix if an upgrade replaces Node.js while it starts. No manager could ever be started from that path.
+  process.execPath = process.execPath.replace(/ \(deleted\)$/u, '');
   keepMessagesAsData();
   const log = openLog({
     format: options.logFormat,
