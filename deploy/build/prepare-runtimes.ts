@@ -6,7 +6,7 @@
  * RUNTIME is a tarball of the Node.js project, or a conda environment with conda-forge's package `nodejs`.
  */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isCondaEnvironment, takeCondaRuntime } from './conda-runtime.ts';
 import { isOfficialTarball, takeOfficialRuntime } from './official-runtime.ts';
@@ -17,6 +17,10 @@ const TESTED = process.versions.node;
 const OLDEST = '24.16.0';
 const isOlder = (version: string, than: string): boolean => version.localeCompare(than, 'en', { numeric: true }) < 0;
 const majorOf = (version: string): number => Number.parseInt(version, 10);
+
+/** The values of the field `e_machine` in an ELF header, which is at offset 18. */
+const ELF_MACHINES = { amd64: 62, arm64: 183 };
+const machineOf = (program: string): number | undefined => readFileSync(program)[18];
 
 function take(source: string, directory: string): Runtime {
   if (!existsSync(source)) throw new Error(`${source} does not exist.`);
@@ -64,9 +68,15 @@ export function prepareRuntimes(directory: string, sources: readonly string[]): 
     return runtime;
   });
   for (const runtime of runtimes) {
+    const { architecture, version } = runtime;
+    if (machineOf(join(directory, architecture, 'bin/node')) !== ELF_MACHINES[architecture])
+      throw new Error(`The Node.js for ${architecture} is not a program for that architecture. Download it again.`);
+    const versions = versionsOf(runtime, runtimes, directory);
+    if (versions.node !== version)
+      throw new Error(`The Node.js named ${version} reports the version ${versions.node}. Download it again.`);
     // For a shared library, Node.js may report the version that it was compiled with, so conda's record wins.
-    const libraries = { ...librariesIn(versionsOf(runtime, runtimes, directory)), ...runtime.libraries };
-    writeFileSync(join(directory, runtime.architecture, DESCRIPTION_FILE), JSON.stringify({ ...runtime, libraries }));
+    const libraries = { ...librariesIn(versions), ...runtime.libraries };
+    writeFileSync(join(directory, architecture, DESCRIPTION_FILE), JSON.stringify({ ...runtime, libraries }));
   }
 }
 

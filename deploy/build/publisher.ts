@@ -2,7 +2,7 @@
 
 const ADDRESS = String.raw`[^\s<>@]+@[^\s<>@]+\.[^\s<>@]+`;
 const FIELDS = [
-  ['URL', /^https?:\/\/[^\s@]+$/u, 'an http or https address without credentials'],
+  ['URL', /^https?:\/\/(?!\/)[^\s@?#]+$/u, 'an http or https address without credentials, query or fragment'],
   ['Maintainer', new RegExp(`^[^<>,]+ <${ADDRESS}>$`, 'u'), 'Name <address>'],
   ['Security-Contact', new RegExp(`^(?:${ADDRESS}|https://\\S+)$`, 'u'), 'an e-mail address or an https address'],
 ] as const;

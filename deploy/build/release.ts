@@ -3,7 +3,17 @@
  * See docs/internals/releasing.md.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeAptRepository } from './apt-repository.ts';
@@ -39,10 +49,14 @@ function requireTools(): void {
   if (missing.length > 0) throw new Error(`Build tools are missing. Run: apt-get install ${missing.join(' ')}`);
 }
 
-/** The packages would include untracked documents, so those count as changes too. */
+/** The packages would include untracked and ignored files among the documents, so those count as changes too. */
 function requireCommit(): void {
-  const changes = outputOf('git', 'status', '--porcelain');
+  const changes =
+    outputOf('git', 'status', '--porcelain') ||
+    outputOf('git', 'status', '--porcelain', '--ignored', 'docs', 'deploy/ansible');
   if (changes !== '') throw new Error(`A release is built from a commit. Commit or remove these changes:\n${changes}`);
+  if (outputOf('git', 'rev-parse', '--is-shallow-repository').trim() === 'true')
+    throw new Error('The version depends on the whole history, but this clone is shallow. Run: git fetch --unshallow');
 }
 
 /** Writes the files of this version into `directory`. */
@@ -73,12 +87,20 @@ function release(output: string, key: string, runtimes: readonly string[]): void
   if (existsSync(published))
     throw new Error(`${published} exists, and a version must never change. If it was not uploaded, delete it.`);
   const earlier = globSync('versions/*', { cwd: output }).flatMap((each) => verifiedPackages(join(output, each), key));
+  const [dropped] = globSync('apt/pool/**/*.deb', { cwd: output }).filter(
+    (each) => !each.includes(`_${version}_`) && !earlier.some((path) => basename(path) === basename(each)),
+  );
+  if (dropped !== undefined)
+    throw new Error(
+      `The version of ${dropped} is missing from ${output}/versions. Restore it, or delete that file too.`,
+    );
 
-  const staging = `${output}.new`;
+  const isNew = mkdirSync(output, { recursive: true }) !== undefined;
+  // Inside `output`, no rename crosses file systems.
+  const staging = mkdtempSync(join(output, '.staging-'));
   const [files, index] = [join(staging, 'version'), join(staging, 'index')];
-  rmSync(staging, { recursive: true, force: true });
   try {
-    mkdirSync(index, { recursive: true });
+    mkdirSync(index);
     buildVersion(files, runtimes);
     signChecksums(files, key);
     writeAptRepository(index, [...earlier, ...verifiedPackages(files, key)], url, key);
@@ -91,7 +113,7 @@ function release(output: string, key: string, runtimes: readonly string[]): void
     }
     renameSync(files, published);
   } finally {
-    rmSync(staging, { recursive: true, force: true });
+    rmSync(isNew && !existsSync(published) ? output : staging, { recursive: true, force: true });
   }
   if (version.includes('.g'))
     console.log('This is a development build, because this commit did not date the changelog.');

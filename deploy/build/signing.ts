@@ -1,6 +1,6 @@
 /** Signs and verifies the checksums of a version with GnuPG. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256Of } from './runtime.ts';
 
@@ -24,17 +24,23 @@ export function publicKeyOf(key: string): string {
   return gpg(['--armor', '--export-options', 'export-minimal', '--export', key]);
 }
 
+/** Returns the lines of `SHA256SUMS` for the files that are below `directory` now. */
+const checksumsOf = (directory: string): readonly string[] =>
+  readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .filter((file) => ![LIST, `${LIST}.asc`].includes(file) && statSync(join(directory, file)).isFile())
+    .toSorted()
+    .map((file) => `${sha256Of(join(directory, file))}  ${file}`);
+
 /** Writes `SHA256SUMS` for all files below `directory`, and its signature `SHA256SUMS.asc`. */
 export function signChecksums(directory: string, key: string): void {
-  const files = globSync('**', { cwd: directory }).filter((file) => statSync(join(directory, file)).isFile());
-  const list = files.toSorted().map((file) => `${sha256Of(join(directory, file))}  ${file}\n`);
-  writeFileSync(join(directory, LIST), list.join(''));
-  writeFileSync(join(directory, `${LIST}.asc`), signature(key, list.join('')));
+  const list = `${checksumsOf(directory).join('\n')}\n`;
+  writeFileSync(join(directory, LIST), list);
+  writeFileSync(join(directory, `${LIST}.asc`), signature(key, list));
 }
 
 /**
- * Returns the paths of the Debian packages that `key` has signed in `directory`. Throws if one has changed: the directory
- * may have come back from the web server, and a new index must not vouch for an intruder's file.
+ * Returns the paths of the Debian packages that `key` has signed in `directory`. Throws if any file was changed, added or
+ * removed: the directory may have come back from the web server, and a new release must not vouch for an intruder's file.
  */
 export function verifiedPackages(directory: string, key: string): readonly string[] {
   const list = join(directory, LIST);
@@ -42,10 +48,10 @@ export function verifiedPackages(directory: string, key: string): readonly strin
   const { status, stdout } = spawnSync('gpg', words, { encoding: 'utf8' });
   if (status !== 0 || !new RegExp(`^\\[GNUPG:\\] VALIDSIG .*\\b${key}\\b`, 'imu').test(stdout))
     throw new Error(`${list} is not signed with the key ${key}. Restore the directory from a trusted copy.`);
-  return [...readFileSync(list, 'utf8').matchAll(/^(\w+) {2}(.+\.deb)$/gmu)].map(([, sha256, name = '']) => {
-    const path = join(directory, name);
-    if (sha256Of(path) !== sha256)
-      throw new Error(`${path} has changed since its release. Restore it from a trusted copy.`);
-    return path;
-  });
+  const signed = new Set(readFileSync(list, 'utf8').trimEnd().split('\n'));
+  const pathOf = (line: string): string => join(directory, line.replace(/^\w+ {2}/u, ''));
+  const [changed] = signed.symmetricDifference(new Set(checksumsOf(directory)));
+  if (changed !== undefined)
+    throw new Error(`${pathOf(changed)} has changed since its release. Restore the directory from a trusted copy.`);
+  return [...signed].filter((line) => line.endsWith('.deb')).map(pathOf);
 }

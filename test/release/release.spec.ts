@@ -105,7 +105,7 @@ describe('pnpm release', SLOW, () => {
       'cp -al conda changed && cp --remove-destination conda/lib/libuv.so.1 "$(realpath changed/lib/libz.so.1)"',
     );
     await expect(attempt(key, 'refused', 'changed')).rejects.toThrow('has changed since conda installed it');
-    await shell('test ! -e refused && test ! -e refused.new');
+    await shell('test ! -e refused');
   });
 
   it('refuses to replace a version, or to release uncommitted changes', async () => {
@@ -118,8 +118,15 @@ describe('pnpm release', SLOW, () => {
   it('refuses to sign an earlier version that was altered, or that another key has signed', async () => {
     await shell(`mkdir -p altered/versions && cp -al candidate/versions/${CANDIDATE} altered/versions/8.0.0`);
     await expect(attempt(await createKey('other'), 'altered', 'conda')).rejects.toThrow('is not signed with the key');
-    await shell('cp --remove-destination CHANGELOG.md nyx-witness_*.deb', 'altered/versions/8.0.0');
-    await expect(attempt(key, 'altered', 'conda')).rejects.toThrow('has changed since its release');
+    await shell('touch install.sh', 'altered/versions/8.0.0');
+    await expect(attempt(key, 'altered', 'conda')).rejects.toThrow('install.sh has changed since its release');
+    await shell('rm install.sh && cp --remove-destination CHANGELOG.md nyx-witness_*.deb', 'altered/versions/8.0.0');
+    await expect(attempt(key, 'altered', 'conda')).rejects.toThrow('.deb has changed since its release');
+  });
+
+  it('refuses to drop an earlier version from the index', async () => {
+    await shell('mkdir -p dropped/apt/pool && touch dropped/apt/pool/nyx-cluster_8.0.0_amd64.deb');
+    await expect(attempt(key, 'dropped', 'conda')).rejects.toThrow('8.0.0_amd64.deb is missing from');
   });
 });
 

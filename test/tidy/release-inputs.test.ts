@@ -18,6 +18,8 @@ describe('the publisher', () => {
     ['URL', ' https://example.org/nyx/', ''],
     ['URL', 'https://', 'https://user:password@'],
     ['URL', 'Maintainer', 'URL: https://example.net\nMaintainer'],
+    ['URL', 'example.org/nyx/', '/'],
+    ['URL', '/nyx/', '/nyx?page=1'],
     ['Maintainer', 'a@example.org', 'root@localhost'],
     ['Security-Contact', ' s@example.org', ''],
   ])('is refused for its %s if %j becomes %j', (field, valid, invalid) => {
@@ -45,6 +47,7 @@ describe('a runtime', () => {
     ['of another major version', tarball('22.0.0'), ['node-v22.0.0-linux-x64.tar.gz'], 'has Node.js 22.0.0'],
     ['that is too old', tarball('24.15.0'), ['node-v24.15.0-linux-x64.tar.gz'], 'at least 24.16.0'],
     ['for the same architecture', tarball(node), [NAME, NAME], 'second runtime for amd64'],
+    ['that is not a program for its architecture', tarball(node), [NAME], 'not a program for that architecture'],
     ['from another channel', conda({ channel: 'not-conda-forge' }), ['.'], 'not from a package of conda-forge'],
     ['that was modified', `${conda({})}; echo >>bin/node`, ['.'], 'has changed'],
     ['for a newer glibc', conda({ depends: ['__glibc >=2.34,<3'] }), ['.'], 'needs glibc 2.34'],
