@@ -150,6 +150,10 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   it('leaves the witness running, until the purge of its own package stops it and deletes its state', async () => {
     expect(await property('ActiveState', 'nyx-witness.service')).toBe('active');
     expect(await host.must('nyx-witness list')).toBe('first');
+    const refused = await host.run(
+      'cp /mnt/shared/policy-rc.d /usr/sbin; dpkg --purge nyx-witness; rm /usr/sbin/policy-rc.d',
+    );
+    expect(refused.stderr).toContain('Cannot remove the witness while it is running');
     await host.must('dpkg --purge nyx-witness');
     expect(await property('ActiveState', 'nyx-witness.service')).toBe('inactive');
     expect(await host.must("find /var/lib /usr/lib -maxdepth 2 -name 'nyx-witness*'")).toBe('');
