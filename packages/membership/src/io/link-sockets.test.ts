@@ -5,6 +5,7 @@ import { nodeId, nodeName } from '@nyx/foundation';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { loopbackAddress } from '../../test/loopback-address.ts';
 import { KeptLog, reached } from '../../test/real-rings.ts';
+import { BudgetedSockets } from './budgeted-sockets.ts';
 import { LinkSockets, type LinkSocketsOptions } from './link-sockets.ts';
 
 const PORT = 15_505;
@@ -118,4 +119,13 @@ it('neither a second ring nor a socket with SO_REUSEADDR can share a port, and t
   other.close();
   first.sockets.close();
   await second.until(() => second.seen.problems.at(-1) === null);
+});
+
+it('a socket that cannot be bound or connected throws at once, and leaves its port free', () => {
+  const sockets = new BudgetedSockets(new KeptLog(), undefined);
+  const request = { address: addressOf(0), port: PORT, onDatagram: () => true };
+  expect(() => sockets.open({ ...request, address: 'ff02::1' })).toThrow(/^bind E/);
+  // Connecting to the broadcast address needs a socket option.
+  expect(() => sockets.open({ ...request, peerAddress: '255.255.255.255' })).toThrow('Not connected');
+  expect(open(0, [1]).seen.problems).toEqual([]);
 });
