@@ -86,7 +86,8 @@ describe('the cluster CA', () => {
   it('certifies only the reserved name, and reveals no host name or address', async () => {
     const { authority, address, node } = (await start()).certificate();
     (await connectTo(address, authority, 'nyx.invalid')).destroy();
-    const { subject, subjectAltName, fingerprint256 } = await shownAt(address);
+    // Older releases of Node.js report an empty subject as `undefined`.
+    const { subject = '', subjectAltName, fingerprint256 } = await shownAt(address);
     expect([subject, subjectAltName, fingerprint256]).toEqual(['', 'DNS:nyx.invalid', node?.fingerprint]);
   });
 
