@@ -2,7 +2,7 @@
 
 import type { HealthState, NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
-import { listed, t } from '@nyx/foundation';
+import { joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import type { ResourceAssessment } from '../../health/services.ts';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import {
@@ -71,14 +71,19 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
     const effects = [...Map.groupBy(caused, ({ condition }) => condition)].map(([condition, all]) =>
       stateSentence(condition, idsOf(all)),
     );
-    const frozen = caused.map(({ cause }) => (cause?.type === 'replica-frozen' ? renderPhrase(cause.reason) : null));
+    // Only one cause is shown at once. Suspended I/O must not be hidden, because its resources look healthy.
+    const frozen = caused.flatMap(({ cause }) => (cause?.type === 'replica-frozen' ? renderPhrase(cause.reason) : []));
+    const summary = [...new Set(frozen)].reduce(
+      (text, why) => joinSentences([text, why].map(withPeriod)),
+      problem.summary,
+    );
     const services = problem.services ?? facts.servicesWith(idsOf(caused));
     // The headline names the services, but not the resources that only support them.
     const isInHeadline = includesAll(services, idsOf(caused));
-    const causes = [...(problem.causes ?? []), ...frozen, ...(isInHeadline ? [] : effects)];
+    const causes = [...(problem.causes ?? []), ...(isInHeadline ? [] : effects)];
     // A service that still answers is not down, but nothing recovers it until the problem is solved.
     const state = worstState([...caused, { state: 'no-redundancy' }]);
-    return { ...problem, state, severity: 'critical', services, causes };
+    return { ...problem, state, severity: 'critical', summary, services, causes };
   });
   const byCause = Map.groupBy(blocked.get(undefined) ?? [], ({ id: _, ...rest }) => JSON.stringify(rest));
   const own = [...byCause.values()].flatMap((all) =>

@@ -1,0 +1,33 @@
+/** Suspended I/O is the only sign that a service with running resources is down, so the status must show it at once. */
+import { completeProblem, type ProblemDraft } from '@nyx/contract/problems';
+import { toEnglish } from '@nyx/foundation';
+import { expect, test } from 'vitest';
+import { phrase } from '../../src/reporting/phrases.ts';
+import type { HealthFacts } from '../../src/status/verdict/health-facts.ts';
+import { withOutages } from '../../src/status/verdict/outage-problems.ts';
+
+const reason = phrase('io-suspended', { resource: 'data', node: 'alpha', lost: 'beta' });
+const cause = { type: 'replica-frozen', reason, remedy: phrase('recover-if-off', { lost: 'beta' }), lostNode: 'beta' };
+const frozen = { health: { is: 'down', cause }, isCritical: true };
+const facts = {
+  assessments: new Map(['data', 'site'].map((id) => [id, frozen])),
+  servicesWith: () => ['site'],
+} as unknown as HealthFacts;
+const fencing: ProblemDraft = {
+  kind: 'fencing',
+  identity: [],
+  summary: 'Failover is blocked.',
+  nodes: ['beta'],
+  nextStep: null,
+};
+
+test.each<[string, ProblemDraft[]]>([
+  ['no other problem', []],
+  ['fencing that has failed with an error', [{ ...fencing, error: 'no answer' }]],
+  ['fencing that has a cause of its own', [{ ...fencing, causes: ['No device works.'] }]],
+  ['fencing that needs no explanation', [{ ...fencing, isSelfExplanatory: true }]],
+])('is named once, and not among the details, beside %s', (_, problems) => {
+  const completed = withOutages(facts, problems).map((draft) => completeProblem(draft, new Set(['data', 'site'])));
+  const shown = toEnglish(completed.map(({ summary, cause }) => `${summary} ${cause}`).join(' '));
+  expect(shown.match(/I\/O on data is suspended on alpha until beta is fenced\./g)).toHaveLength(1);
+});
