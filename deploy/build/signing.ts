@@ -48,10 +48,10 @@ export function verifiedPackages(directory: string, key: string): readonly strin
   const { status, stdout } = spawnSync('gpg', words, { encoding: 'utf8' });
   if (status !== 0 || !new RegExp(`^\\[GNUPG:\\] VALIDSIG .*\\b${key}\\b`, 'imu').test(stdout))
     throw new Error(`${list} is not signed with the key ${key}. Restore the directory from a trusted copy.`);
-  const signed = new Set(readFileSync(list, 'utf8').trimEnd().split('\n'));
+  const [signed, present] = [readFileSync(list, 'utf8').trimEnd().split('\n'), checksumsOf(directory)];
   const pathOf = (line: string): string => join(directory, line.replace(/^\w+ {2}/u, ''));
-  const [changed] = signed.symmetricDifference(new Set(checksumsOf(directory)));
+  const changed = [...signed, ...present].find((line) => !signed.includes(line) || !present.includes(line));
   if (changed !== undefined)
     throw new Error(`${pathOf(changed)} has changed since its release. Restore the directory from a trusted copy.`);
-  return [...signed].filter((line) => line.endsWith('.deb')).map(pathOf);
+  return signed.filter((line) => line.endsWith('.deb')).map(pathOf);
 }
