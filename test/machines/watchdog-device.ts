@@ -78,6 +78,10 @@ async function scenario(machine: VirtualMachine): Promise<void> {
   await isArmed(machine);
   await outlives(machine, 'the machine is not reset while the watchdog is fed');
 
+  // A node whose manager needs minutes to start cannot stop gracefully.
+  await eventually('the node is online', async () =>
+    (await machine.run('nyxctl status --json')).stdout.includes('"state": "online"'),
+  );
   await machine.must('systemctl stop nyxd.service');
   report('a graceful stop disarms the watchdog', (await ofDevice(machine, 'state')) === 'inactive');
   await outlives(machine, 'the machine is not reset while nyxd is stopped');

@@ -7,7 +7,12 @@ const READY = { seq: 1, version: 1, summary: 'node-1 requested shutdown' };
 const NOT_READY = new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not accept commands yet');
 
 /** Simulates a service stop. The manager gives `answers` in order, and the link to the peer is up or down. */
-async function stop(answers: readonly (NyxError | typeof READY)[], peer: 'up' | 'down' = 'up', holder = 'node-2') {
+async function stop(
+  answers: readonly (NyxError | typeof READY)[],
+  peer: 'up' | 'down' = 'up',
+  holder = 'node-2',
+  hasWatchdog = false,
+) {
   const commands: ClusterCommand[] = [];
   const announced: string[] = [];
   const status = {
@@ -23,6 +28,7 @@ async function stop(answers: readonly (NyxError | typeof READY)[], peer: 'up' | 
   const outcome = await leaveOnStop({
     manager: { status: () => status, submit },
     log: silentLog,
+    hasWatchdog,
     announce: (text) => void announced.push(text),
   }).then(
     () => 'left',
@@ -59,6 +65,10 @@ describe('a node whose service is stopped', () => {
   test('waits for a peer that is being restarted, and hands over to it', async () => {
     const restarts = new NyxError('NYX_CLUSTER_OTHER_RESTARTS', 'node-2 is being restarted');
     expect(await stop([restarts, READY], 'down')).toMatchObject({ outcome: 'left', announced: [] });
+  });
+
+  test('waits to catch up without a peer if its watchdog would reset the host', async () => {
+    expect(await stop([NOT_READY, READY], 'down', 'node-2', true)).toMatchObject({ outcome: 'left' });
   });
 
   test('waits to catch up without a peer if a resource would be left running', async () => {

@@ -15,6 +15,8 @@ const CHECK_INTERVAL_MS = 200;
 export interface StopParts {
   readonly manager: Pick<ClusterService, 'submit' | 'status'>;
   readonly log: Log;
+  /** True if this node has a watchdog, which resets the host after any shutdown that is not graceful. */
+  readonly hasWatchdog: boolean;
   /** Broadcasts a message to all users logged in on this host. */
   announce(text: string): void;
 }
@@ -24,7 +26,7 @@ export interface StopParts {
  * if the node is still catching up: if it exited without announcing its shutdown, its peers would treat it as lost and
  * fence it.
  */
-export async function leaveOnStop({ manager, log, announce }: StopParts): Promise<void> {
+export async function leaveOnStop({ manager, log, hasWatchdog, announce }: StopParts): Promise<void> {
   const begunMs = performance.now();
   let readyMs = begunMs;
   for (let stopServices = false; ; ) {
@@ -45,7 +47,7 @@ export async function leaveOnStop({ manager, log, announce }: StopParts): Promis
         stopServices = true;
       } else if (
         (error.code === 'NYX_CLUSTER_NOT_READY' || error.code === 'NYX_CLUSTER_OUTCOME_UNKNOWN') &&
-        isWorthWaiting(manager.status()) &&
+        (hasWatchdog || isWorthWaiting(manager.status())) &&
         nowMs - readyMs < CATCHING_UP_MS
       ) {
         await pause(CHECK_INTERVAL_MS);

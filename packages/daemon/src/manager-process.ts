@@ -120,7 +120,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   secrets.onChange(() => manager.refreshSecrets());
   secrets.reportWarnings();
   const programCalls = await listenForPrograms(programs.socket, answeringBy(manager, agents), log);
-  stopped.then(() => leave(manager, log));
+  stopped.then(() => leave(manager, Boolean(local.settings.watchdog), log));
   const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network, secrets });
   const end = await firstEnd(manager, ring);
   log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
@@ -300,9 +300,9 @@ const firstEnd = (manager: RunningManager, ring: RingClient): Promise<ManagerEnd
     ring.closed.then((error): ManagerEnd => ({ kind: 'ring-lost', reason: error.message })),
   ]);
 
-async function leave(manager: RunningManager, log: Log): Promise<void> {
+async function leave(manager: RunningManager, hasWatchdog: boolean, log: Log): Promise<void> {
   try {
-    await leaveOnStop({ manager, log, announce: broadcastToTerminals });
+    await leaveOnStop({ manager, log, hasWatchdog, announce: broadcastToTerminals });
   } catch (error) {
     const reason = isNyxError(error) ? `${error.message} (${error.code})` : String(error);
     log.log('error', 'this node cannot shut down gracefully', { reason });
