@@ -16,7 +16,7 @@ function logOf(text: string): readonly HistoryEntry[] {
   const entries = text.split(', ').flatMap((step): readonly object[] => {
     if (step === 'off') return [{ type: 'node-lost', node: B }];
     const runs = step.split(' + ').map((each) => each.split(' '));
-    return ['begin', 'end'].flatMap((type) =>
+    return (step.startsWith('monitor') ? ['end'] : ['begin', 'end']).flatMap((type) =>
       runs.map(([operation, resource, failed]) => ({ type, node: A, resource, operation, exitCode: failed ? 1 : 0 })),
     );
   });
@@ -26,6 +26,13 @@ function logOf(text: string): readonly HistoryEntry[] {
 describe('the comparison of two logs', () => {
   it.each([
     ['accepts any order of unrelated operations', 'start db, start mail', 'start mail, start db', []],
+    ['accepts a monitor that repeats its failure', 'monitor db fails', 'monitor db fails, monitor db fails', []],
+    [
+      'reports a monitor that fails again after a recovery',
+      'monitor db fails, start db',
+      'monitor db fails, start db, monitor db fails',
+      ['db on A: Nyx failed monitor, start; Pacemaker failed monitor, start, failed monitor'],
+    ],
     [
       'reports a missed restart',
       'start app',

@@ -41,9 +41,17 @@ export function runsOf(entries: readonly HistoryEntry[]): readonly OperationRun[
   return runs;
 }
 
-/** Returns the runs since the cluster first settled. */
+/** How often a monitor repeats its result depends only on how long the scenario takes. */
+function isRepeatedMonitor(run: OperationRun, index: number, runs: readonly OperationRun[]): boolean {
+  const previous = runs
+    .slice(0, index)
+    .findLast(({ node, resource }) => node === run.node && resource === run.resource);
+  return run.operation === 'monitor' && previous !== undefined && labelOf(previous) === labelOf(run);
+}
+
+/** Returns the runs since the cluster first settled, without the repetitions of a monitor. */
 export const runsAfterSetup = (log: readonly HistoryEntry[]): readonly OperationRun[] =>
-  runsOf(log.slice(log.findIndex(({ type }) => type === 'settled')));
+  runsOf(log.slice(log.findIndex(({ type }) => type === 'settled'))).filter((...each) => !isRepeatedMonitor(...each));
 
 export const labelOf = ({ operation, hasFailed }: OperationRun): string =>
   hasFailed ? `failed ${operation}` : operation;
