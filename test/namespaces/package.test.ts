@@ -69,6 +69,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   it('admits the witness package, whose disabled service runs unprivileged and accepts a token that root creates', async () => {
     await host.must(`apt-get install --yes --no-remove '${currentPackage('nyx-witness')}' && man --where nyx-witness`);
     expect(await property('UnitFileState', 'nyx-witness.service')).toBe('disabled');
+    expect(await host.must('nyx-witness --version')).toBe(
+      (await host.must('nyxctl --version')).replace('ctl', '-witness'),
+    );
     await host.must('systemctl start nyx-witness');
     const { token } = JSON.parse(await host.must('nyx-witness token first --json'));
     await host.until(

@@ -4,6 +4,7 @@ import { isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
 import { isNyxError, NyxError } from '@nyx/foundation';
+import { VERSION } from '@nyx/foundation/version';
 import { ClusterTokens, enterStateDirectory, loadServerIdentity, startWitnessServer } from '@nyx/witness/server';
 import { errorText } from './kernel/availability.ts';
 import { openLog } from './logging.ts';
@@ -13,6 +14,7 @@ const OPTIONS = {
   address: { type: 'string' },
   port: { type: 'string', default: '2225' },
   json: { type: 'boolean', default: false },
+  version: { type: 'boolean', default: false },
   help: { type: 'boolean', default: false },
 } as const;
 
@@ -28,6 +30,7 @@ Run a witness server for two-node clusters in the foreground, or manage its toke
   --address ADDRESS address to listen on            (all)
   --port PORT       TCP port                        (${OPTIONS.port.default})
   --json            print JSON
+  --version         print the version
 `;
 
 function parse(words: readonly string[]) {
@@ -88,6 +91,7 @@ async function manageTokens(options: Options): Promise<string> {
 export async function runWitnessMode(words: readonly string[]): Promise<void> {
   const options = parse(words);
   if (options.help) return void process.stdout.write(WITNESS_USAGE);
+  if (options.version) return void process.stdout.write(`nyx-witness ${VERSION}\n`);
   try {
     await enterStateDirectory(options['state-dir']);
     if (options.command === undefined) await serve(options);
