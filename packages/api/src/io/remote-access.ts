@@ -66,8 +66,10 @@ function bindProblem(host: string, port: number, code: string): NyxError {
 }
 
 export class RemoteAccess {
-  /** Resolves when the first listener has tried its addresses, or is overdue. */
+  /** Resolves when the first listener has tried its addresses, or has failed. */
   readonly started: Promise<void>;
+  /** Resolves with {@link started}, or when the listener is overdue. */
+  readonly due: Promise<void>;
   warnings: readonly Warning[] = [];
   readonly #options: RemoteAccessOptions;
   readonly #directory: string;
@@ -75,6 +77,7 @@ export class RemoteAccess {
   readonly #process: ListenerProcess;
   readonly #control: ListenerControl;
   readonly #start = Promise.withResolvers<void>();
+  readonly #due = Promise.withResolvers<void>();
   readonly #closing = new AbortController();
   readonly #observers = new Set<() => void>();
   #applied = Promise.withResolvers<void>();
@@ -103,6 +106,7 @@ export class RemoteAccess {
         : listenerChild(listener, { sockets: directory, console: consoleDirectory }, this.#noteExit.bind(this));
     this.#control = new ListenerControl(this.#process, () => this.#noteState());
     this.started = this.#start.promise;
+    this.due = this.#due.promise;
   }
 
   get certificate(): CertificateView {
@@ -118,7 +122,7 @@ export class RemoteAccess {
 
   /** Starts the listener in the background. `handle` gets the requests that it forwards. */
   begin(handle: RequestListener): void {
-    setTimeout(() => this.#endStart(), START_MS).unref();
+    setTimeout(() => this.#endWait(), START_MS).unref();
     this.#running = this.#run(handle);
     void this.renew();
   }
@@ -206,9 +210,14 @@ export class RemoteAccess {
   }
 
   #endStart(): void {
+    this.#endWait();
+    this.#start.resolve();
+  }
+
+  #endWait(): void {
     this.#isStarting = false;
     this.#publish();
-    this.#start.resolve();
+    this.#due.resolve();
   }
 
   /** The listener's latest result for each address. */

@@ -48,7 +48,7 @@ export interface StartApiOptions extends RemoteAccessOptions, Pick<RouteOptions,
 
 export interface StartedApi {
   readonly socketPath: string;
-  /** Resolves when the listener has tried its addresses for the first time, or is overdue. */
+  /** Resolves when the listener has tried its addresses for the first time, or has failed. */
   readonly listenerStarted: Promise<void>;
   certificate(): CertificateView;
   /**
@@ -125,7 +125,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     sessions,
     // A request on the Unix socket can arrive early, so wait until the TLS listener has started or failed.
     certificate: async () => {
-      await remote.started;
+      await remote.due;
       await remote.renew();
       return remote.certificate;
     },
