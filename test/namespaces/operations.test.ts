@@ -69,6 +69,25 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
     }
   });
 
+  it("names the port that another process holds as the cause of a link's failure", async () => {
+    const session = cluster();
+    const [node = ''] = session.nodes;
+    const sh = (script: string) => outputOf(session, node, 'sh', '-c', script);
+    const problems = async () => JSON.stringify((await session.lab.api(node).status()).verdict.problems);
+    const [device, address = ''] = (await sh("ip -o -4 address | awk '/ 10\\.77\\.1\\./ {print $2, $4}'")).split(' ');
+    const untilProblems = () => expect.poll(problems, { timeout: DEADLINE_MS });
+    // The ring gives up its port only while the address is missing.
+    await sh(`ip address del ${address} dev ${device}`);
+    await untilProblems().toContain(`${node} cannot use link 1: no interface of this host has the address`);
+    const hold = "dgram.createSocket('udp4').bind(5406, () => console.log(process.pid))";
+    const holder = await sh(`{ ${process.execPath} -e "${hold}" 2>/dev/null & } | head -n 1`);
+    await sh(`ip address add ${address} dev ${device}`);
+    await untilProblems().toMatch(/cannot use link 1: port 5406 on \S+ is in use by another process/);
+    await sh(`kill ${holder}`);
+    await untilProblems().not.toContain('ink 1');
+    await undisturbed();
+  });
+
   it('reloads link addresses from the files, warns until they are applied, and survives a manager restart', async () => {
     const session = cluster();
     const [first = '', second = ''] = session.nodes;

@@ -134,6 +134,18 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster of this release', {
     hasFailed ||= task.result?.state === 'fail';
   });
 
+  it("shows the older version while the host's policy keeps nyxd from restarting, even after a manager restart", async () => {
+    const manager = 'pgrep -f nyx-[m]anager';
+    await holder.must("printf '#!/bin/sh\\nexit 101\\n' | install /dev/stdin /usr/sbin/policy-rc.d");
+    await holder.must(`${INSTALL.newer} && rm /usr/sbin/policy-rc.d`);
+    const former = await holder.must(manager);
+    await holder.must(`kill -KILL ${former}`);
+    await holder.until(`${manager} | grep -vx ${former}`);
+    const { nodes } = await untilStatus(holder, 'the new manager', ({ verdict }) => verdict.state === 'healthy');
+    expect(nodes.map(({ version }) => version)).toEqual([versions.older, versions.older]);
+    await expectUndisturbed();
+  });
+
   it('keeps the service running while its host is upgraded, and then shows both versions', async () => {
     await install(holder, 'newer');
     const [screen, metrics] = [

@@ -47,10 +47,14 @@ describe.skipIf(!canMakeNodes)('a cluster with the timing profile vm', () => {
     expect((await cluster().lab.api(PRIMARY).audit.list({})).records).toEqual([]);
   });
 
-  it('survives a pause of the active node without fencing, restart or failure', async () => {
+  it('shows a pause of the active node, and survives it without fencing, restart or failure', async () => {
     const { lastEvent } = await cluster().untilServing();
+    const verdict = async () => (await cluster().lab.api(SECONDARY).status()).verdict;
     await pauseFor(cluster(), PRIMARY, PAUSE_MS, () =>
-      sh(SECONDARY, 'OCF_RESKEY_CRM_meta_timeout=55000 /run/nyx/programs/attrd_updater -n lag -U 1'),
+      Promise.all([
+        sh(SECONDARY, 'OCF_RESKEY_CRM_meta_timeout=55000 /run/nyx/programs/attrd_updater -n lag -U 1'),
+        expect.poll(verdict, { timeout: PAUSE_MS }).toMatchObject({ state: 'unknown', takeover: null }),
+      ]),
     );
     await health(PRIMARY, 'slow').toBe('200');
     const events = await cluster().eventsAfter(lastEvent);

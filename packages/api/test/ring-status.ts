@@ -8,6 +8,7 @@ const secondary = { node: TWO, name: nodeName('nyx-secondary'), incarnation: inc
 
 export const ringStatus = (): Awaited<ReturnType<RingOperations['status']>> => ({
   cluster: 'nyx',
+  version: '1.0.0',
   membership: {
     self: primary,
     configuration: { kind: 'regular', ring: { seq: 12, representative: ONE }, members: [primary, secondary] },

@@ -114,6 +114,8 @@ function assessed(
     warnings: status.warnings,
     failures: status.failures,
     links: [],
+    unusableLinks: new Map(),
+    unresponsive: [],
     acknowledgments: [],
     servicesWith: () => [id],
     conditionOf: () => undefined,

@@ -102,6 +102,7 @@ const Watchdog = Closed({
 /** The ring's status. */
 export const RingView = Named('RingView', {
   cluster: Type.String(),
+  version: Type.String({ description: 'The Nyx version with which `nyxd` was started.' }),
   membership: Membership,
   state: OneOf('gather', 'commit', 'recovery', 'operational'),
   links: Type.Array(Type.Ref('LinkStatus')),

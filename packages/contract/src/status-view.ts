@@ -79,6 +79,8 @@ export const LinkStatus = Named('LinkStatus', {
   flaps: Type.Integer(),
   heardMsAgo: Type.Number(),
   repliedMsAgo: Type.Optional(Type.Number()),
+  unansweredMs: Type.Optional(Type.Number({ description: 'Present while the link is up but has missed a reply.' })),
+  localProblem: Type.Optional(Type.String({ description: 'Why this node cannot use its own address or port.' })),
   multicast: Type.Optional(
     Type.Object(
       {

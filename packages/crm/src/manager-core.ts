@@ -430,7 +430,8 @@ export class ManagerCore {
       ready: inSync && isNodeOnline(state, this.#options.self.name),
       reason: this.#localRole.reason(inSync),
       schedule: this.#options.environment.schedule,
-      problems: () => this.status().verdict.problems,
+      // A pause that the timing tolerates must neither cause an alert nor end an acknowledgment.
+      problems: () => localStatus({ ...this.#statusSources(), unresponsive: [] }).verdict.problems,
     };
   }
 
@@ -496,6 +497,7 @@ export class ManagerCore {
       ...this.#options,
       epochMs: this.#epochMs,
       model: () => this.schedulerModel(),
+      unresponsive: this.#ring.unresponsive,
       replica: this.#replica,
       localRole: this.#localRole,
       ring: this.#ring,

@@ -5,7 +5,6 @@ import type { RunningManager } from '@nyx/crm';
 import { Examiner, secretsIn, serveWitnessSetup } from '@nyx/doctor';
 import { thisHost } from '@nyx/doctor/this-host';
 import { type Log, t } from '@nyx/foundation';
-import { VERSION } from '@nyx/foundation/version';
 import type { RingClient } from '@nyx/membership/client';
 import { wallClock } from './clocks.ts';
 import type { DaemonOptions } from './command-line.ts';
@@ -21,7 +20,7 @@ export interface DoctorParts {
 }
 
 /** Starts the doctor service, which from then on answers check requests from other nodes. */
-export function startDoctor({ ring, manager, agents, options, local, log }: DoctorParts): Promise<Examiner> {
+export async function startDoctor({ ring, manager, agents, options, local, log }: DoctorParts): Promise<Examiner> {
   serveWitnessSetup(ring).catch((error: unknown) =>
     log.log('debug', 'this node stopped answering nyxctl witness add', { reason: String(error) }),
   );
@@ -31,7 +30,7 @@ export function startDoctor({ ring, manager, agents, options, local, log }: Doct
     ring,
     look: {
       host: thisHost(),
-      version: VERSION,
+      version: (await ring.status()).version,
       stateDirectory: options.stateDirectory,
       catalogue: agents.catalogue,
       fencing: agents.fencing,

@@ -203,6 +203,10 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'interface-down': ({ beta }) => {
     of(beta.links).interface = null;
   },
+  'port-unusable': ({ alpha }) => {
+    const localProblem = t`port ${5406} on ${'10.1.0.1'} is in use by another process`;
+    Object.assign(of(alpha.ring?.links ?? null, 1), { isUp: false, localProblem });
+  },
   'heartbeats-filtered': ({ alpha }) => {
     of(alpha.ring?.links ?? null, 1).isUp = false;
   },

@@ -147,6 +147,10 @@ export interface LinkView {
   readonly heardMsAgo: number;
   /** Milliseconds since the peer last replied to a heartbeat on this link. Present only while the link is down. */
   readonly repliedMsAgo?: number;
+  /** Milliseconds without a reply, excluding this node's stalls. Present only while the link is up but has missed one. */
+  readonly unansweredMs?: number;
+  /** Why this node cannot use its own address or port of the link. Absent if it can. */
+  readonly localProblem?: string;
   /** Present only if this node is configured for multicast. `group` is the IP address of the link's group. */
   readonly multicast?: { readonly group: string; readonly state: MulticastState };
 }
@@ -346,6 +350,8 @@ export interface PeerTiming {
 /** The ring status that `nyxctl` shows. It is available even while the manager is down. */
 export interface RingStatus {
   readonly cluster: string;
+  /** The Nyx version with which `nyxd` was started. A manager that restarts later runs the installed version. */
+  readonly version: string;
   readonly membership: MembershipView;
   readonly state: 'gather' | 'commit' | 'recovery' | 'operational';
   readonly links: readonly LinkView[];

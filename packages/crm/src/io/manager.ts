@@ -118,7 +118,9 @@ const SWEEP_MS = 30_000;
 
 /** Starts the manager. Throws a `NyxError` if the configuration file or the state directory is unusable. */
 export async function startManager(options: ManagerOptions): Promise<RunningManager> {
-  const manager = new Manager(options, await readOrigin(options));
+  // The node is not upgraded until its ring process has restarted, even if this manager already runs the new files.
+  const { version } = await options.ring.status();
+  const manager = new Manager(options, await readOrigin(options), version);
   await manager.begin();
   return manager;
 }
@@ -157,7 +159,11 @@ class Manager implements RunningManager {
   #statusQueued = false;
   #over = false;
 
-  constructor(options: ManagerOptions, { settings, store, boot, file, recovered, witnessIdentity }: Origin) {
+  constructor(
+    options: ManagerOptions,
+    { settings, store, boot, file, recovered, witnessIdentity }: Origin,
+    nyxVersion: string,
+  ) {
     this.#options = options;
     this.#store = store;
     this.ended = this.#end.promise;
@@ -172,7 +178,7 @@ class Manager implements RunningManager {
       self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll, witnessIdentity },
       cluster: settings.cluster,
       startId,
-      environment: cachingEnvironment(),
+      environment: { ...cachingEnvironment(), nyxVersion },
       recovered,
       checkpoint: this.#checkpoint.read(),
       divergedDirectory: join(options.stateDirectory, 'diverged'),

@@ -21,6 +21,13 @@ import { FormerNodeWatch } from './former-nodes.ts';
 /** The default until the ring has reported its timing. */
 const DETECTION_SKEW_MS = 250;
 
+/** Shorter gaps are common on a busy host. Only the profiles that tolerate pauses wait longer than this for a peer. */
+const UNRESPONSIVE_MS = 2000;
+
+/** The parts of a link's view that the status shows at once when they change. */
+const conditionOf = ({ state, localProblem, unansweredMs = 0 }: LinkView): string =>
+  `${state} ${localProblem} ${unansweredMs >= UNRESPONSIVE_MS}`;
+
 const LEFT_GROUP: Readonly<Record<GroupLeaveReason, AbsentNode['state']>> = {
   'node-down': 'lost',
   'node-left': 'left',
@@ -51,12 +58,19 @@ export class RingWatch {
   takeLinks({ links, refusedPeers, detectionSkewMs }: InputOf<'links'>): boolean {
     const hasChanged =
       JSON.stringify(refusedPeers) !== JSON.stringify(this.refusedPeers) ||
-      links.length !== this.links.length ||
-      links.some(({ state }, index) => state !== this.links[index]?.state);
+      links.map(conditionOf).join() !== this.links.map(conditionOf).join();
     this.links = links;
     this.refusedPeers = refusedPeers;
     this.detectionSkewMs = detectionSkewMs;
     return hasChanged;
+  }
+
+  /** The names of the peers that have stopped replying on every link, but that the ring still waits for. */
+  get unresponsive(): readonly string[] {
+    const linksUp = this.links.filter(({ state }) => state === 'up');
+    return [...Map.groupBy(linksUp, ({ peer }) => peer)].flatMap(([peer, links]) =>
+      links.every(({ unansweredMs = 0 }) => unansweredMs >= UNRESPONSIVE_MS) ? peer : [],
+    );
   }
 
   noteUnreadable(name: string, reason: string, effects: Effects): void {

@@ -1,5 +1,5 @@
 /**
- * Checks that this node's ring uses the links of the current configuration.
+ * Checks that this node's ring can use its links, and that they are those of the current configuration.
  *
  * They can differ, because a node reads its links from its own file, at startup and on a reload.
  */
@@ -7,6 +7,7 @@
 import { type NodeConfiguration, parseAddress } from '@nyx/config';
 import type { Warning } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
+import { linkOutages } from '../replicated/state/link-outages.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -42,7 +43,33 @@ export function peersOnOtherLinks({
     .map((peer) => peer.name);
 }
 
-export function linkWarnings(input: StatusInput): readonly Warning[] {
+/** Returns why this node cannot use its own address or port, by link number. */
+export const unusableLinks = ({ self, links }: StatusInput): ReadonlyMap<number, string> =>
+  new Map(
+    links.flatMap(({ link, localProblem }) =>
+      localProblem ? [[link, t`${self.name} cannot use link ${link}: ${localProblem}`] as const] : [],
+    ),
+  );
+
+export const remedyOfUnusableLink = (node: string): string =>
+  t`On ${node}, restore the address, or stop the process that holds the port. It is named in the log: journalctl -u nyxd`;
+
+/** Omits a link that is known to be down, because that problem has the same cause and can be acknowledged. */
+function unusableLinkWarnings(input: StatusInput): readonly Warning[] {
+  const { self, state, configuration, isCurrent } = input;
+  const unusable = unusableLinks(input);
+  const outages = unusable.size > 0 && configuration && isCurrent ? linkOutages({ state, configuration }) : [];
+  return [...unusable]
+    .filter(([link]) => !outages.some((outage) => outage.link === link && outage.nodes.includes(self.name)))
+    .map(([, message]) => warning('NYX_CLUSTER_LINK_UNUSABLE', message, remedyOfUnusableLink(self.name)));
+}
+
+export const linkWarnings = (input: StatusInput): readonly Warning[] => [
+  ...differingLinkWarnings(input),
+  ...unusableLinkWarnings(input),
+];
+
+function differingLinkWarnings(input: StatusInput): readonly Warning[] {
   const peers = peersOnOtherLinks(input);
   if (peers.length === 0) return [];
   const message = t`the links from ${input.self.name} to ${listed(peers)} differ from the current configuration`;

@@ -26,6 +26,7 @@ export interface StatusSources {
   readonly replica: Replica;
   readonly localRole: LocalRole;
   readonly ring: RingWatch;
+  readonly unresponsive: StatusInput['unresponsive'];
   readonly disk: DiskHandler;
   readonly reports: MemberReports;
   readonly freeze: Freeze;
@@ -78,6 +79,7 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     roster: self.roster,
     membership: ring.membership,
     links: ring.links,
+    unresponsive: sources.unresponsive,
     refusedPeers: ring.refusedPeers,
     plan: null,
     witness: witness.view,

@@ -35,6 +35,8 @@ export interface StatusInput {
   readonly roster: readonly { readonly name: string; readonly id: number }[];
   readonly membership: MembershipView | null;
   readonly links: readonly LinkView[];
+  /** The names of the peers that have stopped replying, but are not lost yet. */
+  readonly unresponsive: readonly string[];
   /** The peers that the ring has rejected. */
   readonly refusedPeers: RingStatus['refusedPeers'];
   readonly plan: Schedule | null;

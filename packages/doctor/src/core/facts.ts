@@ -67,6 +67,8 @@ const Ring = Type.Object({
       peer: Type.String(),
       link: Type.Integer(),
       isUp: Type.Boolean(),
+      /** Why the ring cannot use this host's address or port of the link. */
+      localProblem: Type.Optional(Type.String()),
       multicast: Type.Optional(Type.Object({ group: Type.String(), state: Type.String() })),
     }),
   ),

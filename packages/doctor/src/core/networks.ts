@@ -39,7 +39,27 @@ const interfaceDown: FindingKind = {
     ),
 };
 
-/** Returns the links that are down between two members although both interfaces are up. Each link is listed once. */
+const hasInterfaceUp = ({ facts }: ExaminedHost, link: number): boolean =>
+  facts.links.find((own) => own.link === link)?.interface?.isUp === true;
+
+const localProblemOf = ({ facts }: ExaminedHost, link: number): string | undefined =>
+  facts.ring?.links.find((each) => each.link === link)?.localProblem;
+
+const portUnusable: FindingKind = {
+  severity: 'fault',
+  look: ({ hosts }) =>
+    hosts.flatMap((host) =>
+      host.facts.links.flatMap(({ link }): readonly Occurrence[] => {
+        const problem = localProblemOf(host, link);
+        if (problem === undefined || !hasInterfaceUp(host, link)) return [];
+        const message = t`${host.node} cannot use link ${link}: ${problem}`;
+        const remedy = t`Stop the process that holds the port. It is named in the log: journalctl -u nyxd`;
+        return [{ nodes: [host.node], message, remedy }];
+      }),
+    ),
+};
+
+/** Returns the links that are down between two members although both can use their ends. Each link is listed once. */
 function deadLinks({ hosts }: Examined) {
   return pairs(hosts).flatMap(([one, other]) => {
     const reported = [
@@ -48,8 +68,7 @@ function deadLinks({ hosts }: Examined) {
     ];
     const dead = [...new Set(reported.filter(({ isUp }) => !isUp).map(({ link }) => link))];
     return dead.flatMap((link) => {
-      const isUsable = (host: ExaminedHost): boolean =>
-        host.facts.links.find((own) => own.link === link)?.interface?.isUp === true;
+      const isUsable = (host: ExaminedHost): boolean => hasInterfaceUp(host, link) && !localProblemOf(host, link);
       if (!isUsable(one) || !isUsable(other)) return [];
       const seen = [...one.facts.peers, ...other.facts.peers].filter(
         (peer) => peer.link === link && [one.node, other.node].includes(peer.node),
@@ -281,6 +300,7 @@ const singleLink: FindingKind = {
 
 export const NETWORKS = {
   'interface-down': interfaceDown,
+  'port-unusable': portUnusable,
   'heartbeats-filtered': heartbeatsFiltered,
   'link-dead': linkDead,
   'address-conflict': addressConflict,

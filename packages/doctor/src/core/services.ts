@@ -73,7 +73,7 @@ const versionDiffers: FindingKind = {
       {
         nodes: hosts.map(({ node }) => node),
         message: t`${listedInFull(each)}: mixed versions are meant only for the duration of an upgrade`,
-        remedy: t`Install the same version on all nodes, one node at a time.`,
+        remedy: t`Install the same version on all nodes, one node at a time. If it is already installed, restart nyxd there.`,
       },
     ];
   },

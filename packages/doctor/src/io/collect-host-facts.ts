@@ -249,10 +249,11 @@ async function askDevice(
 
 function ringFacts({ links, refusedPeers, watchdog }: RingStatus): NonNullable<HostFacts['ring']> {
   return {
-    links: links.map(({ peer, link, state, multicast }) => ({
+    links: links.map(({ peer, link, state, localProblem, multicast }) => ({
       peer,
       link,
       isUp: state === 'up',
+      ...(localProblem && { localProblem }),
       ...(multicast && { multicast }),
     })),
     refused: [...refusedPeers],

@@ -245,6 +245,10 @@ export const CLUSTER_ERRORS = {
     remedy:
       'On the affected node, update the configuration file and reload it: nyxctl config show > /etc/nyx/nyx.yaml && nyxctl reload',
   },
+  NYX_CLUSTER_LINK_UNUSABLE: {
+    meaning: 'A node cannot bind the address or the UDP port of one of its links.',
+    remedy: 'Restore the address, or stop the process that holds the port. Nyx retries automatically.',
+  },
   NYX_CLUSTER_PROMOTION_CLAIMED: {
     meaning:
       'Only one particular node may promote a replicated resource now, because the data on the other nodes may be outdated.',

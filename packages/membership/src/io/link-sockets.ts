@@ -12,7 +12,7 @@
 import { networkInterfaces } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { isDeepStrictEqual } from 'node:util';
-import type { Log } from '@nyx/foundation';
+import { type Log, t } from '@nyx/foundation';
 import type { LinkedNode } from '../core/links/links-io.ts';
 import { arrivalInterfaces, isLocalAddress } from './addresses.ts';
 import { type BudgetedSocket, BudgetedSockets, checkPortIsFree } from './budgeted-sockets.ts';
@@ -301,10 +301,10 @@ function closeSockets(link: Link): void {
 function bindingProblem(code: string, { address, port }: Link): string {
   switch (code) {
     case 'EADDRNOTAVAIL':
-      return `no interface of this host has the address ${address}`;
+      return t`no interface of this host has the address ${address}`;
     case 'EADDRINUSE':
-      return `port ${port} on ${address} is in use by another process`;
+      return t`port ${port} on ${address} is in use by another process`;
     default:
-      return `cannot bind to port ${port} on ${address} (${code})`;
+      return t`cannot bind to port ${port} on ${address} (${code})`;
   }
 }

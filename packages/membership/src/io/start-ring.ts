@@ -12,6 +12,7 @@ import {
   NyxError,
   type Random,
 } from '@nyx/foundation';
+import { VERSION } from '@nyx/foundation/version';
 import type { RingStatus } from '../contract.ts';
 import { TWO_NODE_SELF_FENCING_PROBLEM } from '../core/guard/guard-terms.ts';
 import { quorumAnsweredMs, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
@@ -247,6 +248,7 @@ class Ring implements RunningRing {
     const { drops, ...counted } = this.#core.ring.statistics();
     return {
       cluster: options.cluster,
+      version: VERSION,
       membership: this.#core.ring.view(),
       state: this.#core.ring.state(),
       links: links.links,

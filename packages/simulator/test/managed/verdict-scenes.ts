@@ -1,6 +1,7 @@
 /** The clusters and faults of the tests of the verdict. */
 import type { StatusView } from '@nyx/contract';
 import { inLanguage } from '@nyx/foundation/language';
+import type { LinkView } from '@nyx/membership/client';
 import { expect } from 'vitest';
 import { DATA } from '../../src/managed/world/documents.ts';
 import { document, GROUP } from './documents.ts';
@@ -33,12 +34,15 @@ ${constraints.map((each) => `  - { ${each} }\n`).join('')}`,
 
 export const PINNED = 'locate: backup, avoid: node != node-3, score: must';
 
-/** Reports link 1 between node-1 and node-2 as the ring of node-1 would. */
-export function setSecondLink(scene: Scene, state: 'up' | 'down'): void {
-  const links = (['up', state] as const).map((each, link) => ({
-    ...{ peer: scene.core('node-1').configuration?.nodes[1]?.name ?? expect.fail(), link, state: each },
+export const setSecondLink = (scene: Scene, state: 'up' | 'down'): void => setLinks(scene, [{}, { state }]);
+
+/** Reports the links between node-1 and node-2 as the ring of node-1 would. By default they are up. */
+export function setLinks(scene: Scene, differences: readonly Partial<LinkView>[]): void {
+  const links = differences.map((difference, link) => ({
+    ...{ peer: scene.core('node-1').configuration?.nodes[1]?.name ?? expect.fail(), link, state: 'up' as const },
     ...{ localAddress: `10.${link + 1}.0.1`, peerAddress: `10.${link + 1}.0.2` },
     ...{ sinceMs: 0, roundTripUs: null, flaps: 0, heardMsAgo: 0 },
+    ...difference,
   }));
   scene
     .host('node-1')

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { WITNESS } from '../../src/managed/world/documents.ts';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
-import { agreedStatus, ON_DISK, PINNED, setSecondLink, spreadOut } from './verdict-scenes.ts';
+import { agreedStatus, ON_DISK, PINNED, setLinks, setSecondLink, spreadOut } from './verdict-scenes.ts';
 
 type Act = (scene: Scene) => unknown;
 
@@ -146,6 +146,37 @@ it.each([
     return scene.placeOf('web') === 'node-2';
   });
   expect([...severities]).toEqual([expected]);
+});
+
+const LATE = { unansweredMs: 2000 };
+
+it.each([
+  ['an idle peer', ON_DISK, [LATE, LATE], 'warning no-redundancy: no-redundancy'],
+  ['a peer with a service', spreadOut(), [LATE, LATE], 'unknown unknown: no-redundancy unknown no-redundancy'],
+  ['a peer that replies on one link', ON_DISK, [LATE, {}], 'ok healthy: healthy'],
+  ['a peer that is briefly late', ON_DISK, [LATE, { unansweredMs: 1999 }], 'ok healthy: healthy'],
+])('reports the silence of %s truly while the ring waits for it, and sends no alert', (_, options, links, expected) => {
+  const scene = Scene.started(options);
+  const before = agreedStatus(scene).verdict;
+  setLinks(scene, links);
+  const { verdict, services } = scene.core('node-1').status();
+  expect(`${verdict.severity} ${verdict.state}: ${services.map(({ state }) => state).join(' ')}`).toBe(expected);
+  if (verdict.severity !== 'ok')
+    expect(verdict).toMatchObject({ takeover: null, problems: [{ summary: 'node-2 is not responding.' }] });
+  scene.runFor(30_000);
+  setLinks(scene, [{}, {}]);
+  expect([agreedStatus(scene).verdict, scene.alerts]).toEqual([before, []]);
+});
+
+it.each([
+  ['one link', [{}, { state: 'down', localProblem: 'the port is in use' }], /^link-/],
+  ['the last link', [{ state: 'down', localProblem: 'the port is in use' }], /^warning-/],
+] as const)('says once why this node cannot use %s', (_, links, id) => {
+  const scene = Scene.started(spreadOut());
+  setLinks(scene, links);
+  const { problems } = scene.core('node-1').status().verdict;
+  const about = problems.filter((each) => /node-1 cannot use link \d: the port is in use/.test(JSON.stringify(each)));
+  expect(about).toMatchObject([{ id: expect.stringMatching(id) }]);
 });
 
 it('does not count a spare as a service that is missing', () => {

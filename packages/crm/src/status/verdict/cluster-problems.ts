@@ -3,6 +3,7 @@
 import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { type NyxErrorCode, t, toEnglish, translated } from '@nyx/foundation';
+import { remedyOfUnusableLink } from '../link-warnings.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { describeRequest } from './resource-problems.ts';
 
@@ -122,9 +123,25 @@ function fencingProblem(
   return { summary, countdown, causes: [pending, reason], isSelfExplanatory: countdown !== null };
 }
 
+/** The top-level resources whose state cannot be checked now. */
+const uncheckedResources = ({ assessments }: HealthFacts): readonly string[] =>
+  [...assessments].flatMap(([id, { health }]) => (health.is === 'unknown' ? id : []));
+
+/** The ring delivers no messages while it waits for a member, so no service can be recovered meanwhile. */
+const unresponsiveProblem = (facts: HealthFacts, name: string): ProblemDraft => ({
+  kind: 'node',
+  identity: ['unresponsive'],
+  ...(uncheckedResources(facts).length > 0 ? { state: 'unknown', severity: 'unknown' } : { state: 'no-redundancy' }),
+  summary: t`${name} is not responding.`,
+  causes: [t`It may only be paused, so Nyx waits as long as the timing profile allows before it counts as lost.`],
+  nextStep: null,
+  services: facts.services.map(({ id }) => id),
+  nodes: [name],
+});
+
 /** The services on the node cannot be checked until its manager is back, and are no problem of their own. */
 function managerProblem(facts: HealthFacts, name: string): Pick<ProblemDraft, 'summary'> & Partial<ProblemDraft> {
-  const unchecked = [...facts.assessments].flatMap(([id, { health }]) => (health.is === 'unknown' ? id : []));
+  const unchecked = uncheckedResources(facts);
   const countdown = facts.countdownFor(name);
   return {
     summary: t`The manager on ${name} is down.`,
@@ -144,6 +161,7 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
     const wording = fencingProblem(facts, node, fencing);
     return [{ ...about, kind: 'fencing', severity: 'critical', nextStep: null, ...wording }];
   }
+  if (facts.unresponsive.includes(name)) return [unresponsiveProblem(facts, name)];
   switch (state) {
     case 'lost':
     case 'fencing':
@@ -178,11 +196,18 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
   }
 }
 
-const linkProblems = ({ links }: HealthFacts): readonly ProblemDraft[] =>
-  links.map(({ link, nodes, since }) => ({
-    kind: 'link',
-    identity: [link, since],
-    summary: t`Link ${link} between ${nodes[0]} and ${nodes[1]} is down.`,
-    nextStep: nextStepOf(t`Check the cable, the interfaces and the firewall of link ${link} on both nodes.`),
-    nodes,
-  }));
+const linkProblems = ({ links, unusableLinks, status }: HealthFacts): readonly ProblemDraft[] =>
+  links.map(({ link, nodes, since }) => {
+    const own = nodes.includes(status.seenBy) ? unusableLinks.get(link) : undefined;
+    const remedy = own
+      ? remedyOfUnusableLink(status.seenBy)
+      : t`Check the cable, the interfaces and the firewall of link ${link} on both nodes.`;
+    return {
+      kind: 'link',
+      identity: [link, since],
+      summary: t`Link ${link} between ${nodes[0]} and ${nodes[1]} is down.`,
+      causes: [own],
+      nextStep: nextStepOf(remedy),
+      nodes,
+    };
+  });

@@ -14,6 +14,7 @@ import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/state/link-outages.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { countdownFor } from '../countdowns.ts';
+import { unusableLinks } from '../link-warnings.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 import { hasPeerWon } from '../witness-status.ts';
@@ -30,6 +31,9 @@ export interface HealthFacts {
   /** Unlike those of the status, these are complete. */
   readonly failures: readonly FailureStatus[];
   readonly links: readonly LinkOutage[];
+  /** Why this node cannot use its end of a link, by link number. */
+  readonly unusableLinks: ReadonlyMap<number, string>;
+  readonly unresponsive: StatusInput['unresponsive'];
   readonly acknowledgments: readonly StoredAcknowledgment[];
   /** Returns the services that consist of, or depend on, any of these primitives or top-level resources. */
   readonly servicesWith: (resources: readonly string[]) => readonly string[];
@@ -44,6 +48,13 @@ export interface HealthFacts {
   readonly addresses: ReadonlyMap<string, string>;
   /** Returns the event that last ended a standby of the node, or 0 if the event log has none. */
   readonly standbyEndOf: (node: string) => number;
+}
+
+/** The last report of a node that has stopped responding does not show that its resources still run. */
+function withDoubt(assessment: ResourceAssessment, unresponsive: readonly string[]): ResourceAssessment {
+  const { health, nodes } = assessment;
+  const isInDoubt = health.is === 'up' && nodes.length > 0 && nodes.every((node) => unresponsive.includes(node));
+  return isInDoubt ? { ...assessment, health: { is: 'unknown' } } : assessment;
 }
 
 export function collectHealthFacts(
@@ -65,7 +76,7 @@ export function collectHealthFacts(
     status,
     isCurrent,
     services: layout?.services ?? [],
-    assessments,
+    assessments: new Map([...assessments].map(([id, each]) => [id, withDoubt(each, input.unresponsive)])),
     takeovers: view
       ? currentTakeovers(view, assessments, status.takeoverGaps !== null)
       : { gaps: [], uncertain: [], successors: new Map() },
@@ -75,6 +86,8 @@ export function collectHealthFacts(
     })),
     failures: isCurrent ? listFailures(state) : [],
     links: view ? linkOutages(view) : [],
+    unusableLinks: unusableLinks(input),
+    unresponsive: input.unresponsive,
     acknowledgments: isCurrent ? state.alerting.acknowledgments : [],
     servicesWith: (resources) => [
       ...new Set(resources.flatMap((each) => layout?.usersOf.get(tops.get(each) ?? each) ?? [])),

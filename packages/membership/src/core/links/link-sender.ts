@@ -105,6 +105,11 @@ export class LinkSender {
     else this.#localProblems.set(link, problem);
   }
 
+  /** Returns why the local address of `link` is unusable, or `undefined` if it is usable. */
+  localProblemOf(link: number): string | undefined {
+    return this.#localProblems.get(link);
+  }
+
   canSendOn(link: number): boolean {
     return !this.#localProblems.has(link);
   }

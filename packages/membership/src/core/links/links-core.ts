@@ -7,6 +7,7 @@
  * `docs/internals/membership/protection.md`.
  */
 import { assert, assertNever, type Incarnation, type NodeId, type Random, t } from '@nyx/foundation';
+import type { LinkView } from '../../contract.ts';
 import type { Keyring } from '../protection/keyring.ts';
 import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
 import { ConflictingPeers } from './conflicting-peers.ts';
@@ -190,8 +191,13 @@ export class LinksCore {
 
   view(nowMs: number): LinksView {
     const self = selfAmong(this.#configuration);
+    const groups = this.#configuration.multicastGroups ?? [];
+    const withLocalProblem = (view: LinkView): LinkView => {
+      const localProblem = this.#sender.localProblemOf(view.link);
+      return localProblem === undefined ? view : { ...view, localProblem };
+    };
     return {
-      links: this.#peers.flatMap((peer) => peer.view(self.addresses, this.#configuration.multicastGroups ?? [], nowMs)),
+      links: this.#peers.flatMap((peer) => peer.view(self.addresses, groups, nowMs)).map(withLocalProblem),
       drops: this.drops(),
       refusedPeers: [...this.#duplicates.view(nowMs), ...this.#ledger.refusedPeers(nowMs)],
       differingTimings: this.#table.differingTimings(this.#configuration.timing),
