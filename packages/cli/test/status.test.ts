@@ -149,6 +149,19 @@ describe('the status screen', () => {
     expect(linesIn(23).toSorted()).toEqual(linesIn().toSorted());
   });
 
+  it.each([
+    [{ unansweredMs: 17_000 }, /\? nyx-secondary +not responding +link 0 no reply for 17 s/],
+    [{ state: 'down', localProblem: 'the port is in use' }, /down +link 0 for .*, the port is in use/],
+  ] as const)('shows what is known about links that carry nothing: %j', (difference, line) => {
+    const styles = { good: String, warn: String, bad: String, dim: String, bold: String };
+    const status = statuses.healthyStatus();
+    const nodes = status.nodes.map((node) => ({
+      ...node,
+      links: node.links.map((each) => ({ ...each, ...difference })),
+    }));
+    expect(statusScreen({ ...status, nodes }, { columns: 120, styles }).join('\n')).toMatch(line);
+  });
+
   it('reports a waiting node in both status and events', async () => {
     bed.service.show({ manager: { state: 'joining', reason: 'it waits for beta' } });
     await bed.startApi();

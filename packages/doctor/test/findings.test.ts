@@ -447,3 +447,11 @@ it('accepts the watchdog timeout that it has recommended, and still says what an
   expect(judge(raised).passed.join()).toContain('a network outage of more than 1.5 s can stop the services');
   expect(judge(examined(withStopOf(300_000))).findings[0]?.remedy).toContain('No watchdog timeout is long enough');
 });
+
+it('does not call the other node offline while this one cannot use any link', () => {
+  const cutOff = examined((cluster) => {
+    cluster.silent = [{ node: 'beta', how: 'absent' }];
+    for (const link of cluster.alpha.ring?.links ?? []) Object.assign(link, { isUp: false, localProblem: 'in use' });
+  });
+  expect(judge(cutOff).findings.map(({ kind }) => kind)).toEqual(['port-unusable', 'port-unusable']);
+});

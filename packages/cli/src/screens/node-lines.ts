@@ -1,6 +1,7 @@
 /** Formats the Nodes section of the status screen, including the links to each node. */
 
 import type { LinkStatus, NodeState, NodeStatus, StatusView } from '@nyx/contract';
+import { isUnanswered, isUnresponsive } from '@nyx/contract/link-replies';
 import { describeDuration, describeRoundTrip, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { counted, hangingText, widest } from './text.ts';
@@ -19,22 +20,28 @@ const LOOKS: Readonly<
   'never-seen': ['○', 'dim', 'never seen'],
 };
 
-function lookOf({ overrides }: StatusView, { name, state }: NodeStatus): (typeof LOOKS)[NodeState] {
+function lookOf({ overrides }: StatusView, { name, state, links }: NodeStatus): (typeof LOOKS)[NodeState] {
+  if ((state === 'online' || state === 'standby') && isUnresponsive(links)) return ['?', 'warn', 'not responding'];
   const isPaused = overrides.some(({ kind, node }) => kind === 'maintenance' && node === name);
   return isPaused && state === 'online' ? ['◇', 'warn', 'maintenance'] : LOOKS[state];
 }
 
-const upText = (link: LinkStatus): string =>
-  link.roundTripUs === null ? `link ${link.link} up` : `link ${link.link} ${describeRoundTrip(link.roundTripUs)}`;
+function upText(link: LinkStatus): string {
+  if (isUnanswered(link)) return `link ${link.link} no reply for ${describeDuration(link.unansweredMs ?? 0)}`;
+  return link.roundTripUs === null
+    ? `link ${link.link} up`
+    : `link ${link.link} ${describeRoundTrip(link.roundTripUs)}`;
+}
 
 /**
- * Summarizes the links to a node in one phrase. Returns `null` if some are up and some are down, which needs one line
- * per link.
+ * Summarizes the links to a node in one phrase. Returns `null` if some are up and some are down, or if the cause is
+ * known, which needs one line per link.
  */
 function linksInShort(links: readonly LinkStatus[]): string | null {
   if (links.every((link) => link.state === 'up')) return links.map(upText).join(', ');
   const sinceMs = Math.min(...links.map((link) => link.sinceMs));
-  if (links.every((link) => link.state === 'down')) return `all links down for ${describeDuration(sinceMs)}`;
+  if (links.every((link) => link.state === 'down' && !link.localProblem))
+    return `all links down for ${describeDuration(sinceMs)}`;
   return null;
 }
 
@@ -42,7 +49,8 @@ function linkLine(link: LinkStatus, styles: Styles): string {
   const path = `${link.localAddress} → ${link.peerAddress}`;
   if (link.state === 'up') return `      ${styles.good('up  ')}  ${styles.dim(`${upText(link)}, ${path}`)}`;
   const flaps = link.flaps > 1 ? `, ${counted(link.flaps, 'flap')}` : '';
-  return `      ${styles.bad('down')}  link ${link.link} for ${describeDuration(link.sinceMs)}, ${path}${flaps}`;
+  const about = link.localProblem ? printable(link.localProblem) : path;
+  return `      ${styles.bad('down')}  link ${link.link} for ${describeDuration(link.sinceMs)}, ${about}${flaps}`;
 }
 
 /** Returns the Nyx version of the reachable nodes, or `null` if they run different ones. */

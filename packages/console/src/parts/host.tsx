@@ -1,5 +1,6 @@
 /** The card of one node: its state, its resources, its links and its fence devices. */
 import type { NodeStatus, StatusView } from '@nyx/contract';
+import { isUnresponsive } from '@nyx/contract/link-replies';
 import type { ComponentChildren } from 'preact';
 import { hasMaintenance, presencesOf, TONE_OF_NODE } from '../model/placement.ts';
 import { panelAddress } from '../place.ts';
@@ -46,13 +47,17 @@ interface HostProperties {
 function Frame({ status, node, children }: HostProperties) {
   const t = texts();
   const isPaused = hasMaintenance(status, node.name) || hasMaintenance(status, null);
+  const isSilent = (node.state === 'online' || node.state === 'standby') && isUnresponsive(node.links);
   const states = [
-    t.nodeStates[node.state],
+    isSilent ? t.node.unresponsive : t.nodeStates[node.state],
     ...(node.standby && node.state !== 'standby' ? [t.nodeStates.standby] : []),
     ...(isPaused ? [t.resourceStates.maintenance] : []),
   ];
   return (
-    <article class="host" data-tone={isPaused && node.state === 'online' ? 'warn' : TONE_OF_NODE[node.state]}>
+    <article
+      class="host"
+      data-tone={isSilent || (isPaused && node.state === 'online') ? 'warn' : TONE_OF_NODE[node.state]}
+    >
       <header>
         <h2>
           <a href={panelAddress('node', node.name)}>{node.name}</a>

@@ -1,18 +1,26 @@
 /** Draws what connects the nodes: the links from the responding node to a peer, and the witness. */
-import type { NodeStatus, StatusView } from '@nyx/contract';
+import type { LinkStatus, NodeStatus, StatusView } from '@nyx/contract';
+import { isUnanswered } from '@nyx/contract/link-replies';
 import { witnessTone } from '../model/witness.ts';
 import { linkTo } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { roundTripWords } from '../texts/times.ts';
 import { Icon } from './icon.tsx';
 
+function lookOf(link: LinkStatus) {
+  const t = texts().node;
+  if (link.state === 'down') return { tone: 'bad', words: t.linkDown };
+  if (isUnanswered(link)) return { tone: 'warn', words: t.unresponsive };
+  return { tone: 'good', words: roundTripWords(link.roundTripUs) };
+}
+
 export function LinkLines({ links }: Pick<NodeStatus, 'links'>) {
   const t = texts().node;
   return links.length === 0 ? null : (
     <ul class="wires" aria-label={t.links}>
-      {links.map(({ link, state, roundTripUs }) => (
-        <li key={link} data-tone={state === 'up' ? 'good' : 'bad'}>
-          <span>{t.link(link)}</span> <b>{state === 'up' ? roundTripWords(roundTripUs) : t.linkDown}</b>
+      {links.map((each) => (
+        <li key={each.link} data-tone={lookOf(each).tone}>
+          <span>{t.link(each.link)}</span> <b>{lookOf(each).words}</b>
         </li>
       ))}
     </ul>

@@ -5,6 +5,7 @@
  * order, so the ring's absent nodes are compared with the state after both kinds of event.
  */
 
+import { isUnanswered, isUnresponsive } from '@nyx/contract/link-replies';
 import type {
   GroupConfiguration,
   GroupLeaveReason,
@@ -21,12 +22,8 @@ import { FormerNodeWatch } from './former-nodes.ts';
 /** The default until the ring has reported its timing. */
 const DETECTION_SKEW_MS = 250;
 
-/** Shorter gaps are common on a busy host. Only the profiles that tolerate pauses wait longer than this for a peer. */
-const UNRESPONSIVE_MS = 2000;
-
 /** The parts of a link's view that the status shows at once when they change. */
-const conditionOf = ({ state, localProblem, unansweredMs = 0 }: LinkView): string =>
-  `${state} ${localProblem} ${unansweredMs >= UNRESPONSIVE_MS}`;
+const conditionOf = (link: LinkView): string => `${link.state} ${link.localProblem} ${isUnanswered(link)}`;
 
 const LEFT_GROUP: Readonly<Record<GroupLeaveReason, AbsentNode['state']>> = {
   'node-down': 'lost',
@@ -65,12 +62,10 @@ export class RingWatch {
     return hasChanged;
   }
 
-  /** The names of the peers that have stopped replying on every link, but that the ring still waits for. */
+  /** The names of the members that have stopped replying. The links to a node that has left also stay up for a while. */
   get unresponsive(): readonly string[] {
-    const linksUp = this.links.filter(({ state }) => state === 'up');
-    return [...Map.groupBy(linksUp, ({ peer }) => peer)].flatMap(([peer, links]) =>
-      links.every(({ unansweredMs = 0 }) => unansweredMs >= UNRESPONSIVE_MS) ? peer : [],
-    );
+    const members = this.membership?.configuration.members.map(({ name }) => name) ?? [];
+    return members.filter((name) => isUnresponsive(this.links.filter(({ peer }) => peer === name)));
   }
 
   noteUnreadable(name: string, reason: string, effects: Effects): void {

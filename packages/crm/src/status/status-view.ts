@@ -158,10 +158,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       dc: input.isCurrent && input.state.dc === name,
       links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
       ...(downLinks.length > 0 && { downLinks }),
-      pending:
-        describeNodeWaitWithRemedy(input, name, record) ??
-        describeSelfFenced(input, record) ??
-        (input.unresponsive.includes(name) ? t`${name} is not responding` : null),
+      pending: describeNodeWaitWithRemedy(input, name, record) ?? describeSelfFenced(input, record),
     };
   });
 }

@@ -1,5 +1,5 @@
 import { listed, listedInFull, t } from '@nyx/foundation';
-import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
+import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
 
 const NYX_UNIT = 'nyxd.service';
 
@@ -79,12 +79,16 @@ const versionDiffers: FindingKind = {
   },
 };
 
+/** A host that cannot use any of its links knows nothing about the other nodes. Other findings name the cause. */
+const isCutOff = ({ facts: { ring } }: ExaminedHost): boolean =>
+  ring !== null && ring.links.length > 0 && ring.links.every(({ localProblem }) => localProblem);
+
 const nodeAbsent: FindingKind = {
   severity: 'fault',
   commands: 'tried',
-  look: ({ silent }) =>
+  look: ({ silent, hosts }) =>
     silent
-      .filter(({ how }) => how === 'absent')
+      .filter(({ how }) => how === 'absent' && !hosts.every(isCutOff))
       .map(({ node }) => ({
         nodes: [node],
         message: t`${node} is offline and was not checked: it cannot take over any resources`,

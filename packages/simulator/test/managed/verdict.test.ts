@@ -155,17 +155,55 @@ it.each([
   ['a peer with a service', spreadOut(), [LATE, LATE], 'unknown unknown: no-redundancy unknown no-redundancy'],
   ['a peer that replies on one link', ON_DISK, [LATE, {}], 'ok healthy: healthy'],
   ['a peer that is briefly late', ON_DISK, [LATE, { unansweredMs: 1999 }], 'ok healthy: healthy'],
-])('reports the silence of %s truly while the ring waits for it, and sends no alert', (_, options, links, expected) => {
+])('reports the silence of %s truly while the ring waits for it', (_, options, links, expected) => {
   const scene = Scene.started(options);
-  const before = agreedStatus(scene).verdict;
+  agreedStatus(scene);
   setLinks(scene, links);
   const { verdict, services } = scene.core('node-1').status();
   expect(`${verdict.severity} ${verdict.state}: ${services.map(({ state }) => state).join(' ')}`).toBe(expected);
   if (verdict.severity !== 'ok')
     expect(verdict).toMatchObject({ takeover: null, problems: [{ summary: 'node-2 is not responding.' }] });
+});
+
+it('sends no alert and keeps an acknowledgment during a pause that the timing tolerates', () => {
+  const scene = Scene.started(ON_DISK);
+  scene.restartManager('node-2');
+  agreedStatus(scene);
+  standby('node-2')(scene);
+  const { id, summary } = agreedStatus(scene).verdict.problems[0] ?? expect.fail();
+  expect(scene.ask('node-1', { type: 'acknowledge', id, summary }, 'repair').refusal).toBeUndefined();
+  const [before, alerts] = [agreedStatus(scene).verdict, [...scene.alerts]];
+  setLinks(scene, [LATE, LATE]);
+  // The DC reviews the acknowledgments after a change.
+  expect(scene.core('node-1').state.dc).toBe('node-1');
+  ask({ type: 'configure', origin: 'test', document: ON_DISK.document?.replace(': 100', ': 7') ?? '' })(scene);
   scene.runFor(30_000);
   setLinks(scene, [{}, {}]);
-  expect([agreedStatus(scene).verdict, scene.alerts]).toEqual([before, []]);
+  expect([agreedStatus(scene).verdict, scene.alerts]).toEqual([before, alerts]);
+});
+
+it.each([
+  [
+    'has left',
+    (scene: Scene) => scene.submit('node-2', { type: 'leave', stopServices: true }),
+    'node-2 has left the cluster.',
+  ],
+  ['was fenced', kill('node-2'), 'node-2 was fenced and has not rejoined.'],
+])('does not call a node paused that %s, although its links still count as up', (_, act, summary) => {
+  const scene = Scene.started(ON_DISK);
+  act(scene);
+  scene.runFor(10_000);
+  setLinks(scene, [LATE, LATE]);
+  expect(scene.core('node-1').status().verdict.problems).toMatchObject([{ summary }]);
+});
+
+it('does not advise a recovery on a node that cannot use any link', () => {
+  const scene = Scene.started(spreadOut());
+  kill('node-2', 'node-3')(scene);
+  const stepOf = () => scene.core('node-1').status().verdict.problems[0]?.nextStep;
+  expect(stepOf()?.action).toEqual({ type: 'recover' });
+  setLinks(scene, [{ state: 'down', localProblem: 'the port is in use' }]);
+  expect(stepOf()).toEqual({ text: expect.stringContaining('holds the port'), action: null });
 });
 
 it.each([

@@ -78,6 +78,9 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
   }
   if (wait || !quorum.quorate) {
     const remedy = wait?.nextStep?.text ?? t`Start or reconnect the missing nodes.`;
+    // A node that cannot use any link must not conclude that the others are down.
+    const isCutOff = nodes.some(({ links }) => links.length > 0 && links.every(({ localProblem }) => localProblem));
+    const canRecover = wait && configuration.version > 0 && !facts.hasPeerWon;
     return [
       {
         kind: 'quorum',
@@ -90,11 +93,10 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
         causes: [wait?.summary ?? quorum.reason],
         // Only with a witness is there more to say than the number of votes.
         isSelfExplanatory: !quorum.quorate && !facts.status.witness && facts.isCurrent,
-        details: wait?.details ?? [],
-        nextStep: nextStepOf(
-          remedy,
-          wait && configuration.version > 0 && !facts.hasPeerWon ? { type: 'recover' } : null,
-        ),
+        details: isCutOff ? [] : (wait?.details ?? []),
+        nextStep: isCutOff
+          ? nextStepOf(remedyOfUnusableLink(seenBy))
+          : nextStepOf(remedy, canRecover ? { type: 'recover' } : null),
         nodes: nodes.filter(({ state }) => !['online', 'standby', 'joining'].includes(state)).map(({ name }) => name),
         services,
       },
