@@ -25,7 +25,7 @@ import {
 import { mayRunOn, operationsInFlight, stateOf } from '../replicated/state/instance-queries.ts';
 import { mayTakeOver } from '../replicated/state/overrides.ts';
 import { witnessFor } from '../replicated/state/witness-terms.ts';
-import { renderPhrase } from '../reporting/phrases.ts';
+import { hasCode, renderPhrase } from '../reporting/phrases.ts';
 import { isOrAre } from '../reporting/template.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
@@ -235,6 +235,8 @@ export function waitWarnings(input: StatusInput): DetailedWarning[] {
   }
   const absent = pendingAbsentNodes(input);
   if (lacksWin(input) && input.witness?.situation === 'contending') {
+    if (hasCode(input.witness.defeat, ['installation-replaced']))
+      return awaited(t`Stop nyxd on this host. Before you reuse the host, erase /etc/nyx and /var/lib/nyx.`);
     if (hasPeerWon(input)) {
       const peer = namesOf(absent);
       return awaited(

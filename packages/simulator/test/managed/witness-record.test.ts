@@ -51,6 +51,7 @@ describe.each([HOLDER, STANDBY])('an old disk of %s does not win', (node) => {
     scene.awaitWitness();
     bootAloneFrom(scene, node, old);
     expect(reasonOn(scene, node)).toContain('has been replaced');
+    expect(scene.core(node).status().verdict.problems[0]?.nextStep?.text).toContain('erase /etc/nyx');
     expect(scene.placeOf('web')).toBeNull();
   });
 
