@@ -34,7 +34,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/membership/client',
     '@nyx/scheduler',
   ],
-  console: ['@nyx/foundation/duration', '@nyx/foundation/printable'],
+  console: ['@nyx/foundation/duration', '@nyx/foundation/printable', '@nyx/contract/link-replies'],
   cli: [
     '@nyx/foundation*',
     '@nyx/api/audit-file',
@@ -52,6 +52,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/config/redactor',
     '@nyx/contract/problems',
     '@nyx/contract/event-kinds',
+    '@nyx/contract/link-replies',
     '@nyx/scheduler',
     // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',

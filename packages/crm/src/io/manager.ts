@@ -118,9 +118,7 @@ const SWEEP_MS = 30_000;
 
 /** Starts the manager. Throws a `NyxError` if the configuration file or the state directory is unusable. */
 export async function startManager(options: ManagerOptions): Promise<RunningManager> {
-  // The node is not upgraded until its ring process has restarted, even if this manager already runs the new files.
-  const { version } = await options.ring.status();
-  const manager = new Manager(options, await readOrigin(options), version);
+  const manager = new Manager(options, await readOrigin(options));
   await manager.begin();
   return manager;
 }
@@ -159,11 +157,7 @@ class Manager implements RunningManager {
   #statusQueued = false;
   #over = false;
 
-  constructor(
-    options: ManagerOptions,
-    { settings, store, boot, file, recovered, witnessIdentity }: Origin,
-    nyxVersion: string,
-  ) {
+  constructor(options: ManagerOptions, { settings, store, boot, file, recovered, witnessIdentity, version }: Origin) {
     this.#options = options;
     this.#store = store;
     this.ended = this.#end.promise;
@@ -178,7 +172,7 @@ class Manager implements RunningManager {
       self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll, witnessIdentity },
       cluster: settings.cluster,
       startId,
-      environment: { ...cachingEnvironment(), nyxVersion },
+      environment: { ...cachingEnvironment(), nyxVersion: version },
       recovered,
       checkpoint: this.#checkpoint.read(),
       divergedDirectory: join(options.stateDirectory, 'diverged'),

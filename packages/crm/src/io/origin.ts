@@ -1,15 +1,17 @@
-/** Loads what the manager needs at startup: the local configuration file, the stored state and the boot ID. */
+/** Loads what the manager needs at startup: the local configuration file, the stored state, the boot ID and the version. */
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type LocalSettings, settingsOfNode } from '@nyx/config';
 import { type Log, NyxError, type Random } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
+import type { RingClient } from '@nyx/membership/client';
 import { readDocument } from '../environment.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { StateStore } from './state-store.ts';
 
 export interface OriginOptions {
+  readonly ring: RingClient;
   /** The directory for data that must survive a power loss (`/var/lib/nyx`). */
   readonly stateDirectory: string;
   /** The directory for data that must not survive a reboot (`/run/nyx`). */
@@ -29,6 +31,8 @@ export interface Origin {
   readonly boot: string;
   /** Present if this host was restored from the backup of a cluster with a witness. */
   readonly witnessIdentity: string | undefined;
+  /** The Nyx version of the ring process. Until that restarts, the node is not upgraded, even if this manager is. */
+  readonly version: string;
 }
 
 /** Loads the startup data. Throws a `NyxError` if the configuration file or the state directory is unusable. */
@@ -41,6 +45,7 @@ export async function readOrigin(options: OriginOptions): Promise<Origin> {
   if (!settings) {
     throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `the node ${node} is not listed under nodes in ${path}`);
   }
+  const { version } = await options.ring.status();
   const { store, recovered } = await StateStore.open(options.stateDirectory);
   if (recovered.tornBytes > 0) {
     log.log('warn', 'ignored an incomplete record that a crash left at the end of the state log', {
@@ -63,7 +68,8 @@ export async function readOrigin(options: OriginOptions): Promise<Origin> {
   }
   const file = { path, digest: reading.digest, document: reading.document };
   const witnessIdentity = (await textOf(join(options.stateDirectory, 'witness-identity'))) || undefined;
-  return { file, settings, store, recovered: recovered.state, boot: await nameOfBoot(options), witnessIdentity };
+  const boot = await nameOfBoot(options);
+  return { file, settings, store, recovered: recovered.state, boot, witnessIdentity, version };
 }
 
 const textOf = async (path: string): Promise<string> => (await readFile(path, 'utf8').catch(() => '')).trim();
