@@ -43,6 +43,7 @@ export class RingSession {
   #group: GroupHandle | null = null;
   #sending: Promise<void> = Promise.resolve();
   #poll: NodeJS.Timeout | null = null;
+  #isClosed = false;
   #members: readonly GroupMember[] = [];
   #lost: ReadonlySet<string> = new Set();
   #reportedOccupied = true;
@@ -188,6 +189,7 @@ export class RingSession {
   async #pollLinks(): Promise<void> {
     const askedMs = performance.now();
     const status = await within(this.#ring.status(), LINK_POLL_MS);
+    if (this.#isClosed) return;
     if (status) {
       this.#polled = { status, askedMs };
       const skewMs = detectionSkewMs([status.timing, ...status.differingTimings]);
@@ -256,8 +258,8 @@ export class RingSession {
   }
 
   close(): void {
+    this.#isClosed = true;
     if (this.#poll) clearTimeout(this.#poll);
-    this.#poll = null;
   }
 }
 

@@ -27,7 +27,8 @@ test('retries a failed update of the local file until it succeeds', async () => 
     log: silentLog,
   });
   part.apply(reading.configuration, () => []);
-  await vi.runAllTimersAsync();
+  // Not all timers: the worker is shared, and a loop that another file has left running would never end.
+  await vi.advanceTimersByTimeAsync(10 * 60_000);
   expect(follow).toHaveBeenCalledTimes(3);
   await part.followed();
 });
