@@ -41,6 +41,14 @@ function rankOf({ moduleId }: TestSpecification): number {
 const groupOf = ({ project }: TestSpecification): number => project.config.sequence.groupOrder;
 
 export class LongestFirst extends BaseSequencer {
+  /** Deals the files out in turn, longest first, so that the parts of `--shard` take about equally long. */
+  override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const { index, count } = this.ctx.config.shard ?? { index: 1, count: 1 };
+    return files
+      .toSorted((one, other) => rankOf(one) - rankOf(other) || (one.moduleId < other.moduleId ? -1 : 1))
+      .filter((_, at) => at % count === index - 1);
+  }
+
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     return sorted.toSorted((one, other) => groupOf(one) - groupOf(other) || rankOf(one) - rankOf(other));
