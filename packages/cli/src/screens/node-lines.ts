@@ -34,8 +34,8 @@ function upText(link: LinkStatus): string {
 }
 
 /**
- * Summarizes the links to a node in one phrase. Returns `null` if some are up and some are down, or if the cause is
- * known, which needs one line per link.
+ * Summarizes the links to a node in one phrase. Returns `null` if each link needs its own line: some are up and some
+ * are down, or this node cannot use its address or port on one of them.
  */
 function linksInShort(links: readonly LinkStatus[]): string | null {
   if (links.every((link) => link.state === 'up')) return links.map(upText).join(', ');

@@ -1,7 +1,7 @@
 /**
  * Checks that this node's ring can use its links, and that they are those of the current configuration.
  *
- * They can differ, because a node reads its links from its own file, at startup and on a reload.
+ * The links can differ from the configuration, because a node reads them from its own file, at startup and on a reload.
  */
 
 import { type NodeConfiguration, parseAddress } from '@nyx/config';
