@@ -117,6 +117,10 @@ async function killedRingIsRestarted(holder: Guest, other: Guest): Promise<void>
     'nginx was not restarted and the machine was not reset',
     ring !== nextRing && untouched.join() === stillThere.join(),
   );
+  // A negative score needs a privilege that containers lack, so only a machine with its own kernel can show this.
+  const pids = `${nextRing} $(pgrep --parent ${nextRing} --full 'nyx-[m]anager') $(pgrep --oldest --exact nginx)`;
+  const scores = await holder.must(`for pid in ${pids}; do cat /proc/$pid/oom_score_adj; done | xargs`);
+  report('the OOM killer chooses nyxd and the manager last, but not nginx', scores === '-900 -900 0', scores);
 }
 
 /** Kills nyxd permanently while the peer cannot reach the BMCs. Only the watchdog can then fence the machine. */

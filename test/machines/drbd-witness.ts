@@ -12,7 +12,7 @@ import { REPOSITORY, run } from './image.ts';
 import type { Pair } from './machine.ts';
 import { whileWriting } from './numbered-lines.ts';
 import { areBothActive } from './observers.ts';
-import { chosenFaults } from './two-machines.ts';
+import { chosenFaults } from './scenarios.ts';
 import type { Guest } from './user-mode/guest.ts';
 import { hostAddress } from './user-mode/networks.ts';
 import { startReferenceStack } from './user-mode/reference-stack.ts';

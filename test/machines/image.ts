@@ -199,12 +199,8 @@ function configureRoot(root: string, publicKey: string): void {
     writeFileSync(join(root, path), text);
   };
   write('etc/fstab', '');
-  for (const name of INTERFACES) {
-    const addresses = `${macAddress(name, 0)} ${macAddress(name, 1)}`;
-    write(`etc/systemd/network/50-${name}.link`, `[Match]\nMACAddress=${addresses}\n[Link]\nName=${name}\n`);
-  }
-  // Two drivers match the emulated USB adapter. Block cdc_subset, which assigns a new MAC address each time.
-  write('etc/modprobe.d/usb-adapter.conf', 'blacklist cdc_subset\n');
+  for (const name of INTERFACES)
+    write(`etc/systemd/network/50-${name}.link`, `[Match]\nMACAddress=${macAddress(name, 0)}\n[Link]\nName=${name}\n`);
   write('etc/systemd/network/10-management.network', '[Match]\nName=management\n[Network]\nAddress=10.0.2.15/24\n');
   mkdirSync(join(root, 'root/.ssh'), { recursive: true, mode: 0o700 });
   write('root/.ssh/authorized_keys', publicKey);

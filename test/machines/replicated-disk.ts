@@ -12,7 +12,7 @@ import { eventually, report } from './findings.ts';
 import { type Pair, until } from './machine.ts';
 import { whileWriting } from './numbered-lines.ts';
 import { areBothActive, chat } from './observers.ts';
-import { chosenFaults } from './two-machines.ts';
+import { chosenFaults } from './scenarios.ts';
 import type { Guest } from './user-mode/guest.ts';
 import { runReplicate, startReferenceStack } from './user-mode/reference-stack.ts';
 import { runOnTwoGuests } from './user-mode/two-guests.ts';

@@ -2,20 +2,20 @@
  * Tests the hardware watchdog with a real kernel driver, on a one-node cluster in a virtual machine with an `i6300esb`.
  * Prints one line per check, and exits with status 1 if any fails.
  *
- * Usage: `node test/machines/watchdog-device.ts`
+ * Usage: `node test/machines/watchdog-device.ts [--keep]`
  *
  * Needs root, and lists any packages that are missing. When the watchdog fires, QEMU exits instead of rebooting, so
  * that a reset cannot go unnoticed.
  */
 import type { RingStatus } from '@nyx/membership/client';
-import { recordDiagnostics } from './diagnostics.ts';
 import { eventually, failureCount, report } from './findings.ts';
 import { buildImage, buildProductDisk, missingPackages } from './image.ts';
 import { clusterKey, installNyx } from './installed-machine.ts';
 import { until } from './machine.ts';
+import { hasPrerequisites, runScenario } from './scenarios.ts';
 import { VirtualMachine } from './virtual-machine.ts';
 
-const PORT_BASE = 22_460;
+const SSH_PORT = 22_460;
 /** Must cover a restart of `nyxd`, which takes an emulated machine on a busy host up to a minute. */
 const TIMEOUT_S = 120;
 /** A wait, in seconds, that is long enough for the watchdog to expire if nothing feeds it. */
@@ -101,31 +101,15 @@ async function scenario(machine: VirtualMachine): Promise<void> {
 }
 
 async function main(): Promise<number> {
-  const missing = missingPackages();
-  if (process.getuid?.() !== 0 || missing.length > 0) {
-    const words =
-      missing.length > 0
-        ? `Packages are missing. Run: apt-get install ${missing.join(' ')}`
-        : 'This test must be run as root.';
-    process.stderr.write(`${words}\n`);
-    return 3;
-  }
+  if (!hasPrerequisites(missingPackages())) return 3;
   const machine = new VirtualMachine({
     name: 'nyx-primary',
-    index: 0,
     image: buildImage(),
     secondDisk: buildProductDisk(),
-    portBase: PORT_BASE,
-    powerPort: PORT_BASE + 20,
+    sshPort: SSH_PORT,
     devices: ['-device', 'i6300esb', '-action', 'watchdog=reset'],
   });
-  const stopRecording = recordDiagnostics([machine]);
-  try {
-    await scenario(machine);
-  } catch (error) {
-    report('the test completed', false, String(error));
-  }
-  await stopRecording();
+  await runScenario([machine], () => scenario(machine));
   await machine.destroy();
   return failureCount() > 0 ? 1 : 0;
 }

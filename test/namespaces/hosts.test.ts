@@ -57,6 +57,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
       expect((await untilBothOnline(site()))[0]).toBe(holder);
       expect(await webServer(holder)).toBe(server);
     }
+    expect(await holder.must(`cat /proc/${server}/cgroup`)).toContain('/nyxd.service/nyx-resources/resource-res_nginx');
   });
 
   it("restart one at a time, even if the first node's ring has already exited", async () => {

@@ -104,6 +104,25 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.until('! nyxctl status --json | grep -q NYX_API_LISTENER_DOWN');
   });
 
+  it('has units that systemd accepts without a warning', async () => {
+    expect(await host.must('systemd-analyze verify --man=no nyxd.service nyx-listener.service 2>&1')).toBe('');
+  });
+
+  it("feeds systemd's watchdog, which replaces a hung nyxd without restarting the resources", async () => {
+    const isStarted = `nyxctl status --json | grep -q '"state": "started"'`;
+    const untilChanged = (name: string, before: string): Promise<string> =>
+      host.until(`! systemctl show --value --property=${name} nyxd | grep -qx -e ${before} -e 0`);
+    await host.until(isStarted);
+    const [daemon, server] = [await property('MainPID', 'nyxd'), await property('MainPID', 'web')];
+    await untilChanged('WatchdogTimestampMonotonic', await property('WatchdogTimestampMonotonic', 'nyxd'));
+    expect(await property('MainPID', 'nyxd')).toBe(daemon);
+    await host.must(`kill -STOP ${daemon}`);
+    await untilChanged('MainPID', daemon);
+    await host.until('systemctl is-active nyxd');
+    await host.until(isStarted);
+    expect(await property('MainPID', 'web')).toBe(server);
+  });
+
   it('stops its resources even if nyxd is stopped right after a restart', async () => {
     await host.must('systemctl restart nyxd.service && systemctl stop nyxd.service');
     expect(await property('Result', 'nyxd.service')).toBe('success');

@@ -115,9 +115,8 @@ export const releaseSteps = (): readonly Step[] => [
   ...BENCHMARKS,
   step('test-hypervisor', 5, 'pnpm test:hypervisor'),
   step('test-migration', 15, 'pnpm test:migration'),
-  // With CI set, the deadlines are too short for emulated machines.
+  // With CI set, the deadlines are too short for an emulated machine.
   step('test-watchdog', 30, 'CI= pnpm test:watchdog'),
-  step('test-machines', 45, 'CI= pnpm test:machines'),
   step('soak-membership', 10, 'pnpm soak:membership --minutes 10 --nodes 3'),
   step('soak-stress', 10, 'pnpm soak:stress --minutes 10'),
   step('mutate', 60, 'pnpm mutate'),

@@ -9,7 +9,7 @@ import { failureCount } from '../findings.ts';
 import { ensureSshKey, missingPackages, run } from '../image.ts';
 import type { Pair } from '../machine.ts';
 import { PowerControl } from '../power-control.ts';
-import { hasPrerequisites, runScenario } from '../two-machines.ts';
+import { hasPrerequisites, runScenario } from '../scenarios.ts';
 import { buildInstalledDisk, buildRootDisk } from './disks.ts';
 import { Guest } from './guest.ts';
 import { createNetworks, GUEST_NAMES } from './networks.ts';

@@ -1,48 +1,8 @@
-/**
- * Runs a test on two virtual machines: boots them, controls their power, and saves their state after a failure or a
- * stall.
- */
+/** Selects and runs the scenarios of a test on machines, and saves the machines' state after a failure or a stall. */
 import { once } from 'node:events';
 import { recordDiagnostics } from './diagnostics.ts';
 import { failureCount, report } from './findings.ts';
-import { buildImage, buildProductDisk, missingPackages } from './image.ts';
-import { clusterKey } from './installed-machine.ts';
 import type { Machine } from './machine.ts';
-import { PowerControl } from './power-control.ts';
-import { VirtualMachine } from './virtual-machine.ts';
-
-/** The offset of the power control server's port from the first port of the run. */
-const POWER_PORT_OFFSET = 20;
-
-export interface TwoMachines {
-  readonly key: Buffer;
-  /** Boots a fresh machine as the first or second node. */
-  boot(index: 0 | 1): VirtualMachine;
-}
-
-/** Runs `scenario` and returns the exit code: 0 on success, 1 if a check failed, 3 if a prerequisite is missing. */
-export async function runOnTwoMachines(
-  portBase: number,
-  scenario: (machines: TwoMachines) => Promise<void>,
-): Promise<number> {
-  if (!hasPrerequisites(missingPackages())) return 3;
-  const image = buildImage();
-  const secondDisk = buildProductDisk();
-  const powerPort = portBase + POWER_PORT_OFFSET;
-  const power = new PowerControl(powerPort);
-  const booted: VirtualMachine[] = [];
-  const boot: TwoMachines['boot'] = (index) => {
-    const name = index === 0 ? 'nyx-primary' : 'nyx-secondary';
-    const machine = new VirtualMachine({ name, index, image, secondDisk, portBase, powerPort });
-    power.take(machine);
-    booted.push(machine);
-    return machine;
-  };
-  await runScenario(booted, () => scenario({ key: clusterKey(), boot }));
-  await Promise.all(booted.map((each) => each.destroy()));
-  power.close();
-  return failureCount() > 0 ? 1 : 0;
-}
 
 /** True if this process is root and no package is `missing`. Otherwise prints the remedy. */
 export function hasPrerequisites(missing: readonly string[]): boolean {
