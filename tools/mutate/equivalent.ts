@@ -6,6 +6,8 @@ export const EQUIVALENT: Readonly<Record<string, string>> = {
   'arbitration-35f249': EXHAUSTIVE,
   'arbitration-c76a9d': EXHAUSTIVE,
   'authority-91863c': EXHAUSTIVE,
+  'fencing-reconciler-9ca7bb':
+    'While an attempt runs, no caller acts on `false`: the operation is pending, is not due, and awaits no query.',
   'fencing-reconciler-a947db': EXHAUSTIVE,
   'grants-ab076d': EXHAUSTIVE,
   'safety-8de687':

@@ -89,6 +89,16 @@ it.each<[string, Partial<AccessRecord>, Situation, string]>([
   expect(phases).toBe(expected);
 });
 
+it.each([
+  ['its plug', 'plugs: { alpha: c, beta: b }', true],
+  ["its peer's plug", 'plugs: { alpha: a, beta: c }', false],
+  ['a parameter', 'plugs: { alpha: a, beta: b }, parameters: { devices: /dev/sdb }', true],
+])('whether a change of %s gives a node a new access definition', (_, keys, isNew) => {
+  const definitionWith = (settings: string) =>
+    accessDefinitionOf(configurationOf({ fencing: SHARED_DISK.replace('unfence', `${settings}, $&`) }), 'alpha');
+  expect(definitionWith(keys) !== definitionWith('plugs: { alpha: a, beta: b }')).toBe(isNew);
+});
+
 const START = action('start web alpha');
 
 it.each<[string, GraphAction, Partial<AccessRecord>, Situation, string]>([

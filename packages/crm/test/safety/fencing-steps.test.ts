@@ -359,6 +359,11 @@ describe('a delivered step', () => {
     expect(applied(step, changes, lost(operation, { conditionSeq: 6 })).state.journal[0]?.cause).toBe(cause);
   });
 
+  it('names the cause of the operation when it orders a member to reset itself', () => {
+    const situation = { ...member({ ...DELAYED, causeSeq: 7 }), ...promisedBy('beta'), fencing: NO_DEVICE };
+    expect(applied('no-device', {}, situation).state.journal[0]?.cause).toBe(7);
+  });
+
   it('records an aborted failover test, but not an aborted measurement, and replaces a fenced DC', () => {
     const tests = [TESTED, MEASURED].map(
       (requests) => applied('failed', {}, member(RUNNING, requests)).state.lastFailoverTest,
