@@ -1,7 +1,7 @@
 /**
  * The long run: real daemons with the reference shape and a witness take random faults and operator commands.
  *
- *     pnpm soak:cluster [--minutes N] [--seed N] [--step-seconds N] [--only REGEX] [--output DIRECTORY]
+ *     pnpm soak:cluster [--minutes N] [--seed N] [--only REGEX] [--output DIRECTORY]
  *     pnpm soak:cluster --summarize DIRECTORY
  *
  * Needs root. Prints its progress and a summary, and exits with 1 after a violation. `--only` selects steps by name. `--summarize` prints the summary of
@@ -10,7 +10,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { join, resolve } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { AddressWatch } from '../../lab/address-watch.ts';
 import { layOutInstalled } from '../../lab/installed-form.ts';
@@ -33,20 +32,19 @@ const { values } = parseArgs({
   options: {
     minutes: { type: 'string', default: '120' },
     seed: { type: 'string', default: String(Date.now() % 1_000_000) },
-    'step-seconds': { type: 'string', default: '30' },
     only: { type: 'string', default: '' },
     output: { type: 'string' },
     summarize: { type: 'string' },
   },
 });
 
-function numberOf(option: 'minutes' | 'seed' | 'step-seconds'): number {
+function numberOf(option: 'minutes' | 'seed'): number {
   if (/^\d+$/.test(values[option])) return Number(values[option]);
   process.stderr.write(`--${option} must be a whole number, but is "${values[option]}".\n`);
   process.exit(2);
 }
 
-const [durationMs, seed, stepMs] = [60_000 * numberOf('minutes'), numberOf('seed'), 1000 * numberOf('step-seconds')];
+const [durationMs, seed] = [60_000 * numberOf('minutes'), numberOf('seed')];
 const selected = STEPS.filter(({ name }) => new RegExp(values.only).test(name));
 if (selected.length === 0) {
   process.stderr.write(`--only matches no step. The steps are: ${STEPS.map(({ name }) => name).join('; ')}.\n`);
@@ -107,6 +105,10 @@ async function repair(cluster: SoakedCluster, record: RunRecord): Promise<string
   });
 }
 
+/**
+ * Steps follow each other without a pause. The manager keeps bounded lists, such as the event log and the results of
+ * commands, that take hundreds of steps to fill. Until then, their growth cannot be told from a leak.
+ */
 async function soak(cluster: SoakedCluster, record: RunRecord): Promise<void> {
   const random = new SeededNumbers(seed);
   const anyNode = (): string => NODES[random.below(NODES.length)] ?? '';
@@ -125,13 +127,11 @@ async function soak(cluster: SoakedCluster, record: RunRecord): Promise<void> {
     const roles = { active, idle: otherThan(active), victim, peer: otherThan(victim), terminal };
     if (isSparing && (step.restartsWitness || endangeredBy(step, roles).includes(spared))) continue;
     record.say(`${serial} ${step.name} (victim ${victim}, active ${active}, load ${Math.round(loadavg()[0] ?? 0)})`);
-    const paced = pause(stepMs);
     const outcome = await perform(step, { cluster, random, serial, ...roles });
     const { violations, starved } = outcome.result;
     for (const text of violations) record.say(`VIOLATION ${text}`);
     for (const text of starved) record.say(`STARVED ${text}`);
     if (violations.length + starved.length > 0) await record.saveEvidence(cluster, `step-${serial}`);
-    await paced;
     record.add(outcome.result, takeSample(cluster.lab.directory, await cluster.machines()));
     active = outcome.active ?? (await repair(cluster, record));
     serial += 1;
