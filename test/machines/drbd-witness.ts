@@ -30,6 +30,11 @@ async function startCluster(guests: Pair<Guest>): Promise<void> {
     ...{ credentials: { secret: 'witness' }, timeout: '6s', watchdog: { timeout: '30s' } },
   };
   await startReferenceStack(guests, { witness }, { witness: token });
+  // Otherwise a restart of nyxd would pass whenever it is faster than the watchdog.
+  report(
+    'the watchdogs can be disarmed',
+    guests.every((guest) => guest.consoleOutput.includes('(nowayout=0)')),
+  );
 }
 
 /** Waits until the cluster can survive the next fault, and returns the guests with the active one first. */

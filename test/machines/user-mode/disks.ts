@@ -33,6 +33,8 @@ const networkCommands = (index: number): string =>
 const FILES: Readonly<Record<string, string>> = {
   'etc/hosts': '127.0.0.1 localhost\n',
   'etc/machine-id': '',
+  // This kernel defaults to nowayout, and has no sysfs attribute by which Nyx could refuse that.
+  'etc/modprobe.d/guest.conf': 'options softdog nowayout=0\n',
   'etc/modules-load.d/guest.conf': 'drbd\ndm_mod\nsoftdog\n',
   'etc/ssh/sshd_config': 'HostKey /etc/ssh/host-key\nKexAlgorithms curve25519-sha256\n',
   'etc/systemd/system.conf': '[Manager]\nDefaultTimeoutStartSec=10min\n',
