@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { VERSION } from '@nyx/foundation/version';
 import { buildSync } from 'esbuild';
 
 const source = (name: string): string => fileURLToPath(new URL(`${name}.ts`, import.meta.url));
@@ -28,7 +29,11 @@ export function buildPrograms(directory: string): Programs {
     platform: 'node',
     format: 'esm',
     target: 'node24',
-    banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
+    // The bundled sources import `createRequire` too.
+    banner: {
+      js: "import { createRequire as makeRequire } from 'node:module'; const require = makeRequire(import.meta.url);",
+    },
+    define: { NYX_BUILD_VERSION: JSON.stringify(VERSION) },
     logLevel: 'warning',
   });
   return {
