@@ -21,7 +21,7 @@ import { RunRecord, type StepResult } from './record.ts';
 import { SoakedCluster } from './soaked-cluster.ts';
 import { endangeredBy, type Scene, STEPS, type Step } from './steps.ts';
 import { summaryOf } from './summary.ts';
-import { takeSample } from './usage.ts';
+import { prepareSampling, takeSample } from './usage.ts';
 
 /** After this share of the run, the daemons of one node and the witness are no longer restarted, so that leaks add up. */
 const SPARING_FROM = 0.2;
@@ -132,7 +132,7 @@ async function soak(cluster: SoakedCluster, record: RunRecord): Promise<void> {
     for (const text of violations) record.say(`VIOLATION ${text}`);
     for (const text of starved) record.say(`STARVED ${text}`);
     if (violations.length + starved.length > 0) await record.saveEvidence(cluster, `step-${serial}`);
-    record.add(outcome.result, takeSample(cluster.lab.directory, await cluster.machines()));
+    record.add(outcome.result, await takeSample(cluster.lab.directory, await cluster.machines()));
     active = outcome.active ?? (await repair(cluster, record));
     serial += 1;
   }
@@ -145,6 +145,7 @@ async function run(record: RunRecord): Promise<boolean> {
   writeFileSync(join(record.path, 'steps.jsonl'), '');
   record.say(`seed ${seed}, ${values.minutes} minutes, recorded in ${record.path}`);
   const installed = await layOutInstalled();
+  prepareSampling(installed);
   try {
     await withOwnLab('soak', async (directory) => {
       const cluster = await SoakedCluster.begin(directory, installed);

@@ -1,9 +1,10 @@
 /** Samples the memory, file descriptors and disk use of a lab's daemons. It reads `/proc` and starts no process. */
-import { lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { appendFileSync, lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { MachineStatus } from '../../lab/contract.ts';
 import type { LabDirectory } from '../../lab/lab-directory.ts';
 import { commandLineOf, nameOfProcess, type ProcessName } from '../../lab/processes.ts';
+import { collectGarbage, collectorCode } from './garbage.ts';
 
 /** For each daemon, the last path component of an argument that only its command line has. */
 const MARKS = { ring: 'nyxd.js', manager: 'nyx-manager.js', listener: 'nyx-listener.js', witness: 'witness-nyx' };
@@ -17,7 +18,7 @@ export interface Daemon extends ProcessName {
 
 export interface Sample {
   readonly atMs: number;
-  /** `memoryKiB` is the resident memory that no file backs. */
+  /** `memoryKiB` is the resident memory that no file backs. A manager has just collected its garbage. */
   readonly daemons: readonly (Daemon & { readonly memoryKiB: number; readonly descriptors: number })[];
   /** The size in bytes of each file of Nyx, by machine and path. */
   readonly files: Readonly<Record<string, Readonly<Record<string, number>>>>;
@@ -57,10 +58,24 @@ function filesIn(directory: string, shownAs: string): readonly (readonly [string
   );
 }
 
-export function takeSample(directory: LabDirectory, machines: readonly MachineStatus[]): Sample {
+/** Returns the resident memory of a process that no file backs. Throws or returns NaN if the process has ended. */
+export const memoryKiBOf = (pid: number): number =>
+  Number(/^RssAnon:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]);
+
+const RECEIPT = '/run/garbage-collected';
+
+/** Changes the manager in `programs`, the result of `layOutInstalled`, as {@link takeSample} requires. */
+export function prepareSampling(programs: string): void {
+  appendFileSync(join(programs, '../lib/nyx/lib', MARKS.manager), collectorCode(RECEIPT));
+}
+
+/** The other daemons have little garbage, and are sampled as they are, so that garbage which piles up counts too. */
+export async function takeSample(directory: LabDirectory, machines: readonly MachineStatus[]): Promise<Sample> {
+  const managers = daemonsOf(machines).filter(({ kind }) => kind === 'manager');
+  await Promise.all(managers.map(({ pid }) => collectGarbage(pid, RECEIPT)));
   const daemons = daemonsOf(machines).flatMap((daemon) =>
     unlessGone(() => {
-      const memoryKiB = Number(/^RssAnon:\s+(\d+)/m.exec(readFileSync(`/proc/${daemon.pid}/status`, 'utf8'))?.[1]);
+      const memoryKiB = memoryKiBOf(daemon.pid);
       const descriptors = readdirSync(`/proc/${daemon.pid}/fd`).length;
       return Number.isNaN(memoryKiB) ? [] : [{ ...daemon, memoryKiB, descriptors }];
     }),
