@@ -72,7 +72,7 @@ const projects: readonly Settings[] = [
 const below = (directory: string, files: readonly string[]): readonly string[] =>
   files.filter((file) => file.startsWith(`${directory}/`)).map((file) => file.slice(directory.length + 1));
 
-/** `--mode quick` and `--mode slow` each run one suite of `test/suites.ts`. Without a mode, every test file runs. */
+/** `--mode SUITE` runs one suite of `test/suites.ts`. Without a mode, every test file runs. */
 export default defineConfig(({ mode }) => {
   const omitted = omittedIn(mode);
   return {

@@ -1,12 +1,18 @@
 /**
- * Divides the test files between `pnpm test` (the quick suite) and the slow suite, which `pnpm test:all` adds.
- *
- * Only the slow suite is listed. The quick suite is every other test file, so each file is in exactly one of the two.
+ * Divides the test files into three suites. `pnpm test` runs the quick suite, and `pnpm test:all` runs all three.
+ * For each commit, CI runs the quick and the simulated suite, and a part of the slow suite.
  */
 import { globSync } from 'node:fs';
 import { join, matchesGlob } from 'node:path';
 
 const REPOSITORY = join(import.meta.dirname, '..');
+
+/** Each suite is also a value of Vitest's `--mode`. */
+export const SUITES = ['quick', 'simulated', 'slow'] as const;
+type Suite = (typeof SUITES)[number];
+
+/** Tests of each feature in simulated clusters. They need no software, but take about as long as the quick suite. */
+const SIMULATED = 'packages/simulator/test/managed/*.test.ts';
 
 /** Glob patterns for the test files of the slow suite, relative to the repository root. */
 const SLOW: readonly string[] = [
@@ -29,15 +35,17 @@ const SLOW: readonly string[] = [
   'packages/simulator/test/{command,seeds}.test.ts',
 ];
 
-const isSlow = (file: string): boolean => SLOW.some((glob) => matchesGlob(file, glob));
-
-/**
- * Returns the test files that Vitest's `--mode quick` or `--mode slow` omits, sorted and relative to the repository.
- * Other modes omit none.
- */
-export function omittedIn(mode: string): readonly string[] {
-  if (mode !== 'quick' && mode !== 'slow') return [];
-  return globSync('{packages,test,tools}/**/*.test.ts', { cwd: REPOSITORY, exclude: ['**/node_modules'] })
-    .filter((file) => isSlow(file) === (mode === 'quick'))
-    .toSorted();
+function suiteOf(file: string): Suite {
+  if (SLOW.some((glob) => matchesGlob(file, glob))) return 'slow';
+  return matchesGlob(file, SIMULATED) ? 'simulated' : 'quick';
 }
+
+const testFiles = (): readonly string[] =>
+  globSync('{packages,test,tools}/**/*.test.ts', { cwd: REPOSITORY, exclude: ['**/node_modules'] }).toSorted();
+
+/** Returns the test files of a suite, sorted and relative to the repository. */
+export const filesOf = (suite: Suite): readonly string[] => testFiles().filter((file) => suiteOf(file) === suite);
+
+/** Returns the test files that Vitest omits in `mode`, like {@link filesOf}. A mode that is not a suite omits none. */
+export const omittedIn = (mode: string): readonly string[] =>
+  SUITES.some((suite) => suite === mode) ? testFiles().filter((file) => suiteOf(file) !== mode) : [];

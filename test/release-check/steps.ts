@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { RARE_FAULTS } from '../machines/disk-faults.ts';
 import { WITNESS_FAULTS } from '../machines/witness-faults.ts';
-import { omittedIn } from '../suites.ts';
+import { filesOf } from '../suites.ts';
 
 export interface Step {
   /** Lower-case words, joined by hyphens. Selects the step on the command line, and names its files. */
@@ -32,7 +32,7 @@ const DATABASE_TEST = 'test/namespaces/databases.test.ts';
 const ANSIBLE_TEST = 'test/namespaces/ansible.test.ts';
 
 function slowSuite(command: string): readonly Step[] {
-  const files = omittedIn('quick').filter((file) => file !== DATABASE_TEST && file !== ANSIBLE_TEST);
+  const files = filesOf('slow').filter((file) => file !== DATABASE_TEST && file !== ANSIBLE_TEST);
   return [
     ...divided('test-slow', 5, command, files, 6),
     step('test-databases', 20, `NYX_TEST_RECIPE=all ${command} ${DATABASE_TEST}`),
@@ -43,6 +43,7 @@ function slowSuite(command: string): readonly Step[] {
 /** The estimates for the steps of `.ci/run` that take more than a minute. */
 const CI_MINUTES: Readonly<Record<string, number>> = {
   'test-quick': 8,
+  'the-simulated-suite': 6,
   'the-reference-stack-with-drbd': 9,
   'random-faults-in-containers': 4,
   'simulator-matrix-of-failures-first-half': 6,

@@ -9,7 +9,7 @@ import { Results, treeOf } from '../release-check/results.ts';
 import { runSteps } from '../release-check/run-steps.ts';
 import { isSelectedBy, releaseSteps, type Step } from '../release-check/steps.ts';
 import { verdictOf } from '../release-check/verdict.ts';
-import { omittedIn } from '../suites.ts';
+import { filesOf } from '../suites.ts';
 import { ROOT } from './repository.ts';
 
 describe('the steps of the release check', () => {
@@ -35,7 +35,7 @@ describe('the steps of the release check', () => {
   it('run each file of the slow suite and each mutant', () => {
     const mutants = readdirSync(join(ROOT, 'packages/simulator/mutants')).map((file) => file.replace('.yaml', ''));
     const words = `${commands} ${scripts['test:ansible']}`.split(/\s/);
-    expect([...omittedIn('quick'), ...mutants].filter((word) => !words.includes(word))).toEqual([]);
+    expect([...filesOf('slow'), ...mutants].filter((word) => !words.includes(word))).toEqual([]);
   });
 
   it('have names that select only themselves, and that do not depend on the commit', () => {

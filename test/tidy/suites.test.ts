@@ -1,10 +1,8 @@
-/**
- * Checks that the quick and slow suites, which CI runs, together cover every test file. The file lists come from Vitest
- * itself.
- */
+/** Checks that the suites together cover every test file. The file lists come from Vitest itself. */
 import { execFileSync } from 'node:child_process';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
+import { SUITES } from '../suites.ts';
 import { ROOT, repositoryFiles } from './repository.ts';
 
 function filesIn(mode: string): readonly string[] {
@@ -17,7 +15,9 @@ function filesIn(mode: string): readonly string[] {
 
 test('every test file of the repository is in exactly one suite', () => {
   const all = repositoryFiles().flatMap(({ path }) => (/\.test\.tsx?$/.test(path) ? [path] : []));
-  const quick = filesIn('quick');
-  expect([...quick, ...filesIn('slow')].toSorted()).toEqual(all);
-  expect(quick).toContain('test/namespaces/failover.test.ts');
-});
+  const suites = new Map(SUITES.map((suite) => [suite, filesIn(suite)]));
+  expect([...suites.values()].flat().toSorted()).toEqual(all);
+  // The README promises simulated clusters and a real failover.
+  expect(suites.get('quick')).toContain('packages/simulator/test/cluster-scripts.test.ts');
+  expect(suites.get('quick')).toContain('test/namespaces/failover.test.ts');
+}, 300_000);
