@@ -28,7 +28,7 @@ const hostName = fc
   .stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/)
   .filter((text) => /[a-z]/.test(text) && !(text in {}));
 
-/** Any parameter value without control characters, which a configuration file may not contain. */
+/** Any parameter value, without the control characters and noncharacters that a configuration file may not contain. */
 const verbatim = fc
   .oneof(
     fc.string({ unit: 'binary', maxLength: 12 }),
@@ -69,7 +69,7 @@ const verbatim = fc
       '%a',
     ),
   )
-  .map((text) => text.replace(/[^\P{Cc}\t\n]/gu, ''));
+  .map((text) => text.replace(/[^\P{Cc}\t\n]|[\ufdd0-\ufdef]/gu, ''));
 
 const parameterValue: fc.Arbitrary<ParameterValue> = fc.oneof(
   verbatim,
