@@ -5,7 +5,7 @@
  * Usage: `node test/machines/live-migration.ts [--tell] [SCENARIO...]`
  *
  * Needs root and takes about 15 minutes. Lists any packages that are missing. `--tell` prints the status and events
- * that an operator would see.
+ * that an operator would see. They are also printed for a scenario that fails.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -212,7 +212,7 @@ async function runScenario(bed: MigrationCluster, name: string, scenario: Scenar
     POLL_INTERVAL_MS,
   );
   const status = await bed.untilSettled();
-  if (isVerbose) process.stdout.write(`== ${name}: afterwards\n${await bed.operatorView(since)}`);
+  const failuresBefore = failureCount();
 
   const { runs } = bed;
   const overlaps = runs.filter((run, index) => runs.slice(0, index).some(({ untilMs }) => untilMs > run.fromMs));
@@ -238,6 +238,8 @@ async function runScenario(bed: MigrationCluster, name: string, scenario: Scenar
     failed,
   );
   report(`${name}: no additional node was powered off`, (await bed.nodesWithPower()).length === powered.length);
+  if (isVerbose || failureCount() > failuresBefore)
+    process.stdout.write(`== ${name}: afterwards\n${await bed.operatorView(since)}`);
 }
 
 async function main(): Promise<number> {
