@@ -34,6 +34,9 @@ const packages = [
  */
 const SHARE_MODULES = { isolate: false };
 
+/** Only ends a test that hangs. A test that starts several processes can take a minute on a busy machine. */
+const TIMEOUT_MS = 180_000;
+
 type Settings = NonNullable<TestProjectInlineConfiguration['test']> & { readonly root: string };
 
 /**
@@ -48,19 +51,19 @@ const projects: readonly Settings[] = [
     root: `packages/${name}`,
     setupFiles: [join(import.meta.dirname, 'test', 'property-seed.ts')],
     include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    testTimeout: TIMEOUT_MS,
+    hookTimeout: TIMEOUT_MS,
     expect: { poll: { timeout: 30_000 } },
   })),
-  { name: 'tidy', ...SHARE_MODULES, root: 'test', include: ['tidy/**/*.test.ts'], testTimeout: 60_000 },
+  { name: 'tidy', ...SHARE_MODULES, root: 'test', include: ['tidy/**/*.test.ts'], testTimeout: TIMEOUT_MS },
   { name: 'model', root: 'test', include: ['model/*.test.ts'], testTimeout: 900_000, hookTimeout: 300_000 },
-  { name: 'tools', ...SHARE_MODULES, root: 'tools', include: ['**/*.test.ts'], testTimeout: 60_000 },
+  { name: 'tools', ...SHARE_MODULES, root: 'tools', include: ['**/*.test.ts'], testTimeout: TIMEOUT_MS },
   {
     name: 'namespaces',
     root: 'test',
     include: ['namespaces/**/*.test.ts'],
     globalSetup: [join(import.meta.dirname, 'test', 'namespaces', 'global-setup.ts')],
-    testTimeout: 180_000,
+    testTimeout: TIMEOUT_MS,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 120_000 } },
     // These tests mostly wait, so several can share the CPUs. They start after the other projects, which are CPU-bound.

@@ -20,4 +20,4 @@ test('every test file of the repository is in exactly one suite', () => {
   // The README promises simulated clusters and a real failover.
   expect(suites.get('quick')).toContain('packages/simulator/test/cluster-scripts.test.ts');
   expect(suites.get('quick')).toContain('test/namespaces/failover.test.ts');
-}, 300_000);
+});
