@@ -31,6 +31,11 @@ export class AnnouncedWaitsAreTrue implements ManagedChecker {
   readonly #waits = new Map<ManagedHost, Map<string, Wait>>();
   /** When each host last could not use each device that is the first of a level. */
   readonly #failedMs = new Map<string, number>();
+  /**
+   * When each host last could reach each such device at a missed heartbeat of its target. The device then answers the
+   * status query, so the host learns of a failure just afterward only from its next query.
+   */
+  readonly #queriedMs = new Map<string, number>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
@@ -64,6 +69,7 @@ export class AnnouncedWaitsAreTrue implements ManagedChecker {
   onStep(host: ManagedHost, input: InputBody, { journal, send }: Effects): void {
     // The wait begins again when the target responds, and a new membership is a new situation.
     if (input.type === 'silence' || input.type === 'group' || input.type === 'membership') this.#waits.delete(host);
+    if (input.type === 'silence' && input.isSilent) this.#noteQueries(host, input.node);
     for (const { kind, node, data } of journal)
       if (kind === 'fencing-delayed' && node !== null) this.#announce(host, node, Number(data.delayMs));
     for (const step of send) {
@@ -71,6 +77,13 @@ export class AnnouncedWaitsAreTrue implements ManagedChecker {
       if (step.step === 'started' && step.attempt === 1) this.#check(host, step.target, step.device ?? '');
       this.#waits.get(host)?.delete(step.target);
     }
+  }
+
+  #noteQueries(host: ManagedHost, silent: number): void {
+    const { hosts, devices, queue } = this.#cluster;
+    const target = hosts.find(({ id }) => id === silent)?.name ?? '';
+    for (const { device, level } of this.#levelsOf(host, target))
+      if (devices.isReachable(host, target, level)) this.#queriedMs.set(`${host.name} ${device}`, queue.nowMs);
   }
 
   #announce(host: ManagedHost, target: string, delayMs: number): void {
@@ -99,7 +112,8 @@ export class AnnouncedWaitsAreTrue implements ManagedChecker {
     if (lateMs > QUERY_WAIT_MS + QUERY_FACTOR * Math.max(0, ...checksMs))
       throw new Violation(this.property, `${host.name} fences ${target} ${lateMs.toFixed(0)} ms later than announced`);
     const [other] = wait.reachable;
-    if (other && wait.unreachable.has(device))
+    const queriedMs = this.#queriedMs.get(`${host.name} ${device}`) ?? Number.NEGATIVE_INFINITY;
+    if (other && wait.unreachable.has(device) && this.#cluster.queue.nowMs - queriedMs > QUERY_WAIT_MS)
       throw new Violation(
         this.property,
         `${host.name} fences ${target} with ${device}, although only ${other} answers`,
