@@ -66,8 +66,6 @@ const projects: readonly Settings[] = [
     testTimeout: TIMEOUT_MS,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 120_000 } },
-    // These tests mostly wait, so several can share the CPUs. They start after the other projects, which are CPU-bound.
-    sequence: { groupOrder: 1 },
   },
 ];
 
@@ -92,6 +90,9 @@ export default defineConfig(({ mode }) => {
         test: {
           ...settings,
           exclude: [...configDefaults.exclude, ...below(settings.root, omitted)],
+          // Tests with real nodes mostly wait, so several can share the CPUs. They start after the other projects, which
+          // are CPU-bound. The quick suite has only one, and waiting for it alone would leave the CPUs idle.
+          sequence: { groupOrder: settings.name === 'namespaces' && mode !== 'quick' ? 1 : 0 },
           // Node imports the sources as it does in production. Vite's module runner would transform them again for
           // each project and turn every use of an import into a getter call, which slows down the simulator. The cost
           // is that `vi.mock` is not available.

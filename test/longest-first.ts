@@ -31,6 +31,12 @@ const LONGEST = [
   'namespaces/adoption',
   'namespaces/clones',
   'namespaces/report',
+  'namespaces/failover',
+  'api/test/sessions',
+  'cli/test/automation',
+  'cli/test/commands',
+  'tidy/tidy',
+  'agent-programs/replication',
 ];
 
 function rankOf({ moduleId }: TestSpecification): number {

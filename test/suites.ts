@@ -11,8 +11,11 @@ const REPOSITORY = join(import.meta.dirname, '..');
 export const SUITES = ['quick', 'simulated', 'slow'] as const;
 type Suite = (typeof SUITES)[number];
 
-/** Tests of each feature in simulated clusters. They need no software, but take about as long as the quick suite. */
-const SIMULATED = 'packages/simulator/test/managed/*.test.ts';
+/** Tests that run hundreds of simulated clusters. They need no software, but take about as long as the quick suite. */
+const SIMULATED: readonly string[] = [
+  'packages/simulator/test/managed/*.test.ts',
+  'packages/simulator/test/{cluster-scripts,japanese,mutants}.test.ts',
+];
 
 /** Glob patterns for the test files of the slow suite, relative to the repository root. */
 const SLOW: readonly string[] = [
@@ -37,7 +40,7 @@ const SLOW: readonly string[] = [
 
 function suiteOf(file: string): Suite {
   if (SLOW.some((glob) => matchesGlob(file, glob))) return 'slow';
-  return matchesGlob(file, SIMULATED) ? 'simulated' : 'quick';
+  return SIMULATED.some((glob) => matchesGlob(file, glob)) ? 'simulated' : 'quick';
 }
 
 const testFiles = (): readonly string[] =>

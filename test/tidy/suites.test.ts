@@ -18,6 +18,6 @@ test('every test file of the repository is in exactly one suite', () => {
   const suites = new Map(SUITES.map((suite) => [suite, filesIn(suite)]));
   expect([...suites.values()].flat().toSorted()).toEqual(all);
   // The README promises simulated clusters and a real failover.
-  expect(suites.get('quick')).toContain('packages/simulator/test/cluster-scripts.test.ts');
+  expect(suites.get('quick')).toContain('packages/simulator/test/matrix.test.ts');
   expect(suites.get('quick')).toContain('test/namespaces/failover.test.ts');
 });
