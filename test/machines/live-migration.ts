@@ -49,15 +49,10 @@ interface Scenario {
   readonly begin?: (bed: MigrationCluster, ends: Ends) => Promise<unknown>;
   /** Runs while the migration is in progress. */
   readonly meanwhile?: (bed: MigrationCluster, ends: Ends) => Promise<unknown>;
-  /**
-   * Slows the migration so that it outlasts the time for which a restarted cluster manager waits for agents that were
-   * started before its restart.
-   */
-  readonly isSlow?: true;
+  /** The transfer rate in MiB/s. At the default of 4, the migration takes about half a minute. */
+  readonly speed?: number;
   /** Which node must be the DC in this scenario: the migration's source, its target, or the third node. */
   readonly dc?: keyof Ends;
-  /** Set if the migration is expected to abort and leave the guest running on the source. */
-  readonly stays?: true;
   /** Set if the guest is allowed to be restarted instead of migrated. */
   readonly mayBoot?: true;
   /** The operation that the cluster status must list as failed after the scenario. No other failure is allowed. */
@@ -68,8 +63,34 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   move: {},
   standby: { begin: (bed, { source, third }) => bed.api(third).standby([source], false, null) },
   shutdown: { begin: async (bed, { source }) => void bed.shutDown(source), meanwhile: (bed) => bed.shuttingDown },
-  'source-manager': { meanwhile: (bed, { source }) => bed.killManager(source) },
-  'source-manager-slow': { meanwhile: (bed, { source }) => bed.killManager(source), isSlow: true, stays: true },
+  // A restarted manager waits half a minute for the agents of its predecessor. One rate is well within that, one is not.
+  'source-manager': { meanwhile: (bed, { source }) => bed.killManager(source), speed: 8 },
+  'source-manager-slow': {
+    meanwhile: (bed, { source }) => bed.killManager(source),
+    speed: 1,
+    mayBoot: true,
+    fails: 'monitor',
+  },
+  // Without its client, libvirt sends all memory and leaves the guest paused on the source.
+  'source-manager-switchover': {
+    meanwhile: async (bed, { source }) => {
+      await runOn(bed.session, source, 'pkill -STOP -x virsh');
+      await bed.killManager(source);
+    },
+    mayBoot: true,
+    fails: 'monitor',
+  },
+  'switchover-in-maintenance': {
+    meanwhile: async (bed, { source, third }) => {
+      await runOn(bed.session, source, 'pkill -STOP -x virsh');
+      await bed.api(third).maintenance({ on: true, nodes: [], resources: [] }, null);
+      await bed.killManager(source);
+      await bed.session.untilStatus('a failure', 2 * DEADLINE_MS, ({ failures }) => failures.length > 0);
+      await bed.api(third).maintenance({ on: false, nodes: [], resources: [] }, { timeoutMs: DEADLINE_MS });
+    },
+    mayBoot: true,
+    fails: 'monitor',
+  },
   'target-manager': { meanwhile: (bed, { target }) => bed.killManager(target) },
   'dc-manager': { dc: 'third', meanwhile: (bed, { third }) => bed.killManager(third) },
   'dc-node': { dc: 'third', meanwhile: (bed, { third }) => bed.cutPower(third) },
@@ -193,7 +214,7 @@ async function runScenario(bed: MigrationCluster, name: string, scenario: Scenar
   const ends = await chooseNodes(bed, scenario);
   const { source, target, third } = ends;
   const [runsBefore, since] = [bed.runs.length, (await bed.api(third).status()).lastEvent];
-  await runOn(bed.session, source, `virsh migrate-setspeed ${GUEST} ${scenario.isSlow ? 1 : 4}`);
+  await runOn(bed.session, source, `virsh migrate-setspeed ${GUEST} ${scenario.speed ?? 4}`);
   await (scenario.begin?.(bed, ends) ?? bed.api(third).move(GUEST, target, null));
   const isSending = async () =>
     /Data processed: +[1-9]/.test(await runOn(bed.session, source, `virsh domjobinfo ${GUEST}`));
@@ -228,9 +249,11 @@ async function runScenario(bed: MigrationCluster, name: string, scenario: Scenar
     places.every((each) => each?.join() === said),
     said ?? '',
   );
+  const domainState = await runOn(bed.session, said ?? source, `virsh domstate ${GUEST}`);
+  report(`${name}: the guest is not paused`, domainState === 'running', domainState);
   const later = runs.slice(runsBefore);
   if (!scenario.mayBoot) report(`${name}: the guest was not restarted`, !later.some(({ isBoot }) => isBoot));
-  if (!scenario.mayBoot && !scenario.stays) report(`${name}: the guest migrated`, later.length > 0);
+  if (!scenario.mayBoot) report(`${name}: the guest migrated`, later.length > 0);
   const failed = status.failures.map(({ operation }) => operation).join();
   report(
     `${name}: the status has ${scenario.fails ? `a failed ${scenario.fails}` : 'no failure'}`,

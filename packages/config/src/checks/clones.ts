@@ -2,11 +2,12 @@
 import { t } from '@nyx/foundation';
 import type { Path } from '../document/places.ts';
 import { type CheckContext, pathName } from './check-context.ts';
-import type { PartialClone } from './found-resources.ts';
+import { type PartialClone, readPrimitives } from './found-resources.ts';
 import { checkTargetRole } from './roles.ts';
 
 export function checkClone(context: CheckContext, path: Path, clone: PartialClone): void {
   checkCopied(context, path);
+  checkMigration(context, path, clone);
   const key = 'promotable' in clone ? 'promotable' : 'clone';
   if (key === 'clone') checkTargetRole(context, path, clone);
   const settings = 'promotable' in clone ? clone.promotable : 'clone' in clone ? clone.clone : undefined;
@@ -31,6 +32,20 @@ export function checkClone(context: CheckContext, path: Path, clone: PartialClon
   checkAtMost(context, [...place, 'minimum'], settings.minimum, most);
   checkAtMost(context, [...place, 'promoted'], promoted, most);
   checkAtMost(context, [...place, 'promoted-per-node'], promotedPerNode, perNode);
+}
+
+function checkMigration({ places, problems }: CheckContext, path: Path, clone: PartialClone): void {
+  const primitives = readPrimitives({ resources: { [String(path[1])]: clone } });
+  for (const owner of [path, ...primitives.map((each) => each.path)]) {
+    const setting = [...owner, 'live-migration'];
+    if (!places.has(setting)) continue;
+    problems.report(places.key(setting), {
+      severity: 'warning',
+      code: 'NYX_CONFIG_WITHOUT_EFFECT',
+      message: t`the instances of a clone are stopped and restarted to move them, never live-migrated`,
+      remedy: t`Remove \`live-migration\`.`,
+    });
+  }
 }
 
 function checkAtMost({ places, problems }: CheckContext, path: Path, value: number | undefined, most: number): void {

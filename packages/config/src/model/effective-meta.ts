@@ -41,10 +41,11 @@ export function restartsIfTwice(configuration: ClusterConfiguration, placed: Pla
   return placed.clone === null && all.every(({ multipleActive = 'stop-start' }) => multipleActive === 'stop-start');
 }
 
-/** True if live migration is enabled for the primitive, always or under some time condition. */
+/** True if the primitive is not cloned and live migration is enabled for it, always or under some time condition. */
 export const mayMigrate = (configuration: ClusterConfiguration, placed: PlacedPrimitive): boolean =>
-  placed.meta.liveMigration ||
-  conditionalSettings(configuration, placed).some(({ settings }) => settings.liveMigration === true);
+  placed.clone === null &&
+  (placed.meta.liveMigration ||
+    conditionalSettings(configuration, placed).some(({ settings }) => settings.liveMigration === true));
 
 const conditionalSettings = (configuration: ClusterConfiguration, placed: PlacedPrimitive) =>
   [configuration.defaults, parentOf(configuration, placed)?.meta, placed.primitive.meta].flatMap(

@@ -130,7 +130,7 @@ const META_OPTIONS = {
     key: 'live-migration',
     schema: Type.Boolean({
       description:
-        'If true, the resource is live-migrated instead of stopped and restarted, if its agent supports that. Default: false.',
+        'If true, the resource is live-migrated instead of stopped and restarted, if its agent supports that. Has no effect in a clone. Default: false.',
     }),
     ...UNCHANGED,
     when: 'allowed',

@@ -4,6 +4,7 @@
  */
 import { listFailures, ManagerCore, type OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { AgentRun } from '../../src/managed/world/host-agents.ts';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
 
@@ -131,9 +132,9 @@ describe('a migration that arrives after a probe found nothing on its target', (
       cluster.ask('node-3', { type: 'fence', node: source, confirm: source }),
   };
 
-  function migrating(): readonly [Scene, Ends] {
+  function migrating(outcome: Partial<AgentRun> = {}): readonly [Scene, Ends] {
     const late = ({ operation }: OperationInFlight) =>
-      operation === 'migrate_to' ? { durationMs: 4000, effectAt: 0.9 } : null;
+      operation === 'migrate_to' ? { durationMs: 4000, effectAt: 0.9, ...outcome } : null;
     const cluster = withGuest({ agent: late, deviceMs: 8000 });
     const ends = move(cluster);
     cluster.runUntil(() => cluster.log.some((line) => line.startsWith('migrate_to')), 10_000, 'a migration');
@@ -160,6 +161,61 @@ describe('a migration that arrives after a probe found nothing on its target', (
     cluster.runFor(15_000);
     expect(cluster.host(nodeOf(cluster)).agents?.waysOf('guest')).toEqual([expect.stringContaining('other')]);
     expect(cluster.core('node-3').status().failures).toEqual([]);
+  });
+
+  it.each(['the source is briefly partitioned', 'the manager of the source restarts', 'all managers restart'])(
+    'is not followed by a restart if it succeeds and %s',
+    (name) => {
+      const [cluster, ends] = migrating();
+      const before = cluster.log.length;
+      disturbances[name]?.(cluster, ends);
+      cluster.runFor(15_000);
+      cluster.settle();
+      expect(nodeOf(cluster)).toBe(ends.target);
+      cluster.ask('node-3', { type: 'move', resource: 'guest', node: ends.source });
+      cluster.settle();
+      cluster.ask('node-3', { type: 'cleanup', resource: null, node: null });
+      cluster.settle();
+      expect(logSince(cluster, before).filter((line) => line.startsWith('start'))).toEqual([]);
+    },
+  );
+
+  // The agent still reports the resource as running on the source, where it may be suspended.
+  it.each(Object.entries(disturbances))('is followed by one restart if it fails and %s', (_, disturb) => {
+    const [cluster, ends] = migrating({ takesEffect: false, exitCode: 1 });
+    const before = cluster.log.length;
+    // If all managers restart, they know only what has reached the disks.
+    cluster.runFor(1000);
+    disturb(cluster, ends);
+    cluster.runFor(15_000);
+    cluster.settle();
+    cluster.ask('node-3', { type: 'cleanup', resource: null, node: null });
+    cluster.settle();
+    expect(logSince(cluster, before).filter((line) => line.startsWith('start'))).toHaveLength(1);
+    expect(nodeOf(cluster)).not.toBe('nowhere');
+  });
+
+  const maintenance = (cluster: Scene, begins: boolean) =>
+    cluster.ask('node-3', { type: 'maintenance', begins, nodes: [], resources: [] });
+
+  it.each([
+    'nothing else happens',
+    'the manager of the source restarts',
+    'all managers restart',
+    'an operator runs a cleanup',
+  ])('is followed by one restart if it has failed in maintenance mode and %s', (name) => {
+    const [cluster, ends] = migrating({ takesEffect: false, exitCode: 1 });
+    const before = cluster.log.length;
+    maintenance(cluster, true);
+    for (let round = 0; round < 2; round++) {
+      cluster.runFor(8000);
+      disturbances[name]?.(cluster, ends);
+    }
+    cluster.runFor(8000);
+    expect(logSince(cluster, before)).toEqual([]);
+    maintenance(cluster, false);
+    cluster.settle();
+    expect(logSince(cluster, before).filter((line) => line.startsWith('start'))).toHaveLength(1);
   });
 
   it.each(Object.entries(disturbances))('leaves exactly one instance running if %s', (_, disturb) => {
@@ -313,6 +369,26 @@ describe('a slow migration', () => {
       { operation: 'migrate_to', reason: expect.stringContaining(`the migration target ${target} was fenced`) },
     ]);
     expect(nodeOf(cluster)).not.toBe('nowhere');
+  });
+});
+
+describe('an instance of a clone', () => {
+  const ON = 'live-migration: true';
+  const TIMED = `when: { hours 0-23: { ${ON} } }`;
+  const AGENT = 'agent: "ocf:heartbeat:Dummy"';
+
+  it.each([
+    ['the clone', `guest: { clone: { instances: 1 }, ${ON}, primitive: { ${AGENT} } }`],
+    ['the clone at times', `guest: { clone: { instances: 1 }, ${TIMED}, primitive: { ${AGENT} } }`],
+    ['a member', `guests: { clone: { instances: 1 }, group: { guest: { ${AGENT}, ${ON} } } }`],
+    ['a member at times', `guests: { clone: { instances: 1 }, group: { guest: { ${AGENT}, ${TIMED} } } }`],
+    ['the defaults', `guest: { clone: { instances: 1 }, primitive: { ${AGENT} } }\ndefaults: { ${ON} }`],
+  ])('is restarted to move it, even if live migration is enabled for %s', (_, guest) => {
+    const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });
+    const before = cluster.log.length;
+    cluster.ask('node-1', { type: 'standby', nodes: [nodeOf(cluster)], stopServices: true });
+    cluster.settle();
+    expect(logSince(cluster, before).map((line) => line.split(' ')[0])).toEqual(['stop', 'start']);
   });
 });
 

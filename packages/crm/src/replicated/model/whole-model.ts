@@ -257,10 +257,18 @@ function singleModel(cluster: ConfiguredState, resource: CloneConfiguration['cop
   };
 }
 
+/** The instances of a clone are interchangeable, so the history cannot tell which one has migrated. */
+const withoutMigration = ({ when, ...meta }: WrittenMeta): WrittenMeta => ({
+  ...meta,
+  liveMigration: false,
+  ...(when && { when: when.map((each) => ({ ...each, settings: { ...each.settings, liveMigration: false } })) }),
+});
+
 function primitiveModel(cluster: ConfiguredState, primitive: PrimitiveConfiguration): PrimitiveModel {
   const { state, configuration } = cluster;
   const placed = placedPrimitive(configuration, primitive.id);
   assert(placed, 'every configured primitive must be found by its ID');
+  const meta = placed.clone ? withoutMigration(primitive.meta) : primitive.meta;
   return {
     kind: 'primitive',
     id: primitive.id,
@@ -269,8 +277,8 @@ function primitiveModel(cluster: ConfiguredState, primitive: PrimitiveConfigurat
     conditionalParameters: Object.entries(primitive.parametersOn)
       .toReversed()
       .map(([nodes, parameters]) => ({ parameters: parameterTexts(parameters), condition: conditionFor(nodes) })),
-    meta: metaAttributes(primitive.meta),
-    ...conditionalPart(primitive.meta),
+    meta: metaAttributes(meta),
+    ...conditionalPart(meta),
     operations: withoutFutileIgnores(
       operationModels(configuration, placed, state.agents[primitive.agent] ?? null),
       () =>

@@ -6,7 +6,7 @@
  * Earlier results are discarded when a sender goes away, and the next plan probes the target again.
  */
 
-import { mayMigrate, namesInState, placedPrimitives, primitiveOf } from '@nyx/config';
+import { mayMigrate, placedPrimitives, primitiveOf } from '@nyx/config';
 import { OCF } from '@nyx/scheduler/replay';
 import { phraseText } from '../../../reporting/phrases.ts';
 import { isOnline } from '../../machines/node-machine.ts';
@@ -17,6 +17,7 @@ import { maySafelyBegin } from '../../rules/safety.ts';
 import { type ClusterState, findNode, isGone } from '../../state/cluster-state.ts';
 import {
   findInstance,
+  type Instance,
   type InstanceKey,
   instanceRecord,
   instancesOn,
@@ -70,9 +71,8 @@ export function probeAfterSenders(context: ApplyContext, before: Senders): void 
   );
   const unlocated = placedPrimitives(configuration)
     .filter((placed) => mayMigrate(configuration, placed))
-    .flatMap((placed) =>
-      namesInState(configuration, placed).filter((name) => placed.clone?.unique === false || !isLocated(state, name)),
-    );
+    .map(({ primitive }) => primitive.id)
+    .filter((resource) => !isLocated(state, resource));
   for (const resource of unlocated) {
     const mayHaveIt = (node: string): boolean => !isDiscoveryDisabled(state, configuration, resource, node);
     for (const { name } of state.nodes.filter(isOnline)) if (mayHaveIt(name)) discardStop(state, resource, name);
@@ -84,7 +84,6 @@ export function probeAfterSenders(context: ApplyContext, before: Senders): void 
 /**
  * Returns the `migrate_from` that follows a successful operation, or `null`. A migration is completed even if the resource
  * is wanted elsewhere by now, because it can migrate again from there, while a new plan would stop it on both nodes.
- * Clone instances are left to the plan, which notifies the other instances.
  */
 export function receptionOf(
   { state, configuration, partitionRole }: ApplyContext,
@@ -92,7 +91,7 @@ export function receptionOf(
 ): DispatchedOperation | null {
   const { resource, migration } = sent;
   const placed = configuration && primitiveOf(configuration, resource);
-  if (sent.kind !== 'migrateTo' || migration === null || !placed || placed.clone !== null) return null;
+  if (sent.kind !== 'migrateTo' || migration === null || !placed) return null;
   const { source: migrateSource, target: node } = migration;
   const action = { kind: 'migrateFrom', recordedAs: resource, node, migrateSource, migrateTarget: node } as const;
   const isExpected = startParametersOf(findInstance(state, resource, node)) !== null;
@@ -101,6 +100,16 @@ export function receptionOf(
   const settings = operationModels(configuration, placed, state.agents[sent.agent] ?? null);
   const timeoutMs = settings.find(({ name }) => name === operation)?.timeoutMs ?? sent.timeoutMs;
   return { ...sent, operationId: `${sent.operationId}-from`, kind: action.kind, node, operation, timeoutMs };
+}
+
+/**
+ * Turns a probe that finds the resource on the source of an unfinished migration into a failure. The resource is then
+ * restarted even if the migration's own failure was lost in a manager restart or a partition, or cleared by an operator.
+ */
+export function judgeSource(instance: Instance, { kind }: OperationInFlight, result: Result): Result {
+  const isRunning = result.status === 'done' && (result.exitCode === OCF.ok || result.exitCode === OCF.degraded);
+  if (kind !== 'probe' || !isRunning || !instance.mayBeSuspended) return result;
+  return { ...result, exitCode: OCF.error, exitReason: phraseText('migration-unfinished') };
 }
 
 /** Applies the end of a migration that the sender ran, even if this state no longer has it in flight. */
