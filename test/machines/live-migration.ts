@@ -80,6 +80,14 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     mayBoot: true,
     fails: 'monitor',
   },
+  'all-managers-switchover': {
+    meanwhile: async (bed, ends) => {
+      await runOn(bed.session, ends.source, 'pkill -STOP -x virsh');
+      await Promise.all(Object.values(ends).map(bed.killManager));
+    },
+    mayBoot: true,
+    fails: 'monitor',
+  },
   'switchover-in-maintenance': {
     meanwhile: async (bed, { source, third }) => {
       await runOn(bed.session, source, 'pkill -STOP -x virsh');

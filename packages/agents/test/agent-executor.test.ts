@@ -380,8 +380,7 @@ test('closing cancels running operations and leaves no records or pipes', async 
   await agents.close();
   expect(await running).toMatchObject({ status: 'cancelled' });
   expect(await agents.executor.execute(bed.request('Sleep', 'start'))).toMatchObject({ status: 'not-launched' });
-  expect(readdirSync(bed.runDirectory)).toEqual(['operations']);
-  expect(readdirSync(bed.path('run/operations'))).toEqual([]);
+  expect(readdirSync(bed.runDirectory, { recursive: true }).toSorted()).toEqual(['migrations', 'operations']);
 });
 
 const CRASHING_MANAGER = new URL('./crashing-manager.ts', import.meta.url).pathname;
@@ -390,8 +389,8 @@ const CRASHING_MANAGER = new URL('./crashing-manager.ts', import.meta.url).pathn
  * Starts an agent under a separate manager process, and kills that manager while the agent runs. Resolves once the
  * manager has exited.
  */
-async function crashWhileRunning(agent: string, timeoutMs: number): Promise<void> {
-  const request = JSON.stringify(bed.request(agent, 'start', { timeoutMs }));
+async function crashWhileRunning(agent: string, timeoutMs: number, action = 'start'): Promise<void> {
+  const request = JSON.stringify(bed.request(agent, action, { timeoutMs }));
   const child = spawn(process.execPath, [CRASHING_MANAGER, bed.runDirectory, bed.ocfRoot, bed.controlGroup, request]);
   await until('the agent runs', () => bed.read('pid').trim() !== '');
   const gone = new Promise((resolve) => child.on('exit', resolve));
@@ -420,6 +419,53 @@ test('a restarted manager kills a leftover agent that does not finish in time', 
   const leftovers = await executor.sweepLeftovers(50);
   expect(leftovers).toMatchObject([{ pid: Number(bed.read('pid')), outcome: 'killed' }]);
   expect(isAlive(Number(bed.read('pid')))).toBe(false);
+});
+
+/** Each step is an action with its agent's exit code, or `missing` if the agent is not installed. */
+test.each<[string, 'fails' | 'is trusted']>([
+  ['migrate_to=0', 'is trusted'],
+  ['migrate_to=1', 'fails'],
+  ['migrate_to=7', 'fails'],
+  ['migrate_to=missing', 'is trusted'],
+  ['migrate_to=1 migrate_to=missing', 'fails'],
+  ['migrate_to=1 migrate_to=0', 'is trusted'],
+  ['migrate_to=1 stop=0', 'is trusted'],
+  ['migrate_to=1 stop=1', 'fails'],
+  ['migrate_to=1 stop=missing', 'fails'],
+  ['migrate_to=1 monitor=7', 'is trusted'],
+  ['migrate_to=1 monitor=0', 'fails'],
+  ['migrate_to=1 monitor=1', 'fails'],
+  ['migrate_to=1 start=0', 'fails'],
+])('after %s, each in a new manager, a monitor that reports "running" %s', async (steps, verdict) => {
+  bed.ocfAgent('Guest', 'exit $OCF_RESKEY_code');
+  const run = (action: string, code: string, resource = 'res') =>
+    bed
+      .agents()
+      .executor.execute(
+        bed.request(code === 'missing' ? 'Missing' : 'Guest', action, { resource, parameters: { code } }),
+      );
+  for (const [action = '', code = ''] of steps.split(' ').map((step) => step.split('='))) await run(action, code);
+  const failure = { exitCode: 1, exitReason: 'its live migration from this node did not complete' };
+  for (const exitCode of [0, 190])
+    expect(await run('monitor', String(exitCode))).toMatchObject(verdict === 'fails' ? failure : { exitCode });
+  expect(await run('monitor', '0', 'other')).toMatchObject({ exitCode: 0 });
+});
+
+test('a resource does not count as running after a migration whose manager crashed, however often managers restart', async () => {
+  bed.ocfAgent('Guest', `[ $1 != migrate_to ] || { echo $$ > ${bed.path('pid')}; exec sleep 600; }`);
+  await crashWhileRunning('Guest', 600_000, 'migrate_to');
+  await bed.agents().executor.sweepLeftovers(50);
+  const { executor } = bed.agents();
+  expect(await executor.sweepLeftovers(50)).toEqual([]);
+  expect(await executor.execute(bed.request('Guest', 'monitor'))).toMatchObject({ status: 'done', exitCode: 1 });
+});
+
+test('does not launch a migration that it cannot record', async () => {
+  bed.ocfAgent('Marks', `touch ${bed.path('ran')}`);
+  const { executor } = bed.agents();
+  rmSync(bed.path('run/migrations'), { recursive: true });
+  expect(await executor.execute(bed.request('Marks', 'migrate_to'))).toMatchObject({ status: 'not-launched' });
+  expect(existsSync(bed.path('ran'))).toBe(false);
 });
 
 test('reports an operation as not launched, and runs nothing, while its record cannot be written', async () => {

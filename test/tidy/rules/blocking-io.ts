@@ -24,6 +24,7 @@ const IN_MEMORY: ReadonlySet<string> = new Set(
     'io/agent-process',
     'io/pipe-pool',
     'io/operation-records',
+    'io/unfinished-migrations',
     'host/mounted-devices',
     // This module is exempt because it creates its temporary directory only inside `nyxctl`, never in the cluster
     // manager.

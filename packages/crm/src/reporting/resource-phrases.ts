@@ -106,6 +106,5 @@ export const RESOURCE_PHRASES = {
 
   // Exit reasons in place of an agent's
   'no-result': () => t`the node did not report a result`,
-  'migration-unfinished': () => t`its live migration from this node did not complete`,
   'source-fenced': ({ source }: With<'source'>) => t`the migration source ${source} was fenced`,
 };

@@ -184,8 +184,6 @@ describe('a migration that arrives after a probe found nothing on its target', (
   it.each(Object.entries(disturbances))('is followed by one restart if it fails and %s', (_, disturb) => {
     const [cluster, ends] = migrating({ takesEffect: false, exitCode: 1 });
     const before = cluster.log.length;
-    // If all managers restart, they know only what has reached the disks.
-    cluster.runFor(1000);
     disturb(cluster, ends);
     cluster.runFor(15_000);
     cluster.settle();
@@ -382,11 +380,14 @@ describe('an instance of a clone', () => {
     ['the clone at times', `guest: { clone: { instances: 1 }, ${TIMED}, primitive: { ${AGENT} } }`],
     ['a member', `guests: { clone: { instances: 1 }, group: { guest: { ${AGENT}, ${ON} } } }`],
     ['a member at times', `guests: { clone: { instances: 1 }, group: { guest: { ${AGENT}, ${TIMED} } } }`],
+    ['a unique clone', `guest: { clone: { instances: 1, unique: true }, ${ON}, primitive: { ${AGENT} } }`],
+    ['a promotable clone', `guest: { promotable: { instances: 1 }, ${ON}, primitive: { ${AGENT} } }`],
     ['the defaults', `guest: { clone: { instances: 1 }, primitive: { ${AGENT} } }\ndefaults: { ${ON} }`],
   ])('is restarted to move it, even if live migration is enabled for %s', (_, guest) => {
     const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });
     const before = cluster.log.length;
-    cluster.ask('node-1', { type: 'standby', nodes: [nodeOf(cluster)], stopServices: true });
+    const source = cluster.placeOf('guest:0') ?? nodeOf(cluster);
+    cluster.ask('node-1', { type: 'standby', nodes: [source], stopServices: true });
     cluster.settle();
     expect(logSince(cluster, before).map((line) => line.split(' ')[0])).toEqual(['stop', 'start']);
   });

@@ -257,7 +257,7 @@ function singleModel(cluster: ConfiguredState, resource: CloneConfiguration['cop
   };
 }
 
-/** The instances of a clone are interchangeable, so the history cannot tell which one has migrated. */
+/** No clone migrates, because the history cannot tell which instance of an anonymous clone has moved. */
 const withoutMigration = ({ when, ...meta }: WrittenMeta): WrittenMeta => ({
   ...meta,
   liveMigration: false,

@@ -124,11 +124,6 @@ export const Instance = Type.Object({
   wasPromoted: Flag,
   /** The state is `unknown` only because of a cleanup, and a monitor had confirmed the instance until then. For the status. */
   isRechecked: Flag,
-  /**
-   * Set when a live migration from this node begins, until it succeeds or the instance is stopped. A migration that fails
-   * may leave the resource suspended, which an agent can report as running.
-   */
-  mayBeSuspended: Flag,
   /** `null` once the instance is confirmed stopped, and if it has never run on the node. */
   startedWith: Nullable(StartParameters),
   /** At most one operation that is not recurring, and the recurring monitors that await their first result. */
@@ -189,7 +184,6 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
     isConfirmedUnpromoted: false,
     wasPromoted: false,
     isRechecked: false,
-    mayBeSuspended: false,
     startedWith: null,
     pending: [],
     history: [],
@@ -245,8 +239,6 @@ export function sendEvent(instance: Instance, event: InstanceEvent): void {
     instance.isConfirmedUnpromoted = state === 'started' || state === 'stopped';
   }
   instance.wasPromoted = state === 'promoted' || (instance.wasPromoted && !instance.isConfirmedUnpromoted);
-  if (event === 'MIGRATE') instance.mayBeSuspended = true;
-  else if (state === 'migrated' || state === 'stopped' || event === 'NODE_FENCED') instance.mayBeSuspended = false;
   if (ENDS_PENDING.includes(event)) instance.pending = [];
   if (state === 'stopped' || event === 'NODE_FENCED') instance.startedWith = null;
   // On an online node, the state `unknown` blocks a start elsewhere by itself.
@@ -269,7 +261,6 @@ export function revertOperation(instance: Instance, { kind }: OperationInFlight)
   instance.state = before.state;
   instance.isConfirmedUnpromoted = before.isConfirmedUnpromoted;
   if (kind === 'start') instance.startedWith = before.startedWith;
-  if (kind === 'migrateTo') instance.mayBeSuspended = false;
   // Meanwhile a cleanup may have discarded the evidence for that state, or a live migration may have arrived.
   const isDoubtful = instance.history.length === 0 || (instance.state === 'stopped' && instance.startedWith !== null);
   if (isDoubtful || instance.state === 'unknown') sendEvent(instance, 'REPROBE');

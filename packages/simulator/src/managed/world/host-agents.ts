@@ -90,6 +90,8 @@ export class HostAgents {
   readonly stopFailed = new Set<string>();
   /** Resources that are down while the host restarts them. Their monitors wait instead of failing. */
   readonly #restarting = new Set<string>();
+  /** Resources whose live migration has not succeeded. As with the real executor, their monitors fail. */
+  readonly #unfinishedMigrations = new Set<string>();
   readonly #ports: AgentPorts;
   /** The queue of agent runs for each resource. Only the first run in each queue is executing. */
   readonly #runs = new Map<string, Running[]>();
@@ -124,6 +126,7 @@ export class HostAgents {
     const isFound = this.#finds(operation);
     if (operation.operation === 'monitor') {
       if (!isFound) return NOT_RUNNING;
+      if (this.#unfinishedMigrations.has(operation.resource)) return FAILED;
       return this.promoted.has(operation.resource) ? RUNNING_PROMOTED : 0;
     }
     return NEEDS_RUNNING.includes(operation.operation) && !isFound ? FAILED : 0;
@@ -328,6 +331,7 @@ export class HostAgents {
     const { durationMs, effectAt, takesEffect, exitCode } = draw(operation);
     run.startedMs = queue.nowMs;
     this.#ports.onAgent(operation, null);
+    if (operation.operation === 'migrate_to') this.#unfinishedMigrations.add(operation.resource);
     const target = operation.migration && this.#ports.agentsOf(operation.migration.target);
     if (takesEffect && durationMs * effectAt < operation.timeoutMs) {
       queue.after(durationMs * effectAt, () => {
@@ -354,10 +358,17 @@ export class HostAgents {
       if (ending.exitCode === 0) this.stopFailed.delete(run.operation.resource);
       else this.stopFailed.add(run.operation.resource);
     }
+    if (!wasOrphaned) this.#endMigration(run.operation, ending);
     const durationMs = run.startedMs === 0 ? 0 : this.#ports.queue.nowMs - run.startedMs;
     if (wasFirst) this.#ports.onAgent(run.operation, ending);
     if (!wasOrphaned) run.answer({ ...ending, durationMs });
     if (wasFirst) this.#begin(runs);
+  }
+
+  #endMigration({ resource, operation }: OperationInFlight, { status, exitCode }: AgentEnding): void {
+    const isStopped = operation === 'monitor' && exitCode === NOT_RUNNING;
+    const hasSucceeded = (operation === 'stop' || operation === 'migrate_to') && exitCode === 0;
+    if (status === 'done' && (isStopped || hasSucceeded)) this.#unfinishedMigrations.delete(resource);
   }
 
   #set(resource: string, isActive: boolean): void {

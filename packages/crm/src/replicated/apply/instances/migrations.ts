@@ -17,7 +17,6 @@ import { maySafelyBegin } from '../../rules/safety.ts';
 import { type ClusterState, findNode, isGone } from '../../state/cluster-state.ts';
 import {
   findInstance,
-  type Instance,
   type InstanceKey,
   instanceRecord,
   instancesOn,
@@ -100,16 +99,6 @@ export function receptionOf(
   const settings = operationModels(configuration, placed, state.agents[sent.agent] ?? null);
   const timeoutMs = settings.find(({ name }) => name === operation)?.timeoutMs ?? sent.timeoutMs;
   return { ...sent, operationId: `${sent.operationId}-from`, kind: action.kind, node, operation, timeoutMs };
-}
-
-/**
- * Turns a probe that finds the resource on the source of an unfinished migration into a failure. The resource is then
- * restarted even if the migration's own failure was lost in a manager restart or a partition, or cleared by an operator.
- */
-export function judgeSource(instance: Instance, { kind }: OperationInFlight, result: Result): Result {
-  const isRunning = result.status === 'done' && (result.exitCode === OCF.ok || result.exitCode === OCF.degraded);
-  if (kind !== 'probe' || !isRunning || !instance.mayBeSuspended) return result;
-  return { ...result, exitCode: OCF.error, exitReason: phraseText('migration-unfinished') };
 }
 
 /** Applies the end of a migration that the sender ran, even if this state no longer has it in flight. */

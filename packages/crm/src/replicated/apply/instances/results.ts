@@ -23,7 +23,7 @@ import { trigger, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { unmanagedBy } from '../../state/overrides.ts';
 import type { ApplyContext } from '../context.ts';
 import { isLaunchFailure, recordLaunchFailure } from './launch-failures.ts';
-import { judgeSource, receptionOf } from './migrations.ts';
+import { receptionOf } from './migrations.ts';
 import { setMove } from './moves.ts';
 import { findMultipleActive, type MultipleActive, reportMultipleActive } from './multiple-active.ts';
 import {
@@ -39,12 +39,11 @@ import {
 type Origin = { readonly originSeq?: number | null };
 
 /** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
-export function applyResult(context: ApplyContext, reported: Result): void {
+export function applyResult(context: ApplyContext, result: Result): void {
   const { state } = context;
-  const operation = operationsInFlight(state).find(({ operationId }) => operationId === reported.operationId);
+  const operation = operationsInFlight(state).find(({ operationId }) => operationId === result.operationId);
   if (!operation) return;
   const instance = instanceRecord(state, operation);
-  const result = judgeSource(instance, operation, reported);
   instance.pending = instance.pending.filter((other) => other !== operation);
   const { status } = result;
   if (isLaunchFailure(instance, operation.kind, status) && operation.kind !== 'notify')
