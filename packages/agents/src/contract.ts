@@ -213,7 +213,7 @@ export interface AgentExecutor {
    *
    * While a process of an interrupted action survives SIGKILL, a stop does not succeed and a monitor does not report
    * "not running". After a `migrate_to` that was launched and is not known to have succeeded, a monitor fails instead of
-   * reporting "running" until the resource is stopped. Both also hold after a manager restart.
+   * reporting "running" until the resource is stopped or started. Both also hold after a manager restart.
    */
   execute(request: OperationRequest): Promise<OperationResult>;
   /** Cancels a queued or running operation, which then resolves as `cancelled`. Returns false if the ID is unknown. */

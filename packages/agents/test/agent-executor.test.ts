@@ -435,7 +435,9 @@ test.each<[string, 'fails' | 'is trusted']>([
   ['migrate_to=1 monitor=7', 'is trusted'],
   ['migrate_to=1 monitor=0', 'fails'],
   ['migrate_to=1 monitor=1', 'fails'],
-  ['migrate_to=1 start=0', 'fails'],
+  ['migrate_to=1 start=1', 'fails'],
+  ['migrate_to=1 stop=1 start=0', 'is trusted'],
+  ['migrate_to=1 migrate_from=0', 'is trusted'],
 ])('after %s, each in a new manager, a monitor that reports "running" %s', async (steps, verdict) => {
   bed.ocfAgent('Guest', 'exit $OCF_RESKEY_code');
   const run = (action: string, code: string, resource = 'res') =>

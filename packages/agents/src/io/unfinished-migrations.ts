@@ -19,12 +19,20 @@ import { inSteps, type OperationSteps } from './operation-steps.ts';
 
 const RUNNING: readonly number[] = [OCF_EXIT.success, OCF_EXIT.degraded];
 
+/** The results that end a record. A start can follow a stop whose failure is ignored, and must not fail in a loop. */
+const ENDING_CODES: Readonly<Record<string, number>> = {
+  stop: OCF_EXIT.success,
+  start: OCF_EXIT.success,
+  migrate_from: OCF_EXIT.success,
+  monitor: OCF_EXIT.notRunning,
+};
+
 const hasEndedWith = ({ status, exitCode }: RunOutcome, code: number): boolean =>
   status === 'done' && exitCode === code;
 
 /**
  * Wraps an agent class. From the launch of a `migrate_to`, a monitor fails instead of reporting "running". That ends
- * when the migration or a stop succeeds, or a monitor reports "not running".
+ * when the migration, a stop, a start or a `migrate_from` succeeds, or a monitor reports "not running".
  */
 export class UnfinishedMigrations implements ResourceAgentClass {
   readonly #agents: ResourceAgentClass;
@@ -42,12 +50,12 @@ export class UnfinishedMigrations implements ResourceAgentClass {
     const { action } = request;
     const record = join(this.#directory, `${encodeURIComponent(request.resource)}.begun`);
     if (action === 'migrate_to') return inSteps(request, this.#surroundings, (steps) => this.#migrate(steps, record));
-    if ((action !== 'stop' && action !== 'monitor') || !existsSync(record)) return this.#agents.run(request);
+    const endingCode = ENDING_CODES[action];
+    if (endingCode === undefined || !existsSync(record)) return this.#agents.run(request);
     return inSteps(request, this.#surroundings, async (steps) => {
       const outcome = await steps.run(this.#agents);
-      if (hasEndedWith(outcome, action === 'stop' ? OCF_EXIT.success : OCF_EXIT.notRunning))
-        rmSync(record, { force: true });
-      if (action === 'stop' || !RUNNING.some((code) => hasEndedWith(outcome, code))) return outcome;
+      if (hasEndedWith(outcome, endingCode)) rmSync(record, { force: true });
+      if (action !== 'monitor' || !RUNNING.some((code) => hasEndedWith(outcome, code))) return outcome;
       const exitReason = t`its live migration from this node did not complete`;
       return { ...outcome, exitCode: OCF_EXIT.genericError, exitReason };
     });

@@ -88,6 +88,39 @@ describe('a resource that can migrate', () => {
     expect(cluster.fenced).toEqual([]);
   });
 
+  it('is started once after a failed migration, even if its stop reports a failure that is ignored', () => {
+    const guest = GUEST.replace('monitor:', 'stop: { on-fail: ignore }, $&');
+    const cluster = withGuest({
+      document: document(`  ${guest}\nconstraints:\n  - { locate: guest, prefer: node-1, score: 100 }\n`, 3),
+      agent: ({ kind }) =>
+        kind === 'migrateTo' || kind === 'stop' ? { durationMs: 500, takesEffect: kind === 'stop', exitCode: 1 } : null,
+    });
+    const before = cluster.log.length;
+    const { source } = move(cluster);
+    cluster.runUntil(() => cluster.log.includes(`migrate_to guest ${source}`));
+    cluster.restartManager(source);
+    cluster.runFor(15_000);
+    expect(logSince(cluster, before).filter((line) => line.startsWith('start'))).toEqual([`start guest ${source}`]);
+  });
+
+  it('migrates to a node on which it is not probed', () => {
+    const preferring = (score: number) =>
+      document(
+        `  ${GUEST}\nconstraints:\n  - { locate: guest, prefer: node-1, score: 100 }\n` +
+          `  - { locate: guest, prefer: node-2, score: ${score}, discovery: never }\n`,
+        3,
+      );
+    const cluster = withGuest({ document: preferring(1) });
+    const before = cluster.log.length;
+    cluster.ask('node-1', { type: 'configure', document: preferring(100_000), origin: 'nyx.yaml' });
+    cluster.settle();
+    expect(logSince(cluster, before)).toEqual([
+      'migrate_to guest node-1',
+      'migrate_from guest node-2',
+      'stop guest node-1',
+    ]);
+  });
+
   it.each(['source', 'target'] as const)('keeps running if the %s is lost during the migration', (end) => {
     const slow = ({ operation }: OperationInFlight) => (operation === 'migrate_to' ? { durationMs: 5000 } : null);
     const cluster = withGuest({ agent: slow });
@@ -100,7 +133,7 @@ describe('a resource that can migrate', () => {
   });
 });
 
-describe('a migration that arrives after a probe found nothing on its target', () => {
+describe.each(['move', 'constraint'])('a migration that is caused by a %s and arrives late', (cause) => {
   type Ends = ReturnType<typeof move>;
   const blink = (cluster: Scene, node: string): void => {
     cluster.cut(node);
@@ -136,10 +169,20 @@ describe('a migration that arrives after a probe found nothing on its target', (
     const late = ({ operation }: OperationInFlight) =>
       operation === 'migrate_to' ? { durationMs: 4000, effectAt: 0.9, ...outcome } : null;
     const cluster = withGuest({ agent: late, deviceMs: 8000 });
-    const ends = move(cluster);
+    const ends = cause === 'move' ? move(cluster) : { source: nodeOf(cluster), target: otherThan(nodeOf(cluster)) };
+    if (cause === 'constraint') configure(cluster, GUEST, ends);
     cluster.runUntil(() => cluster.log.some((line) => line.startsWith('migrate_to')), 10_000, 'a migration');
     return [cluster, ends];
   }
+
+  /** Unlike a move, a constraint still wants the resource on the target after a disturbance. */
+  function configure(cluster: Scene, guest: string, { target }: Ends): void {
+    const constraint = `constraints:\n  - { locate: guest, prefer: ${target}, score: 100000 }\n`;
+    const text = document(`  ${guest}\n${cause === 'constraint' ? constraint : ''}`, 3);
+    cluster.ask('node-3', { type: 'configure', document: text, origin: 'nyx.yaml' });
+  }
+
+  const CHANGED = GUEST.replace('live-migration', 'parameters: { state: other }, live-migration');
 
   it('is followed by a stop if the resource was removed from the configuration meanwhile', () => {
     const [cluster, { target }] = migrating();
@@ -154,13 +197,22 @@ describe('a migration that arrives after a probe found nothing on its target', (
     ['meanwhile', 0],
     ['since', 15_000],
   ])('is followed by a restart, without a failure, if the parameters have changed %s', (_, afterMs) => {
-    const [cluster] = migrating();
+    const [cluster, ends] = migrating();
     cluster.runFor(afterMs);
-    const changed = GUEST.replace('live-migration', 'parameters: { state: other }, live-migration');
-    cluster.ask('node-3', { type: 'configure', document: document(`  ${changed}\n`, 3), origin: 'nyx.yaml' });
+    configure(cluster, CHANGED, ends);
     cluster.runFor(15_000);
     expect(cluster.host(nodeOf(cluster)).agents?.waysOf('guest')).toEqual([expect.stringContaining('other')]);
     expect(cluster.core('node-3').status().failures).toEqual([]);
+  });
+
+  it.each(Object.entries(disturbances))('never runs with old and new parameters at once if %s', (_, disturb) => {
+    const [cluster, ends] = migrating();
+    disturb(cluster, ends);
+    cluster.runFor(1000);
+    configure(cluster, CHANGED, ends);
+    cluster.runFor(15_000);
+    cluster.settle();
+    expect(cluster.host(nodeOf(cluster)).agents?.waysOf('guest')).toEqual([expect.stringContaining('other')]);
   });
 
   it.each(['the source is briefly partitioned', 'the manager of the source restarts', 'all managers restart'])(
@@ -406,6 +458,21 @@ describe('nodes that cannot be a migration target', () => {
     cluster.settle();
     expect(cluster.log.slice(before)).toEqual([]);
   });
+
+  it.each([0, 3000])(
+    'a node without the agent blocks no failover after it returns %i ms after the others',
+    (lateMs) => {
+      const cluster = withGuest();
+      const source = nodeOf(cluster);
+      cluster.host('node-3').missingAgents.add('guest');
+      for (const { name } of cluster.cluster.hosts)
+        cluster.restartManager(name, name === 'node-3' ? 500 + lateMs : 500);
+      cluster.runFor(8000);
+      cluster.lose(source);
+      cluster.settle();
+      expect([source, nodeOf(cluster)].toSorted()).toEqual(['node-1', 'node-2']);
+    },
+  );
 
   it('no resource is attributed to a lost node when fencing is disabled', () => {
     const unfenced = document(`  ${GUEST}\n`, 3).replace(/fencing:\n(?: {2}.*\n)+/, 'fencing: unfenced\n');

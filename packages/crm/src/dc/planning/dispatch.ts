@@ -93,7 +93,8 @@ function operationOf(input: DispatchInput, action: GraphAction): DispatchedOpera
   const { recordedAs: resource, node } = action;
   if (resource === null || node === null) return null;
   const placed = primitiveOf(input.configuration, resource);
-  const start = startParametersOf(findInstance(input.state, resource, node));
+  const instance = findInstance(input.state, resource, node);
+  const start = startParametersOf(instance) ?? instance?.mayHaveReceived ?? null;
   const configured = placed ? asConfigured(placed.primitive, action) : null;
   const isOther =
     configured !== null && start !== null && !(start.agent === configured.agent && start.digest === configured.digest);

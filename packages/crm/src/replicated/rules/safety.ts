@@ -109,7 +109,7 @@ export function isExclusive(
   const activation = activationOf(action);
   if (activation === null) return true;
   if (configuration === null) return false;
-  if (action.kind === 'migrateTo' && stateOf(state, activation.resource, activation.node) !== 'stopped') return false;
+  if (action.kind === 'migrateTo' && !countsAsStopped(state, configuration, activation)) return false;
   // `requires: quorum` and `nothing` accept a second instance on a lost node, and `nothing` even without quorum.
   const requires = weakRequirementOf(configuration, activation.resource);
   const ignoresLostNodes = requires === 'nothing' || (requires === 'quorum' && partitionRole === 'primary');
@@ -122,6 +122,9 @@ export function isExclusive(
     .filter((other) => beginsOn.includes(other.name) || !isSurelyIdle(state, configuration, activation, other));
   return elsewhere.length < maxNodesFor(configuration, activation);
 }
+
+const countsAsStopped = (state: ClusterState, configuration: ClusterConfiguration, { resource, node }: InstanceKey) =>
+  stateOf(state, resource, node) === 'stopped' || isDiscoveryDisabled(state, configuration, resource, node);
 
 /** The checks above, for an operation that begins without passing `dc/cycle.ts`, such as the end of a live migration. */
 export const maySafelyBegin = (partition: Partition, action: CheckedAction): boolean =>

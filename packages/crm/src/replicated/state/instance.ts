@@ -81,8 +81,9 @@ export const StartParameters = ReadonlyFields({
   digest: TextOrNull,
   clone: Nullable(CloneFacts),
   /**
-   * True if nothing suggests that the instance runs: its host has rebooted, or its probe could not be launched before
-   * its node shut down. It counts as possibly running only until the node is online again.
+   * True if nothing suggests that the instance runs: its host has rebooted, its probe could not be launched before its
+   * node shut down, or an unrecorded live migration may have arrived. It counts as possibly running only until the node is
+   * online again.
    */
   isAssumed: Flag,
   /** Set when the resource is removed from the configuration, which then no longer says how to stop it. */
@@ -126,6 +127,8 @@ export const Instance = Type.Object({
   isRechecked: Flag,
   /** `null` once the instance is confirmed stopped, and if it has never run on the node. */
   startedWith: Nullable(StartParameters),
+  /** While the state is `unknown`: the parameters of an unrecorded live migration that may have arrived. For its probe. */
+  mayHaveReceived: Nullable(StartParameters),
   /** At most one operation that is not recurring, and the recurring monitors that await their first result. */
   pending: ReadonlyList(OperationInFlight),
   /** The latest result of each operation since the state was last `unknown`. This is the scheduler's input. */
@@ -185,6 +188,7 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
     wasPromoted: false,
     isRechecked: false,
     startedWith: null,
+    mayHaveReceived: null,
     pending: [],
     history: [],
     failures: [],
@@ -239,6 +243,7 @@ export function sendEvent(instance: Instance, event: InstanceEvent): void {
     instance.isConfirmedUnpromoted = state === 'started' || state === 'stopped';
   }
   instance.wasPromoted = state === 'promoted' || (instance.wasPromoted && !instance.isConfirmedUnpromoted);
+  if (state !== 'unknown' || event === 'NODE_FENCED') instance.mayHaveReceived = null;
   if (ENDS_PENDING.includes(event)) instance.pending = [];
   if (state === 'stopped' || event === 'NODE_FENCED') instance.startedWith = null;
   // On an online node, the state `unknown` blocks a start elsewhere by itself.

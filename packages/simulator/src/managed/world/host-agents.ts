@@ -75,6 +75,8 @@ export const wayOf = ({ agent, parameters }: Pick<OperationInFlight, 'agent' | '
 /** Operations that fail if the resource is not running. */
 const NEEDS_RUNNING: readonly string[] = ['promote', 'migrate_from'];
 
+const ENDS_MIGRATION: readonly string[] = ['migrate_to', 'migrate_from', 'stop', 'start'];
+
 const CHANGES_NOTHING: readonly string[] = ['monitor', 'notify'];
 
 export class HostAgents {
@@ -367,7 +369,7 @@ export class HostAgents {
 
   #endMigration({ resource, operation }: OperationInFlight, { status, exitCode }: AgentEnding): void {
     const isStopped = operation === 'monitor' && exitCode === NOT_RUNNING;
-    const hasSucceeded = (operation === 'stop' || operation === 'migrate_to') && exitCode === 0;
+    const hasSucceeded = ENDS_MIGRATION.includes(operation) && exitCode === 0;
     if (status === 'done' && (isStopped || hasSucceeded)) this.#unfinishedMigrations.delete(resource);
   }
 

@@ -14,9 +14,10 @@ import type { DispatchedOperation, Result } from '../../messages/messages.ts';
 import { isDiscoveryDisabled } from '../../rules/discovery.ts';
 import { operationModels } from '../../rules/operation-settings.ts';
 import { maySafelyBegin } from '../../rules/safety.ts';
-import { type ClusterState, findNode, isGone } from '../../state/cluster-state.ts';
+import { type ClusterState, findNode, isGone, isNodeOnline } from '../../state/cluster-state.ts';
 import {
   findInstance,
+  type Instance,
   type InstanceKey,
   instanceRecord,
   instancesOn,
@@ -51,9 +52,32 @@ export const sendersIn = (state: ClusterState): Senders => ({
   ),
 });
 
-/** Requests a probe on each node that may have received a resource from one of `before` that is no longer sending. */
+/** Requests a probe on each node that may have received a resource from a node that is no longer sending. */
 export function probeAfterSenders(context: ApplyContext, before: Senders): void {
-  if (before.migrations.length === 0 && before.unobserved.size === 0) return;
+  if (before.migrations.length > 0 || before.unobserved.size > 0) followSenders(context, before);
+  const { state } = context;
+  for (const instance of state.instances) {
+    if (instance.state !== 'receiving' || !isNodeOnline(state, instance.node) || hasSource(state, instance)) continue;
+    sendEvent(instance, 'REPROBE');
+    state.settled = false;
+  }
+}
+
+/**
+ * Whether the source still has the migration to this target in flight or in its history. The scheduler takes a target
+ * without one for stopped, and would start the resource there without a probe or a stop.
+ */
+function hasSource(state: ClusterState, { resource, node, history }: Instance): boolean {
+  const sender = history.findLast(({ operation }) => operation === 'migrate_from')?.migrateSource;
+  const source = sender === undefined ? undefined : findInstance(state, resource, sender);
+  if (!source) return false;
+  return (
+    source.pending.some(({ migration }) => migration?.target === node) ||
+    source.history.some(({ operation, migrateTarget }) => operation === 'migrate_to' && migrateTarget === node)
+  );
+}
+
+function followSenders(context: ApplyContext, before: Senders): void {
   const { state, configuration } = context;
   const now = sendersIn(state);
   for (const operation of before.migrations) {
@@ -64,6 +88,7 @@ export function probeAfterSenders(context: ApplyContext, before: Senders): void 
   }
   const quiet = [...before.unobserved].filter(([name]) => !now.unobserved.has(name)).map(([, running]) => running);
   if (configuration === null || quiet.length === 0) return;
+  const online = state.nodes.filter(isOnline).map(({ name }) => name);
   // Without fencing, a lost node counts as running nothing.
   const absent = [...now.unobserved.keys()].filter(
     (name) => configuration.fencing.enabled || findNode(state, name)?.condition !== 'lost',
@@ -74,10 +99,23 @@ export function probeAfterSenders(context: ApplyContext, before: Senders): void 
     .filter((resource) => !isLocated(state, resource));
   for (const resource of unlocated) {
     const mayHaveIt = (node: string): boolean => !isDiscoveryDisabled(state, configuration, resource, node);
-    for (const { name } of state.nodes.filter(isOnline)) if (mayHaveIt(name)) discardStop(state, resource, name);
     const [sent] = quiet.flatMap((running) => running.get(resource) ?? []);
-    if (sent) for (const node of absent.filter(mayHaveIt)) expectArrival(state, { resource, node }, sent);
+    for (const node of [...online, ...(sent ? absent : [])].filter(mayHaveIt)) {
+      discardStop(state, resource, node);
+      if (sent) allowForArrival(state, { resource, node }, sent);
+    }
   }
+}
+
+/**
+ * Nothing suggests that the resource has arrived, but it may have. It is probed with the parameters that it was started
+ * with, because its agent may not find it with newer ones. An absent node counts as running it until it is online.
+ */
+function allowForArrival(state: ClusterState, key: InstanceKey, sent: StartParameters): void {
+  const instance = instanceRecord(state, key);
+  if (instance.state !== 'unknown' || instance.startedWith !== null) return;
+  instance.mayHaveReceived = sent;
+  if (!isNodeOnline(state, key.node)) setStartParameters(instance, sent, true);
 }
 
 /**
