@@ -57,6 +57,8 @@ interface Scenario {
   readonly mayBoot?: true;
   /** The operation that the cluster status must list as failed after the scenario. No other failure is allowed. */
   readonly fails?: string;
+  /** Set if the target may find the half-received guest, so that its monitor fails when libvirt discards that. */
+  readonly mayFailOnTarget?: true;
 }
 
 const SCENARIOS: Readonly<Record<string, Scenario>> = {
@@ -87,6 +89,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     },
     mayBoot: true,
     fails: 'monitor',
+    mayFailOnTarget: true,
   },
   'switchover-in-maintenance': {
     meanwhile: async (bed, { source, third }) => {
@@ -262,7 +265,10 @@ async function runScenario(bed: MigrationCluster, name: string, scenario: Scenar
   const later = runs.slice(runsBefore);
   if (!scenario.mayBoot) report(`${name}: the guest was not restarted`, !later.some(({ isBoot }) => isBoot));
   if (!scenario.mayBoot) report(`${name}: the guest migrated`, later.length > 0);
-  const failed = status.failures.map(({ operation }) => operation).join();
+  const failed = status.failures
+    .filter(({ node, operation }) => !(scenario.mayFailOnTarget && node === target && operation === 'monitor'))
+    .map(({ operation }) => operation)
+    .join();
   report(
     `${name}: the status has ${scenario.fails ? `a failed ${scenario.fails}` : 'no failure'}`,
     failed === (scenario.fails ?? ''),
