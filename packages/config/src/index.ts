@@ -62,7 +62,6 @@ export {
 } from './model/defaults.ts';
 export {
   managesSomething,
-  mayMigrate,
   type PlacedPrimitive,
   placedPrimitive,
   placedPrimitives,
@@ -78,6 +77,7 @@ export { isInNetwork, isMulticastGroup, parseAddress, parseNetwork } from './mod
 export { LIMITS } from './model/limits.ts';
 export { isHostName, linkNames, withLinkAddresses } from './model/link-names.ts';
 export { isListenAddress, listenAddresses } from './model/listen-addresses.ts';
+export { forbidsMigration, mayMigrate } from './model/live-migration.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './model/local-differences.ts';
 export { type LocalSettings, settingsOfNode } from './model/local-settings.ts';
 export { isExcludedFrom, locationsOf } from './model/node-exclusion.ts';

@@ -4,12 +4,13 @@ import type { Condition } from '@nyx/scheduler';
 import type { Path } from '../document/places.ts';
 import { instancesNamed, listedNames, nodesNamed, orderedStep, quoted, stagesOf } from '../document/text-forms.ts';
 import { scoreOf } from '../document/to-constraints.ts';
+import { SCORE_INFINITY } from '../model/cluster-configuration.ts';
 import { PREFERENCE_SCORE } from '../model/defaults.ts';
 import { LIMITS } from '../model/limits.ts';
 import type { PartialDocument } from '../schema/document-schema.ts';
 import { type CheckContext, lineOf, pathName, readItems } from './check-context.ts';
 import { nodeProblem } from './fencing.ts';
-import { isPromotable, membersOf, resourceIds } from './found-resources.ts';
+import { isPromotable, membersOf, readPrimitives, resourceIds } from './found-resources.ts';
 import { checkOrderLoops } from './order-loops.ts';
 
 type PartialConstraint = NonNullable<NonNullable<PartialDocument['constraints']>[number]>;
@@ -109,9 +110,31 @@ function checkLocation(checks: ConstraintChecks, path: Path, constraint: Partial
   for (const { text } of subjects) {
     if (key === 'avoid' && constraint['score-attribute'] === undefined)
       checkLastResort(context, path, text, constraint);
+    if (constraint.discovery === 'never') checkMigration(context, path, text, constraint);
     const subject = ['location', instancesNamed(text), written, constraint['score-attribute']];
     checkOnce(checks, path, JSON.stringify(subject), t`the same resource and nodes`);
   }
+}
+
+/** Warns if `discovery: never` on a node that may run the resource turns off its live migration. */
+function checkMigration(
+  { document, places, problems }: CheckContext,
+  path: Path,
+  subject: string,
+  { avoid, score }: PartialLocation,
+): void {
+  if (avoid !== undefined && score !== undefined && scoreOf(score) >= SCORE_INFINITY) return;
+  const resource = instancesNamed(subject)?.resource ?? '';
+  const owners = readPrimitives(document)
+    .filter((each) => each.clone === null && (each.path[1] === resource || each.path.at(-1) === resource))
+    .flatMap((each) => [each.path, each.path.slice(0, 2), ['defaults']]);
+  if (!owners.some((owner) => places.has([...owner, 'live-migration']))) return;
+  problems.report(places.value([...path, 'discovery']), {
+    severity: 'warning',
+    code: 'NYX_CONFIG_WITHOUT_EFFECT',
+    message: t`${resource} is never live-migrated, because it may run on a node where it is not probed`,
+    remedy: t`Remove \`discovery\`, or ban the node with \`avoid\` and \`score: must\`.`,
+  });
 }
 
 /**

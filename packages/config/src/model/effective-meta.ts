@@ -41,13 +41,8 @@ export function restartsIfTwice(configuration: ClusterConfiguration, placed: Pla
   return placed.clone === null && all.every(({ multipleActive = 'stop-start' }) => multipleActive === 'stop-start');
 }
 
-/** True if the primitive is not cloned and live migration is enabled for it, always or under some time condition. */
-export const mayMigrate = (configuration: ClusterConfiguration, placed: PlacedPrimitive): boolean =>
-  placed.clone === null &&
-  (placed.meta.liveMigration ||
-    conditionalSettings(configuration, placed).some(({ settings }) => settings.liveMigration === true));
-
-const conditionalSettings = (configuration: ClusterConfiguration, placed: PlacedPrimitive) =>
+/** Returns the time-dependent overrides of the defaults, of the primitive's parent and of the primitive. */
+export const conditionalSettings = (configuration: ClusterConfiguration, placed: PlacedPrimitive) =>
   [configuration.defaults, parentOf(configuration, placed)?.meta, placed.primitive.meta].flatMap(
     (meta) => meta?.when ?? [],
   );

@@ -16,6 +16,10 @@ export const locationsOf = ({ constraints }: ClusterConfiguration, placed: Place
     .flatMap((id) => (id ? locating(constraints, id) : []))
     .filter((constraint) => constraint.kind === 'location');
 
+/** True if the location keeps the resource off its nodes, whatever other constraints say. */
+export const isBan = ({ role, score, scoreAttribute }: ReturnType<typeof locationsOf>[number]): boolean =>
+  role === null && scoreAttribute === null && score <= -SCORE_INFINITY;
+
 /**
  * Returns the resources whose software the node does not need: those that a location keeps off it, and those that must
  * run with one of these. An attribute that is configured only for other nodes counts as unset on this one. An agent
@@ -58,9 +62,7 @@ export function isExcludedFrom(
     ...location,
     applies: includesNode(configuration, location.nodes, node, fixed),
   }));
-  const isBan = ({ role, score, scoreAttribute, applies }: (typeof locations)[number]): boolean =>
-    applies === true && role === null && scoreAttribute === null && score <= -SCORE_INFINITY;
-  if (locations.some(isBan)) return true;
+  if (locations.some((location) => location.applies === true && isBan(location))) return true;
   const exclusive = locations.filter(({ discovery }) => discovery === 'exclusive');
   if (exclusive.length > 0) return exclusive.every(({ applies }) => applies === false);
   return configuration.placement.optIn && locations.every(({ applies }) => applies === false);

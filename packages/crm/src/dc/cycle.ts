@@ -46,6 +46,7 @@ import {
   isProbed,
   isWithheld,
   maySafelyBegin,
+  possibleSenders,
   restartsInPlace,
   startDenialOf,
   unconfirmedInstances,
@@ -504,6 +505,8 @@ function hasStoppedAll(
   if (drainingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
   // The plan orders a shutdown after its own stops, but not after an operation in flight that it would not have chosen.
   if (instancesOn(state, node).some((instance) => isBusy(instance.state))) return false;
+  // Nothing would stop a resource that a live migration brings to the node after it has left.
+  if (possibleSenders(state, configuration).some(({ target }) => target === null || target === node)) return false;
   return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
 }
 

@@ -199,6 +199,11 @@ const REFUSALS = {
     message: t`${id} must remain a unique clone while ${instance} may be running on ${node}: Nyx could not stop that instance after the change`,
     remedy: t`First run: nyxctl stop ${id}. After the change, run: nyxctl start ${id}`,
   }),
+  'migration-in-progress': ({ resource, node }: With<'resource' | 'node'>) => ({
+    code: 'NYX_CLUSTER_RESOURCE_IN_USE',
+    message: t`${resource} may be migrating from ${node}. After this change, Nyx could lose track of it`,
+    remedy: t`Repeat the change when the migration has ended, or ${node} has probed the resource or been fenced.`,
+  }),
 
   // Starting, stopping and moving resources
   'promotion-claimed': ({ resource, node }: With<'resource'> & { node: string | null }) => ({

@@ -5,6 +5,7 @@
 import type { OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
+import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
 const TERMS: DocumentTerms = {
@@ -186,5 +187,22 @@ describe('a renamed resource', () => {
     cluster.settle();
     expect(foundBeside).toEqual([]);
     expect(cluster.placeOf('queue')).not.toBeNull();
+  });
+});
+
+describe('a resource whose stop has failed once', () => {
+  it.each(['ignore', 'block'])('is stopped when it is removed, without fencing, after on-fail %s', (onFail) => {
+    const operations = `{ stop: { on-fail: ${onFail} }, monitor: { interval: 2s } }`;
+    let stops = 0;
+    const cluster = Scene.started({
+      document: document(`  extra: { agent: "ocf:heartbeat:Dummy", operations: ${operations} }\n`, 2),
+      agent: ({ kind, resource }) =>
+        kind === 'stop' && resource === 'extra' && stops++ === 0 ? { exitCode: 1 } : null,
+    });
+    cluster.crash('extra');
+    cluster.runFor(5000);
+    cluster.ask('node-2', { type: 'configure', document: document('', 2), origin: 'new.yaml' });
+    cluster.settle();
+    expect([stops, cluster.placeOf('extra'), cluster.fenced]).toEqual([2, null, []]);
   });
 });

@@ -103,7 +103,7 @@ describe('a resource that can migrate', () => {
     expect(logSince(cluster, before).filter((line) => line.startsWith('start'))).toEqual([`start guest ${source}`]);
   });
 
-  it('migrates to a node on which it is not probed', () => {
+  it('is restarted to move it if it may run on a node on which it is not probed', () => {
     const preferring = (score: number) =>
       document(
         `  ${GUEST}\nconstraints:\n  - { locate: guest, prefer: node-1, score: 100 }\n` +
@@ -114,11 +114,7 @@ describe('a resource that can migrate', () => {
     const before = cluster.log.length;
     cluster.ask('node-1', { type: 'configure', document: preferring(100_000), origin: 'nyx.yaml' });
     cluster.settle();
-    expect(logSince(cluster, before)).toEqual([
-      'migrate_to guest node-1',
-      'migrate_from guest node-2',
-      'stop guest node-1',
-    ]);
+    expect(logSince(cluster, before)).toEqual(['stop guest node-1', 'start guest node-2']);
   });
 
   it.each(['source', 'target'] as const)('keeps running if the %s is lost during the migration', (end) => {
@@ -161,15 +157,29 @@ describe.each(['move', 'constraint'])('a migration that is caused by a %s and ar
     'an operator runs a cleanup': (cluster) => cluster.ask('node-3', { type: 'cleanup', resource: null, node: null }),
     'the target is asked to shut down': (cluster, { target }) =>
       cluster.submit(target, { type: 'leave', stopServices: true }),
+    'the target is asked to shut down and the source is briefly partitioned': (cluster, { source, target }) => {
+      cluster.submit(target, { type: 'leave', stopServices: true });
+      cluster.runFor(20);
+      blink(cluster, source);
+    },
+    'all managers restart and the target is asked to shut down': (cluster, { target }) => {
+      for (const { name } of cluster.cluster.hosts) cluster.restartManager(name, 200);
+      cluster.runFor(1500);
+      cluster.submit(target, { type: 'leave', stopServices: true });
+    },
     'an operator fences the source': (cluster, { source }) =>
       cluster.ask('node-3', { type: 'fence', node: source, confirm: source }),
   };
 
-  function migrating(outcome: Partial<AgentRun> = {}): readonly [Scene, Ends] {
-    const late = ({ operation }: OperationInFlight) =>
-      operation === 'migrate_to' ? { durationMs: 4000, effectAt: 0.9, ...outcome } : null;
+  function migrating(outcome: Partial<AgentRun> = {}, isTargetSlow = false): readonly [Scene, Ends] {
+    let slowNode = '';
+    const late = ({ kind }: OperationInFlight, node: string) => {
+      if (kind === 'probe') return node === slowNode ? { durationMs: 2000 } : null;
+      return kind === 'migrateTo' ? { durationMs: 4000, effectAt: 0.9, ...outcome } : null;
+    };
     const cluster = withGuest({ agent: late, deviceMs: 8000 });
     const ends = cause === 'move' ? move(cluster) : { source: nodeOf(cluster), target: otherThan(nodeOf(cluster)) };
+    if (isTargetSlow) slowNode = ends.target;
     if (cause === 'constraint') configure(cluster, GUEST, ends);
     cluster.runUntil(() => cluster.log.some((line) => line.startsWith('migrate_to')), 10_000, 'a migration');
     return [cluster, ends];
@@ -184,13 +194,40 @@ describe.each(['move', 'constraint'])('a migration that is caused by a %s and ar
 
   const CHANGED = GUEST.replace('live-migration', 'parameters: { state: other }, live-migration');
 
-  it('is followed by a stop if the resource was removed from the configuration meanwhile', () => {
-    const [cluster, { target }] = migrating();
-    cluster.restartManager(target);
-    cluster.runFor(2000);
+  const remove = (cluster: Scene) =>
     cluster.ask('node-3', { type: 'configure', document: document('', 3), origin: 'nyx.yaml' });
+
+  it('is followed by a stop if all managers restart, and the resource is removed during the probe of the target', () => {
+    const [cluster, { target }] = migrating({}, true);
+    for (const { name } of cluster.cluster.hosts) cluster.restartManager(name, 200);
+    cluster.runUntil(() => nodeOf(cluster) === target);
+    cluster.runUntil(() => cluster.core(target).state.nodes.every(({ condition }) => condition === 'online'));
+    cluster.runUntil(() => cluster.host(target).agents?.isBusy === true);
+    cluster.runFor(200);
+    expect(remove(cluster).refusal).toBeUndefined();
     cluster.runFor(15_000);
     expect(nodeOf(cluster)).toBe('nowhere');
+  });
+
+  const UNMIGRATABLE = `  ${GUEST.replace('true', 'false')}\n`;
+
+  it.each([
+    ['removed', 'nothing else happens', ''],
+    ['removed', 'the source is briefly partitioned', ''],
+    ['removed', 'all managers restart', ''],
+    ['made unmigratable', 'nothing else happens', UNMIGRATABLE],
+    ['made unmigratable', 'all managers restart', UNMIGRATABLE],
+  ])('keeps the resource from being %s until it has ended, if %s', (_, disturbance, guest) => {
+    const [cluster, ends] = migrating();
+    const change = { type: 'configure', document: document(guest, 3), origin: 'nyx.yaml' } as const;
+    disturbances[disturbance]?.(cluster, ends);
+    cluster.runFor(1500);
+    const early = cluster.submit('node-3', change);
+    cluster.runFor(5000);
+    expect(early.answer).toMatchObject({ refusal: { code: 'NYX_CLUSTER_RESOURCE_IN_USE' } });
+    cluster.ask('node-3', change);
+    cluster.settle();
+    expect(nodeOf(cluster) === 'nowhere').toBe(guest === '');
   });
 
   it.each([
@@ -473,6 +510,20 @@ describe('nodes that cannot be a migration target', () => {
       expect([source, nodeOf(cluster)].toSorted()).toEqual(['node-1', 'node-2']);
     },
   );
+
+  it('a lost source delays neither a removal nor a shutdown when fencing is disabled', () => {
+    const unfenced = (guest: string) => document(guest, 3).replace(/fencing:\n(?: {2}.*\n)+/, 'fencing: unfenced\n');
+    const agent = ({ kind }: OperationInFlight) => (kind === 'migrateTo' ? { durationMs: 4000 } : null);
+    const cluster = withGuest({ document: unfenced(`  ${GUEST}\n`), agent, isUnjudged: true });
+    const { source, target } = move(cluster);
+    cluster.runUntil(() => cluster.log.includes(`migrate_to guest ${source}`));
+    cluster.kill(source);
+    cluster.runFor(5000);
+    const removal = cluster.ask('node-3', { type: 'configure', document: unfenced(''), origin: 'nyx.yaml' });
+    expect(removal.refusal).toBeUndefined();
+    cluster.submit(target, { type: 'leave', stopServices: true });
+    cluster.runUntil(() => cluster.host(target).manager === null, 10_000, 'the shutdown');
+  });
 
   it('no resource is attributed to a lost node when fencing is disabled', () => {
     const unfenced = document(`  ${GUEST}\n`, 3).replace(/fencing:\n(?: {2}.*\n)+/, 'fencing: unfenced\n');

@@ -7,6 +7,7 @@ import {
   type CloneConfiguration,
   type ClusterConfiguration,
   type ConfiguredParameters,
+  forbidsMigration,
   nodesNamed,
   type PrimitiveConfiguration,
   pauseAllowanceMs,
@@ -257,7 +258,6 @@ function singleModel(cluster: ConfiguredState, resource: CloneConfiguration['cop
   };
 }
 
-/** No clone migrates, because the history cannot tell which instance of an anonymous clone has moved. */
 const withoutMigration = ({ when, ...meta }: WrittenMeta): WrittenMeta => ({
   ...meta,
   liveMigration: false,
@@ -268,7 +268,7 @@ function primitiveModel(cluster: ConfiguredState, primitive: PrimitiveConfigurat
   const { state, configuration } = cluster;
   const placed = placedPrimitive(configuration, primitive.id);
   assert(placed, 'every configured primitive must be found by its ID');
-  const meta = placed.clone ? withoutMigration(primitive.meta) : primitive.meta;
+  const meta = forbidsMigration(configuration, placed) ? withoutMigration(primitive.meta) : primitive.meta;
   return {
     kind: 'primitive',
     id: primitive.id,

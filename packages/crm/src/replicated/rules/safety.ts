@@ -7,7 +7,9 @@
 
 import {
   type ClusterConfiguration,
+  mayMigrate,
   nameInState,
+  placedPrimitives,
   placesOf,
   unfencingDevices,
   weakRequirementOf,
@@ -20,6 +22,7 @@ import type { Denial } from '../../reporting/denials.ts';
 import { isLeaving, isOnline } from '../machines/node-machine.ts';
 import {
   type ClusterState,
+  findNode,
   isNodeFabricFenced,
   isNodeOnline,
   lostNames,
@@ -109,7 +112,7 @@ export function isExclusive(
   const activation = activationOf(action);
   if (activation === null) return true;
   if (configuration === null) return false;
-  if (action.kind === 'migrateTo' && !countsAsStopped(state, configuration, activation)) return false;
+  if (action.kind === 'migrateTo' && stateOf(state, activation.resource, activation.node) !== 'stopped') return false;
   // `requires: quorum` and `nothing` accept a second instance on a lost node, and `nothing` even without quorum.
   const requires = weakRequirementOf(configuration, activation.resource);
   const ignoresLostNodes = requires === 'nothing' || (requires === 'quorum' && partitionRole === 'primary');
@@ -122,9 +125,6 @@ export function isExclusive(
     .filter((other) => beginsOn.includes(other.name) || !isSurelyIdle(state, configuration, activation, other));
   return elsewhere.length < maxNodesFor(configuration, activation);
 }
-
-const countsAsStopped = (state: ClusterState, configuration: ClusterConfiguration, { resource, node }: InstanceKey) =>
-  stateOf(state, resource, node) === 'stopped' || isDiscoveryDisabled(state, configuration, resource, node);
 
 /** The checks above, for an operation that begins without passing `dc/cycle.ts`, such as the end of a live migration. */
 export const maySafelyBegin = (partition: Partition, action: CheckedAction): boolean =>
@@ -144,6 +144,31 @@ export const hasNoProbeToRun = (state: ClusterState, configuration: ClusterConfi
   instanceNames(configuration)
     .filter((resource) => awaitsProbe(state, configuration, resource, node))
     .every((resource) => hasLaunchFailure(state, resource, node) && !mayRunAt(state, resource, node));
+
+/** An instance that its node may be live-migrating. `target` is `null` if this state does not know where to. */
+interface Sender extends InstanceKey {
+  readonly target: string | null;
+}
+
+/**
+ * Returns the instances that may be migrating away. A node can be sending without this state knowing while it is
+ * returning, and until its probe has ended, which waits for the migration.
+ */
+export function possibleSenders(state: ClusterState, configuration: ClusterConfiguration): readonly Sender[] {
+  const migratable = placedPrimitives(configuration).filter((placed) => mayMigrate(configuration, placed));
+  const names = migratable.map(({ primitive }) => primitive.id);
+  return instancesOf(state, names).flatMap((instance) => {
+    const { resource, pending } = instance;
+    const node = findNode(state, instance.node);
+    // Without fencing, a lost node counts as running nothing.
+    if (!node || !mayRun(instance) || (node.condition === 'lost' && !configuration.fencing.enabled)) return [];
+    const target = pending.find(({ kind }) => kind === 'migrateTo')?.migration?.target ?? null;
+    const isUnobserved = isOnline(node)
+      ? pending.some(({ kind }) => kind === 'probe')
+      : node.condition === 'pending' || isCatchingUpUncertain(node);
+    return target !== null || isUnobserved ? [{ resource, node: node.name, target }] : [];
+  });
+}
 
 function maxNodesFor(configuration: ClusterConfiguration, { kind, resource }: Activation): number {
   const { running, promoted } = placesOf(configuration, resource);

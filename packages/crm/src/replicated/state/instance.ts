@@ -208,14 +208,15 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
 /** Removes the blank records, such as those of resources that were removed from the configuration and have stopped. */
 export function removeBlankInstances(state: WithInstances): void {
   state.instances = state.instances.filter(
-    ({ state: current, startedWith, pending, failures, launchFailure, ownership, fencingNotifications }) =>
-      current !== 'unknown' ||
-      startedWith !== null ||
-      launchFailure !== null ||
-      pending.length + failures.length > 0 ||
-      ownership.start !== 'none' ||
-      ownership.promote !== 'none' ||
-      fencingNotifications.length > 0,
+    (instance) =>
+      instance.state !== 'unknown' ||
+      instance.startedWith !== null ||
+      instance.mayHaveReceived !== null ||
+      instance.launchFailure !== null ||
+      instance.pending.length + instance.failures.length > 0 ||
+      instance.ownership.start !== 'none' ||
+      instance.ownership.promote !== 'none' ||
+      instance.fencingNotifications.length > 0,
   );
 }
 

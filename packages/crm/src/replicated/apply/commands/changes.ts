@@ -41,6 +41,7 @@ import {
 } from '../context.ts';
 import { featureLevelRefusal } from '../feature-level.ts';
 import { applyToInstances, numberRefusal, removedFrom } from '../instances/configuration-changes.ts';
+import { migrationRefusal } from '../instances/migrations.ts';
 import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
 import { lastNodeRefusal } from './last-node.ts';
@@ -132,6 +133,7 @@ export function draftConfiguration(context: CommandContext, command: CommandOf<'
     membersRefusal(context, after) ??
     lostClaimRefusal(after, basis.overrides) ??
     removalRefusal(state, configuration, after) ??
+    migrationRefusal(state, configuration, after) ??
     numberRefusal(state, after);
   if (refusal) return refusal;
   const attributes: AttributesByNode = {};

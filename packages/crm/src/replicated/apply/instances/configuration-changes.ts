@@ -10,11 +10,18 @@ import {
   topLevelOf,
   withoutNumber,
 } from '@nyx/config';
+import { judgeResult } from '@nyx/scheduler/replay';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { operationModels } from '../../rules/operation-settings.ts';
 import { type ClusterState, type CommittedState, withCommitted } from '../../state/cluster-state.ts';
 import { cleanUpInstance } from '../../state/failures.ts';
-import { clearFailures, type InstanceKey, removeBlankInstances, sendEvent } from '../../state/instance.ts';
+import {
+  clearFailures,
+  type InstanceKey,
+  removeBlankInstances,
+  sendEvent,
+  setStartParameters,
+} from '../../state/instance.ts';
 import { mayRun } from '../../state/instance-queries.ts';
 import { effectiveOverrides, maintenanceOf, unmanagedBy } from '../../state/overrides.ts';
 
@@ -65,6 +72,11 @@ function noteRemovals(state: ClusterState, before: ClusterConfiguration, after: 
     const removal = { stopTimeoutMs, stopsAfter: stoppingFirst(id), stopsBefore };
     for (const instance of state.instances.filter(({ resource }) => withoutNumber(resource) === id)) {
       clearFailures(instance);
+      // The `on-fail` policy of an earlier stop is gone, and the default would fence the node without another attempt.
+      instance.history = instance.history.filter((each) => each.operation !== 'stop' || judgeResult(each) !== 'failed');
+      // A removed resource is never probed, so it is stopped wherever it may have arrived.
+      if (instance.mayHaveReceived) setStartParameters(instance, instance.mayHaveReceived);
+      instance.mayHaveReceived = null;
       if (instance.startedWith === null) sendEvent(instance, 'REPROBE');
       else instance.startedWith = { ...instance.startedWith, removal };
     }

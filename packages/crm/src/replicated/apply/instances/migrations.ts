@@ -6,14 +6,15 @@
  * Earlier results are discarded when a sender goes away, and the next plan probes the target again.
  */
 
-import { mayMigrate, placedPrimitives, primitiveOf } from '@nyx/config';
+import { type ClusterConfiguration, mayMigrate, placedPrimitives, primitiveOf } from '@nyx/config';
 import { OCF } from '@nyx/scheduler/replay';
 import { phraseText } from '../../../reporting/phrases.ts';
+import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { isOnline } from '../../machines/node-machine.ts';
 import type { DispatchedOperation, Result } from '../../messages/messages.ts';
 import { isDiscoveryDisabled } from '../../rules/discovery.ts';
 import { operationModels } from '../../rules/operation-settings.ts';
-import { maySafelyBegin } from '../../rules/safety.ts';
+import { maySafelyBegin, possibleSenders } from '../../rules/safety.ts';
 import { type ClusterState, findNode, isGone, isNodeOnline } from '../../state/cluster-state.ts';
 import {
   findInstance,
@@ -137,6 +138,22 @@ export function receptionOf(
   const settings = operationModels(configuration, placed, state.agents[sent.agent] ?? null);
   const timeoutMs = settings.find(({ name }) => name === operation)?.timeoutMs ?? sent.timeoutMs;
   return { ...sent, operationId: `${sent.operationId}-from`, kind: action.kind, node, operation, timeoutMs };
+}
+
+/**
+ * Refuses to remove a migratable resource, or to turn off its live migration, while a node may be sending it. If the
+ * record of the migration were then lost, no other node would be probed for the resource.
+ */
+export function migrationRefusal(
+  state: ClusterState,
+  before: ClusterConfiguration,
+  after: ClusterConfiguration,
+): Refusal | null {
+  const sender = possibleSenders(state, before).find(({ resource }) => {
+    const changed = primitiveOf(after, resource);
+    return !changed || !mayMigrate(after, changed);
+  });
+  return sender ? refusalFor('migration-in-progress', { resource: sender.resource, node: sender.node }) : null;
 }
 
 /** Applies the end of a migration that the sender ran, even if this state no longer has it in flight. */
