@@ -209,6 +209,7 @@ describe.each(['move', 'constraint'])('a migration that is caused by a %s and ar
     expect(nodeOf(cluster)).toBe('nowhere');
   });
 
+  const UNPROBED = `  ${GUEST}\nconstraints:\n  - { locate: guest, avoid: node-1, score: must, discovery: never }\n`;
   const UNMIGRATABLE = `  ${GUEST.replace('true', 'false')}\n`;
 
   it.each([
@@ -217,6 +218,7 @@ describe.each(['move', 'constraint'])('a migration that is caused by a %s and ar
     ['removed', 'all managers restart', ''],
     ['made unmigratable', 'nothing else happens', UNMIGRATABLE],
     ['made unmigratable', 'all managers restart', UNMIGRATABLE],
+    ['hidden from probes', 'all managers restart', UNPROBED],
   ])('keeps the resource from being %s until it has ended, if %s', (_, disturbance, guest) => {
     const [cluster, ends] = migrating();
     const change = { type: 'configure', document: document(guest, 3), origin: 'nyx.yaml' } as const;

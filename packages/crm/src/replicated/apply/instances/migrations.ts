@@ -6,7 +6,7 @@
  * Earlier results are discarded when a sender goes away, and the next plan probes the target again.
  */
 
-import { type ClusterConfiguration, mayMigrate, placedPrimitives, primitiveOf } from '@nyx/config';
+import { type ClusterConfiguration, isNeverProbedOn, mayMigrate, placedPrimitives, primitiveOf } from '@nyx/config';
 import { OCF } from '@nyx/scheduler/replay';
 import { phraseText } from '../../../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
@@ -141,8 +141,8 @@ export function receptionOf(
 }
 
 /**
- * Refuses to remove a migratable resource, or to turn off its live migration, while a node may be sending it. If the
- * record of the migration were then lost, no other node would be probed for the resource.
+ * Refuses to remove a migratable resource, or to turn off its live migration or probes, while a node may be sending it. If
+ * the record of the migration were then lost, the target would not be probed for the resource.
  */
 export function migrationRefusal(
   state: ClusterState,
@@ -150,8 +150,11 @@ export function migrationRefusal(
   after: ClusterConfiguration,
 ): Refusal | null {
   const sender = possibleSenders(state, before).find(({ resource }) => {
-    const changed = primitiveOf(after, resource);
-    return !changed || !mayMigrate(after, changed);
+    const [placed, changed] = [primitiveOf(before, resource), primitiveOf(after, resource)];
+    if (!placed || !changed || !mayMigrate(after, changed)) return true;
+    return before.nodes.some(
+      ({ name }) => isNeverProbedOn(after, changed, name) && !isNeverProbedOn(before, placed, name),
+    );
   });
   return sender ? refusalFor('migration-in-progress', { resource: sender.resource, node: sender.node }) : null;
 }
