@@ -51,8 +51,11 @@ it.each([
   agent = failingFirstStop('backup', false);
   cluster.ask('node-1', { type: 'stop', resource: 'backup' });
   cluster.settle();
+  // The removal causes another stop, which fails too.
+  agent = failingFirstStop('backup', false);
   cluster.ask('node-1', { type: 'configure', document: documentOf(terms), origin: 'new.yaml' });
   cluster.settle();
+  expect(cluster.log.filter((line) => line === 'stop backup node-1')).toHaveLength(2);
   expect(cluster.placeOf('backup')).toBe('node-1');
   if (failureTimeout === 'never') cluster.ask('node-1', { type: 'cleanup', resource: null, node: null });
   cluster.runUntil(() => cluster.placeOf('backup') === null, RETRY_MS);
