@@ -6,10 +6,11 @@ import { Violation } from '../checkers/checker.ts';
 import type { Cell } from '../managed/matrix/cell.ts';
 import { failureCells } from '../managed/matrix/failures.ts';
 import { interruptionCells } from '../managed/matrix/interruptions.ts';
+import { sickHostCells } from '../managed/matrix/sick-hosts.ts';
 import type { CommandOptions, MatrixSelection } from './options.ts';
 
 const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url));
-const MATRICES = { failures: failureCells, interruptions: interruptionCells };
+const MATRICES = { failures: failureCells, interruptions: interruptionCells, 'sick-hosts': sickHostCells };
 
 interface MatrixResult {
   readonly cells: number;
@@ -31,7 +32,8 @@ function runCells(cells: readonly Cell[], { json, untilViolation }: CommandOptio
   for (const cell of cells) {
     count++;
     try {
-      cell.run(isTraced && !json ? console.log : undefined);
+      const result = cell.run(isTraced && !json ? console.log : undefined);
+      if (result) console.error(`passed: ${cell.name}: ${result}`);
     } catch (error) {
       if (!(error instanceof Error)) throw error;
       const isViolation = error instanceof Violation;

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { errorMessage } from '@nyx/foundation';
 import { RINGS, RINGS_BY_TRANSPORT, type WorldKind } from './worlds.ts';
 
-const MATRIX_NAMES = ['failures', 'interruptions'] as const;
+const MATRIX_NAMES = ['failures', 'interruptions', 'sick-hosts'] as const;
 
 /** The cells of a matrix to run. */
 export interface MatrixSelection {
@@ -51,7 +51,8 @@ export async function usage(): Promise<string> {
   --cluster        Simulate whole clusters: managers, agents, fence devices and operators (default: rings only)
   --systematic     Interrupt transitions of whole clusters with every fault at every message boundary
   --matrix NAME    failures: every agent failure with every on-fail policy;
-                   interruptions: every command and node fault during every operation
+                   interruptions: every command and node fault during every operation;
+                   sick-hosts: bad disks and failing launches with every further fault
   --part K/N       Run only part K of N of the matrix
   --cell NAME      Run one cell and print its trace, or all cells that match a pattern such as 'clone/*/hangs'
   --seeds N        Run N seeds (default: 100; with --systematic: all)

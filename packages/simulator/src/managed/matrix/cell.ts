@@ -18,8 +18,11 @@ import { BYSTANDER, type CellSettings, cellDocument, clonedIn, HOME, serviceOf }
 export interface Cell {
   /** Unique within its matrix. The parts are the cell's coordinates, separated by slashes. */
   readonly name: string;
-  /** Throws a {@link Violation} if a checker fails. `onTrace` gets the configuration, and a line for each event. */
-  run(onTrace?: (line: string) => void): void;
+  /**
+   * Throws a {@link Violation} if a checker fails, and may return a result to print. `onTrace` gets the configuration,
+   * and a line for each event.
+   */
+  run(onTrace?: (line: string) => void): unknown;
 }
 
 export interface Layout {
@@ -46,23 +49,19 @@ const PREPARATION_MS = 30_000;
 
 const environment = sharedEnvironment();
 
-export class CellRun {
+/** A cluster whose agents and devices take fixed times. It has no checkers yet. */
+export class CellCluster {
   readonly cluster: ManagedCluster;
   readonly behavior = new CellBehavior();
   readonly nodes: readonly string[];
-  /** The settings of the configuration that was submitted last. */
-  settings: CellSettings;
-  readonly #dc: string;
-  readonly #recovery: ServicesRecover;
+  readonly dc: string;
 
-  constructor(settings: CellSettings, dc: string, onTrace?: (line: string) => void) {
-    const document = cellDocument(settings);
+  constructor(document: string, { nodeCount, dc }: Layout, onTrace?: (line: string) => void) {
     onTrace?.(document);
-    this.settings = settings;
-    this.#dc = dc;
+    this.dc = dc;
     this.cluster = new ManagedCluster(
       {
-        ring: ringScenario(settings.nodeCount),
+        ring: ringScenario(nodeCount),
         document,
         noticesDeaths: false,
         clockSkewMaxMs: 0,
@@ -75,36 +74,15 @@ export class CellRun {
       (words) => onTrace?.(`${(this.cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
     this.nodes = this.cluster.hosts.map(({ name }) => name);
-    const reading = environment.readDocument(document, 'nyx.yaml');
-    assert(reading.ok, reading.ok ? '' : reading.refusal.message);
-    this.#recovery = new ServicesRecover(this.cluster, reading.configuration);
-    const fencesOnFailure = settings.onFail?.policy === 'fence' && settings.onFail.operation !== 'stop';
-    for (const checker of managedCheckers(this.cluster))
-      if (!(checker.needsNoFencingOnFailure && fencesOnFailure)) this.cluster.addChecker(checker);
-    this.cluster.addChecker(this.#recovery);
   }
 
   /** Powers on all hosts. */
   boot(): void {
     for (const host of this.cluster.hosts) {
       // The first member to write its state becomes the DC.
-      host.disk.flushMs = host.name === this.#dc ? [1, 1] : [8, 8];
-      this.cluster.boot(host, host.name === this.#dc ? 0 : 500);
+      host.disk.flushMs = host.name === this.dc ? [1, 1] : [8, 8];
+      this.cluster.boot(host, host.name === this.dc ? 0 : 500);
     }
-  }
-
-  /** Boots the cluster and waits until the service runs at its initial place. */
-  start(): void {
-    this.boot();
-    this.settle();
-    const { manager, agents } = this.cluster.host(HOME);
-    assert(manager?.core.state.dc === this.#dc, `${this.#dc} is the DC`);
-    const { layers, isSpread } = this.settings.shape;
-    const atHome = isSpread ? layers[0].members : serviceOf(this.settings.shape);
-    assert(
-      atHome.every((resource) => agents?.active.has(resource)),
-      `the service starts on ${HOME}`,
-    );
   }
 
   /** Waits until all nodes are members and have no work left. */
@@ -136,6 +114,40 @@ export class CellRun {
     const text = JSON.stringify(command, (key, value) => (key === 'document' ? undefined : value));
     this.cluster.say(`COMMAND ${request.id}: ${text}`);
     return request;
+  }
+}
+
+/** The cluster of a cell that states its outcome. */
+export class CellRun extends CellCluster {
+  /** The settings of the configuration that was submitted last. */
+  settings: CellSettings;
+  readonly #recovery: ServicesRecover;
+
+  constructor(settings: CellSettings, dc: string, onTrace?: (line: string) => void) {
+    const document = cellDocument(settings);
+    super(document, { nodeCount: settings.nodeCount, dc }, onTrace);
+    this.settings = settings;
+    const reading = environment.readDocument(document, 'nyx.yaml');
+    assert(reading.ok, reading.ok ? '' : reading.refusal.message);
+    this.#recovery = new ServicesRecover(this.cluster, reading.configuration);
+    const fencesOnFailure = settings.onFail?.policy === 'fence' && settings.onFail.operation !== 'stop';
+    for (const checker of managedCheckers(this.cluster))
+      if (!(checker.needsNoFencingOnFailure && fencesOnFailure)) this.cluster.addChecker(checker);
+    this.cluster.addChecker(this.#recovery);
+  }
+
+  /** Boots the cluster and waits until the service runs at its initial place. */
+  start(): void {
+    this.boot();
+    this.settle();
+    const { manager, agents } = this.cluster.host(HOME);
+    assert(manager?.core.state.dc === this.dc, `${this.dc} is the DC`);
+    const { layers, isSpread } = this.settings.shape;
+    const atHome = isSpread ? layers[0].members : serviceOf(this.settings.shape);
+    assert(
+      atHome.every((resource) => agents?.active.has(resource)),
+      `the service starts on ${HOME}`,
+    );
   }
 
   /** Submits the configuration with changed settings. */

@@ -55,7 +55,7 @@ export function setTiming(cluster: ManagedCluster, host: ManagedHost, next: Node
 export function shareStateDisks({ hosts, queue }: ManagedCluster): void {
   for (const { ring, disk, clockSkewMs } of hosts) {
     ring.disk.host = {
-      isWritable: () => disk.condition === 'well',
+      isWritable: () => disk.isWritable,
       epochMs: () => RING_EPOCH_MS + queue.nowMs + clockSkewMs,
     };
   }

@@ -140,7 +140,7 @@ export class FenceDevices {
           (outage.target ?? target) === target &&
           device.startsWith(outage.kind),
       );
-    return !level.some(({ device }) => isCut(device) || isDead(device));
+    return from.launchesFenceAgents && !level.some(({ device }) => isCut(device) || isDead(device));
   }
 
   /** Calls `then` once the level is reachable, which may be at once, or when the agent gives up. */
@@ -148,6 +148,7 @@ export class FenceDevices {
     const isReached = this.isReachable(from, target, level);
     const leftMs = Math.min(limitMs, RETRIES * RETRY_PAUSE_MS) - RETRY_PAUSE_MS;
     if (isReached || leftMs < 0) then(isReached);
+    else if (!from.launchesFenceAgents) this.#cluster.queue.after(1, () => then(false));
     else this.#cluster.queue.after(RETRY_PAUSE_MS, () => this.reach(from, target, level, leftMs, then));
   }
 

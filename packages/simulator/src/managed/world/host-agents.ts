@@ -16,6 +16,8 @@ export interface AgentRun {
   readonly takesEffect: boolean;
   /** The exit code, or `null` to use the code that a working agent would return. */
   readonly exitCode: number | null;
+  /** Holds the agent up before its work, until the gate opens, fails it, or the operation times out. */
+  readonly gate?: (waitedMs: number) => 'open' | 'closed' | 'fails';
 }
 
 export type AgentEnding = Pick<Ending, 'status' | 'exitCode' | 'exitReason'>;
@@ -55,6 +57,7 @@ const NOT_RUNNING = 7;
 const RUNNING_PROMOTED = 8;
 const FAILED = 1;
 const FIRST_MONITOR_MS = 10;
+const GATE_POLL_MS = 100;
 const CANCELLED: AgentEnding = {
   status: 'cancelled',
   exitCode: 1,
@@ -330,19 +333,34 @@ export class HostAgents {
       queue.after(1, () => isRunning() && this.#end(runs, run, launchError));
       return;
     }
-    const { durationMs, effectAt, takesEffect, exitCode } = draw(operation);
+    const drawn = draw(operation);
     run.startedMs = queue.nowMs;
     this.#ports.onAgent(operation, null);
     if (operation.operation === 'migrate_to') this.#unfinishedMigrations.add(operation.resource);
+    const pass = (): void => {
+      if (!isRunning()) return;
+      const waitedMs = queue.nowMs - run.startedMs;
+      const leftMs = Math.max(0, operation.timeoutMs - waitedMs);
+      const gate = drawn.gate?.(waitedMs) ?? 'open';
+      if (gate === 'closed' && leftMs > 0) queue.after(GATE_POLL_MS, pass);
+      else this.#work(runs, run, gate === 'open' ? drawn : { ...drawn, takesEffect: false, exitCode: FAILED }, leftMs);
+    };
+    pass();
+  }
+
+  #work(runs: Running[], run: Running, { durationMs, effectAt, takesEffect, exitCode }: AgentRun, leftMs: number): void {
+    const { queue } = this.#ports;
+    const { operation } = run;
+    const isRunning = (): boolean => this.#isPowered && run.state !== 'ended';
     const target = operation.migration && this.#ports.agentsOf(operation.migration.target);
-    if (takesEffect && durationMs * effectAt < operation.timeoutMs) {
+    if (takesEffect && durationMs * effectAt < leftMs) {
       queue.after(durationMs * effectAt, () => {
         if (isRunning()) this.#change(operation, target);
       });
     }
-    queue.after(Math.min(durationMs, operation.timeoutMs), () => {
+    queue.after(Math.min(durationMs, leftMs), () => {
       if (!isRunning()) return;
-      if (durationMs > operation.timeoutMs) {
+      if (durationMs > leftMs) {
         this.#end(runs, run, { status: 'timed-out', exitCode: 1, exitReason: 'it did not end in time' });
         return;
       }

@@ -167,7 +167,7 @@ export class ManagedCluster implements Checker {
 
   /** Starts the ring daemon and the manager on a powered host. */
   startRing(host: ManagedHost): void {
-    if (!host.isPowered || host.ring.isUp || (host.isUnplugged && host.hasLeft)) return;
+    if (!host.isPowered || !host.canStartDaemon || host.ring.isUp || (host.isUnplugged && host.hasLeft)) return;
     host.hasLeft = false;
     host.hasStartedRing = true;
     this.ring.start(host.ring);

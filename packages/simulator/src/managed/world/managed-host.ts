@@ -46,6 +46,9 @@ export class ManagedHost {
   readonly missingAgents = new Set<string>();
   /** The resources whose agents cannot be launched on this host. `all` stands for every resource, as with a full `/run`. */
   readonly unlaunchable = new Set<string>();
+  launchesFenceAgents = true;
+  /** False if `nyxd` cannot be read from the system disk. */
+  canStartDaemon = true;
   /** The adapter of the second link, in the scenario that has one. `changedMs` is -1 until it first fails. */
   spareLink = { isCut: false, changedMs: -1 };
   /** How far the host's wall clock is ahead of the simulated time. */
@@ -81,6 +84,15 @@ export class ManagedHost {
     if (this.missingAgents.has(resource)) return { status: 'not-installed', exitCode: 5, exitReason: 'no such agent' };
     const isFull = this.unlaunchable.has('all') || this.unlaunchable.has(resource);
     return isFull ? notLaunched('no space is left in /run') : null;
+  }
+
+  get canLaunch(): boolean {
+    return !this.unlaunchable.has('all');
+  }
+
+  /** True if the host can store state and launch agents now, whatever its manager has noticed. */
+  get isFit(): boolean {
+    return this.disk.isWritable && this.canLaunch;
   }
 
   get isPowered(): boolean {

@@ -21,6 +21,8 @@ export type Written = (failure: string | null) => void;
 
 export class StateDisk {
   condition: DiskCondition = 'well';
+  /** True if the state files have their reserved space, so that a full disk does not fail their writes. */
+  hasReserve = false;
   /** No write completes before this time. */
   hungUntilMs = 0;
   flushMs: readonly [low: number, high: number] = [1, 8];
@@ -36,6 +38,15 @@ export class StateDisk {
   constructor(queue: EventQueue, random: SeededRandom) {
     this.#queue = queue;
     this.#random = random;
+  }
+
+  get #error(): string | null {
+    return this.condition === 'well' || (this.condition === 'full' && this.hasReserve) ? null : REASONS[this.condition];
+  }
+
+  /** True if a write would neither fail nor hang. */
+  get isWritable(): boolean {
+    return this.#error === null && this.#queue.nowMs >= this.hungUntilMs;
   }
 
   /** Opens the log for a new manager and recovers its state. `tornBytes` is the length of an incomplete last record. */
@@ -70,9 +81,9 @@ export class StateDisk {
         return;
       }
       this.#underWay = null;
-      if (this.condition !== 'well') {
+      if (this.#error !== null) {
         if (this.condition === 'full') this.#putPart(record);
-        written(REASONS[this.condition]);
+        written(this.#error);
         return;
       }
       this.#put(record);
@@ -85,7 +96,7 @@ export class StateDisk {
   /** Simulates a power loss. Any prefix of a write in progress may reach the disk. */
   losePower(): void {
     this.#session++;
-    if (this.#underWay !== null && this.condition === 'well') this.#putPart(this.#underWay);
+    if (this.#underWay !== null && this.#error === null) this.#putPart(this.#underWay);
     this.#underWay = null;
   }
 

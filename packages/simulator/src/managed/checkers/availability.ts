@@ -1,0 +1,274 @@
+/**
+ * Checks the guarantee "Availability": if a node could safely run the service, the service runs within a bound, without
+ * an operator.
+ *
+ * Whether a node could is decided from the true state of hosts, links, devices and data. The managers supply only the
+ * operator's committed settings. The status is read for its promises, and never excuses an outage.
+ */
+import {
+  type OperationInFlight,
+  type PlacedPrimitive,
+  placedPrimitives,
+  unmanagedBy,
+} from '@nyx/crm/core';
+import { Violation } from '../../checkers/checker.ts';
+import type { DrbdVolume } from '../world/drbd-volume.ts';
+import type { FenceOrder } from '../world/fence-devices.ts';
+import type { AgentEnding } from '../world/host-agents.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
+import { essentialMembers, servesOn } from './true-verdict.ts';
+import { hasMostVotes } from './votes.ts';
+
+/** The time that `docs/reference/guarantees.md` states for the reference shape. */
+export const AVAILABLE_WITHIN_MS = 120_000;
+/** A promised takeover needs no retry, and no deadline has to expire first. */
+export const TAKEOVER_MS = 90_000;
+
+/**
+ * The only reasons for which a service may stay down, in the order in which they are tested for each node. Another one
+ * needs a written scenario in which acting would lose data or run a service twice.
+ */
+const EXCEPTIONS = [
+  'operator setting',
+  'no fit node',
+  'no authority',
+  'unfenceable peer',
+  'data not provably current',
+  'failed stop',
+] as const;
+export type AvailabilityException = (typeof EXCEPTIONS)[number];
+
+export interface WatchedService {
+  /** The primitives that clients need, as far as they are configured. */
+  readonly resources: readonly string[];
+  readonly boundMs: number;
+  readonly volume?: DrbdVolume;
+  /** True if an agent that the service needs fails on the host however often it is tried. */
+  readonly hasBrokenAgent?: (host: ManagedHost) => boolean;
+}
+
+/** "If `from` fails now, `to` takes over", according to the status of `by`. */
+interface TakeoverPromise {
+  readonly by: string;
+  readonly service: string;
+  readonly from: string;
+  readonly to: string;
+  readonly members: readonly PlacedPrimitive[];
+}
+
+type Configuration = Parameters<typeof placedPrimitives>[0];
+
+const MUST_NOT = -1_000_000;
+const PROMISE_LOOK_MS = 250;
+
+export class ServiceIsAvailable implements ManagedChecker {
+  readonly property = 'if a node could safely run the service, it runs in time';
+  evaluations = 0;
+  /** Why the service was allowed to be down at the last look. `null` if it ran, or had to run. */
+  exception: AvailabilityException | null = null;
+  /**
+   * For how long the service has been down without an exception since the last fault or repair. An exception or a
+   * brief start only pauses this time, so a loop of reboots or restarts cannot hide an outage.
+   */
+  downMs = 0;
+  readonly #cluster: ManagedCluster;
+  readonly #service: WatchedService;
+  #lookedMs = 0;
+  #configuration: Configuration | null = null;
+  /** The hosts that have been in a cluster with all others since their boot. */
+  readonly #hasMetAll = new Set<ManagedHost>();
+  /** The unfit members that Nyx has powered off. They count as present: Nyx cannot create its own exception. */
+  readonly #sacrificed = new Set<ManagedHost>();
+  /** The hosts on which an explicit `on-fail` keeps the service from running, until the operator cleans up. */
+  readonly #barredByPolicy = new Set<ManagedHost>();
+
+  constructor(cluster: ManagedCluster, service: WatchedService) {
+    this.#cluster = cluster;
+    this.#service = service;
+  }
+
+  /** Starts the bound again. Call it for each injected fault, command and repair. */
+  restartClock(): void {
+    this.downMs = 0;
+    this.exception = null;
+    this.#lookedMs = this.#cluster.queue.nowMs;
+  }
+
+  /** True if every primitive of the service has its highest role on a host that can write the data. */
+  get isRunning(): boolean {
+    const { hosts } = this.#cluster;
+    return this.#configuration !== null && this.#members.every((each) => hosts.some((on) => this.#serves(on, each)));
+  }
+
+  get #members(): readonly PlacedPrimitive[] {
+    const all = this.#configuration ? placedPrimitives(this.#configuration) : [];
+    return all.filter(({ primitive }) => this.#service.resources.includes(primitive.id));
+  }
+
+  #serves(host: ManagedHost, placed: PlacedPrimitive): boolean {
+    return servesOn(host, placed) && this.#cluster.canWrite(host) && !this.#service.volume?.isFrozen(host);
+  }
+
+  onLook(): void {
+    const { hosts, queue } = this.#cluster;
+    const elapsedMs = queue.nowMs - this.#lookedMs;
+    this.#lookedMs = queue.nowMs;
+    this.#configuration = hosts.find((host) => host.hasTakenPart)?.manager?.core.configuration ?? this.#configuration;
+    for (const host of hosts) {
+      if (host.ring.isUp) this.#sacrificed.delete(host);
+      if (hosts.every((peer) => peer.hasTakenPart && host.manager?.sees(peer.id))) this.#hasMetAll.add(host);
+    }
+    this.exception = null;
+    const configuration = this.#configuration;
+    if (configuration === null || this.isRunning) return;
+    this.evaluations++;
+    const obstacles = hosts.map((host) => this.#obstacleOf(host, configuration));
+    const able = hosts[obstacles.indexOf(null)];
+    if (!able) {
+      this.exception = EXCEPTIONS.findLast((each) => obstacles.includes(each)) ?? null;
+      return;
+    }
+    this.downMs += elapsedMs;
+    if (this.downMs <= this.#service.boundMs) return;
+    const state = hosts.some((host) => this.#service.volume?.isFrozen(host)) ? 'frozen' : 'down';
+    const seconds = this.#service.boundMs / 1000;
+    throw new Violation(this.property, `the service is ${state} after ${seconds} s, but ${able.name} could run it`);
+  }
+
+  onPowerLoss(host: ManagedHost): void {
+    this.#hasMetAll.delete(host);
+  }
+
+  onLeave(host: ManagedHost): void {
+    this.#hasMetAll.delete(host);
+  }
+
+  onPowerCut({ target }: FenceOrder): void {
+    const { hosts, requests } = this.#cluster;
+    const host = this.#cluster.host(target);
+    const isRequested = requests.some(({ command }) => command.type === 'fence' && command.node === target);
+    const isMember = host.answers && hosts.every(({ manager }) => manager?.sees(host.id) ?? true);
+    if (isMember && !host.isFit && !isRequested) this.#sacrificed.add(host);
+  }
+
+  onAgent(host: ManagedHost, operation: OperationInFlight, ending: AgentEnding | null): void {
+    if (ending === null || ending.exitCode === operation.expectedExitCode) return;
+    const { kind, resource, intervalMs } = operation;
+    const operations = this.#members.find(({ primitive }) => primitive.id === resource)?.primitive.operations;
+    const isOneOff = kind === 'start' || kind === 'stop' || kind === 'promote' || kind === 'demote';
+    const settings = isOneOff ? operations?.[kind] : operations?.monitors?.find((each) => each.intervalMs === intervalMs);
+    const policy = settings?.onFail;
+    if (policy === 'standby') this.#barredByPolicy.add(host);
+    if (policy === 'block' || policy === 'stop' || policy === 'ignore')
+      for (const each of this.#cluster.hosts) this.#barredByPolicy.add(each);
+  }
+
+  onAnswer(request: OperatorRequest): void {
+    const { command } = request;
+    if (command.type === 'cleanup' && !command.resource && !command.node && refusalOf(request) === null)
+      this.#barredByPolicy.clear();
+  }
+
+  /** Returns why the host cannot safely run the service, or `null` if it can. */
+  #obstacleOf(host: ManagedHost, configuration: Configuration): AvailabilityException | null {
+    const { hosts, ring } = this.#cluster;
+    const { volume, resources, hasBrokenAgent } = this.#service;
+    const isPresent = (each: ManagedHost): boolean => each.ring.isUp || this.#sacrificed.has(each);
+    const isReached = ({ id }: ManagedHost): boolean =>
+      id === host.id || (ring.network.passes(host.id, id) && ring.network.passes(id, host.id));
+    const partition = hosts.filter((each) => isPresent(each) && isReached(each));
+    const lacksAgent = resources.some((id) => host.unlaunchable.has(id) || host.missingAgents.has(id));
+    const isStuck = ({ agents }: ManagedHost): boolean => resources.some((id) => agents?.stopFailed.has(id));
+    const canFence = (target: ManagedHost): boolean => this.#canFence(partition, target, configuration);
+    const applies: Record<AvailabilityException, () => boolean> = {
+      'operator setting': () => this.#isForbidden(host, configuration),
+      'no fit node': () => !isPresent(host) || !host.isFit || lacksAgent || (hasBrokenAgent?.(host) ?? false),
+      'no authority': () => !this.#hasAuthority(host, partition, configuration),
+      'unfenceable peer': () => hosts.some((peer) => !partition.includes(peer) && !peer.hasLeft && !canFence(peer)),
+      'data not provably current': () => volume !== undefined && !volume.isProvablyCurrent(host, partition),
+      'failed stop': () =>
+        partition.filter(isStuck).some((stuck) => {
+          const survivors = partition.filter((each) => each !== stuck);
+          return stuck === host || !canFence(stuck) || !this.#hasAuthority(host, survivors, configuration);
+        }),
+    };
+    return EXCEPTIONS.find((exception) => applies[exception]()) ?? null;
+  }
+
+  #isForbidden(host: ManagedHost, configuration: Configuration): boolean {
+    const { hosts } = this.#cluster;
+    const state = (host.manager ?? hosts.find(({ manager }) => manager)?.manager)?.core.state;
+    if (!state) return false;
+    if (host.hasLeft || this.#barredByPolicy.has(host) || state.committed.attributes[host.name]?.standby) return true;
+    return this.#members.some((placed) => {
+      const isNamed = (id: string | null): boolean =>
+        id !== null && [placed.primitive.id, placed.group, placed.clone?.id].some((name) => name === id);
+      // An unmanaged copy on another node may be neither stopped nor replaced.
+      const holders = hosts.filter((each) => each === host || !each.answers || servesOn(each, placed));
+      return (
+        placed.meta.targetRole !== 'Started' ||
+        holders.some(({ name }) => unmanagedBy(state, configuration, placed, name) !== null) ||
+        state.committed.overrides.some(({ kind, resource }) => kind === 'stop' && isNamed(resource)) ||
+        configuration.constraints.some(
+          (each) => each.kind === 'location' && isNamed(each.resource) && each.nodes === host.name && each.score <= MUST_NOT,
+        )
+      );
+    });
+  }
+
+  #hasAuthority(host: ManagedHost, partition: readonly ManagedHost[], configuration: Configuration): boolean {
+    const { nodes, quorum, witness } = configuration;
+    const store = this.#cluster.witness;
+    if (partition.length === nodes.length) return true;
+    if (witness) return !witness.isDisarmed && store.unusableForMs(host.name) === 0 && store.members.includes(host.name);
+    if (quorum.waitForAll && !partition.some((each) => this.#hasMetAll.has(each))) return false;
+    return quorum.twoNode || hasMostVotes(nodes, partition);
+  }
+
+  #canFence(partition: readonly ManagedHost[], target: ManagedHost, configuration: Configuration): boolean {
+    const { devices, behavior } = this.#cluster;
+    if (!configuration.fencing.enabled || (configuration.witness?.watchdog && !target.watchdog.isMissing)) return true;
+    if (behavior.brokenDevices?.has(target.name)) return false;
+    const own = configuration.fencing.devices.filter(({ targets }) => targets.some((name) => name === target.name));
+    return own
+      .filter(({ id }) => !own.some((other) => other.with.includes(id)))
+      .map((first) => [first.id, ...first.with].map((device) => ({ device })))
+      .some((level) => partition.some((from) => from !== target && devices.isReachable(from, target.name, level)));
+  }
+
+  /** Returns the takeovers that any node promises now, for any service. */
+  promises(): readonly TakeoverPromise[] {
+    return this.#cluster.hosts.flatMap((by) => {
+      const status = by.manager?.core.status();
+      if (!status) return [];
+      return status.services.flatMap((service) => {
+        const [from, to] = [service.nodes[0], service.takeoverNode];
+        if (!from || !to) return [];
+        return [{ by: by.name, service: service.id, from, to, members: essentialMembers(by, status, service) }];
+      });
+    });
+  }
+
+  /** Cuts the host's power, and advances time until every takeover that was promised has happened. No exception applies. */
+  failHost(host: ManagedHost): void {
+    const cluster = this.#cluster;
+    const { queue } = cluster;
+    let open = this.promises().filter(({ from }) => from === host.name);
+    this.restartClock();
+    for (const endMs = queue.nowMs + TAKEOVER_MS; ; ) {
+      cluster.cutPower(host, 'injected fault');
+      open = open.filter(({ to, members }) => !members.every((placed) => this.#serves(cluster.host(to), placed)));
+      if (open[0] === undefined) return;
+      const { by, to, service } = open[0];
+      if (queue.nowMs >= endMs)
+        throw new Violation(
+          'a promised takeover happens when the node fails',
+          `${by} promised that ${to} takes over ${service} from ${host.name}`,
+        );
+      const untilMs = queue.nowMs + PROMISE_LOOK_MS;
+      while (queue.runNext(untilMs));
+    }
+  }
+}

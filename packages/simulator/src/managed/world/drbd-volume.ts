@@ -1,0 +1,191 @@
+/**
+ * A DRBD 8.4 volume on two hosts with `fencing resource-and-stonith`: the kernel's states, the resource agent, and the
+ * claims of the fence-peer handler and of `packages/crm/src/io/promotion-claims.ts` (decision 0050).
+ *
+ * A primary without its peer is frozen, and a promotion without the peer waits, until the claim is acknowledged. The
+ * handler and `drbdsetup` are processes, so a host that cannot launch any neither claims nor releases.
+ */
+import { findAttribute, type OperationInFlight } from '@nyx/crm/core';
+import { Violation } from '../../checkers/checker.ts';
+import { type ManagedChecker, type OperatorRequest, refusalOf } from '../checkers/checker.ts';
+import { DATA, SERVICE_MEMBERS } from './documents.ts';
+import type { AgentEnding, AgentRun } from './host-agents.ts';
+import type { ManagedCluster } from './managed-cluster.ts';
+import type { ManagedHost } from './managed-host.ts';
+import type { ManagerProcess } from './manager-process.ts';
+
+const REVIEW_MS = 1000;
+const RESYNC_MS = 2000;
+/** The agent updates the promotion score in each monitor. This is the interval for a secondary. */
+const MONITOR_MS = 20_000;
+/** The agent reports a refused promotion no sooner than this. */
+const REFUSAL_MS = 15_000;
+
+/** The state of a host's replica since the host's boot. */
+class Replica {
+  /** `Consistent` means that the disk has not seen its peer since it was attached. `null` while DRBD is down. */
+  disk: 'UpToDate' | 'Consistent' | 'Inconsistent' | null = null;
+  wasUpToDate = false;
+  isPromoting = false;
+  scoredMs = 0;
+}
+
+export class DrbdVolume implements ManagedChecker {
+  readonly property = 'stale data is never promoted';
+  evaluations = 0;
+  isLinkBroken = false;
+  readonly #cluster: ManagedCluster;
+  readonly #replicas: Map<ManagedHost, Replica>;
+  readonly #promotesConsistent: boolean;
+  /** The host that has written alone, until its peer has resynchronized. */
+  #ahead: ManagedHost | null = null;
+  #connectedMs: number | null = null;
+  readonly #requests = new WeakMap<ManagerProcess, OperatorRequest | null>();
+  readonly #reports = new WeakMap<ManagerProcess, string>();
+  #writes = 0;
+
+  /** The first two hosts have the replicas. `promotesConsistent` is the `adjust_master_score` of a cluster with a witness. */
+  constructor(cluster: ManagedCluster, promotesConsistent: boolean) {
+    this.#cluster = cluster;
+    this.#replicas = new Map(cluster.hosts.slice(0, 2).map((host) => [host, new Replica()]));
+    this.#promotesConsistent = promotesConsistent;
+  }
+
+  get #isConnected(): boolean {
+    return !this.isLinkBroken && [...this.#replicas.values()].every(({ disk }) => disk !== null);
+  }
+
+  #mayWrite(host: ManagedHost): boolean {
+    return this.#isConnected || this.#ahead === host;
+  }
+
+  isFrozen(host: ManagedHost): boolean {
+    return host.agents?.promoted.has(DATA) === true && !this.#mayWrite(host);
+  }
+
+  /**
+   * True if the host can know that it has every acknowledged write, or can get them from a peer among `present`.
+   * A disk that was up to date still counts after Nyx has restarted DRBD, because Nyx chose to discard that proof.
+   */
+  isProvablyCurrent(host: ManagedHost, present: readonly ManagedHost[]): boolean {
+    const replica = this.#replicas.get(host);
+    const peer = [...this.#replicas.keys()].find((each) => each !== host);
+    if (!replica || !peer) return false;
+    const canConnect = !this.isLinkBroken && present.includes(peer) && (peer.canLaunch || this.#isConnected);
+    // Only its holder releases a claim, and the other host cannot know whether the holder has written under it.
+    if (this.#ahead === peer || claimantOn(host) === peer.name) return canConnect && peer.isFit;
+    return canConnect || replica.wasUpToDate || this.#ahead === host || this.#promotesConsistent;
+  }
+
+  /** Returns how the volume holds up an agent: a promotion needs the claim, and a frozen volume cannot be unmounted. */
+  gateOf(host: ManagedHost, { resource, operation }: OperationInFlight): Pick<AgentRun, 'gate'> {
+    if (resource === DATA && operation === 'promote') {
+      // The agent keeps trying with an up-to-date disk, and gives up with any other once the handler has failed.
+      const isRefused = (): boolean =>
+        this.#replicas.get(host)?.disk !== 'UpToDate' && !(host.manager && this.#isAsking(host.manager));
+      return { gate: (waitedMs) => (this.#mayWrite(host) ? 'open' : waitedMs >= REFUSAL_MS && isRefused() ? 'fails' : 'closed') };
+    }
+    const writes = resource === SERVICE_MEMBERS[0] && (operation === 'start' || operation === 'stop');
+    return writes ? { gate: () => (this.isFrozen(host) ? 'closed' : 'open') } : {};
+  }
+
+  onPowerLoss(host: ManagedHost): void {
+    if (this.#replicas.has(host)) this.#replicas.set(host, new Replica());
+  }
+
+  onActive(host: ManagedHost, resource: string, isActive: boolean): void {
+    const replica = this.#replicas.get(host);
+    if (resource !== DATA || !replica) return;
+    replica.disk = isActive ? 'Consistent' : null;
+    this.#updateDisks();
+  }
+
+  onAgent(host: ManagedHost, { resource, operation }: OperationInFlight, ending: AgentEnding | null): void {
+    const replica = this.#replicas.get(host);
+    if (resource !== DATA || !replica) return;
+    if (operation === 'promote') replica.isPromoting = ending === null;
+    if (ending?.status === 'done') this.#score(host, replica);
+  }
+
+  onAnswer(request: OperatorRequest): void {
+    if (request.command.type !== 'claim-promotion' || refusalOf(request) !== null) return;
+    const host = this.#cluster.host(request.host);
+    if (!this.#needsClaim(host)) return;
+    this.evaluations++;
+    if (this.#ahead !== null)
+      throw new Violation(this.property, `${host.name} may write alone, but ${this.#ahead.name} has done so`);
+    this.#cluster.say(`DRBD writes alone on ${host.name}`);
+    this.#ahead = host;
+    this.#updateDisks();
+  }
+
+  onLook(): void {
+    this.#updateDisks();
+    for (const [host, replica] of this.#replicas) {
+      if (!host.manager?.core.configuration) continue;
+      this.#report(host, host.manager, replica);
+      if (!host.canLaunch || replica.disk === null) continue;
+      if (this.#cluster.queue.nowMs - replica.scoredMs >= MONITOR_MS) this.#score(host, replica);
+      this.#review(host);
+    }
+  }
+
+  #updateDisks(): void {
+    const { nowMs } = this.#cluster.queue;
+    this.#connectedMs = this.#isConnected ? (this.#connectedMs ?? nowMs) : null;
+    if (this.#connectedMs !== null && nowMs - this.#connectedMs >= RESYNC_MS) this.#ahead = null;
+    for (const [host, replica] of this.#replicas) {
+      if (replica.disk === null || !this.#mayWrite(host)) continue;
+      replica.disk = (this.#ahead ?? host) === host ? 'UpToDate' : 'Inconsistent';
+      replica.wasUpToDate = replica.disk === 'UpToDate';
+    }
+  }
+
+  #needsClaim(host: ManagedHost): boolean {
+    return this.isFrozen(host) || (this.#replicas.get(host)?.isPromoting === true && !this.#mayWrite(host));
+  }
+
+  #isAsking(manager: ManagerProcess): boolean {
+    return this.#requests.get(manager)?.answer === null;
+  }
+
+  /** As in the daemon, a host has one claim or release in flight at most. */
+  #review(host: ManagedHost): void {
+    const { manager, name } = host;
+    const cluster = this.#cluster;
+    if (!manager || this.#isAsking(manager)) return;
+    if (cluster.queue.nowMs - (this.#requests.get(manager)?.askedMs ?? 0) < REVIEW_MS) return;
+    if (this.#needsClaim(host))
+      this.#requests.set(manager, cluster.ask(host, { type: 'claim-promotion', resource: DATA, node: name }));
+    else if (this.#isConnected && this.#ahead === null && claimantOn(host) === name)
+      this.#requests.set(manager, cluster.ask(host, { type: 'release-promotion', resource: DATA }));
+  }
+
+  #report(host: ManagedHost, manager: ManagerProcess, { disk }: Replica): void {
+    const connection = this.#isConnected ? 'Connected' : 'Connecting';
+    const frozen = this.isFrozen(host);
+    const report = `${disk} ${connection} ${frozen}`;
+    if (this.#reports.get(manager) === report) return;
+    this.#reports.set(manager, report);
+    if (disk) this.#cluster.say(`DRBD on ${host.name} is ${disk}, ${connection}${frozen ? ' and frozen' : ''}`);
+    const copies = disk ? [{ name: DATA, disk, connection, donePercent: null, differingKib: 0, frozen }] : [];
+    manager.take({ type: 'copies', copies });
+  }
+
+  #score({ name, manager, agents }: ManagedHost, replica: Replica): void {
+    replica.scoredMs = this.#cluster.queue.nowMs;
+    const scores = {
+      UpToDate: this.#isConnected || agents?.promoted.has(DATA) ? '10000' : '1000',
+      Inconsistent: this.#isConnected ? '10' : null,
+      Consistent: this.#promotesConsistent ? '5' : null,
+    };
+    const value = replica.disk && scores[replica.disk];
+    const change = { scope: 'transient', owner: name, name: `master-${DATA}`, value, delayMs: null } as const;
+    if (!manager || (findAttribute(manager.core.state.agentAttributes, change)?.value ?? null) === value) return;
+    manager.take({ type: 'write-attributes', writeId: `drbd-${++this.#writes}`, changes: [change] });
+  }
+}
+
+/** The holder of the committed claim that the host knows of. */
+const claimantOn = ({ manager }: ManagedHost): string | null =>
+  manager?.core.state.committed.overrides.find(({ kind }) => kind === 'promotion')?.node ?? null;
