@@ -8,13 +8,17 @@ const DEADLINE_MS = 600_000;
 
 const namesOf = (selection: MatrixSelection): readonly string[] => selectCells(selection).map(({ name }) => name);
 
-test.each(['failures', 'interruptions'] as const)('the parts of the matrix of %s contain each cell once', (name) => {
-  const all = namesOf({ name, part: 1, parts: 1, cell: null });
-  const inParts = [1, 2, 3].flatMap((part) => namesOf({ name, part, parts: 3, cell: null }));
-  expect(inParts.toSorted()).toEqual([...new Set(all)].toSorted());
-});
+test.each(['failures', 'interruptions', 'sick-hosts'] as const)(
+  'the parts of the matrix of %s contain each cell once',
+  (name) => {
+    const all = namesOf({ name, part: 1, parts: 1, cell: null });
+    const inParts = [1, 2, 3].flatMap((part) => namesOf({ name, part, parts: 3, cell: null }));
+    expect(inParts.toSorted()).toEqual([...new Set(all)].toSorted());
+  },
+);
 
 test.each([
   ...selectCells({ name: 'failures', part: 1, parts: 1, cell: 'promotable/*/always/ignore' }),
   ...selectCells({ name: 'interruptions', part: 1, parts: 1, cell: 'promotable/*/power-loss-1/2-nodes-dc-1' }),
+  ...selectCells({ name: 'sick-hosts', part: 1, parts: 1, cell: 'system-disk/active/*/bmc/lasts' }),
 ])('$name passes', { timeout: DEADLINE_MS }, ({ run }) => expect(() => run()).not.toThrow());

@@ -5,12 +5,7 @@
  * Whether a node could is decided from the true state of hosts, links, devices and data. The managers supply only the
  * operator's committed settings. The status is read for its promises, and never excuses an outage.
  */
-import {
-  type OperationInFlight,
-  type PlacedPrimitive,
-  placedPrimitives,
-  unmanagedBy,
-} from '@nyx/crm/core';
+import { type OperationInFlight, type PlacedPrimitive, placedPrimitives, unmanagedBy } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { DrbdVolume } from '../world/drbd-volume.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
@@ -61,7 +56,7 @@ interface TakeoverPromise {
 type Configuration = Parameters<typeof placedPrimitives>[0];
 
 const MUST_NOT = -1_000_000;
-const PROMISE_LOOK_MS = 250;
+const STEP_MS = 250;
 
 export class ServiceIsAvailable implements ManagedChecker {
   readonly property = 'if a node could safely run the service, it runs in time';
@@ -120,8 +115,9 @@ export class ServiceIsAvailable implements ManagedChecker {
       if (host.ring.isUp) this.#sacrificed.delete(host);
       if (hosts.every((peer) => peer.hasTakenPart && host.manager?.sees(peer.id))) this.#hasMetAll.add(host);
     }
-    this.exception = null;
     const configuration = this.#configuration;
+    // A cluster that has never formed has no configuration.
+    this.exception = configuration === null ? 'no authority' : null;
     if (configuration === null || this.isRunning) return;
     this.evaluations++;
     const obstacles = hosts.map((host) => this.#obstacleOf(host, configuration));
@@ -158,7 +154,9 @@ export class ServiceIsAvailable implements ManagedChecker {
     const { kind, resource, intervalMs } = operation;
     const operations = this.#members.find(({ primitive }) => primitive.id === resource)?.primitive.operations;
     const isOneOff = kind === 'start' || kind === 'stop' || kind === 'promote' || kind === 'demote';
-    const settings = isOneOff ? operations?.[kind] : operations?.monitors?.find((each) => each.intervalMs === intervalMs);
+    const settings = isOneOff
+      ? operations?.[kind]
+      : operations?.monitors?.find((each) => each.intervalMs === intervalMs);
     const policy = settings?.onFail;
     if (policy === 'standby') this.#barredByPolicy.add(host);
     if (policy === 'block' || policy === 'stop' || policy === 'ignore')
@@ -212,7 +210,8 @@ export class ServiceIsAvailable implements ManagedChecker {
         holders.some(({ name }) => unmanagedBy(state, configuration, placed, name) !== null) ||
         state.committed.overrides.some(({ kind, resource }) => kind === 'stop' && isNamed(resource)) ||
         configuration.constraints.some(
-          (each) => each.kind === 'location' && isNamed(each.resource) && each.nodes === host.name && each.score <= MUST_NOT,
+          (each) =>
+            each.kind === 'location' && isNamed(each.resource) && each.nodes === host.name && each.score <= MUST_NOT,
         )
       );
     });
@@ -222,7 +221,8 @@ export class ServiceIsAvailable implements ManagedChecker {
     const { nodes, quorum, witness } = configuration;
     const store = this.#cluster.witness;
     if (partition.length === nodes.length) return true;
-    if (witness) return !witness.isDisarmed && store.unusableForMs(host.name) === 0 && store.members.includes(host.name);
+    if (witness)
+      return !witness.isDisarmed && store.unusableForMs(host.name) === 0 && store.members.includes(host.name);
     if (quorum.waitForAll && !partition.some((each) => this.#hasMetAll.has(each))) return false;
     return quorum.twoNode || hasMostVotes(nodes, partition);
   }
@@ -267,8 +267,27 @@ export class ServiceIsAvailable implements ManagedChecker {
           'a promised takeover happens when the node fails',
           `${by} promised that ${to} takes over ${service} from ${host.name}`,
         );
-      const untilMs = queue.nowMs + PROMISE_LOOK_MS;
-      while (queue.runNext(untilMs));
+      this.#step();
     }
+  }
+
+  /**
+   * Advances time until the service has run for `runningMs` on end, or exceptions have applied for `exceptedMs`.
+   * Returns the downtime or the exception, in words.
+   */
+  observe(runningMs: number, exceptedMs: number): string {
+    for (let ranMs = 0, waitedMs = 0; ; ) {
+      this.#step();
+      ranMs = this.isRunning ? ranMs + STEP_MS : 0;
+      if (this.exception) waitedMs += STEP_MS;
+      if (ranMs >= runningMs) return `down for ${(this.downMs / 1000).toFixed(1)} s`;
+      if (this.exception && waitedMs >= exceptedMs) return `exception: ${this.exception}`;
+    }
+  }
+
+  #step(): void {
+    const { queue } = this.#cluster;
+    const untilMs = queue.nowMs + STEP_MS;
+    while (queue.runNext(untilMs));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Checks the guarantee "Recovery": while a fault lasts, within a bound computed from the configured timeouts, the
- * service runs on a node where it can, or the status names what blocks it.
+ * Checks that a cell of a matrix comes to rest in its documented outcome, within a bound computed from the configured
+ * timeouts. Only the availability checker can excuse a service that is down.
  *
  * The caller knows the fault, so it states the {@link Outcome} that the documentation promises. The checker compares it
  * with the true state of the hosts and with the public status, and reads nothing else from the managers.
@@ -10,6 +10,7 @@ import { Violation } from '../../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { ServiceIsAvailable, type WatchedService } from './availability.ts';
 import type { ManagedChecker } from './checker.ts';
 
 type ClusterConfiguration = Parameters<typeof placedPrimitives>[0];
@@ -22,8 +23,10 @@ export type Demand =
   | { readonly type: 'replicated'; readonly resources: readonly string[]; readonly on: readonly string[] }
   /** None of the resources is active on any of the nodes. */
   | { readonly type: 'stopped'; readonly resources: readonly string[]; readonly on: readonly string[] }
-  /** The status reports a problem that names `cause`, unless the resources run. With no resources, it must report one. */
-  | { readonly type: 'explained'; readonly resources: readonly string[]; readonly cause: string }
+  /** The service runs, unless an exception to its availability applies. The status must then also name `cause`. */
+  | { readonly type: 'available'; readonly cause: string }
+  /** The status reports a problem that names `cause`. */
+  | { readonly type: 'reported'; readonly cause: string }
   | { readonly type: 'warning'; readonly code: string }
   /** The node was powered off by fencing. */
   | { readonly type: 'fenced'; readonly node: string }
@@ -61,10 +64,11 @@ const monitorIntervalMs = (configuration: ClusterConfiguration): number =>
   );
 
 export class ServicesRecover implements ManagedChecker {
-  readonly property = 'while a fault lasts, the service runs where it can, or the status names what blocks it';
+  readonly property = 'the cluster comes to rest in the documented outcome';
   evaluations = 0;
   /** The nodes that fencing has powered off. */
   readonly fenced = new Set<string>();
+  readonly availability: ServiceIsAvailable;
   readonly #cluster: ManagedCluster;
   readonly #promotable: readonly string[];
   readonly #boundMs: number;
@@ -73,12 +77,13 @@ export class ServicesRecover implements ManagedChecker {
   #expected: { readonly outcome: () => Outcome; readonly sinceMs: number } | null = null;
   #activityMs = 0;
 
-  constructor(cluster: ManagedCluster, configuration: ClusterConfiguration) {
+  constructor(cluster: ManagedCluster, configuration: ClusterConfiguration, service: Omit<WatchedService, 'boundMs'>) {
     this.#cluster = cluster;
     this.#promotable = placedPrimitives(configuration)
       .filter(({ clone }) => clone?.promotion)
       .map(({ primitive }) => primitive.id);
     this.#boundMs = recoveryBoundMs(configuration);
+    this.availability = new ServiceIsAvailable(cluster, { ...service, boundMs: this.#boundMs });
     this.#quietMs = monitorIntervalMs(configuration) + configuration.defaults.operationTimeoutMs;
   }
 
@@ -87,6 +92,7 @@ export class ServicesRecover implements ManagedChecker {
    * comparison, so it can depend on replies that arrive later.
    */
   expect(outcome: () => Outcome): void {
+    this.availability.restartClock();
     this.#noteActivity();
     this.#expected = { outcome, sinceMs: this.#activityMs };
   }
@@ -169,9 +175,11 @@ export class ServicesRecover implements ManagedChecker {
           .filter(({ resource, node }) => this.#isActive(resource, node) !== isWanted)
           .map(({ resource, node }) => `${resource} is ${isWanted ? 'not' : 'still'} active on ${node}`)[0];
       }
-      case 'explained': {
-        const everywhere = this.#cluster.hosts.map(({ name }) => name);
-        if (demand.resources.length > 0 && findMissing(demand.resources, everywhere) === undefined) return undefined;
+      case 'available':
+        if (this.availability.isRunning) return undefined;
+        if (this.availability.exception === null) return 'the service is down, and no exception applies';
+        return this.#describeUnmet({ ...demand, type: 'reported' }, statuses);
+      case 'reported': {
         const silent = statuses.find((status) => !namesCause(status, demand.cause));
         if (statuses.length === 0) return 'no node is a quorate member';
         return silent && `the status of ${silent.seenBy} does not name ${demand.cause}: ${silent.verdict.headline}`;

@@ -121,6 +121,8 @@ export class CellCluster {
 export class CellRun extends CellCluster {
   /** The settings of the configuration that was submitted last. */
   settings: CellSettings;
+  /** The nodes on which the fault keeps the service from running. */
+  brokenNodes: readonly string[] = [];
   readonly #recovery: ServicesRecover;
 
   constructor(settings: CellSettings, dc: string, onTrace?: (line: string) => void) {
@@ -129,10 +131,14 @@ export class CellRun extends CellCluster {
     this.settings = settings;
     const reading = environment.readDocument(document, 'nyx.yaml');
     assert(reading.ok, reading.ok ? '' : reading.refusal.message);
-    this.#recovery = new ServicesRecover(this.cluster, reading.configuration);
+    this.#recovery = new ServicesRecover(this.cluster, reading.configuration, {
+      resources: serviceOf(settings.shape),
+      hasBrokenAgent: ({ name }) => this.brokenNodes.includes(name),
+    });
     const fencesOnFailure = settings.onFail?.policy === 'fence' && settings.onFail.operation !== 'stop';
     for (const checker of managedCheckers(this.cluster))
       if (!(checker.needsNoFencingOnFailure && fencesOnFailure)) this.cluster.addChecker(checker);
+    this.cluster.addChecker(this.#recovery.availability);
     this.cluster.addChecker(this.#recovery);
   }
 
@@ -171,6 +177,8 @@ export class CellRun extends CellCluster {
     const { cluster } = this;
     cluster.say('REPAIR: all faults end');
     this.behavior.fault = () => null;
+    this.brokenNodes = [];
+    this.#recovery.availability.restartClock();
     cluster.ring.network.healAll();
     for (const host of cluster.hosts) {
       if (host.isPowered) cluster.startRing(host);

@@ -1,9 +1,6 @@
 /**
  * States what a cluster must do about a failing agent. The sources are "Operations and monitors" in
  * docs/reference/configuration.md and "When a resource cannot be stopped" in docs/reference/fencing.md.
- *
- * An explanation in the status is accepted in place of a running service only if the fault is on every node, or if the
- * `on-fail` policy asks for no recovery.
  */
 import type { Demand, Outcome } from '../checkers/recovery.ts';
 import type { Layout } from './cell.ts';
@@ -39,12 +36,21 @@ export interface FailureCase {
 /** The operations without which a resource cannot stay in service on a node. */
 const VITAL: readonly string[] = ['start', 'promote', 'monitor', 'promoted-monitor'];
 
+/** Returns the nodes that cannot keep the service running while the fault lasts. */
+export const brokenNodesOf = (
+  { failure, pattern, faulty }: FailureCase,
+  nodes: readonly string[],
+): readonly string[] =>
+  pattern !== 'once' && failure.operations.some((operation) => VITAL.includes(operation))
+    ? nodes.filter((node) => pattern === 'everywhere' || node === faulty)
+    : [];
+
 /** The terms in which the outcomes of one cell are stated. */
 function termsOf({ shape, subject, failure, pattern, faulty }: FailureCase, nodes: readonly string[]) {
   const service = serviceOf(shape);
   const eligible = nodes.filter((node) => failure.trigger !== 'standby' || node !== HOME);
   const isVital = failure.operations.some((operation) => VITAL.includes(operation));
-  const explained: Demand = { type: 'explained', resources: service, cause: subject };
+  const available: Demand = { type: 'available', cause: subject };
   const runs = (on: readonly string[]): Demand => ({ type: 'runs', resources: service, on });
   const healthy = eligible.filter((node) => node !== faulty);
   const replicated: Demand = { type: 'replicated', resources: clonedIn(shape), on: healthy };
@@ -55,9 +61,9 @@ function termsOf({ shape, subject, failure, pattern, faulty }: FailureCase, node
     healthy,
     isVital,
     isHopeless,
-    explained,
+    available,
     runs,
-    takeover: isHopeless ? [explained] : [runs(healthy), replicated],
+    takeover: isHopeless ? [available] : [runs(healthy), replicated],
     bystanderRuns: { type: 'runs', resources: [BYSTANDER], on: eligible },
     noFencing: { type: 'spared', nodes },
   } as const;
@@ -66,18 +72,18 @@ function termsOf({ shape, subject, failure, pattern, faulty }: FailureCase, node
 /** Returns the outcome that the cluster must reach while the fault lasts. */
 export function outcomeOf(which: FailureCase, nodes: readonly string[]): Outcome {
   const { shape, subject, failure, pattern, policy, faulty } = which;
-  const { service, eligible, isHopeless, explained, runs, takeover, bystanderRuns, noFencing } = termsOf(which, nodes);
+  const { service, eligible, isHopeless, available, runs, takeover, bystanderRuns, noFencing } = termsOf(which, nodes);
   switch (policy) {
     case 'ignore':
       return [ignoredOutcome(which, nodes), bystanderRuns, noFencing];
     case 'block': {
       // A monitor that succeeds again ends the block.
       const mayEnd = pattern === 'once' && failure.trigger === 'none';
-      return [mayEnd ? runs(eligible) : { ...explained, resources: [] }, bystanderRuns, noFencing];
+      return [mayEnd ? runs(eligible) : { type: 'reported', cause: which.subject }, bystanderRuns, noFencing];
     }
     case 'stop': {
       const on = clonedIn(shape).includes(subject) ? [faulty] : nodes;
-      return [{ type: 'stopped', resources: [subject], on }, explained, bystanderRuns, noFencing];
+      return [{ type: 'stopped', resources: [subject], on }, available, bystanderRuns, noFencing];
     }
     case 'standby':
       return [
@@ -97,9 +103,9 @@ export function outcomeOf(which: FailureCase, nodes: readonly string[]): Outcome
 /** The cluster continues as if the operation had succeeded, but never lets a resource run twice. */
 function ignoredOutcome(which: FailureCase, nodes: readonly string[]): Demand {
   const { failure, pattern } = which;
-  const { explained, runs } = termsOf(which, nodes);
+  const { runs } = termsOf(which, nodes);
   if (failure.isIgnoredInVain && failure.policyOf === 'demote') return runs(nodes);
-  if (failure.isIgnoredInVain && pattern !== 'once') return { ...explained, resources: [] };
+  if (failure.isIgnoredInVain && pattern !== 'once') return { type: 'reported', cause: which.subject };
   return runs([failure.trigger === 'standby' || failure.trigger === 'move' ? PEER : HOME]);
 }
 
@@ -114,9 +120,9 @@ function restartOutcome(which: FailureCase, nodes: readonly string[]): Outcome {
 /** The node is fenced and a peer takes over. The fenced node is powered on again, and may get resources back. */
 function fencingOutcome(which: FailureCase, nodes: readonly string[]): Outcome {
   const { shape, subject, failure, pattern, faulty } = which;
-  const { service, eligible, healthy, isHopeless, explained, runs, bystanderRuns } = termsOf(which, nodes);
+  const { service, eligible, healthy, isHopeless, available, runs, bystanderRuns } = termsOf(which, nodes);
   // With `on-fail: fence`, the last node ends up waiting for its own fencing, and manages nothing meanwhile.
-  if (isHopeless) return which.policy === 'fence' ? [explained] : [explained, bystanderRuns];
+  if (isHopeless) return which.policy === 'fence' ? [available] : [available, bystanderRuns];
   const blocked: Outcome = [{ type: 'warning', code: 'NYX_CLUSTER_STOP_BLOCKED' }, bystanderRuns];
   // The probes show that no node could take over.
   if (pattern === 'everywhere' && failure.operations.includes('probe')) return [...blocked, { type: 'spared', nodes }];

@@ -7,7 +7,7 @@ import type { OperationInFlight } from '@nyx/crm/core';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import { type Cell, CellRun, type Layout, nameOfLayout } from './cell.ts';
-import { type Failure, type FailureCase, outcomeOf, PATTERNS, type Policy } from './failure-outcomes.ts';
+import { brokenNodesOf, type Failure, type FailureCase, outcomeOf, PATTERNS, type Policy } from './failure-outcomes.ts';
 import { HOME, PEER, SHAPES, type Shape } from './shapes.ts';
 
 const TIMEOUT_MS = 1000;
@@ -125,6 +125,7 @@ function runFailure(which: FailureCase, onTrace?: (line: string) => void): void 
   if (policy === 'block')
     cluster.addChecker(new BlockedResourcesAreNotTouched(cluster, (each) => failure.policyOf?.endsWith(each) === true));
   if (failure.trigger !== 'boot') run.start();
+  run.brokenNodes = brokenNodesOf(which, run.nodes);
   const failed = new Set<string>();
   run.behavior.fault = (node, operation) => {
     const name = nameOf(operation);

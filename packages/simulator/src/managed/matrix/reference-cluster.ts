@@ -5,7 +5,17 @@ import { AVAILABLE_WITHIN_MS, ServiceIsAvailable } from '../checkers/availabilit
 import { describeUnreadyWitness } from '../scenario/full-recovery.ts';
 import { SimulatedClients } from '../world/clients.ts';
 import { shareStateDisks } from '../world/differing-settings.ts';
-import { agentOf, DATA, deviceOf, nameOfNode, SERVICE, SERVICE_ADDRESS, SERVICE_MEMBERS, WITNESS, witnessSection } from '../world/documents.ts';
+import {
+  agentOf,
+  DATA,
+  deviceOf,
+  nameOfNode,
+  SERVICE,
+  SERVICE_ADDRESS,
+  SERVICE_MEMBERS,
+  WITNESS,
+  witnessSection,
+} from '../world/documents.ts';
 import { DrbdVolume } from '../world/drbd-volume.ts';
 import { CellCluster } from './cell.ts';
 import { HOME, PEER } from './shapes.ts';
@@ -18,9 +28,11 @@ const idsOf = (arbiter: Arbiter): readonly number[] => (arbiter === 'three-nodes
 
 function referenceDocument(arbiter: Arbiter): string {
   const ids = idsOf(arbiter);
-  const bans = ids.slice(2).flatMap((id) =>
-    [DATA, SERVICE].map((resource) => `  - { locate: ${resource}, avoid: ${nameOfNode(id)}, score: must }`),
-  );
+  const bans = ids
+    .slice(2)
+    .flatMap((id) =>
+      [DATA, SERVICE].map((resource) => `  - { locate: ${resource}, avoid: ${nameOfNode(id)}, score: must }`),
+    );
   const operations = '{ monitor: { interval: 10s }, start: { timeout: 60s }, stop: { timeout: 60s } }';
   return [
     'cluster: simulated',
@@ -73,7 +85,8 @@ export class ReferenceCluster extends CellCluster {
     shareStateDisks(cluster);
     const clients = new SimulatedClients(cluster);
     const ofWitness = arbiter === 'witness' ? witnessCheckers(cluster) : [];
-    for (const checker of [volume, availability, ...managedCheckers(cluster), ...ofWitness]) cluster.addChecker(checker);
+    for (const checker of [volume, availability, ...managedCheckers(cluster), ...ofWitness])
+      cluster.addChecker(checker);
     this.boot();
     this.runUntil(() => availability.isRunning, 'the service runs');
     if (clients.server !== this.active) this.ask({ type: 'move', resource: SERVICE, node: HOME });

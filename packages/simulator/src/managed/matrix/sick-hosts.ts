@@ -20,7 +20,6 @@ const REST_MS = 5000;
 /** A snapshot freezes a file system for this long at most. */
 const BRIEF_MS = 30_000;
 const EVENT_AFTER_MS = 2000;
-const STEP_MS = 500;
 
 type Sickness = (host: ManagedHost, isSick: boolean) => void;
 
@@ -98,11 +97,16 @@ class SickRun implements ManagedChecker {
     this.#strike();
     if (course === 'brief') run.runFor(BRIEF_MS - EVENT_AFTER_MS);
     // Before a sickness ends, an outage lasts until a blocked promotion has timed out.
-    else results.push(course === 'lasts' ? this.#observe(NOTICED_MS, NOTICED_MS) : this.#observe(REST_MS, AVAILABLE_WITHIN_MS));
+    else
+      results.push(
+        course === 'lasts'
+          ? run.availability.observe(NOTICED_MS, NOTICED_MS)
+          : run.availability.observe(REST_MS, AVAILABLE_WITHIN_MS),
+      );
     if (course === 'lasts') this.#awaitReport();
     else {
       this.#setSick(false);
-      results.push(`after the fault, ${this.#observe(BRIEF_MS, REST_MS)}`);
+      results.push(`after the fault, ${run.availability.observe(BRIEF_MS, REST_MS)}`);
     }
     const [promise] = run.availability.promises();
     if (promise) {
@@ -143,25 +147,16 @@ class SickRun implements ManagedChecker {
     this.#run.boot();
   }
 
-  /** Advances time until the service has run for `runningMs`, or an exception has applied for `exceptedMs`. */
-  #observe(runningMs: number, exceptedMs: number): string {
-    const { availability } = this.#run;
-    for (let ranMs = 0, waitedMs = 0; ; ) {
-      this.#run.runFor(STEP_MS);
-      const { isRunning, exception, downMs } = availability;
-      ranMs = isRunning ? ranMs + STEP_MS : 0;
-      if (exception) waitedMs += STEP_MS;
-      if (ranMs >= runningMs) return `down for ${(downMs / 1000).toFixed(1)} s`;
-      if (exception && waitedMs >= exceptedMs) return `exception: ${exception}`;
-    }
-  }
-
   /** Advances time until every member names each unfit host whose manager runs. */
   #awaitReport(): void {
     const { hosts } = this.#run.cluster;
     const isNamed = ({ name }: ManagedHost): boolean =>
-      hosts.every(({ manager, hasTakenPart }) =>
-        !hasTakenPart || manager?.core.status().warnings.some(({ code, message }) => /UNFIT|UNWRITABLE|LAUNCH/.test(code) && message.includes(name)),
+      hosts.every(
+        ({ manager, hasTakenPart }) =>
+          !hasTakenPart ||
+          manager?.core
+            .status()
+            .warnings.some(({ code, message }) => /UNFIT|UNWRITABLE|LAUNCH/.test(code) && message.includes(name)),
       );
     for (let waitedMs = 0; ; waitedMs += REST_MS) {
       const missed = this.#sick.find((host) => host.manager && !host.isFit && !isNamed(host));
@@ -208,10 +203,12 @@ function cellsOf(sickness: SickCase['sickness'], victim: SickCase['victim']): re
   const courses = ['lasts', 'ends', ...(sickness === 'disk-hung' ? (['brief'] as const) : [])] as const;
   return EVENTS.flatMap((event) =>
     ARBITERS.flatMap((arbiter) =>
-      courses.map((course): Cell => ({
-        name: [sickness, victim, event, arbiter, course].join('/'),
-        run: (onTrace) => new SickRun({ sickness, victim, event, arbiter, course }, onTrace).perform(),
-      })),
+      courses.map(
+        (course): Cell => ({
+          name: [sickness, victim, event, arbiter, course].join('/'),
+          run: (onTrace) => new SickRun({ sickness, victim, event, arbiter, course }, onTrace).perform(),
+        }),
+      ),
     ),
   );
 }

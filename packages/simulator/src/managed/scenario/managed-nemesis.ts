@@ -33,6 +33,7 @@ export class ManagedNemesis {
   readonly #onFault: (fault: ManagedFault) => void;
   #index = 0;
   #isOver = false;
+  #isAttended = true;
 
   constructor(
     cluster: ManagedCluster,
@@ -55,8 +56,16 @@ export class ManagedNemesis {
     this.#scheduleNext();
   }
 
+  /** Injects no further faults, and leaves the hosts that are down as they are until {@link healAll}. */
+  withdraw(): void {
+    this.#isOver = true;
+    this.#isAttended = false;
+    this.#behavior.isCalm = true;
+  }
+
   /** Ends the fault phase: repairs the network, disks and devices. Hosts that are down are restarted soon after. */
   healAll(): void {
+    this.#isAttended = true;
     this.#isOver = true;
     this.#behavior.isCalm = true;
     this.#cluster.ring.network.healAll();
@@ -77,6 +86,7 @@ export class ManagedNemesis {
     const delayMs =
       this.#isOver || !isDown ? CARE_INTERVAL_MS : random.pick([300, 3000, 20_000]) * (0.5 + random.unit());
     this.#cluster.queue.after(delayMs, () => {
+      if (!this.#isAttended) return this.#careFor(host, random);
       if (this.#scenario.hasRecoveries && !this.#isOver) {
         if (!isDown) this.#operators.recover();
         else if (random.chance(0.5) || (this.#scenario.terms.witness && mustStayOff(this.#cluster, host)))

@@ -100,6 +100,8 @@ export interface ManagedScenario {
   readonly hasRecoveries: boolean;
   /** True if operations sometimes end before their agent runs. */
   readonly hasLaunchFaults?: boolean;
+  /** True if the cluster is left without an operator between the fault phase and the repair. */
+  readonly isUnattended?: boolean;
   /** True if an operator replaces hosts during the fault phase. */
   readonly hasReplacements?: boolean;
   /** True if an operator performs documented procedures during the fault phase. `faults` then holds only commands. */
@@ -492,6 +494,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   shapes: withShape,
   verdicts: withVerdicts,
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
+  unattended: (drawn) => ({ ...drawn, terms: { ...drawn.terms, fencing: 'devices' }, isUnattended: true }),
   tickets: withTickets,
   witness: (drawn, random) => sometimesReplacing(withWitness(drawn, random), random),
   replacements: withReplacements,

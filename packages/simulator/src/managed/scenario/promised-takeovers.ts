@@ -1,8 +1,7 @@
 /** Brings a cluster into a random state, and then takes the status at its word: it cuts the power of a service's node. */
-import { Violation } from '../../checkers/checker.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
+import { type ServiceIsAvailable, TAKEOVER_MS } from '../checkers/availability.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
-import { essentialMembers, servesOn } from '../checkers/true-verdict.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
 const ROUNDS = 2;
@@ -10,17 +9,18 @@ const ROUNDS = 2;
 const QUIET_MS = 12_000;
 /** Fence devices are checked every minute. */
 const DEVICE_CHECK_MS = 130_000;
-const TAKEOVER_MS = 90_000;
 const LOOK_MS = 250;
 
 export class PromisedTakeovers implements ManagedChecker {
   readonly property = 'a promised takeover happens when the node fails';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
+  readonly #availability: ServiceIsAvailable;
   readonly #random: SeededRandom;
   #changedMs = 0;
 
-  constructor(cluster: ManagedCluster, random: SeededRandom) {
+  constructor(cluster: ManagedCluster, availability: ServiceIsAvailable, random: SeededRandom) {
+    this.#availability = availability;
     this.#cluster = cluster;
     this.#random = random;
   }
@@ -56,30 +56,10 @@ export class PromisedTakeovers implements ManagedChecker {
   }
 
   #testPromise(): void {
-    const cluster = this.#cluster;
-    const promises = cluster.hosts.flatMap((by) => {
-      const status = by.manager?.core.status();
-      if (!status) return [];
-      return status.services.flatMap((service) => {
-        const {
-          id,
-          nodes: [from],
-          takeoverNode: to,
-        } = service;
-        return from && to ? [{ by, id, from, to, members: essentialMembers(by, status, service) }] : [];
-      });
-    });
+    const promises = this.#availability.promises();
     if (promises.length === 0) return;
-    const { from } = this.#random.pick(promises);
-    let open = promises.filter((promise) => promise.from === from);
     this.evaluations++;
-    this.#runUntil(() => {
-      cluster.cutPower(cluster.host(from), 'the status promises a takeover');
-      open = open.filter(({ to, members }) => !members.every((placed) => servesOn(cluster.host(to), placed)));
-      return open.length === 0;
-    }, TAKEOVER_MS);
-    for (const { by, id, to } of open)
-      throw new Violation(this.property, `${by.name} promised that ${to} takes over ${id} from ${from}`);
+    this.#availability.failHost(this.#cluster.host(this.#random.pick(promises).from));
   }
 
   #runUntil(isDone: () => boolean, limitMs: number): boolean {

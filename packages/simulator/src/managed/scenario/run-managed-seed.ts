@@ -5,6 +5,7 @@
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
+import { AVAILABLE_WITHIN_MS, ServiceIsAvailable } from '../checkers/availability.ts';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
@@ -13,7 +14,7 @@ import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
 import { TicketsAreEnforced } from '../checkers/tickets.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
-import { type DocumentTerms, documentOf } from '../world/documents.ts';
+import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
 import { acknowledgingOperators } from './acknowledging-operators.ts';
@@ -47,6 +48,8 @@ import { WritingAgents } from './writing-agents.ts';
 export const RECOVERY_MS = 120_000;
 /** How long the simulated cluster must stay healthy after it has recovered from all faults. */
 const REST_MS = 3000;
+/** Longer than any random fault lasts. */
+const UNATTENDED_MS = 35_000;
 const LOOK_MS = 250;
 /**
  * How long agents keep writing attributes after the fault phase. This overlaps with nodes rejoining, but ends well
@@ -95,6 +98,10 @@ const checkersOf = (
   ...(onFail ? [new BlockedResourcesAreNotTouched(cluster, (operation) => onFail[operation] === 'block')] : []),
 ];
 
+/** The availability checker does not evaluate tickets, conditions or capacities. With those, it tests only promises. */
+const watchedResources = ({ settings, tickets, shape }: DocumentTerms): readonly string[] =>
+  settings || tickets || shape ? [] : [DATA, ...SERVICE_MEMBERS];
+
 function ringOf({ nodeCount, terms }: ManagedScenario): ReturnType<typeof ringScenario> {
   const ring = ringScenario(nodeCount);
   if (terms.votes)
@@ -135,10 +142,17 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
     !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const promises = scenario.testsPromises ? [new PromisedTakeovers(cluster, random.stream('promises'))] : [];
+  const availability = new ServiceIsAvailable(cluster, {
+    resources: watchedResources(scenario.terms),
+    boundMs: AVAILABLE_WITHIN_MS,
+  });
+  const promises = scenario.testsPromises
+    ? [new PromisedTakeovers(cluster, availability, random.stream('promises'))]
+    : [];
   const checkers = [
     ...managedCheckers(cluster),
     ...checkersOf(cluster, scenario, behavior),
+    availability,
     writers,
     ...promises,
   ].filter(isWanted);
@@ -151,9 +165,10 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const operators = new Operators(cluster, scenario.terms);
   if (scenario.terms.shape) cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));
   const oldHosts = new ReplacedHostsStayPassive();
-  const parts = { scenario, behavior, operators, promises, oldHosts };
+  const parts = { scenario, behavior, operators, availability, promises, oldHosts };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
+    availability.restartClock();
     coverage.count(`fault: ${fault.name}`);
     say(`FAULT ${fault.index}: ${fault.words}`);
   });
@@ -180,6 +195,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
 interface RunParts {
   readonly scenario: ManagedScenario;
   readonly operators: Operators;
+  readonly availability: ServiceIsAvailable;
   readonly promises: readonly PromisedTakeovers[];
   /** Watches the hosts that have been replaced. */
   readonly oldHosts: ManagedChecker;
@@ -187,7 +203,7 @@ interface RunParts {
 
 function runPhases(
   cluster: ManagedCluster,
-  { scenario, operators, promises, oldHosts }: RunParts,
+  { scenario, operators, availability, promises, oldHosts }: RunParts,
   nemesis: ManagedNemesis,
   random: SeededRandom,
 ): void {
@@ -222,7 +238,14 @@ function runPhases(
   if (keepers) cluster.addChecker(keepers);
   keepers?.begin(faultsEndMs, () => nemesis.strikeNow());
   runUntil(faultsEndMs);
+  if (scenario.isUnattended) {
+    nemesis.withdraw();
+    availability.restartClock();
+    cluster.say('no further faults, and no operator');
+    cluster.say(availability.observe(UNATTENDED_MS, UNATTENDED_MS));
+  }
   nemesis.healAll();
+  availability.restartClock();
   cluster.say('all faults are repaired');
   const missing = (): string | null =>
     keepers?.tidyUp() ?? describeIncompleteRecovery(cluster, (document) => operators.termsOf(document));

@@ -83,7 +83,10 @@ export class DrbdVolume implements ManagedChecker {
       // The agent keeps trying with an up-to-date disk, and gives up with any other once the handler has failed.
       const isRefused = (): boolean =>
         this.#replicas.get(host)?.disk !== 'UpToDate' && !(host.manager && this.#isAsking(host.manager));
-      return { gate: (waitedMs) => (this.#mayWrite(host) ? 'open' : waitedMs >= REFUSAL_MS && isRefused() ? 'fails' : 'closed') };
+      return {
+        gate: (waitedMs) =>
+          this.#mayWrite(host) ? 'open' : waitedMs >= REFUSAL_MS && isRefused() ? 'fails' : 'closed',
+      };
     }
     const writes = resource === SERVICE_MEMBERS[0] && (operation === 'start' || operation === 'stop');
     return writes ? { gate: () => (this.isFrozen(host) ? 'closed' : 'open') } : {};

@@ -348,7 +348,12 @@ export class HostAgents {
     pass();
   }
 
-  #work(runs: Running[], run: Running, { durationMs, effectAt, takesEffect, exitCode }: AgentRun, leftMs: number): void {
+  #work(
+    runs: Running[],
+    run: Running,
+    { durationMs, effectAt, takesEffect, exitCode }: AgentRun,
+    leftMs: number,
+  ): void {
     const { queue } = this.#ports;
     const { operation } = run;
     const isRunning = (): boolean => this.#isPowered && run.state !== 'ended';

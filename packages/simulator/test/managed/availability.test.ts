@@ -1,0 +1,127 @@
+/** Tests that the availability checker rejects an outage, and grants each exception only while its cause lasts. */
+import { expect, test } from 'vitest';
+import type { AvailabilityException } from '../../src/managed/checkers/availability.ts';
+import { type Arbiter, ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
+
+const started = (arbiter: Arbiter = 'bmc'): ReferenceCluster => new ReferenceCluster(arbiter, 'node-1');
+const observe = ({ availability }: ReferenceCluster): string => availability.observe(5000, 15_000);
+
+function kill({ cluster }: ReferenceCluster, ...names: readonly string[]): void {
+  for (const name of names) cluster.cutPower(cluster.host(name), 'test');
+}
+
+function loseTheOnlyCurrentDisk(run: ReferenceCluster): void {
+  run.volume.isLinkBroken = true;
+  observe(run);
+  kill(run, 'node-1');
+}
+
+test('an outage is a violation although the status reports it', () => {
+  const run = started();
+  // The checker is not told of this fault, so it sees fit nodes that do not start the service.
+  for (const node of run.nodes) run.behavior.agents.set(`web start ${node}`, 'fails');
+  run.active.agents?.crashResource('web');
+  expect(() => observe(run)).toThrow(/the service is down after 120 s/);
+  expect(run.idle.manager?.core.status().verdict.state).toBe('down');
+});
+
+test('a service whose writes stay frozen does not count as running', () => {
+  const run = started();
+  for (const { manager } of run.cluster.hosts) manager?.stall(600_000);
+  run.volume.isLinkBroken = true;
+  expect(() => observe(run)).toThrow(/the service is frozen after 120 s/);
+});
+
+test('no exception excuses a broken promise', () => {
+  const run = started();
+  run.cluster.devices.disconnect(null, 'node-1');
+  expect(() => run.availability.failHost(run.active)).toThrow(/promised that node-2 takes over/);
+  expect(run.availability.exception).toBe('unfenceable peer');
+});
+
+test('the promotion of an outdated disk is a violation', () => {
+  const run = started();
+  loseTheOnlyCurrentDisk(run);
+  observe(run);
+  run.ask({ type: 'release-promotion', resource: 'data' });
+  expect(() => observe(run)).toThrow(/node-2 may write alone, but node-1 has done so/);
+});
+
+/** Each cause returns its repair. */
+const CAUSES: readonly (readonly [AvailabilityException, Arbiter, (run: ReferenceCluster) => () => unknown])[] = [
+  [
+    'operator setting',
+    'bmc',
+    (run) => {
+      run.ask({ type: 'stop', resource: 'service' });
+      return () => run.ask({ type: 'start', resource: 'service' });
+    },
+  ],
+  [
+    'no fit node',
+    'bmc',
+    (run) => {
+      run.idle.unlaunchable.add('all');
+      kill(run, 'node-1');
+      return () => run.idle.unlaunchable.clear();
+    },
+  ],
+  [
+    'no authority',
+    'bmc',
+    (run) => {
+      kill(run, 'node-1', 'node-2');
+      run.cluster.boot(run.idle);
+      return () => run.boot();
+    },
+  ],
+  [
+    'no authority',
+    'three-nodes',
+    (run) => {
+      kill(run, 'node-1', 'node-3');
+      return () => run.boot();
+    },
+  ],
+  [
+    'no authority',
+    'witness',
+    (run) => {
+      kill(run, 'node-1');
+      return run.cluster.witness.fail('down');
+    },
+  ],
+  [
+    'unfenceable peer',
+    'bmc',
+    (run) => {
+      kill(run, 'node-1');
+      return run.cluster.devices.disconnect(null, 'node-1');
+    },
+  ],
+  [
+    'data not provably current',
+    'bmc',
+    (run) => {
+      loseTheOnlyCurrentDisk(run);
+      return () => run.boot();
+    },
+  ],
+  [
+    'failed stop',
+    'bmc',
+    (run) => {
+      run.behavior.agents.set('web stop node-1', 'fails');
+      run.active.agents?.crashResource('address');
+      return run.cluster.devices.disconnect(null, 'node-1');
+    },
+  ],
+];
+
+test.each(CAUSES)('the exception "%s" applies with %s until its cause ends', (exception, arbiter, cause) => {
+  const run = started(arbiter);
+  const repair = cause(run);
+  expect(observe(run)).toBe(`exception: ${exception}`);
+  repair();
+  expect(observe(run)).toMatch(/^down for/);
+});
