@@ -9,6 +9,7 @@ import { readDocument } from '../environment.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
+import { readStateFile } from '../storage/state-file.ts';
 import { StateLog, unreadable } from '../storage/state-log.ts';
 
 export interface StoredCluster {
@@ -24,7 +25,8 @@ export interface StoredCluster {
 /** Reads the last state that was written to `directory`, and changes nothing. Rejects if there is no usable state. */
 export async function readStoredCluster(directory: string): Promise<StoredCluster> {
   const path = join(directory, 'state.log');
-  const state = translatedResponse(new StateLog().recover(await readFile(path), path)?.state);
+  const { log } = readStateFile(await readFile(path), path);
+  const state = translatedResponse(new StateLog().recover(log, path)?.state);
   if (!state) throw unreadable(`${path} contains no state yet`);
   return {
     events: state.journal.map(renderEntry),

@@ -13,11 +13,9 @@ import type { StoredEntry } from '../reporting/catalog.ts';
 import { readStoredState } from './state-reader.ts';
 
 const MAGIC = 'nyxstate';
-export const STATE_FORMAT = 4;
+export const STATE_FORMAT = 5;
 const HEADER_BYTES = MAGIC.length + 1;
 const RECORD_HEADER_BYTES = 8;
-/** The log is compacted once it exceeds this size. */
-const COMPACT_ABOVE_BYTES = 8 * 1024 * 1024;
 const RECORD_BYTES_MAX = 64 * 1024 * 1024;
 
 type StoredRecord =
@@ -46,7 +44,6 @@ export interface Recovered {
 
 export class StateLog {
   #sizeBytes = HEADER_BYTES;
-  #latest: string | null = null;
   #journal: StoredEntry[] = [];
   /**
    * Event log entries that have not been flushed to disk yet. The next write to the state log includes them, whatever
@@ -70,11 +67,7 @@ export class StateLog {
    */
   recover(bytes: Buffer, name: string): Recovered | null {
     if (bytes.length < HEADER_BYTES) return null;
-    const format = bytes[MAGIC.length];
-    if (bytes.toString('latin1', 0, MAGIC.length) !== MAGIC) throw unreadable(`${name} is not a Nyx state log`);
-    if (format !== STATE_FORMAT) {
-      throw unreadable(`${name} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`);
-    }
+    checkHeader(bytes, name);
     const { bodies, end, damagedBytes } = readRecords(bytes);
     this.#sizeBytes = end;
     return { ...this.#adopt(bodies, name), tornBytes: bytes.length - end, damagedBytes };
@@ -109,8 +102,7 @@ export class StateLog {
 
   /** Returns the write that appends a state. `text` is the state as JSON. */
   state(text: string): LogWrite {
-    this.#latest = `{"kind":"state","state":${text}}`;
-    return this.#append(this.#latest);
+    return this.#append(stateBody(text));
   }
 
   /** Returns the write that appends new journal entries. */
@@ -137,11 +129,10 @@ export class StateLog {
     this.#unflushed = [];
   }
 
-  /** Returns a compacted log with the journal and the latest state if this log is too large, otherwise `null`. */
-  rewritten(): Buffer | null {
-    if (this.#latest === null || this.#sizeBytes <= COMPACT_ABOVE_BYTES) return null;
+  /** Returns a new log with only the journal and the state `text`. */
+  rewritten(text: string): Buffer {
     const journal = encodeRecord(JSON.stringify({ kind: 'journal', entries: this.#journal }));
-    return Buffer.concat([StateLog.header(), journal, encodeRecord(this.#latest)]);
+    return Buffer.concat([StateLog.header(), journal, encodeRecord(stateBody(text))]);
   }
 
   /** Records that the result of {@link rewritten} has replaced the old log. */
@@ -150,6 +141,17 @@ export class StateLog {
     this.#unflushed = [];
   }
 }
+
+/** Throws `NYX_CLUSTER_STATE_UNREADABLE` unless `bytes` start with the header of this release's format. */
+export function checkHeader(bytes: Buffer, name: string): void {
+  const format = bytes[MAGIC.length];
+  if (bytes.toString('latin1', 0, MAGIC.length) !== MAGIC) throw unreadable(`${name} is not a Nyx state log`);
+  if (format !== STATE_FORMAT) {
+    throw unreadable(`${name} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`);
+  }
+}
+
+const stateBody = (text: string): string => `{"kind":"state","state":${text}}`;
 
 function encodeRecord(text: string): Buffer {
   const body = Buffer.from(text, 'utf8');
@@ -167,7 +169,8 @@ function readRecord(bytes: Buffer, at: number): { readonly body: Buffer; readonl
   if (at + RECORD_HEADER_BYTES > bytes.length) return null;
   const length = bytes.readUInt32BE(at);
   const start = at + RECORD_HEADER_BYTES;
-  if (length > RECORD_BYTES_MAX || start + length > bytes.length) return null;
+  // Zeros that a torn write has left would pass as an empty record, whose checksum is 0.
+  if (length === 0 || length > RECORD_BYTES_MAX || start + length > bytes.length) return null;
   const body = bytes.subarray(start, start + length);
   if (crc32(body) !== bytes.readUInt32BE(at + 4)) return null;
   return { body, end: start + length };
