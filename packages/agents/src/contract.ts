@@ -243,6 +243,15 @@ export interface AgentExecutor {
   /** Returns how this node would currently detect a failure of the resource. */
   deathDetection(resource: string): DeathDetection;
 
+  /** Whether the resource had processes at its last successful monitor, and has none now. Launches nothing. */
+  hasExited(resource: string): boolean;
+
+  /**
+   * Launches a shell that does nothing, by the same steps as an agent. Resolves to the error, or to `null` if it ran.
+   * Never rejects, but may take as long as a hung system disk does.
+   */
+  testLaunch(): Promise<string | null>;
+
   /**
    * Waits for agent processes left behind by a previous manager process, then kills them. Each gets until its own
    * timeout, but at most `waitMs`. Must finish before the first probe, because the probe's result is meaningless while

@@ -183,6 +183,9 @@ export type InputBody =
   | { readonly type: 'file-written'; readonly digest: string }
   | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentRecommendations | null>> }
   | { readonly type: 'launch-checked'; readonly resource: string; readonly status: OperationStatus }
+  /** The result of `test-launch`: why no process can be launched, or `null`. */
+  | { readonly type: 'launch-tested'; readonly error: string | null }
+  | { readonly type: 'exited-found'; readonly resources: readonly string[] }
   /** The result of `check-secrets`: the first secret that cannot be read, or `null` if all can. */
   | {
       readonly type: 'secrets-checked';
@@ -213,6 +216,8 @@ export interface Ending {
 /** A disk write. Writes are made in order. One with a token is answered by `persisted` or `persist-failed`. */
 export type Write =
   | { readonly type: 'state'; readonly text: string; readonly token: string | null }
+  /** Writes and flushes a block that holds no data. */
+  | { readonly type: 'test'; readonly token: string }
   | { readonly type: 'journal'; readonly entries: readonly StoredEntry[] }
   /** Saves a diverged history, both its state and its document, in the directory for diverged histories. */
   | { readonly type: 'diverged'; readonly file: string; readonly text: string; readonly document: string };
@@ -228,6 +233,10 @@ export type ResourceAgentWork =
   | { readonly type: 'cancel-all-recurring' }
   /** Finds out whether the operation would reach its agent now, without running it. Answered by `launch-checked`. */
   | { readonly type: 'check-launch'; readonly operation: OperationInFlight }
+  /** Launches a process that does nothing, the way an agent is launched. Answered by `launch-tested`, unless it hangs. */
+  | { readonly type: 'test-launch' }
+  /** Asks the kernel which of the resources have lost all their processes. Answered by `exited-found`. */
+  | { readonly type: 'find-exited'; readonly resources: readonly string[] }
   /** Tries to read the secrets that a proposed configuration needs. Answered by `secrets-checked`. */
   | { readonly type: 'check-secrets'; readonly commandId: string; readonly secrets: readonly NeededSecret[] }
   | { readonly type: 'describe'; readonly agents: readonly string[] };

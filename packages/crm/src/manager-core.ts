@@ -17,6 +17,7 @@ import { Checkpoint } from './member/checkpoint/checkpoint.ts';
 import { WriteHold } from './member/checkpoint/write-hold.ts';
 import { DiskHandler, requestSecretCheck } from './member/disk-handler.ts';
 import { type DryRunBasis, dryRunBasisOf } from './member/dry-run.ts';
+import { FitnessTests } from './member/fitness-tests.ts';
 import { Freeze } from './member/freeze.ts';
 import { LocalRole } from './member/local-role.ts';
 import { LocalWorkHandler } from './member/local-work-handler.ts';
@@ -28,7 +29,7 @@ import { WitnessHandler } from './member/witness/witness-handler.ts';
 import { recoveryRefusal } from './replicated/apply/commands/requests.ts';
 import type { ApplyContext, Consequence, ConsequenceOf } from './replicated/apply/context.ts';
 import { reportingUnexpectedEvents } from './replicated/machines/machine.ts';
-import type { Envelope } from './replicated/messages/messages.ts';
+import { type Envelope, isNote, type Note } from './replicated/messages/messages.ts';
 import { Replica } from './replicated/replica.ts';
 import { may } from './replicated/rules/authority.ts';
 import { isMembershipDurableFor } from './replicated/rules/durability.ts';
@@ -55,6 +56,7 @@ export class ManagerCore {
   readonly #bootstrapper = new Bootstrapper();
   readonly #ring = new RingWatch();
   readonly #reports: MemberReports;
+  readonly #fitness: FitnessTests;
   readonly #freeze: Freeze;
   readonly #witness: WitnessHandler;
   readonly #checkpoint: Checkpoint;
@@ -74,6 +76,13 @@ export class ManagerCore {
     this.#writeHold = new WriteHold(this.#replica, this.#ring, options.environment);
     this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state, () => this.#isWriteHeld);
     this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
+    this.#fitness = new FitnessTests({
+      self: options.self.name,
+      replica: this.#replica,
+      disk: this.#disk,
+      reports: this.#reports,
+      launchRetries: this.#localWork.launchRetries,
+    });
     this.#freeze = new Freeze(this.#replica);
     this.#witness = new WitnessHandler({
       ...options,
@@ -120,7 +129,8 @@ export class ManagerCore {
     this.#reports.reportRingVotes(this.#effects);
     this.#reports.reach.follow(this.#effects);
     this.#reports.probes.follow(this.#effects);
-    this.#reports.failWithheldWrites(this.#effects);
+    this.#fitness.take(input, this.#effects);
+    this.#reports.failUnfinishedWrites(this.#effects);
   }
 
   /** A manager that resumes has missed the announcements, so it takes their deadlines from the state. */
@@ -188,6 +198,8 @@ export class ManagerCore {
       case 'unsent':
         return this.#unsent.take(input, this.#effects);
       case 'witness-answer':
+      case 'launch-tested':
+      case 'exited-found':
         return;
       case 'silence':
         return this.#takeSilence(input);
@@ -259,12 +271,8 @@ export class ManagerCore {
 
   #takeMessage(envelope: Envelope): void {
     const { sender, body } = envelope;
-    if (body.type === 'unsent') return this.#unsent.takeReport(this.#replica.nameOf(sender.node), body, this.#effects);
-    if (body.type === 'contact') return this.#writeHold.takeContact(body.contact, this.#effects);
-    if (body.type === 'holder-seen') {
-      if (sender.node !== this.#options.self.id) this.#localWork.holder.take(body);
-      return;
-    }
+    if (this.#controller.unfit.takeMessage(this.#replica.nameOf(sender.node), body, this.#nowMs)) this.#noteChange();
+    if (isNote(body)) return this.#takeNote(sender.node, body);
     this.#freeze.takeMessage(envelope, this.#effects);
     this.#replica.takeMessage(envelope);
     // This message can change the failover readiness in the status, although it causes no new plan.
@@ -273,6 +281,12 @@ export class ManagerCore {
     // Probe results change no plan, but the DC reviews the services when it plans.
     if (body.type === 'probed') this.#noteChange();
     if (sender.node === this.#options.self.id) this.#controller.noteDelivery(body, this.#effects);
+  }
+
+  #takeNote(sender: number, note: Note): void {
+    if (note.type === 'unsent') this.#unsent.takeReport(this.#replica.nameOf(sender), note, this.#effects);
+    if (note.type === 'contact') this.#writeHold.takeContact(note.contact, this.#effects);
+    if (note.type === 'holder-seen' && sender !== this.#options.self.id) this.#localWork.holder.take(note);
   }
 
   /** Carries out the consequences of the applied messages, in order. */

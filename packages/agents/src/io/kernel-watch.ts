@@ -67,6 +67,10 @@ export class KernelWatch implements DeathWatch {
       : { by: 'monitor interval', reason: t`the program that watches for ${kind} changes on this host is not running` };
   }
 
+  hasProcesses(request: OperationRequest): boolean {
+    return watchedPart(request) === null && this.#groups.isPopulated(request.resource);
+  }
+
   /**
    * Starts the watcher program for this kind of resource in advance, so that a later resource start does not wait for
    * it. The program then keeps running.

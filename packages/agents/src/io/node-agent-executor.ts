@@ -46,6 +46,8 @@ export type OnKernelNotice = (notice: 'processes ended' | 'state changed') => vo
 /** Notifies the executor that a resource may have failed. */
 export interface DeathWatch {
   detection(resource: string): DeathDetection;
+  /** Whether the resource has processes that do its work. An address or a mount has none. */
+  hasProcesses(request: OperationRequest): boolean;
   /** Prepares to watch a resource that is being probed on this node and may run here later. */
   prepare(request: OperationRequest): void;
   /** Starts watching the resource of `request`. */
@@ -58,6 +60,7 @@ export interface DeathWatch {
 export interface AgentExecutorParts {
   readonly classOf: (agent: string) => ResourceAgentClass;
   readonly records: OperationRecords;
+  readonly testLaunch: AgentExecutor['testLaunch'];
   readonly deathWatch: DeathWatch;
   readonly wallClock: WallClock;
   readonly log: AgentLog;
@@ -102,6 +105,8 @@ export class NodeAgentExecutor implements AgentExecutor {
   readonly #listeners = new Set<(report: RecurringReport) => void>();
   /** The last known state of each resource, as the exit code of a monitor. */
   readonly #lastCodes = new Map<string, number | null>();
+  /** The last successful monitor of each resource that had processes then. */
+  readonly #withProcesses = new Map<string, OperationRequest>();
   #isClosed = false;
 
   constructor(parts: AgentExecutorParts) {
@@ -200,6 +205,15 @@ export class NodeAgentExecutor implements AgentExecutor {
     return this.#parts.deathWatch.detection(resource);
   }
 
+  hasExited(resource: string): boolean {
+    const monitor = this.#withProcesses.get(resource);
+    return monitor !== undefined && !this.#parts.deathWatch.hasProcesses(monitor);
+  }
+
+  testLaunch(): Promise<string | null> {
+    return this.#parts.testLaunch();
+  }
+
   sweepLeftovers(waitMs: number): Promise<readonly LeftoverOperation[]> {
     return this.#parts.records.sweep(waitMs);
   }
@@ -247,8 +261,16 @@ export class NodeAgentExecutor implements AgentExecutor {
       const result = operationResult(request, outcome);
       const isInformative = request.action !== 'notify' && !(request.intervalMs > 0 && result.status === 'cancelled');
       if (isInformative) this.#lastCodes.set(request.resource, impliedMonitorCode(request.action, result));
+      if (result.status === 'done') this.#noteProcesses(request, result);
       return result;
     });
+  }
+
+  #noteProcesses(request: OperationRequest, { exitCode }: OperationResult): void {
+    const { action, resource } = request;
+    const isRunning = action === 'monitor' && (exitCode === OCF_EXIT.success || exitCode === OCF_EXIT.runningPromoted);
+    if (isRunning && this.#parts.deathWatch.hasProcesses(request)) this.#withProcesses.set(resource, request);
+    else if (isRunning || CHANGING_ACTIONS.has(action)) this.#withProcesses.delete(resource);
   }
 
   /** Launches the agent after the operation's start delay, when its turn has come. The timeout begins only then. */

@@ -105,7 +105,7 @@ export class ResourceGroups implements AgentGroups {
     if ('missing' in this.#root && !this.#adopted.has(resource)) {
       return { by: 'monitor interval', reason: this.#root.missing };
     }
-    if (!this.#isPopulated(resource)) {
+    if (!this.isPopulated(resource)) {
       return { by: 'monitor interval', reason: t`the resource has no processes in its control group` };
     }
     return this.#watched.has(resource)
@@ -134,7 +134,7 @@ export class ResourceGroups implements AgentGroups {
       if (this.#adopted.has(resource)) add(dirname(directory), basename(directory));
       if (watched.inode !== null || !this.#adopted.has(resource))
         add(join(directory, 'cgroup.events'), 'cgroup.events');
-      watched.wasPopulated = this.#isPopulated(resource);
+      watched.wasPopulated = this.isPopulated(resource);
     } catch {
       // The cgroup cannot be watched: the resource was never started in its own cgroup on this node, or the host has
       // run out of inotify watches.
@@ -165,13 +165,14 @@ export class ResourceGroups implements AgentGroups {
     return 'missing' in this.#root ? null : join(this.#root.directory, groupName(resource));
   }
 
-  #isPopulated(resource: string): boolean {
+  isPopulated(resource: string): boolean {
     const directory = this.#directory(resource);
     if (directory === null) return false;
     try {
       return /^populated 1$/m.test(readFileSync(join(directory, 'cgroup.events'), 'latin1'));
-    } catch {
-      return false;
+    } catch (error) {
+      // A manager without free descriptors must not take a running resource for dead.
+      return ['EMFILE', 'ENFILE', 'ENOMEM'].includes((error as NodeJS.ErrnoException).code ?? '');
     }
   }
 
@@ -185,7 +186,7 @@ export class ResourceGroups implements AgentGroups {
       return;
     }
     const { wasPopulated } = watched;
-    watched.wasPopulated = this.#isPopulated(resource);
+    watched.wasPopulated = this.isPopulated(resource);
     if (wasPopulated && !watched.wasPopulated) this.#listeners.get(resource)?.();
   }
 

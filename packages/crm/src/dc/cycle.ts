@@ -4,7 +4,8 @@
  * 1. **Observe.** Each change of the replicated state makes a plan due. A lost node is fenced without waiting for it.
  * 2. **Plan.** The state becomes the scheduler's model, and the scheduler returns a graph of actions. No plan is stored:
  *    the next one is computed from the next state, with the operations in flight as an input.
- * 3. **Fence.** The DC fences the nodes that are lost, that an operator has named, or that the plan needs fenced.
+ * 3. **Fence.** The DC fences the nodes that are lost, that an operator has named, that the plan needs fenced, or that
+ *    are unfit and keep a service down.
  * 4. **Gate.** The actions without pending predecessors pass safety checks that do not rely on the scheduler.
  * 5. **Dispatch.** The DC multicasts the actions that have passed. If there are none, and no work is in flight, it
  *    reports that the cluster has settled.
@@ -80,6 +81,7 @@ import { MissedHeartbeatHandler, type MissedHeartbeatView } from './fencing/miss
 import { PowerStatusHandler, type PowerStatusReply } from './fencing/power-status-handler.ts';
 import { neededTargets } from './fencing/targets.ts';
 import { UnfencingReconciler } from './fencing/unfencing-reconciler.ts';
+import { UnfitWatch } from './fencing/unfit-watch.ts';
 import { placementAttributeChanges } from './planning/attribute-changes.ts';
 import { type DispatchInput, dispatchOf } from './planning/dispatch.ts';
 import { TargetStops } from './planning/migration-stops.ts';
@@ -142,10 +144,11 @@ export class Controller {
   #planning: PlanningState = 'idle';
   /** One per manager, so that the numbers of its power status queries are unique. */
   readonly power = new PowerStatusHandler();
-  // Every member feeds these three, because any member may become the DC.
+  // Every member feeds these four, because any member may become the DC.
   readonly absences = new AbsenceWatch();
   readonly fencing = new FencingReconciler(this.power);
   readonly silence = new MissedHeartbeatHandler(this.power);
+  readonly unfit = new UnfitWatch();
   readonly #alerts = new IncidentReconciler();
   readonly #unfencing = new UnfencingReconciler();
   readonly #watch = new OperationWatch();
@@ -170,7 +173,7 @@ export class Controller {
   }
 
   takeTimer(view: ControllerView | null, id: string, effects: Effects): void {
-    const waiting = [this.#unfencing, this.#alerts, this.#pause, this.#spacing, this.#targetStops];
+    const waiting = [this.unfit, this.#unfencing, this.#alerts, this.#pause, this.#spacing, this.#targetStops];
     if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) return this.noteChange(view, effects);
     const before = effects.send.length;
     const fencingView = view && may(view, 'fence') ? view : null;
@@ -212,6 +215,7 @@ export class Controller {
     this.#inTransit = 0;
     this.#shutdownsSent = [];
     this.fencing.reset(effects);
+    this.unfit.reset();
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
     this.#alerts.reset(effects);
@@ -249,13 +253,13 @@ export class Controller {
     const { state, epochMs } = view;
     const model = clusterModel(view);
     const plan = view.schedule(model);
-    this.#fence(view, plan, effects);
+    this.#fence(view, model, plan, effects);
     if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
     const drainPlans = drainingNodes(state).map((node) => this.#drain(view, node, effects));
     const dispatch = this.#dispatch(view, effects, this.#gate(view, model, plan, effects));
     if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
     if (dispatch) this.#pause.begin(state, dispatch, effects);
-    else if (!state.settled && effects.send.length === 0 && hasSettled(view)) {
+    else if (!state.settled && effects.send.length === 0 && hasSettled(view) && !this.unfit.isDeciding(state)) {
       const blocked = blockedResources(state, view.configuration, model, plan);
       effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
     }
@@ -267,8 +271,9 @@ export class Controller {
 
   /** Dispatches only the part of the plan that a frozen cluster may carry out. */
   #decideWhileFrozen(view: ControllerView, effects: Effects): void {
-    const plan = view.schedule(clusterModel(view));
-    this.#fence(view, plan, effects);
+    const model = clusterModel(view);
+    const plan = view.schedule(model);
+    this.#fence(view, model, plan, effects);
     const mayShutDown = (node: string | null): boolean =>
       node !== null && !this.#shutdownsSent.includes(node) && hasStoppedAll(view, node, []);
     const ready = readyActions(plan).filter(
@@ -290,8 +295,14 @@ export class Controller {
    * (`fencing/fencing-machine.ts`). The node that a `started` message names launches the fence agent
    * (`member/fencing/agent-runs.ts`). Only the delivered `succeeded` message lets a later plan take over.
    */
-  #fence(view: ControllerView, plan: Schedule, effects: Effects): void {
-    if (may(view, 'fence')) this.fencing.reconcile(view, neededTargets(view, plan), effects);
+  #fence(view: ControllerView, model: ClusterModel, plan: Schedule, effects: Effects): void {
+    if (!may(view, 'fence')) return this.unfit.reset();
+    const needs = neededTargets(view, plan);
+    this.fencing.reconcile(
+      view,
+      view.isFrozen ? needs : this.unfit.review(view, { model, plan }, needs, effects),
+      effects,
+    );
   }
 
   /** Dispatches the probes and stops that drain a fabric-fenced node, and returns their plan. */

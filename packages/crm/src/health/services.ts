@@ -36,6 +36,7 @@ import {
   type NodeRecord,
 } from '../replicated/state/cluster-state.ts';
 import { listFailures } from '../replicated/state/failures.ts';
+import { hasExitedUnmonitored, isUnfit, unfitSeq } from '../replicated/state/fitness.ts';
 import type { ServiceIncident } from '../replicated/state/incidents.ts';
 import { findInstance } from '../replicated/state/instance.ts';
 import {
@@ -47,6 +48,7 @@ import {
 } from '../replicated/state/instance-queries.ts';
 import { entriesAbout, entriesOfKind, findEntry } from '../replicated/state/journal.ts';
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../replicated/state/overrides.ts';
+import { probeResultOf } from '../replicated/state/probe-results.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
 import { compareProbes, FINDING_DELAY_MS, PROBE_GAP_MS, type ProbeComparison } from './client-probes.ts';
@@ -58,8 +60,8 @@ import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 export type ServiceHealth =
   /** Only alerts get `stoppedMembers`, the members that are stopped on purpose. */
   | { readonly is: 'up'; readonly node: string | null; readonly stoppedMembers?: readonly string[] }
-  /** Its state cannot be checked now. */
-  | { readonly is: 'unknown' }
+  /** Its state cannot be checked now. `unmonitoredOn` is the node that runs it, if that cannot launch its monitor. */
+  | { readonly is: 'unknown'; readonly unmonitoredOn?: string }
   /** The service need not run. `stop` is present if it was running until the current transition. */
   | { readonly is: 'stopped'; readonly stop?: { readonly causeSeq: number | null } }
   | { readonly is: 'maintenance'; readonly lastSeenOn?: readonly string[] }
@@ -176,7 +178,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     const critical = wanted.filter(({ meta }) => meta.critical);
     const all = (critical.length > 0 ? critical : wanted).flatMap(({ primitive }) => healths.get(primitive.id) ?? []);
     const absent = all.filter(({ is }) => is === 'down' || is === 'unknown');
-    const health = absent.find((each) => !isHostRestart(each)) ??
+    const health = absent.find((each) => !isHostRestart(each) && !isUnmonitored(each)) ??
       absent[0] ??
       all.find(({ is }) => is !== 'up') ??
       all.at(-1) ?? { is: 'stopped' };
@@ -208,6 +210,11 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
   };
   const all = new Map([...tops].map(([id, members]) => [id, assess(id, members)]));
   for (const [id, assessment] of all) if (probed.has(id)) all.set(id, withProbe(state, id, assessment, placesOf(id)));
+  for (const [id, own] of all) {
+    const isProven =
+      isUnmonitored(own.health) && usersOf.get(id)?.some((user) => probeResultOf(state, user) === 'answered');
+    if (isProven) all.set(id, { ...own, health: { is: 'up', node: placesOf(id)[0] ?? null } });
+  }
   // A resource that only supports services which answer, such as their disk, is not down for any client either.
   for (const id of services.flatMap(({ id, parts }) => (all.get(id)?.fault ? parts : []))) {
     const own = all.get(id);
@@ -232,7 +239,12 @@ function withProbe(
   const { health, stopped } = assessment;
   const [node] = places;
   // A response proves nothing about a service that runs nowhere: another host may have its address.
-  if (node === undefined || health.is === 'stopped' || health.is === 'unknown') return assessment;
+  if (node === undefined || health.is === 'stopped') return assessment;
+  if (health.is === 'unknown') {
+    // Without a monitor, the probe is all that the cluster knows.
+    const isProbed = isUnmonitored(health) && probeResultOf(state, id) !== null;
+    return isProbed ? withProbe(state, id, { ...assessment, health: { is: 'up', node } }, places) : assessment;
+  }
   const probe = compareProbes(state, id, health.is !== 'down');
   if (probe === null) return assessment;
   if (!probe.isConfirmed || probe.finding === 'partly-answered') return { ...assessment, probe };
@@ -245,6 +257,7 @@ function withProbe(
     health: {
       ...OUTAGE,
       node,
+      causeSeq: isUnfit(findNode(state, node)) ? unfitSeq(state, node) : null,
       isSudden,
       lastUpAgoMs,
       cause: { type: 'unanswered', node, isUnmonitored: health.is === 'maintenance' },
@@ -368,7 +381,8 @@ function assessMember(
   const monitored = running.filter((name) => !names.some((each) => hasLaunchFailure(state, each, name)));
   const node = monitored.find((name) => !names.some((each) => isRestartedByHost(findInstance(state, each, name))));
   if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
-  if (monitored.length < running.length) return { is: 'unknown' };
+  const unmonitoredOn = running.find((name) => !monitored.includes(name));
+  if (unmonitoredOn !== undefined) return unmonitoredHealth(state, placed, names, unmonitoredOn);
   if (monitored[0] !== undefined) {
     const cause: OutageCause = { type: 'restarting', resource: placed.primitive.id, node: monitored[0] };
     return { ...OUTAGE, node: cause.node, isSudden: false, cause };
@@ -381,6 +395,21 @@ function assessMember(
     return { is: 'maintenance', lastSeenOn: places };
   return assessDownMember(view, placed, activity, mustBePromoted);
 }
+
+function unmonitoredHealth(
+  state: ClusterState,
+  { primitive }: PlacedPrimitive,
+  names: readonly string[],
+  node: string,
+): ServiceHealth {
+  if (!names.some((name) => hasExitedUnmonitored(state, findInstance(state, name, node))))
+    return { is: 'unknown', unmonitoredOn: node };
+  const reason = t`its processes have exited, and its agent cannot be launched`;
+  const cause: OutageCause = { type: 'failed', resource: primitive.id, node, operation: 'monitor', reason };
+  return { ...OUTAGE, node, causeSeq: unfitSeq(state, node), cause };
+}
+
+const isUnmonitored = (health: ServiceHealth): boolean => health.is === 'unknown' && health.unmonitoredOn !== undefined;
 
 /** Returns an outage if the primitive is a floating address on a node that clients cannot reach, or else `null`. */
 function unreachableAddressOutage(

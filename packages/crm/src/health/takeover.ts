@@ -10,6 +10,7 @@ import {
   floatingAddresses,
   isExcludedFrom,
   primitiveOf,
+  replicatedDisks,
   topLevelOf,
   withoutNumber,
 } from '@nyx/config';
@@ -18,9 +19,10 @@ import type { Environment } from '../replicated/apply/context.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { Successor } from '../replicated/messages/alert-messages.ts';
 import { votesOf, wouldHaveQuorum } from '../replicated/rules/authority.ts';
+import { isDurable } from '../replicated/rules/durability.ts';
 import { unpromotableVolumes } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
-import { type ConfiguredState, onlineNames } from '../replicated/state/cluster-state.ts';
+import { type ConfiguredState, findNode, onlineNames } from '../replicated/state/cluster-state.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
 import { phrase } from '../reporting/phrases.ts';
@@ -217,7 +219,7 @@ function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, n
 }
 
 /** Returns the reason why no resource at all can fail over from the node, or `null`. */
-function obstacleTo({ state, configuration }: ConfiguredState, node: string): Obstacle | null {
+export function obstacleTo({ state, configuration }: ConfiguredState, node: string): Obstacle | null {
   const others = state.nodes.filter(({ name }) => name !== node);
   const nodes = unavailableNodes(state, others);
   if (nodes.length === others.length)
@@ -227,6 +229,10 @@ function obstacleTo({ state, configuration }: ConfiguredState, node: string): Ob
   const present = others.filter(isOnline).map(({ name }) => name);
   if (!wouldHaveQuorum(configuration, { voters: present }))
     return { cause: 'quorum', why: phrase('successors-inquorate', { nodes: present }) };
+  const unwritable = present.filter((name) => findNode(state, name)?.diskError);
+  const disks = present.filter((name) => !unwritable.includes(name));
+  if (replicatedDisks(configuration).length > 0 && !isDurable(configuration, false, { disks }))
+    return { cause: 'nodes-unavailable', why: phrase('claim-not-storable', { nodes: unwritable }) };
   if (configuration.quorum.twoNode && state.primary.survivorOnDisk === node)
     return { cause: 'other', why: phrase('join-not-written', { node }) };
   const votes = votesOf(configuration, present);

@@ -7,6 +7,7 @@ import {
   isNodeFabricFenced,
   type NodeRecord,
 } from '../replicated/state/cluster-state.ts';
+import { isUnfit } from '../replicated/state/fitness.ts';
 import type { UnavailableNode } from '../reporting/resource-phrases.ts';
 
 /** Returns the nodes among `nodes` that cannot run resources, each with the reason. */
@@ -22,7 +23,8 @@ export function unavailability(state: ClusterState, node: NodeRecord): Unavailab
   if (isOnline(node) && isNodeFabricFenced(state, name)) return 'fabric-fenced';
   switch (condition) {
     case 'online':
-      return isInStandby(state, name) ? 'standby' : null;
+      if (isInStandby(state, name)) return 'standby';
+      return isUnfit(node) ? 'unfit' : null;
     case 'joining':
     case 'manager-gone':
       return 'starting';

@@ -6,6 +6,7 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import type { LaterKind } from '@nyx/contract/event-kinds';
 import { type ClusterState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { isUnfit } from '../replicated/state/fitness.ts';
 import { nodesOfSubject } from '../replicated/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { isClusterRestart, namedIn } from './event-subjects.ts';
@@ -65,6 +66,9 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
         // One failed network adapter takes down the links to all peers.
         ...linkEnds(entry).map((end) => tie('mentions', `adapter ${data.link} ${end}`, SAME_FAULT_MS)),
       ];
+    case 'node-unfit':
+    case 'node-fit':
+      return [flapping(`unfit ${node}`, kind === 'node-fit')];
     case 'network':
       return [flapping(`network ${node}`, entry.code === 'network-recovered')];
     case 'data':
@@ -76,7 +80,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
       return [tie('mentions', `failure ${node} ${resource}`, FLAPPING_MS)];
     case 'launch-failed':
     case 'launch-recovered':
-      return [flapping(`launch ${node} ${resource}`, kind === 'launch-recovered')];
+      return [flapping(`launch ${node} ${resource}`, kind === 'launch-recovered'), tie('follows', `unfit ${node}`)];
     case 'problem':
     case 'problem-resolved':
       return problemTies(entry);
@@ -109,7 +113,7 @@ function problemTies({ kind, parameters: { subjects } }: StoredEntry): readonly 
   return (Array.isArray(subjects) ? subjects : []).flatMap((subject: string) => {
     const nodes = nodesOfSubject(subject);
     const related = [
-      ...nodes.flatMap((node) => [`node ${node}`, `network ${node}`]),
+      ...nodes.flatMap((node) => [`node ${node}`, `network ${node}`, `unfit ${node}`]),
       ...(subject.includes(' link:') ? LINK_NUMBERS.map((link) => `link ${link} ${nodes.join(' ')}`) : []),
       ...(subject.includes(' witness:') ? ['witness'] : []),
     ];
@@ -163,6 +167,8 @@ export function conditionHolds(key: string, state: ClusterState, configuration: 
       return rest.every((node) => !configuration || Number(first) < (configured(node)?.links.length ?? 0));
     case 'network':
       return findNode(state, first)?.networkFailure != null;
+    case 'unfit':
+      return isUnfit(findNode(state, first));
     case 'replica':
       return (findNode(state, first)?.replicas ?? []).some(
         ({ name, disk, connection }) => name === rest[0] && (disk !== 'UpToDate' || connection === 'StandAlone'),

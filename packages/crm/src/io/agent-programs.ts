@@ -41,6 +41,8 @@ const FENCING_WAIT_MS = 120_000;
 
 /** How long a command is retried while this partition may not make changes. */
 const UNDECIDED_MS = 600_000;
+/** How long a claim is retried that a member cannot store. The DC fences that member meanwhile, if it safely can. */
+const UNSTORED_CLAIM_MS = 30_000;
 const UNDECIDED_LOOK_MS = 500;
 const UNDECIDED: readonly NyxErrorCode[] = [
   'NYX_CLUSTER_NOT_READY',
@@ -130,11 +132,16 @@ export class AgentPrograms {
 
   async #submitWithRetry(command: ClusterCommand): Promise<unknown> {
     const giveUpMs = performance.now() + UNDECIDED_MS;
+    let unstoredSinceMs: number | undefined;
     for (;;) {
       try {
         return await this.#parts.service.submit(command);
       } catch (error) {
-        if (!isNyxError(error) || !UNDECIDED.includes(error.code) || performance.now() >= giveUpMs) throw error;
+        if (!isNyxError(error) || performance.now() >= giveUpMs) throw error;
+        if (error.code === 'NYX_CLUSTER_NOT_DURABLE' && command.type === 'claim-promotion') {
+          unstoredSinceMs ??= performance.now();
+          if (performance.now() - unstoredSinceMs >= UNSTORED_CLAIM_MS) throw error;
+        } else if (!UNDECIDED.includes(error.code)) throw error;
       }
       // DRBD's writes are frozen meanwhile, so do not let the interval pass once the peer is fenced.
       const fenced = Promise.withResolvers<void>();

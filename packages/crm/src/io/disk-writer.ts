@@ -23,6 +23,8 @@ export class DiskWriter {
   readonly #log: Log;
   #waiting: Write[] = [];
   #running: Promise<void> | null = null;
+  /** A failed disk is tried every second, but logged once. */
+  #lastError: string | null = null;
 
   constructor(store: StateStore, feed: (input: InputBody) => void, log: Log) {
     this.#store = store;
@@ -41,15 +43,19 @@ export class DiskWriter {
   }
 
   async #carryOut(write: Write): Promise<void> {
-    const token = write.type === 'state' ? write.token : null;
+    const token = 'token' in write ? write.token : null;
     try {
       await this.#put(write);
-      // Only a state write proves that the disk works. A small journal entry may still fit on a nearly full disk.
-      if (write.type === 'state') this.#feed({ type: 'persisted', token: token ?? '' });
+      // A small journal entry may still fit on a nearly full disk, so it does not prove that the disk works.
+      if (!('token' in write)) return;
+      this.#lastError = null;
+      this.#feed({ type: 'persisted', token: token ?? '' });
     } catch (error) {
       const reason = errorMessage(error);
-      this.#log.log('error', 'could not write the cluster state to disk', { reason });
-      this.#feed({ type: 'persist-failed', token, reason });
+      if (reason !== this.#lastError) this.#log.log('error', 'could not write the cluster state to disk', { reason });
+      this.#lastError = reason;
+      // That file is only for the operator, and has no reserved space.
+      if (write.type !== 'diverged') this.#feed({ type: 'persist-failed', token, reason });
     }
   }
 
@@ -57,6 +63,8 @@ export class DiskWriter {
     switch (write.type) {
       case 'state':
         return this.#store.writeState(write.text);
+      case 'test':
+        return this.#store.test();
       case 'journal':
         return this.#store.writeJournal(write.entries);
       case 'diverged': {

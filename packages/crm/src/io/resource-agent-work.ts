@@ -65,6 +65,14 @@ export class ResourceAgentRunner {
         return;
       case 'check-launch':
         return void this.#checkLaunch(work.operation);
+      case 'test-launch':
+        return void executor
+          .testLaunch()
+          .then((error) => this.#feed({ type: 'launch-tested', error: error && clip(error) }));
+      case 'find-exited': {
+        const resources = work.resources.filter((resource) => executor.hasExited(resource));
+        return queueMicrotask(() => this.#feed({ type: 'exited-found', resources }));
+      }
       case 'check-secrets':
         return void this.#checkSecrets(work);
       case 'describe':

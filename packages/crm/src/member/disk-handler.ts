@@ -28,6 +28,9 @@ const LIGHT_WRITE_DELAY_MS = 60_000;
 /** How long the source delays a snapshot for a joining member while its own write is pending. */
 const SNAPSHOT_TIMEOUT_MS = 10_000;
 
+/** The token of the write that tests the disk. Only one such write is pending at a time. */
+export const TEST_TOKEN = 'test';
+
 type DiskConsequence = ConsequenceOf<
   'write' | 'snapshot' | 'diverged' | 'component-changed' | 'terms-changed' | 'configuration-changed'
 >;
@@ -42,10 +45,12 @@ type Purpose =
   | { readonly type: 'snapshot'; readonly epoch: string; readonly parts: readonly Snapshot[] };
 
 export class DiskHandler {
-  /** The error of the last write, or `null` if the disk is writable. */
+  /** The first error since the last successful write, or `null` if the disk is writable. */
   diskError: string | null = null;
   /** A diverged history that was saved to a file and still has to be reported to the other members. */
   savedDivergence: { readonly versions: Phrase; readonly file: string } | null = null;
+  /** A write has passed its deadline, and has not returned since. */
+  isHung = false;
   /** The tokens of writes that were not made because the replica has a fault. The disk keeps the last good state. */
   readonly withheld: string[] = [];
   /** The generation of the witness's record that the state on disk knows. */
@@ -152,6 +157,23 @@ export class DiskHandler {
       if (token !== null) this.withheld.push(token);
       return;
     }
+    // Writes without a token replace each other in the queue, so they do not pile up behind a hung one.
+    this.#writeState(replica, this.isHung ? null : token, effects);
+  }
+
+  /** Tests the disk. After an error only the state itself counts, since a test block may fit where the state does not. */
+  test(replica: Replica, effects: Effects): void {
+    const mayWriteState = replica.isPrimary && !this.#isHeld() && replica.integrity.fault === null;
+    if (this.diskError !== null && mayWriteState) this.#writeState(replica, TEST_TOKEN, effects);
+    else effects.writes.push({ type: 'test', token: TEST_TOKEN });
+  }
+
+  /** The tokens of the writes that wait for a hung disk, and so count as failed. */
+  get overdue(): readonly string[] {
+    return this.isHung ? [...this.#purposes.keys()] : [];
+  }
+
+  #writeState(replica: Replica, token: string | null, effects: Effects): void {
     this.#writeJournal(replica, effects);
     effects.writes.push({ type: 'state', text: JSON.stringify({ ...replica.state, journal: [] }), token });
   }

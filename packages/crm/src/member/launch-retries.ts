@@ -38,21 +38,26 @@ export class LaunchRetries {
 
   takeTimer(id: string, replica: Replica, effects: Effects): void {
     if (id !== TIMER) return;
-    for (const { resource, node } of launchFailures(replica.state)) {
-      const operation = this.#latest.get(resource);
-      if (node !== this.#self || operation === undefined || this.#checking.has(resource)) continue;
-      this.#checking.add(resource);
-      effects.agents.push({ type: 'check-launch', operation });
-    }
+    for (const { resource, node } of launchFailures(replica.state))
+      if (node === this.#self) this.check(resource, effects);
     this.#isArmed = false;
     this.follow(replica, effects);
+  }
+
+  /** Tries to launch the resource's agent. Returns whether a `launch-checked` input will follow. */
+  check(resource: string, effects: Effects): boolean {
+    const operation = this.#latest.get(resource);
+    if (operation === undefined) return false;
+    if (!this.#checking.has(resource)) effects.agents.push({ type: 'check-launch', operation });
+    this.#checking.add(resource);
+    return true;
   }
 
   takeCheck({ resource, status }: InputOf<'launch-checked'>, replica: Replica, effects: Effects): void {
     this.#checking.delete(resource);
     const instance = findInstance(replica.state, resource, this.#self);
     const kind = this.#latest.get(resource)?.kind;
-    if (!replica.inSync || !instance || !kind || isLaunchFailure(instance, kind, status)) return;
+    if (!replica.inSync || !instance?.launchFailure || !kind || isLaunchFailure(instance, kind, status)) return;
     effects.send.push({ type: 'launchable', resource });
   }
 }

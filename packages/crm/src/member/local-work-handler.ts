@@ -74,12 +74,12 @@ export class LocalWorkHandler {
 
   readonly #attributes: AttributeHandler;
   readonly powerChecks: PowerCheckHandler;
-  readonly #launchRetries: LaunchRetries;
+  readonly launchRetries: LaunchRetries;
 
   constructor(self: string) {
     this.#self = self;
     this.#attributes = new AttributeHandler(self);
-    this.#launchRetries = new LaunchRetries(self);
+    this.launchRetries = new LaunchRetries(self);
     this.powerChecks = new PowerCheckHandler(self);
     this.fenceAgents = new FenceAgentRuns(self, this.powerChecks);
   }
@@ -96,7 +96,7 @@ export class LocalWorkHandler {
             resource: operation.resource,
             target: operation.migration.target,
           });
-        this.#launchRetries.noteOperation(operation);
+        this.launchRetries.noteOperation(operation);
         const recurring = operation.kind === 'monitor' && operation.intervalMs > 0;
         effects.agents.push({ type: recurring ? 'schedule' : 'execute', operation });
         return;
@@ -174,6 +174,8 @@ export class LocalWorkHandler {
         return this.#attributes.write(input, replica, effects);
       case 'device-checked': {
         const { device, working, reason, durationMs } = input;
+        // The check of a node that cannot launch agents says nothing about the device.
+        if (!working && findNode(replica.state, this.#self)?.launchError) return;
         effects.send.push({ type: 'device-checked', device, working, reason, durationMs });
         return this.powerChecks.noteChecked(device, working, replica, effects);
       }
@@ -185,7 +187,7 @@ export class LocalWorkHandler {
       case 'power-checked':
         return this.powerChecks.take(input, replica, effects);
       case 'launch-checked':
-        return this.#launchRetries.takeCheck(input, replica, effects);
+        return this.launchRetries.takeCheck(input, replica, effects);
       case 'described': {
         const agents = changedMetadata(replica.state, input.agents);
         if (Object.keys(agents).length > 0) effects.send.push({ type: 'described', agents });
@@ -229,7 +231,7 @@ export class LocalWorkHandler {
     const { configuration, state } = replica;
     this.#attributes.follow(replica, effects);
     if (!configuration || !replica.inSync) return;
-    this.#launchRetries.follow(replica, effects);
+    this.launchRetries.follow(replica, effects);
     this.fenceAgents.follow(replica, effects);
     this.holder.follow(replica, effects);
     this.#cancelMigrationsToFenced(state, effects);
@@ -265,7 +267,7 @@ export class LocalWorkHandler {
   }
 
   takeTimer(id: string, replica: Replica, effects: Effects): void {
-    for (const part of [this.#launchRetries, this.fenceAgents, this.powerChecks, this.#attributes])
+    for (const part of [this.launchRetries, this.fenceAgents, this.powerChecks, this.#attributes])
       part.takeTimer(id, replica, effects);
     if (id === LEAVE_TIMER) this.#cancelStarts(replica, effects);
     if (id !== CHECK_TIMER) return;

@@ -12,12 +12,21 @@ import { ClientReach } from './client-reach.ts';
 import type { DiskHandler } from './disk-handler.ts';
 import type { RingWatch } from './ring-watch.ts';
 
-type Conditions = Required<Pick<Observed, 'networkFailure' | 'alertError' | 'addressConflicts' | 'copies'>> &
-  Pick<Observed, 'fileDigest'>;
+type Conditions = Required<
+  Pick<Observed, 'launchError' | 'exitedResources' | 'networkFailure' | 'alertError' | 'addressConflicts' | 'copies'>
+> &
+  Pick<Observed, 'fileDigest' | 'disk'>;
 
 export class MemberReports {
   /** This node's own problems and files. `fileDigest` is present once the file was written since the manager started. */
-  readonly conditions: Conditions = { networkFailure: null, alertError: null, addressConflicts: [], copies: [] };
+  readonly conditions: Conditions = {
+    launchError: null,
+    exitedResources: [],
+    networkFailure: null,
+    alertError: null,
+    addressConflicts: [],
+    copies: [],
+  };
   readonly reach: ClientReach;
   readonly probes: ClientProbes;
   /** The conditions that have changed while this member was not in sync. */
@@ -110,8 +119,8 @@ export class MemberReports {
 
   #reportCaughtUp(revision: number, diskError: string | null, effects: Effects): void {
     if (!this.#replica.mustCatchUp) return;
+    const { conditions } = this;
     effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, diskError });
-    const conditions = { disk: this.#disk.diskError, ...this.conditions };
     if (Object.values(conditions).some((value) => (Array.isArray(value) ? value.length > 0 : value !== null)))
       this.observe(conditions, effects);
     const { savedDivergence } = this.#disk;
@@ -121,18 +130,28 @@ export class MemberReports {
 
   /** A member without a writable disk stays in the cluster, because its peers have the state. Changes are refused meanwhile. */
   takeWritten(token: string | null, diskError: string | null, effects: Effects): void {
-    if (diskError !== this.#disk.diskError) {
-      this.#disk.diskError = diskError;
-      effects.statusChanged = true;
-      if (this.#replica.inSync) this.observe({ disk: diskError }, effects);
-    }
+    this.#disk.isHung = false;
+    this.#noteDiskError(diskError, effects);
     this.#endWrite(token, diskError, effects);
   }
 
-  /** Reports the writes that were withheld because of a fault as failed, so that the other members do not wait for them. */
-  failWithheldWrites(effects: Effects): void {
+  /** Every write counts as failed from now on, until the disk completes one. */
+  noteDiskHung(reason: string, effects: Effects): void {
+    this.#disk.isHung = true;
+    this.#noteDiskError(reason, effects);
+  }
+
+  #noteDiskError(diskError: string | null, effects: Effects): void {
+    if ((diskError === null) === (this.#disk.diskError === null)) return;
+    this.#disk.diskError = diskError;
+    this.noteConditions({ disk: diskError }, effects);
+  }
+
+  /** Reports the writes that were withheld or that hang as failed, so that the other members do not wait for them. */
+  failUnfinishedWrites(effects: Effects): void {
     for (const token of this.#disk.withheld.splice(0))
       this.#endWrite(token, t`its cluster state is inconsistent`, effects);
+    for (const token of this.#disk.overdue) this.#endWrite(token, this.#disk.diskError, effects);
   }
 
   #endWrite(token: string | null, diskError: string | null, effects: Effects): void {

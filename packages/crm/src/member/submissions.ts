@@ -29,15 +29,18 @@ import {
   onlineNames,
   withCommitted,
 } from '../replicated/state/cluster-state.ts';
+import { isUnfit, unfitReason } from '../replicated/state/fitness.ts';
 import { selfFencingMs } from '../replicated/state/witness-terms.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { isUncertainGap } from '../reporting/service-events.ts';
 import { joinWithCommas } from '../reporting/template.ts';
+import { avoidingNodes } from '../scheduling/avoided-nodes.ts';
 import { clusterModel, wallClock } from '../scheduling/cluster-model.ts';
 import { type EndedResources, endedResources } from '../scheduling/ended-resources.ts';
 import { outcomeSince } from './outcome.ts';
+import { unfitRefusal } from './unfit-refusals.ts';
 
 export interface SubmissionView extends Partition {
   readonly epochMs: number;
@@ -83,6 +86,8 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   // Quorum is local knowledge, so it is checked here. The partition's role is checked when the command is delivered.
   if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') return commitRefusal(view);
   const configured = { ...view, configuration };
+  const unfit = unfitRefusal(configured, command);
+  if (unfit) return unfit;
   if (command.type === 'standby' && !command.stopServices) {
     const names = namedNodes(configuration, command.nodes);
     if ('code' in names) return names;
@@ -203,7 +208,9 @@ function serviceStop(
   const { state, configuration, quorate } = view;
   const attributes = { ...state.committed.attributes };
   for (const name of names) attributes[name] = { standby: true };
-  const model = clusterModel({ ...view, state: withCommitted(state, { attributes }) });
+  // An unfit node is a last resort in a failover, but a service that works is not given up for it.
+  const unfit = state.nodes.filter(isUnfit).map(({ name }) => name);
+  const model = avoidingNodes(view, clusterModel({ ...view, state: withCommitted(state, { attributes }) }), unfit);
   const plan = view.schedule(model);
   const stopsIn = (then: Schedule): readonly string[] =>
     describeStops(endedResources(plan, then, new Set(onlineNames(state)), configuration));
@@ -212,6 +219,12 @@ function serviceStop(
   const code = 'NYX_CLUSTER_SERVICE_STOPS';
   const hopeful = quorate ? planWithFutureScores(configuration, model, plan, view.schedule) : null;
   const certain = hopeful ? stopsIn(hopeful.plan) : ended;
+  const avoided = state.nodes.find((node) => isUnfit(node) && !names.includes(node.name));
+  const reason = avoided && unfitReason(avoided);
+  if (reason && certain.length > 0) {
+    const remedy = t`Repair ${avoided.name}, and repeat the command.`;
+    return { code, message: t`${under(joinWithCommas(certain))}: ${renderPhrase(reason)}`, remedy };
+  }
   if (!hopeful || certain.length > 0) return { code, message: under(joinWithCommas(certain)) };
   const doubt = under(t`the services might stop`);
   return { code, message: t`${doubt}: ${renderPhrase(hopeful.why)}` };

@@ -39,6 +39,7 @@ import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { Integrity } from './integrity.ts';
 import { summarizeAccess } from './merge-revocations.ts';
 import type { Envelope, MessageOf, OrderedBody, Snapshot, Summary } from './messages/messages.ts';
+import { isNote } from './messages/messages.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
 import { openNotificationsOf } from './rules/post-notifications.ts';
@@ -326,7 +327,7 @@ export class Replica {
   /** Takes the next message of the agreed order. */
   takeMessage(envelope: Envelope): void {
     const { body, sender } = envelope;
-    if (body.type === 'unsent' || body.type === 'holder-seen' || body.type === 'contact') return;
+    if (isNote(body)) return;
     if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope.epochMs, body);
     else if (body.type === 'snapshot') this.#takeSnapshotPart(body);
     else if (body.type === 'continue') this.#stopWaiting(body, envelope);

@@ -56,6 +56,15 @@ export const FENCING_EVENTS = {
     ({ target, device, reason }) =>
       t`${target} could not be powered on again using ${device}: ${renderPhrase(reason)}. Power it on manually`,
   ),
+  'unfit-fencing-decided': event<{ target: string; reason: Phrase }>(
+    'node-unfit',
+    ({ target, reason }) => t`${target} must be fenced: ${renderPhrase(reason)}`,
+  ),
+  'unfit-node-stays-off': event<{ target: string }>(
+    'power-on-failed',
+    ({ target }) =>
+      t`${target} stays powered off, because it was fenced twice in a row as unfit. Repair ${target}, then power it on`,
+  ),
   'power-on-withheld': event<{ target: string; probationMs: number }>(
     'power-on-failed',
     ({ target, probationMs }) =>

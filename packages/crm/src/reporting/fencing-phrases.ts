@@ -9,6 +9,10 @@ type PeerTurn = { ms: number; basis: string };
 export const FENCING_PHRASES = {
   // Why a node is fenced
   'target-lost': ({ target }: With<'target'>) => t`${target} stopped responding and may still be running resources`,
+  'target-blocks-recovery': ({ target, service }: With<'target' | 'service'>) =>
+    t`${service} is down, and ${target} cannot launch the agents that its recovery needs`,
+  'target-blocks-claim': ({ target, resource }: With<'target' | 'resource'>) =>
+    t`${target} is unfit, and keeps the cluster from recording which node has the current data of ${resource}`,
   'target-planned': () => t`the scheduler requires fencing`,
   'target-requested': () => t`requested by an operator`,
   'target-requested-before-power-on': () => t`requested while the host was waiting to be powered on again`,

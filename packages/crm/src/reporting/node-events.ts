@@ -46,6 +46,8 @@ export const NODE_EVENTS = {
     ({ node, waitedMs }) =>
       t`the cluster manager on ${node} did not come back within ${Math.round(waitedMs / 1000)} s; resources may still be running there`,
   ),
+  'node-unfit': event<{ reason: Phrase }>('node-unfit', ({ reason }) => renderPhrase(reason)),
+  'node-fit': event<OfNode>('node-fit', ({ node }) => t`${node} can store the cluster state and launch agents again`),
   'dc-changed': event<{ node: string; previous: string | null }>('dc', ({ node, previous }) =>
     previous === null ? t`${node} is now the DC` : t`${node} took over from ${previous} as the DC`,
   ),

@@ -15,6 +15,7 @@ const NODE_STATES = {
   'not-joined': (node: string) => t`${node} has not joined yet`,
   standby: (node: string) => t`${node} is in standby`,
   starting: (node: string) => t`${node} is starting`,
+  unfit: (node: string) => t`${node} is unfit`,
 };
 
 export const describeUnavailable = ({ node, state }: UnavailableNode): string => NODE_STATES[state](node);
@@ -74,6 +75,16 @@ export const RESOURCE_PHRASES = {
   'launch-failed-running': RESOURCE_EVENTS['launch-failed-running'].text,
   'launch-failed-stopped': RESOURCE_EVENTS['launch-failed-stopped'].text,
 
+  // Why a node is unfit
+  'cannot-store': ({ node, error }: With<'node' | 'error'>) =>
+    t`${node} is unfit, because it cannot write the cluster state to disk (${error})`,
+  'cannot-launch': ({ node, error }: With<'node' | 'error'>) =>
+    t`${node} is unfit, because it cannot launch agents (${error})`,
+  'cannot-store-or-launch': ({ node, diskError, launchError }: With<'node' | 'diskError' | 'launchError'>) =>
+    t`${node} is unfit, because it cannot write the cluster state to disk (${diskError}) and cannot launch agents (${launchError})`,
+  'cannot-launch-agent': ({ node, resource, error }: With<'node' | 'resource' | 'error'>) =>
+    t`${node} cannot launch the agent of ${resource} (${error})`,
+
   // Replicated disks
   'replica-unfit': ({ resource, node, disk }: With<'resource' | 'node'> & { disk: keyof typeof DISK_FLAWS }) =>
     DISK_FLAWS[disk](resource, node),
@@ -97,6 +108,8 @@ export const RESOURCE_PHRASES = {
   'successors-unreachable': ({ nodes }: { nodes: Names }) => t`clients cannot reach ${listed(nodes)}`,
   'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) => listed(nodes.map(describeUnavailable)),
   'successors-inquorate': ({ nodes }: { nodes: Names }) => t`${listed(nodes)} alone would not have quorum`,
+  'claim-not-storable': ({ nodes }: { nodes: Names }) =>
+    t`a promotion claim could not be stored without the disk of ${listed(nodes)}`,
   'join-not-written': ({ node }: With<'node'>) =>
     t`${node} could not write to its state disk that its peer has rejoined, so a takeover would need nyxctl recover`,
   'ring-outdated': ({ node }: With<'node'>) =>

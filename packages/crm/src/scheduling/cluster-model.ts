@@ -7,12 +7,13 @@ import { type ClusterModel, utcOffsetMs } from '@nyx/scheduler';
 import { withoutDrainingNodes } from '../replicated/model/draining.ts';
 import { type ModelInput, wholeModel } from '../replicated/model/whole-model.ts';
 import type { WallClock } from '../replicated/state/journal.ts';
+import { withAvoidedNodes } from './avoided-nodes.ts';
 import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';
 
 /** Returns the model from which the DC plans, and from which the status and all predictions are derived. */
 export function clusterModel(input: ModelInput): ClusterModel {
-  const model = withoutDrainingNodes(input.state, wholeModel(input));
+  const model = withAvoidedNodes(input, withoutDrainingNodes(input.state, wholeModel(input)));
   return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
 }
 

@@ -20,6 +20,7 @@ import { wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { type ClusterState, type ConfiguredState, findNode, isInStandby } from '../replicated/state/cluster-state.ts';
 import { failedStopsOn, hasFailedStop } from '../replicated/state/failures.ts';
 import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../replicated/state/fencing-operation.ts';
+import { isFit } from '../replicated/state/fitness.ts';
 import { findInstance, type Instance } from '../replicated/state/instance.ts';
 import { instanceHistory } from '../replicated/state/instance-queries.ts';
 import { isOnProbationFor } from '../replicated/state/probation.ts';
@@ -72,7 +73,9 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
       const stop = instanceHistory(state, resource, node).findLast(({ operation }) => operation === 'stop');
       return isOnProbationFor(findNode(state, other), resource, stop?.lastChangeMs ?? 0);
     });
-  const successors = others.filter((name) => !isInStandby(state, name) && !hasFailedAlike(name));
+  const successors = others.filter(
+    (name) => !isInStandby(state, name) && !hasFailedAlike(name) && (isTicketMissing || isFit(findNode(state, name))),
+  );
   if (successors.length === 0 || !wouldHaveQuorum(configuration, { voters: others })) return false;
   // An agent that is broken everywhere fails its probe on every node, so the decision waits for the other nodes' probes.
   const canManage = (other: string, resource: string): boolean => {

@@ -84,12 +84,9 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     plan: null,
     witness: witness.view,
     detectionSkewMs: ring.detectionSkewMs,
+    ownFitness: { name: self.name, diskError: disk.diskError, launchError: reports.conditions.launchError },
     ownNetworkFailure: reports.conditions.networkFailure,
     secretWarnings: sources.secretWarnings,
-    localWarnings: [
-      ...freeze.warnings(),
-      ...unsent.warnings,
-      ...localWarnings(self.name, disk.diskError, agreement, ring),
-    ],
+    localWarnings: [...freeze.warnings(), ...unsent.warnings, ...localWarnings(agreement, ring)],
   };
 }

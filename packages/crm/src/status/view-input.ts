@@ -8,6 +8,7 @@ import type { LocalRoleState } from '../member/local-role-machine.ts';
 import type { LocalWitnessView } from '../member/witness/witness-handler.ts';
 import type { Agreement, PartitionRole } from '../replicated/agreement/primary-component.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import type { Fitness } from '../replicated/state/fitness.ts';
 
 export interface StatusInput {
   readonly self: { readonly name: string; readonly id: number };
@@ -43,6 +44,7 @@ export interface StatusInput {
   readonly detectionSkewMs: number;
   readonly witness?: LocalWitnessView;
   readonly ownNetworkFailure: string | null;
+  readonly ownFitness: Fitness;
   /** The warnings that only this node knows about. */
   readonly localWarnings: readonly Warning[];
   readonly secretWarnings: readonly SecretWarning[];

@@ -12,9 +12,10 @@ import { isOnline } from '../replicated/machines/node-machine.ts';
 import { describeFailedStops, unfencingError } from '../replicated/rules/access.ts';
 import { describeLaunchFailure, reportedLaunchFailures } from '../replicated/rules/launch-reports.ts';
 import { bansIn } from '../replicated/state/agent-attributes.ts';
-import type { DeviceRecord } from '../replicated/state/cluster-state.ts';
+import { type DeviceRecord, findNode } from '../replicated/state/cluster-state.ts';
 import { failedStopsOn } from '../replicated/state/failures.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
+import { unfitReason } from '../replicated/state/fitness.ts';
 import { removedInstances } from '../replicated/state/instance-queries.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
@@ -34,7 +35,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
   return [
     ...asLocal(input.localWarnings),
     ...waitWarnings(input),
-    ...asLocal(diskWarnings(input)),
+    ...unfitWarnings(input),
     ...networkWarnings(input),
     ...conflictWarnings(input),
     ...alertWarnings(input),
@@ -72,12 +73,10 @@ function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][numbe
 }
 
 /**
- * Returns the warnings that only this node knows about: its disk error, a former node with its own quorum, and peers
+ * Returns the warnings that only this node knows about: a former node with its own quorum, and peers
  * that were rejected or are incompatible.
  */
 export function localWarnings(
-  self: string,
-  diskError: string | null,
   agreement: Agreement | null,
   { refusedPeers, unreadablePeers, formerNodes }: Pick<RingWatch, 'refusedPeers' | 'unreadablePeers' | 'formerNodes'>,
 ): Warning[] {
@@ -86,7 +85,6 @@ export function localWarnings(
   const isInWaitWarning = agreement?.kind === 'waiting' && agreement.reason === finding;
   return [
     ...(finding === null || isInWaitWarning ? [] : [warning('NYX_CLUSTER_FORMER_NODE', finding)]),
-    ...(diskError === null ? [] : [diskWarning(self, diskError)]),
     ...refused.map(({ code, reason }) => warning(code, reason)),
     // Without that member's summary there is no agreement, and without an agreement no member starts anything.
     ...[...(agreement === null ? unreadablePeers : [])].map(([peer, reason]) =>
@@ -98,14 +96,19 @@ export function localWarnings(
   ];
 }
 
-const diskWarning = (node: string, error: string): Warning =>
-  warning('NYX_CLUSTER_STATE_UNWRITABLE', t`${node} cannot write the cluster state to disk: ${error}`);
-
-/** Warns about the disk errors of other members, because they block configuration changes in the whole cluster. */
-const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
-  state.nodes.flatMap((node) =>
-    isOnline(node) && node.name !== self.name && node.diskError ? [diskWarning(node.name, node.diskError)] : [],
-  );
+/** For this node, uses the local observation, because a node that has not joined can report nothing. */
+const unfitWarnings = ({ state, ownFitness }: StatusInput): DetailedWarning[] =>
+  [ownFitness, ...state.nodes.filter((node) => isOnline(node) && node.name !== ownFitness.name)].flatMap((node) => {
+    const reason = unfitReason(node);
+    if (reason === null) return [];
+    const { name } = node;
+    const remedy =
+      node.diskError === null
+        ? t`Check the system disk, the free space in /run and the process limit on ${name}.`
+        : t`Repair the system disk of ${name}. Until then, or until ${name} leaves the cluster, changes are refused.`;
+    const problem = { kind: 'node', identity: ['unfit'], nodes: [name] } as const;
+    return [{ ...warning('NYX_CLUSTER_NODE_UNFIT', renderPhrase(reason), remedy), problem }];
+  });
 
 /**
  * Warns about members with a network failure. For this node, uses the local observation instead of the replicated one.
@@ -334,10 +337,11 @@ const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
     ),
   );
 
+/** A node that can launch no agent at all has one warning as an unfit node. */
 const launchWarnings = ({ state, configuration }: StatusInput): Warning[] =>
-  (configuration ? reportedLaunchFailures(state, configuration) : []).map((instance) =>
-    warning('NYX_CLUSTER_LAUNCH_FAILED', describeLaunchFailure(instance)),
-  );
+  (configuration ? reportedLaunchFailures(state, configuration) : [])
+    .filter(({ node }) => !findNode(state, node)?.launchError)
+    .map((instance) => warning('NYX_CLUSTER_LAUNCH_FAILED', describeLaunchFailure(instance)));
 
 const banWarnings = ({ state }: StatusInput): Warning[] =>
   bansIn(state.agentAttributes).map(({ node, resource }) =>

@@ -22,7 +22,7 @@ const operationOn = (incarnation: number): FencingOperation => ({
   steps: 0,
   switchesPower: true,
   isFailoverTest: false,
-  replacesPowerOn: false,
+  replacesPowerOn: false, isOfUnfitNode: false,
   triedDevices: [],
   lateResponsesMs: {},
   unsettled: null,

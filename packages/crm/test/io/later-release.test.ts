@@ -58,7 +58,7 @@ function filledState(): ClusterState {
     by: null,
     reason: why,
     isFailoverTest: false,
-    replacesPowerOn: false,
+    replacesPowerOn: false, isOfUnfitNode: false,
     causeSeq: null,
     sinceMs: 0,
     delayMs: 0,

@@ -108,6 +108,14 @@ export class ModelledExecutor implements OperationExecutorPort {
     return { by: 'monitor interval', reason: 'the fake executor has no kernel events' };
   }
 
+  hasExited(): boolean {
+    return false;
+  }
+
+  testLaunch(): Promise<null> {
+    return Promise.resolve(null);
+  }
+
   sweepLeftovers(): Promise<readonly []> {
     return Promise.resolve([]);
   }

@@ -289,8 +289,14 @@ export const CLUSTER_ERRORS = {
     remedy:
       'Install the version of Nyx that wrote the file. If the file is damaged and another node is running the cluster, stop nyxd and move the file away; the node then gets the state from its peers. If no node has a readable state, create the cluster again with: nyxctl restore',
   },
+  NYX_CLUSTER_NODE_UNFIT: {
+    meaning:
+      'A node responds, but cannot store the cluster state or launch agents. Its services are left running while they work. It is fenced if it keeps a service down that the other nodes can run.',
+    remedy:
+      'Check the system disk, the free space in /run and the process limit on that node. Nyx retests it every second.',
+  },
   NYX_CLUSTER_STATE_UNWRITABLE: {
-    meaning: 'The state directory cannot be written. Resources keep running, but changes are refused.',
+    meaning: 'A node cannot join the cluster, because it cannot write to its state directory.',
     remedy: 'Free up space on the disk of the state directory, or repair the disk.',
   },
   NYX_CLUSTER_MULTIPLY_ACTIVE: {
@@ -320,7 +326,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_LAUNCH_FAILED: {
     meaning:
-      "A node cannot launch a resource's agent, for example because a secret is missing or /run is full. Nyx never fences a node for this.",
+      "A node cannot launch a resource's agent, for example because a secret is missing or /run is full. The node is fenced only if this keeps a service down that the other nodes can run.",
     remedy: 'Fix the cause on that node. Nyx checks every few seconds, and then continues automatically.',
   },
   NYX_CLUSTER_RESOURCE_BANNED: {

@@ -6,5 +6,6 @@ export const GENERATED_IDS = {
   move: (resource: string): string => `move of ${resource}`,
   ban: (resource: string): string => `ban of ${resource}`,
   launchFailure: (resource: string): string => `launch failure of ${resource}`,
+  unfit: (node: string): string => `unfit node ${node}`,
   clients: (resource: string, node: string): string => `clients reach ${resource} on ${node}`,
 };

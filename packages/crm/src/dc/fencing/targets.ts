@@ -162,7 +162,9 @@ export function chooseRunner(view: TargetView, device: FenceDevice, target: stri
   const { state, configuration } = view;
   const runners = [...new Set(otherMembers(view, target))].filter((name) => mayFenceNow(state, name, target));
   const needsAccess = fencingLevelOf(configuration, device).some(({ unfence }) => unfence);
-  const able = runners.filter((name) => !needsAccess || hasAccess(state, name));
+  const able = runners.filter(
+    (name) => (!needsAccess || hasAccess(state, name)) && !findNode(state, name)?.launchError,
+  );
   const round = Math.floor((attempt - 1) / devicesFor(configuration, target).length);
   return able[round % able.length] ?? runners[0] ?? null;
 }

@@ -30,6 +30,8 @@ const ALERT_EVENTS: Readonly<Record<JournalKind, AlertEvent | null>> = {
   'node-joined': 'node',
   'node-lost': 'node',
   'node-left': 'node',
+  'node-unfit': null,
+  'node-fit': null,
   'link-down': null,
   'link-up': null,
   network: null,

@@ -118,3 +118,17 @@ export const DeviceTested = Type.Object({
   onFor: Type.Array(Name),
   reason: Type.String(),
 });
+
+/** Before it fences a member, the DC asks every member to test itself, and the agents of `resources`. */
+export const FitnessQuery = Type.Object({
+  type: Type.Literal('fitness-query'),
+  id: Type.String(),
+  resources: Type.Array(Name),
+});
+
+/** The result of tests that ended after the query `id` was delivered. */
+export const FitnessReply = Type.Object({
+  type: Type.Literal('fitness-reply'),
+  id: Type.String(),
+  isFit: Type.Boolean(),
+});

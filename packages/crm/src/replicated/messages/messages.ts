@@ -27,7 +27,16 @@ import {
 import { AccessSummary } from './access-summary.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate, Probed } from './alert-messages.ts';
-import { Contact, DeviceChecked, DeviceTested, Fencing, HolderSeen, PowerChecked } from './fencing-messages.ts';
+import {
+  Contact,
+  DeviceChecked,
+  DeviceTested,
+  Fencing,
+  FitnessQuery,
+  FitnessReply,
+  HolderSeen,
+  PowerChecked,
+} from './fencing-messages.ts';
 import { WitnessMessage } from './witness-messages.ts';
 
 /**
@@ -419,6 +428,10 @@ export const Observed = Type.Object({
   silentMs: Type.Record(Type.String(), Type.Number()),
   /** Why the sender cannot write its state, or null if it can again. */
   disk: Type.Optional(Nullable(Type.String())),
+  /** Why the sender cannot launch agents, or null if it can again. */
+  launchError: Type.Optional(Nullable(Type.String())),
+  /** All resources that the sender cannot monitor, and whose processes have exited. */
+  exitedResources: Type.Optional(Type.Array(Name)),
   /** The sender's local network failure, or null if the failure has ended. */
   networkFailure: Type.Optional(Nullable(Type.String())),
   /** Describes the alerts that the sender could not deliver, or null if it has delivered all. */
@@ -523,6 +536,8 @@ export const MESSAGE_SCHEMAS = {
   fencing: Fencing,
   'holder-seen': HolderSeen,
   contact: Contact,
+  'fitness-query': FitnessQuery,
+  'fitness-reply': FitnessReply,
   witness: WitnessMessage,
   unfencing: Unfencing,
   'device-checked': DeviceChecked,
@@ -543,14 +558,15 @@ export type MessageType = keyof typeof MESSAGE_SCHEMAS;
 export type MessageBody = { [Kind in MessageType]: Static<(typeof MESSAGE_SCHEMAS)[Kind]> }[MessageType];
 export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonly type: Kind }>;
 
-/**
- * The messages that a replica applies once the members have agreed. The others form that agreement
- * (`agreement/round.ts`), or are notes from member to member that no replica records.
- */
-export type OrderedBody = Exclude<
-  MessageBody,
-  MessageOf<'summary' | 'snapshot' | 'continue' | 'unsent' | 'holder-seen' | 'contact'>
->;
+const NOTES = ['unsent', 'holder-seen', 'contact', 'fitness-query', 'fitness-reply'] as const;
+
+/** A message from member to member that no replica records. */
+export type Note = MessageOf<(typeof NOTES)[number]>;
+
+export const isNote = (body: MessageBody): body is Note => NOTES.some((type) => type === body.type);
+
+/** The messages that a replica applies once the members have agreed. Three others form that agreement (`agreement/round.ts`). */
+export type OrderedBody = Exclude<MessageBody, Note | MessageOf<'summary' | 'snapshot' | 'continue'>>;
 
 /** How the ring delivers a message. It delivers a `safe` one only after every node of the ring has received it. */
 export const deliveryOf = ({ type }: MessageBody): 'agreed' | 'safe' => (type === 'contact' ? 'safe' : 'agreed');

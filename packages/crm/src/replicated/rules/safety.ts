@@ -268,7 +268,7 @@ export const expiredStops = (
 /** Returns those of a plan's actions that are for the resource with this name in the state. */
 export const actionsFor = indexBy(({ recordedAs }: GraphAction) => recordedAs);
 
-const stopsOrDemotes = ({ graph }: Schedule, resource: string, on: string): boolean =>
+export const stopsOrDemotes = ({ graph }: Schedule, resource: string, on: string): boolean =>
   actionsFor(graph.actions, resource).some(({ kind, node }) => (kind === 'stop' || kind === 'demote') && node === on);
 
 /** Whether the resource certainly does not have the requested role on `other`. */

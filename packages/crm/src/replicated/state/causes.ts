@@ -25,6 +25,8 @@ const CONSEQUENCES: readonly string[] = [
 /** Whether no operator asked for what the event reports. */
 export const isFault = ({ kind, code, data }: StoredEntry): boolean =>
   kind === 'failure' ||
+  kind === 'node-unfit' ||
+  kind === 'launch-failed' ||
   code === 'network-failed' ||
   data.quorate === false ||
   (kind === 'node-lost' && data.managerOnly !== true && data.awaited !== true);

@@ -132,8 +132,13 @@ export const NodeRecord = Type.Object({
   memberSince: Num,
   /** The event log entry for the last change of `condition`. */
   conditionSeq: NumOrNull,
-  /** Why the node cannot write its state, as it reported. */
+  /** Why the node cannot write its state, and why it cannot launch agents, as it reported. See `fitness.ts`. */
   diskError: TextOrNull,
+  launchError: TextOrNull,
+  /** The resources that it cannot monitor and whose processes have all exited, as it reported. */
+  exitedResources: ReadonlyList(Text),
+  /** Its last fencing happened because it was unfit. After another such fencing, it stays off. */
+  wasFencedAsUnfit: Flag,
   /** The node's local network failure, as it reported, with the wall-clock time at which it began. */
   networkFailure: Nullable(ReadonlyFields({ reason: Text, sinceMs: Num })),
   /** The alerts that the node could not deliver, as it reported. */

@@ -55,6 +55,8 @@ export const FencingOperation = Type.Object({
   isFailoverTest: Flag,
   /** It replaced a scheduled power-on. It will find the host off because Nyx cut the power, and must restore it. */
   replacesPowerOn: Flag,
+  /** Its target was an unfit member, and no operator had requested it. */
+  isOfUnfitNode: Flag,
   causeSeq: Type.Readonly(NumOrNull),
   /** When the operation began, by the DC's wall clock. */
   sinceMs: Type.Readonly(Num),

@@ -2,7 +2,7 @@
 
 import type { HealthState, NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
-import { joinSentences, listed, t, withPeriod } from '@nyx/foundation';
+import { joinSentences, listed, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import type { ResourceAssessment } from '../../health/services.ts';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import {
@@ -26,6 +26,8 @@ export function outageCondition({ health, isPlanned }: ResourceAssessment): Stat
   if (health.isUncertain) return 'uncertain';
   return isPlanned ? 'starting' : 'down';
 }
+
+const UNFIT: NyxErrorCode = 'NYX_CLUSTER_NODE_UNFIT';
 
 const OUTAGE_STATES: Readonly<Partial<Record<StatedCondition, HealthState>>> = {
   down: 'down',
@@ -62,7 +64,10 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
   const blocking = problems.filter(({ kind }) => kind === 'quorum' || kind === 'fencing' || kind === 'node');
   const blockerOf = ({ cause }: (typeof outages)[number]): ProblemDraft | undefined => {
     const node = cause && awaitedNode(cause);
-    return blocking.find(({ kind, nodes }) => kind === 'quorum' || (node && nodes?.includes(node)));
+    const blocker = blocking.find(({ kind, nodes }) => kind === 'quorum' || (node && nodes?.includes(node)));
+    // A cleanup or a restart cannot help on an unfit node.
+    const place = cause && 'node' in cause ? cause.node : '';
+    return blocker ?? blocking.find(({ code, nodes }) => code === UNFIT && nodes?.includes(place));
   };
   const blocked = Map.groupBy(outages, blockerOf);
   const extended = problems.map((problem): ProblemDraft => {
@@ -171,7 +176,9 @@ function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], gap: 
         kind === 'failure' && nextStep?.action?.resource === failedResource && !nodes?.includes(node),
     );
   const kinds = GAP_CAUSES[cause] ?? [];
-  return problems.find(({ kind, nodes }) => kinds.includes(kind) && (kind !== 'device' || nodes?.includes(node)));
+  return problems
+    .filter(({ code, nodes }) => code !== UNFIT || !nodes?.includes(node))
+    .find(({ kind, nodes }) => kinds.includes(kind) && (kind !== 'device' || nodes?.includes(node)));
 }
 
 /** Returns the problems together with the takeover gaps. */

@@ -81,6 +81,7 @@ function banCause({ id, resource, role }: LocationConstraint, node: string, endM
   if (id === GENERATED_IDS.move(resource)) return plainCause(t`a move of ${resource} away from ${node} was requested`);
   if (id === GENERATED_IDS.launchFailure(resource))
     return plainCause(t`${node} cannot launch the agent of ${resource}`);
+  if (id === GENERATED_IDS.unfit(node)) return plainCause(t`${node} is unfit`);
   if (id === GENERATED_IDS.ban(resource)) {
     return plainCause(t`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its agent`, {
       remedy: remedy({

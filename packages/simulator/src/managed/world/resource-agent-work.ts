@@ -41,6 +41,12 @@ export function runResourceAgent(work: ResourceAgentWork, { host, agents, manage
         status: host.launchError(operation)?.status ?? 'done',
       });
     }
+    case 'test-launch':
+      return answer({ type: 'launch-tested', error: host.unlaunchable.has('all') ? 'no space is left in /run' : null });
+    case 'find-exited': {
+      const resources = work.resources.filter((each) => agents.detection !== null && !agents.active.has(each));
+      return answer({ type: 'exited-found', resources });
+    }
     case 'check-secrets': {
       const missing = work.secrets.find(({ secret }) => host.missingSecrets.has(secret));
       const unreadable = missing ? { ...missing, reason: 'the file does not exist' } : null;

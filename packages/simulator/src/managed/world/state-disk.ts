@@ -93,6 +93,17 @@ export class StateDisk {
     this.#queue.after(low + this.#random.unit() * (high - low), end);
   }
 
+  /** Writes a block that holds no data, under the same rules as {@link write}. */
+  test(written: Written): void {
+    const session = this.#session;
+    const end = (): void => {
+      if (session !== this.#session) return;
+      if (this.#queue.nowMs < this.hungUntilMs) this.#queue.after(HUNG_DISK_POLL_MS, end);
+      else written(this.condition === 'well' ? null : REASONS[this.condition]);
+    };
+    this.#queue.after(0, end);
+  }
+
   /** Simulates a power loss. Any prefix of a write in progress may reach the disk. */
   losePower(): void {
     this.#session++;

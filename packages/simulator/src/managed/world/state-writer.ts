@@ -31,6 +31,7 @@ export class StateWriter {
     const write = this.#waiting.shift();
     this.#isWriting = write !== undefined;
     if (write === undefined) return;
+    if (write.type === 'test') return this.#disk.test((failure) => this.#ended(write, failure));
     if (write.type === 'state' || write.type === 'journal') {
       this.#disk.write(write, (failure) => this.#ended(write, failure));
       return;
@@ -40,10 +41,10 @@ export class StateWriter {
   }
 
   #ended(write: Write, failure: string | null): void {
-    const token = write.type === 'state' ? write.token : null;
+    const token = 'token' in write ? write.token : null;
     if (failure === null) this.#ports.onWritten(write);
     if (failure !== null) this.#ports.answer({ type: 'persist-failed', token, reason: failure });
-    else if (write.type === 'state') this.#ports.answer({ type: 'persisted', token: token ?? '' });
+    else if ('token' in write) this.#ports.answer({ type: 'persisted', token: token ?? '' });
     this.#next();
   }
 }

@@ -77,6 +77,10 @@ export function applyChange<Command>(
   const draft = draftOf({ ...context, configuration, requester }, command);
   if (refusal && !endsMaintenance(context, configuration, draft)) return refuse(refusal);
   if ('code' in draft) return refuse(draft);
+  // A proposal would outlive the fencing of that node. The node's own claim would then be committed after its death.
+  const unwritable = context.state.nodes.find((node) => isMember(node) && node.diskError !== null);
+  if (unwritable?.diskError)
+    return refuse(refusalFor('change-not-written', { node: unwritable.name, reason: unwritable.diskError }));
   propose(context, { ...draft, commandId, requester, fencesFirst: refusal !== null });
   if (refusal) announceFencing(context, draft, requester);
 }

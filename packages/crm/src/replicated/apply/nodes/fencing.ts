@@ -27,6 +27,7 @@ import {
   mayFenceNow,
   sendFencingEvent,
 } from '../../state/fencing-operation.ts';
+import { isUnfitForAny } from '../../state/fitness.ts';
 import { isoTime, type Writer, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { interruptProbation } from '../../state/probation.ts';
 import { selfFencingMs } from '../../state/witness-terms.ts';
@@ -105,6 +106,7 @@ function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step
     causeSeq,
     delayMs,
     ...purpose,
+    isOfUnfitNode: isUnfitForAny(state, node) && node.fenceRequests.length === 0,
     attempt: 0,
     device: null,
     agent: null,
@@ -140,7 +142,12 @@ function applyWanted(context: ApplyContext, step: Fencing): void {
   const { state, writer } = context;
   const node = findNode(state, step.target);
   if (!node) return;
-  sendFencingEvent(createOperation(context, node, step), 'FENCING_WANTED');
+  const operation = createOperation(context, node, step);
+  sendFencingEvent(operation, 'FENCING_WANTED');
+  if (operation.isOfUnfitNode && step.delayMs === 0) {
+    const parameters = { target: step.target, reason: step.reason };
+    writeEntry(state, writer, { code: 'unfit-fencing-decided', parameters, node: step.target, cause: step.causeSeq });
+  }
   if (step.delayMs === 0) return;
   writeEntry(state, writer, {
     code: 'fencing-delayed',

@@ -6,6 +6,7 @@ import type { ReplicatedCopy } from '../../messages/agent-messages.ts';
 import type { MessageOf, Observed } from '../../messages/messages.ts';
 import { findNode, type NodeRecord } from '../../state/cluster-state.ts';
 import { listFailures } from '../../state/failures.ts';
+import { unfitReason } from '../../state/fitness.ts';
 import { clearFailures, instanceRecord } from '../../state/instance.ts';
 import { isoTime, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { linkDownSince } from '../../state/link-outages.ts';
@@ -32,7 +33,7 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
     });
   }
   const node = findNode(state, sender);
-  if (node && observed.disk !== undefined) node.diskError = observed.disk;
+  if (node) noteFitness(context, node, observed);
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
   if (node && observed.alertError !== undefined) node.alertError = observed.alertError;
   if (node && observed.addressConflicts !== undefined) node.addressConflicts = observed.addressConflicts;
@@ -41,6 +42,20 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   const { fileDigest } = observed;
   if (node?.file && fileDigest !== undefined) node.file = { path: node.file.path, digest: fileDigest };
   if (applyAbsence(state, observed.absent, context.members)) announceConditions(state, writer, observed.silentMs);
+}
+
+function noteFitness({ state, writer }: ApplyContext, node: NodeRecord, observed: Observed): void {
+  const wasUnfit = unfitReason(node) !== null;
+  if (observed.disk !== undefined) node.diskError = observed.disk;
+  if (observed.launchError !== undefined) node.launchError = observed.launchError;
+  if (observed.exitedResources !== undefined) node.exitedResources = observed.exitedResources;
+  const reason = unfitReason(node);
+  if (wasUnfit === (reason !== null)) return;
+  const event: ClusterEvent =
+    reason === null
+      ? { code: 'node-fit', parameters: { node: node.name } }
+      : { code: 'node-unfit', parameters: { reason } };
+  writeTrigger(state, writer, { ...event, node: node.name });
 }
 
 /** A resource can fail this long before its network failure is detected: the kernel reports a lost address at once. */

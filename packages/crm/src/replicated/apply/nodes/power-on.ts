@@ -2,7 +2,8 @@
  * Decides whether a host that Nyx has powered off is powered on again, and applies the steps of that.
  *
  * A host is powered on at most once until it has rejoined and stayed in the cluster. Otherwise a host that fails after
- * every boot would be power-cycled forever.
+ * every boot would be power-cycled forever. A failing disk can take longer than that to fail again, so a host that is
+ * fenced twice in a row as unfit stays off too.
  */
 
 import { phrase } from '../../../reporting/phrases.ts';
@@ -24,6 +25,14 @@ export function schedulePowerOn(
   operation: FencingOperation,
   isTest: boolean,
 ): void {
+  const isUnfitAgain = operation.isOfUnfitNode && node.wasFencedAsUnfit;
+  // The operator who powers the host on again has repaired it, so the count starts again.
+  node.wasFencedAsUnfit = operation.isOfUnfitNode && !isUnfitAgain;
+  if (isUnfitAgain && !isTest) {
+    const parameters = { target: node.name };
+    writeEntry(state, writer, { code: 'unfit-node-stays-off', parameters, node: node.name, cause: node.conditionSeq });
+    return;
+  }
   if (node.probation !== undefined && !isTest) {
     const parameters = { target: node.name, probationMs: PROBATION_MS };
     writeEntry(state, writer, { code: 'power-on-withheld', parameters, node: node.name, cause: node.conditionSeq });

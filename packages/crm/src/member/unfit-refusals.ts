@@ -1,0 +1,50 @@
+/**
+ * Refuses the commands that need agents on a node which cannot launch them. Such a command would stop the resources
+ * that need no process for that, and then leave the service half stopped until the node is fenced.
+ */
+
+import { namesInState } from '@nyx/config';
+import type { ClusterCommand } from '@nyx/contract';
+import { primitivesNamed } from '../replicated/apply/names.ts';
+import { type ConfiguredState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { isFit, isUnfit, isUnlaunchable, unfitReason } from '../replicated/state/fitness.ts';
+import { type Instance, instancesOf } from '../replicated/state/instance.ts';
+import { dependentNames, mayRun } from '../replicated/state/instance-queries.ts';
+import { phrase, renderPhrase } from '../reporting/phrases.ts';
+import { type Refusal, refusalFor } from '../reporting/refusals.ts';
+import { hasServingRole } from '../scheduling/avoided-nodes.ts';
+
+/** Returns why an unfit node blocks the command, or `null`. The replicas refuse a change that a disk cannot store. */
+export function unfitRefusal(cluster: ConfiguredState, command: ClusterCommand): Refusal | null {
+  const { state } = cluster;
+  const target = command.type === 'move' && command.node !== null ? findNode(state, command.node) : undefined;
+  const ended = endedBy(cluster, command).filter(({ node }) => isNodeOnline(state, node));
+  const whyNotThere = target && isUnfit(target) && ended.length > 0 && unfitReason(target);
+  if (whyNotThere) return refusalFor('target-unfit', { node: target.name, reason: renderPhrase(whyNotThere) });
+  const stuck = ended.find((instance) => isUnlaunchable(state, instance));
+  const node = stuck && findNode(state, stuck.node);
+  if (!stuck || !node) return null;
+  const { resource, launchFailure } = stuck;
+  const reason =
+    unfitReason(node) ??
+    phrase('cannot-launch-agent', { node: node.name, resource, error: launchFailure?.reason ?? '' });
+  const hasSuccessor = state.nodes.some((other) => other !== node && isFit(other));
+  return refusalFor('stop-unlaunchable', { node: node.name, resource, reason: renderPhrase(reason), hasSuccessor });
+}
+
+/** The instances that the command would stop or demote. */
+function endedBy(cluster: ConfiguredState, command: ClusterCommand): readonly Instance[] {
+  const { state, configuration } = cluster;
+  if (command.type === 'standby')
+    return state.instances.filter(
+      (each) => mayRun(each) && (command.nodes === 'all' || command.nodes.includes(each.node)),
+    );
+  if (command.type !== 'move' && command.type !== 'stop' && command.type !== 'restart') return [];
+  const names = primitivesNamed(configuration, command.resource).flatMap((each) => namesInState(configuration, each));
+  const all = instancesOf(state, [
+    ...new Set([...names, ...names.flatMap((name) => dependentNames(configuration, name))]),
+  ]);
+  return all.filter((each) =>
+    command.type === 'move' ? each.node !== command.node && hasServingRole(cluster, each) : mayRun(each),
+  );
+}

@@ -1,0 +1,10 @@
+/** Combines the results that the online nodes have reported for a service's client probe. */
+
+import { type ClusterState, isNodeOnline } from './cluster-state.ts';
+
+/** `answered` if any node gets responses, `silent` if no node that probes does, and `null` if no node has a result. */
+export function probeResultOf(state: ClusterState, service: string): 'answered' | 'silent' | null {
+  const reports = state.alerting.probes.filter(({ node }) => isNodeOnline(state, node));
+  if (reports.some(({ answered }) => answered.includes(service))) return 'answered';
+  return reports.some(({ silent }) => silent.includes(service)) ? 'silent' : null;
+}
