@@ -233,7 +233,15 @@ export const fencing = (
   changes: Partial<FencingOperation> = {},
 ): FencingOperation => ({
   ...{ id: 1, steps: 0, target: 'beta', incarnation: 1, phase, attempt: 1, device: 'power-beta', agent: 'fence_lab' },
-  ...{ action: 'off', switchesPower: true, by: 'alpha', reason: 'lost', isFailoverTest: false, replacesPowerOn: false, isOfUnfitNode: false },
+  ...{
+    action: 'off',
+    switchesPower: true,
+    by: 'alpha',
+    reason: 'lost',
+    isFailoverTest: false,
+    replacesPowerOn: false,
+    isOfUnfitNode: false,
+  },
   ...{
     causeSeq: null,
     sinceMs: 0,

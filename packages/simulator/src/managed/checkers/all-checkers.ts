@@ -8,7 +8,7 @@ import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
 import { GracePeriodFollowsQuorum } from './grace-period.ts';
 import { HistoryFollowsConstraints } from './history.ts';
-import { LaunchFailuresNeverFence } from './launch-failures.ts';
+import { LaunchFailureAloneNeverFences } from './launch-failures.ts';
 import { NoNeedlessFencing } from './needless-fencing.ts';
 import { OperationsDoNotLoop } from './no-loops.ts';
 import { AcknowledgedChangesAreOnDisk } from './on-disk.ts';
@@ -28,7 +28,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new AnnouncedWaitsAreTrue(cluster),
   new ARingHasOneState(cluster),
   new ExclusiveResourcesRunOnce(cluster),
-  new LaunchFailuresNeverFence(),
+  new LaunchFailureAloneNeverFences(cluster),
   new LostNodesAreFencedFirst(cluster),
   new HistoryFollowsConstraints(cluster),
   new NoNodeFencesItself(),

@@ -5,6 +5,7 @@ import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
+import { UnfitHosts } from './unfit-hosts.ts';
 
 /** A node that is still in the ring may be fenced once its manager has been down or stalled for this long. */
 const MANAGER_RETURNS_MS = 45_000;
@@ -26,10 +27,11 @@ const requestsFencing = (
   command.type === 'fence' || command.type === 'test-failover' || command.type === 'measure-fencing';
 
 export class NoNeedlessFencing implements ManagedChecker {
-  readonly property = 'a reachable node without a failed stop is never fenced';
+  readonly property = 'a reachable node is fenced only for a failed stop, or as unfit during an outage';
   readonly needsNoFencingOnFailure = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
+  readonly #unfit: UnfitHosts;
   readonly #wanted = new Set<string>();
   /** When each host last lost power. */
   readonly #powerLossMs = new Map<ManagedHost, number>();
@@ -43,6 +45,7 @@ export class NoNeedlessFencing implements ManagedChecker {
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
+    this.#unfit = new UnfitHosts(cluster);
   }
 
   onPowerLoss(host: ManagedHost): void {
@@ -58,6 +61,7 @@ export class NoNeedlessFencing implements ManagedChecker {
   }
 
   onLook(): void {
+    this.#unfit.onLook();
     for (const host of this.#cluster.hosts) this.#noteCompany(host);
   }
 
@@ -65,8 +69,9 @@ export class NoNeedlessFencing implements ManagedChecker {
    * Updates which hosts share a ring on every membership change, because the periodic check could miss a brief
    * separation.
    */
-  onStep(host: ManagedHost, { type }: InputBody, { witness }: Effects): void {
-    if (type === 'membership') this.#noteCompany(host);
+  onStep(host: ManagedHost, input: InputBody, { witness }: Effects): void {
+    this.#unfit.onStep(host, input);
+    if (input.type === 'membership') this.#noteCompany(host);
     // The manager repeats an order only to learn whether the reset is overdue.
     if (!witness.some(({ kind }) => kind === 'reset') || this.#cluster.watchdogs.isResetOrdered(host)) return;
     for (const peer of this.#cluster.hosts)
@@ -112,6 +117,7 @@ export class NoNeedlessFencing implements ManagedChecker {
     if (!this.#areTogether(host, target)) return null;
     const sinceMs = this.#togetherSinceMs.get(`${host.name} ${target.name}`) ?? nowMs;
     if (nowMs - sinceMs < SETTLED_MS || target.agents?.stopFailed.size !== 0) return null;
+    if (this.#unfit.mayBeFenced(target)) return null;
     if (target.answers) return 'which is in its ring and responding';
     const awayMs = nowMs - (target.awaySinceMs ?? target.manager?.stalledSinceMs ?? nowMs);
     return awayMs < MANAGER_RETURNS_MS ? `whose manager has been down for only ${awayMs.toFixed(0)} ms` : null;

@@ -42,7 +42,7 @@ export function runResourceAgent(work: ResourceAgentWork, { host, agents, manage
       });
     }
     case 'test-launch':
-      return answer({ type: 'launch-tested', error: host.unlaunchable.has('all') ? 'no space is left in /run' : null });
+      return answer({ type: 'launch-tested', error: host.canLaunch ? null : 'no space is left in /run' });
     case 'find-exited': {
       const resources = work.resources.filter((each) => agents.detection !== null && !agents.active.has(each));
       return answer({ type: 'exited-found', resources });

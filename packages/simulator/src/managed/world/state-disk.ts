@@ -99,7 +99,7 @@ export class StateDisk {
     const end = (): void => {
       if (session !== this.#session) return;
       if (this.#queue.nowMs < this.hungUntilMs) this.#queue.after(HUNG_DISK_POLL_MS, end);
-      else written(this.condition === 'well' ? null : REASONS[this.condition]);
+      else written(this.#error);
     };
     this.#queue.after(0, end);
   }
