@@ -240,7 +240,8 @@ export class LocalWorkHandler {
     const missing = [...agents].filter((agent) => !state.agents[agent] && !this.#described.has(agent));
     for (const agent of missing) this.#described.add(agent);
     if (missing.length > 0) effects.agents.push({ type: 'describe', agents: missing });
-    const devices = JSON.stringify(configuration.fencing.devices);
+    // A check may have failed only because this node could not launch the agent.
+    const devices = JSON.stringify([configuration.fencing.devices, findNode(state, this.#self)?.launchError ?? null]);
     if (devices === this.#checkedDevices) return;
     this.#checkedDevices = devices;
     this.#checkDevices(configuration, effects);

@@ -109,7 +109,7 @@ export const RESOURCE_PHRASES = {
   'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) => listed(nodes.map(describeUnavailable)),
   'successors-inquorate': ({ nodes }: { nodes: Names }) => t`${listed(nodes)} alone would not have quorum`,
   'claim-not-storable': ({ nodes }: { nodes: Names }) =>
-    t`a promotion claim could not be stored without the disk of ${listed(nodes)}`,
+    t`a promotion claim cannot be stored until the disk of ${listed(nodes)} works`,
   'join-not-written': ({ node }: With<'node'>) =>
     t`${node} could not write to its state disk that its peer has rejoined, so a takeover would need nyxctl recover`,
   'ring-outdated': ({ node }: With<'node'>) =>

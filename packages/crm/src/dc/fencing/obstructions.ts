@@ -22,7 +22,7 @@ import { type ConfiguredState, type NodeRecord, onlineNames } from '../../replic
 import { hasExitedUnmonitored, isUnfit, isUnlaunchable } from '../../replicated/state/fitness.ts';
 import { type Instance, instancesOf, instancesOn } from '../../replicated/state/instance.ts';
 import { dependentNames, mayBePromotedAt, mayRun } from '../../replicated/state/instance-queries.ts';
-import { effectiveOverrides, unmanagedBy } from '../../replicated/state/overrides.ts';
+import { claimantOf, effectiveOverrides, unmanagedBy } from '../../replicated/state/overrides.ts';
 import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { avoidingNodes, hasServingRole, instancesOfTops, servedPrimitives } from '../../scheduling/avoided-nodes.ts';
@@ -66,8 +66,7 @@ function blockedClaims(view: ObstructionView, node: NodeRecord): readonly Obstru
   const isBlocked = (resource: string): boolean => {
     const isFrozenOn = (nodes: readonly NodeRecord[]) => replicasOf(view, resource, nodes).some(({ frozen }) => frozen);
     if (node.launchError !== null && isFrozenOn([node])) return true;
-    const isStored = state.committed.overrides.some((each) => each.kind === 'promotion' && each.resource === resource);
-    if (node.diskError === null || isStored) return false;
+    if (node.diskError === null || claimantOf(state, resource) !== null) return false;
     // DRBD's handler goes on asking after a short interruption has ended.
     const replicas = replicasOf(view, resource, online);
     const hasReconnected = replicas.length > 1 && replicas.every(isInSync);

@@ -1,14 +1,17 @@
 /**
- * Finds the DRBD volumes that must not be promoted because they lack data, and those whose I/O is suspended.
+ * Finds the DRBD volumes that must not be promoted because they lack data or could not be claimed, and those whose I/O is suspended.
  *
  * The agent gives such a volume a low promotion score instead of none, since DRBD could read from the peer. But that
  * fails once the peer is lost, which is exactly when the volume is needed. A volume that is already promoted is left to
  * the agent's score: its service works, and may have no other node.
  */
 import { type ClusterConfiguration, replicatedDisks } from '@nyx/config';
+import type { InstanceKey } from '../state/instance.ts';
+import { claimantOf } from '../state/overrides.ts';
+import { isDurable } from './durability.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isOnline } from '../machines/node-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, onlineNames } from '../state/cluster-state.ts';
 import { isPromoted, stateOf } from '../state/instance-queries.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { peerWaitOf } from './peer-wait.ts';
@@ -27,19 +30,40 @@ export const unpromotableVolumes = (
   configuration: ClusterConfiguration,
 ): readonly UnpromotableVolume[] =>
   state.nodes.filter(isOnline).flatMap(({ name: node, replicas }) =>
-    replicas.flatMap(({ name, disk }) => {
-      const flaw = UNFIT_DISK_STATES.find((each) => each === disk);
-      if (flaw === undefined) return [];
-      return replicatedDisks(configuration)
+    replicas.flatMap(({ name, disk }) =>
+      replicatedDisks(configuration)
         .filter((each) => each.name === name && !isPromoted(stateOf(state, each.primitive, node)))
-        .map(({ resource, primitive }) => ({
-          resource,
-          primitive,
-          node,
-          why: phrase('replica-unfit', { resource, node, disk: flaw }),
-        }));
-    }),
+        .flatMap(({ resource, primitive }) => {
+          const flaw = UNFIT_DISK_STATES.find((each) => each === disk);
+          const why = flaw
+            ? phrase('replica-unfit', { resource, node, disk: flaw })
+            : claimObstacle(state, configuration, { resource: primitive, node });
+          return why === null ? [] : [{ resource, primitive, node, why }];
+        }),
+    ),
   );
+
+/**
+ * Returns why a promotion of the instance needs a claim that cannot be stored, whichever other node is fenced, or `null`.
+ *
+ * Such a promotion must wait instead of failing. A failure would restart DRBD, which then no longer knows that its disk
+ * is up to date, and could not be promoted even after the repair.
+ */
+export function claimObstacle(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  { resource, node }: InstanceKey,
+): Phrase | null {
+  const nodes = state.nodes.flatMap((each) => (isOnline(each) && each.diskError !== null ? each.name : []));
+  const volume = nodes.length > 0 && replicatedDisks(configuration).find(({ primitive }) => primitive === resource);
+  if (!volume) return null;
+  const isConnected = findNode(state, node)?.replicas.some(
+    ({ name, connection }) => name === volume.name && connection === 'Connected',
+  );
+  if (isConnected || claimantOf(state, volume.resource) !== null) return null;
+  const disks = onlineNames(state).filter((name) => !nodes.includes(name));
+  return disks.includes(node) && isDurable(configuration, false, { disks }) ? null : phrase('claim-not-storable', { nodes });
+}
 
 /** Returns where and why I/O on the replicated disk `resource` is suspended, or `null` if it is not. */
 export function suspendedVolume(

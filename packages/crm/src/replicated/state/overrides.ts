@@ -91,3 +91,7 @@ export const maintenanceOf = (
       (isOfCluster(override) ||
         (override.resource === null ? override.node === node : namesOf(placed).includes(override.resource))),
   );
+
+/** The node that has a committed promotion claim for the promotable resource, or `null`. */
+export const claimantOf = ({ committed }: ClusterState, resource: string): string | null =>
+  committed.overrides.find((each) => each.kind === 'promotion' && each.resource === resource)?.node ?? null;

@@ -1,6 +1,7 @@
 /** Applies the results that nodes report: updates the instance and writes the events. */
 
 import { placesOf, primitiveOf } from '@nyx/config';
+import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
 import { isRepeated, judgeResult, OCF } from '@nyx/scheduler/replay';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { ResultParameters } from '../../../reporting/resource-events.ts';
@@ -58,6 +59,12 @@ export function applyResult(context: ApplyContext, result: Result): void {
   // A start that is canceled for a shutdown must not keep the resource off the node later.
   const isCanceled = result.status === 'cancelled' && isLeaving(findNode(state, operation.node));
   const meaning = judgeResult(ended);
+  const isFailedPromotion = operation.kind === 'promote' && meaning === 'failed';
+  if (isFailedPromotion && context.configuration && claimObstacle(state, context.configuration, instance)) {
+    recordEnd(context, instance, ended, 'none');
+    sendEvent(instance, 'REPROBE');
+    return trigger(state, writeEnd(context, operation, ended, result, null));
+  }
   recordEnd(context, instance, ended, isCanceled ? 'none' : blameFor(context, instance));
   updateStartParameters(context, instance, operation, meaning !== 'failed');
   const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
