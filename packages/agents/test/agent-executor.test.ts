@@ -482,7 +482,9 @@ test('reports an operation as not launched, and runs nothing, while its record c
   rmSync(bed.path('run/operations'), { recursive: true });
   for (const request of requests()) expect(await executor.execute(request)).toMatchObject({ status: 'not-launched' });
   expect(existsSync(bed.path('ran'))).toBe(false);
+  expect(await executor.testLaunch()).toMatch(/cannot write to .*operations/);
   mkdirSync(bed.path('run/operations'));
+  expect(await executor.testLaunch()).toBeNull();
   for (const request of requests()) expect(await executor.execute(request)).toMatchObject({ status: 'done' });
 });
 

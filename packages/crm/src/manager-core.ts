@@ -9,6 +9,7 @@ import type { CommandOutcome, Recovery, SecretWarning, StatusView, TrendSample }
 import { forAnyReader } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
+import { impairmentOf } from './dc/fencing/delay.ts';
 import type { MissedHeartbeatView } from './dc/fencing/missed-heartbeat-handler.ts';
 import { type Effects, type Input, type InputOf, type ManagerCoreOptions, noEffects } from './effects.ts';
 import { Alerting } from './member/alerts/alerting.ts';
@@ -89,7 +90,7 @@ export class ManagerCore {
       replica: this.#replica,
       power: this.#controller.power,
       disk: this.#disk,
-      hasNetworkFailure: () => this.#reports.conditions.networkFailure !== null,
+      isImpaired: () => this.#impairment !== null,
       step: () => ({ nowMs: this.#nowMs, epochMs: this.#epochMs, effects: this.#effects }),
     });
     this.#reportedSeq = this.#replica.state.lastSeq;
@@ -108,7 +109,7 @@ export class ManagerCore {
       });
     });
     this.#replica.integrity.guard('preparing for a restart', () => {
-      const conditions = { networkFailure: this.#reports.conditions.networkFailure, isWriteHeld: this.#isWriteHeld };
+      const conditions = { impairment: this.#impairment, isWriteHeld: this.#isWriteHeld };
       this.#checkpoint.finishStep(conditions, this.#nowMs, this.#effects);
     });
     this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
@@ -146,6 +147,10 @@ export class ManagerCore {
     this.#disk.writeHeld(this.#replica, this.#effects);
     // The hold now lasts until the peer is fenced, which may take any time.
     if (this.#writeHold.awaitedPeer()?.condition === 'lost') this.#submissions.noteMemberLost(this.#effects);
+  }
+
+  get #impairment(): string | null {
+    return impairmentOf(this.#replica, this.#reports.fitness, this.#reports.conditions.networkFailure);
   }
 
   get #isWriteHeld(): boolean {
@@ -419,7 +424,7 @@ export class ManagerCore {
       mayPeerResume: this.#isWriteHeld,
       lacksStatus: (device, target) => this.#localWork.powerChecks.lacksStatus(device, target),
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
-      ownNetworkFailure: this.#reports.conditions.networkFailure ?? this.#checkpoint.networkFailure,
+      ownImpairment: this.#impairment ?? this.#checkpoint.impairment,
       silenceSince: (service, sinceMs) => this.#reports.probes.silenceSince(service, sinceMs),
       isFrozen: this.#freeze.isFrozen,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
@@ -515,7 +520,6 @@ export class ManagerCore {
       replica: this.#replica,
       localRole: this.#localRole,
       ring: this.#ring,
-      disk: this.#disk,
       reports: this.#reports,
       freeze: this.#freeze,
       witness: this.#witness,

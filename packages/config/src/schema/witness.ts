@@ -100,7 +100,7 @@ export const witnessEntry = ({
  * the ring feeds the watchdog meanwhile.
  */
 export function shortestWatchdogMs(requestTimeoutMs: number, timing: TimingConfiguration, stopMs = 0): number {
-  const turnMs = CONTEST_DELAY_MS.networkFailure + detectionExcessMs(timing);
+  const turnMs = CONTEST_DELAY_MS.impaired + detectionExcessMs(timing);
   const neededMs = ringFormationExcessMs(timing) + turnMs + requestTimeoutMs + stopMs;
   return Math.max(WATCHDOG_TIMEOUT_MS, Math.ceil(neededMs / 1000) * 1000);
 }

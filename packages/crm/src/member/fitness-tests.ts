@@ -9,7 +9,7 @@ import { describeDuration, t } from '@nyx/foundation';
 import type { Effects, InputBody } from '../effects.ts';
 import type { MessageOf } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
-import { isUnlaunchable } from '../replicated/state/fitness.ts';
+import { isUnlaunchable, unfitReason } from '../replicated/state/fitness.ts';
 import { instancesOn } from '../replicated/state/instance.ts';
 import { mayRun } from '../replicated/state/instance-queries.ts';
 import { type DiskHandler, TEST_TOKEN } from './disk-handler.ts';
@@ -90,8 +90,7 @@ export class FitnessTests {
   }
 
   get #isUnfit(): boolean {
-    const { disk, reports } = this.#parts;
-    return disk.diskError !== null || reports.conditions.launchError !== null;
+    return unfitReason(this.#parts.reports.fitness) !== null;
   }
 
   #test(effects: Effects): void {

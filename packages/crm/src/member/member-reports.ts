@@ -6,6 +6,7 @@ import type { Observed } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { votesOf } from '../replicated/rules/authority.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
+import type { Fitness } from '../replicated/state/fitness.ts';
 import { unrecordedLinks } from '../replicated/state/link-outages.ts';
 import { ClientProbes } from './client-probes.ts';
 import { ClientReach } from './client-reach.ts';
@@ -47,6 +48,10 @@ export class MemberReports {
     this.#disk = disk;
     this.reach = new ClientReach(self, replica);
     this.probes = new ClientProbes(self, replica);
+  }
+
+  get fitness(): Fitness {
+    return { name: this.#self, diskError: this.#disk.diskError, launchError: this.conditions.launchError };
   }
 
   observe(changes: Partial<Observed>, effects: Effects): void {

@@ -63,8 +63,10 @@ export const FENCING_PHRASES = {
     t`the peer has the lower node ID, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-in-doubt': (turn: PeerTurn) =>
     t`services were moving when contact was lost, so the peer gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
-  'yields-impaired': (turn: PeerTurn & { failure: string | null }) =>
-    t`this node has a network failure (${turn.failure}), so the peer gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
+  'own-network-failure': ({ failure }: With<'failure'>) => t`this node has a network failure (${failure})`,
+  'own-unfitness': () => t`this node is unfit`,
+  'yields-impaired': (turn: PeerTurn & { impairment: string | null }) =>
+    t`${turn.impairment}, so the peer gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
 
   // Why a node waits for unfencing
   'unfencing-retried': ({ node, error }: With<'node' | 'error'>) =>

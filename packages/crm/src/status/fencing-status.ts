@@ -3,7 +3,7 @@
 import { deviceDefects, devicesFor, type FenceDevice } from '@nyx/config';
 import type { FencingStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { fencingDelay, fencingTimesOf, withDelayOfDevice, withGracePeriod } from '../dc/fencing/delay.ts';
+import { fencingDelay, fencingTimesOf, impairmentOf, withDelayOfDevice, withGracePeriod } from '../dc/fencing/delay.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
@@ -79,7 +79,7 @@ function currentDelay(input: StatusInput): FencingStatus['delay'] {
       peerId: peer.id,
       selfHeld: held.get(self.name) ?? 0,
       peerHeld: held.get(peer.name) ?? 0,
-      ownNetworkFailure: input.ownNetworkFailure,
+      ownImpairment: impairmentOf(input, input.ownFitness, input.ownNetworkFailure),
     },
     fencingTimesOf(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),
   );

@@ -2,7 +2,6 @@
 
 import type { StatusView } from '@nyx/contract';
 import type { ClusterModel } from '@nyx/scheduler';
-import type { DiskHandler } from '../member/disk-handler.ts';
 import type { Freeze } from '../member/freeze.ts';
 import type { LocalRole } from '../member/local-role.ts';
 import type { MemberReports } from '../member/member-reports.ts';
@@ -27,7 +26,6 @@ export interface StatusSources {
   readonly localRole: LocalRole;
   readonly ring: RingWatch;
   readonly unresponsive: StatusInput['unresponsive'];
-  readonly disk: DiskHandler;
   readonly reports: MemberReports;
   readonly freeze: Freeze;
   readonly witness: WitnessHandler;
@@ -57,7 +55,7 @@ function nyxVersionsOf({ self, environment, replica }: StatusSources): StatusInp
 }
 
 function inputWithoutPlan(sources: StatusSources): StatusInput {
-  const { self, cluster, epochMs, replica, localRole, ring, disk, reports, freeze, witness, unsent } = sources;
+  const { self, cluster, epochMs, replica, localRole, ring, reports, freeze, witness, unsent } = sources;
   const { state, configuration, inSync, partitionRole, round, memberNames } = replica;
   const agreement = round?.agreement ?? null;
   return {
@@ -84,7 +82,7 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     plan: null,
     witness: witness.view,
     detectionSkewMs: ring.detectionSkewMs,
-    ownFitness: { name: self.name, diskError: disk.diskError, launchError: reports.conditions.launchError },
+    ownFitness: reports.fitness,
     ownNetworkFailure: reports.conditions.networkFailure,
     secretWarnings: sources.secretWarnings,
     localWarnings: [...freeze.warnings(), ...unsent.warnings, ...localWarnings(agreement, ring)],

@@ -28,7 +28,7 @@ it.each([
       silentMs: () => silentMs,
       agreedHolder: 'alpha',
       together: null,
-      ownNetworkFailure: null,
+      ownImpairment: null,
     };
     return firstAttempt(view, peer.name, 0).ms;
   };

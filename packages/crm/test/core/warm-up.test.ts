@@ -22,7 +22,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     quorate: false,
     detectionSkewMs: 100,
     silentMs: () => 0,
-    ownNetworkFailure: null,
+    ownImpairment: null,
     lacksStatus: () => false,
     agreedHolder: null,
     together: null,

@@ -41,7 +41,7 @@ function viewOf(
       isFrozen: false,
       idPrefix: 'dc',
     },
-    ...{ detectionSkewMs: 0, silentMs: () => 0, agreedHolder: 'alpha', together: null, ownNetworkFailure: null },
+    ...{ detectionSkewMs: 0, silentMs: () => 0, agreedHolder: 'alpha', together: null, ownImpairment: null },
     ...{ mayPeerResume: false, lacksStatus: () => false, problems: () => [], silenceSince: () => null },
     ...changes,
   } as ControllerView;

@@ -289,12 +289,12 @@ it.each([
   [{}, 0, 'first-by-id'],
   [{ peerHeld: 1 }, 900, 'yields-by-services'],
   [{ selfId: 3 }, 900, 'yields-by-id'],
-  [{ ownNetworkFailure: 'down' }, 1300, 'yields-impaired'],
+  [{ ownImpairment: 'down' }, 1300, 'yields-impaired'],
   [{ isHolderInDoubt: true, peerHeld: 1 }, 1300, 'yields-in-doubt'],
   [{ isHolderInDoubt: true, selfHeld: 1, selfId: 3 }, 2200, 'yields-in-doubt'],
   [{ twoNode: false, peerHeld: 1 }, 0, 'no-fence-race'],
 ])('a node with %j waits %i ms for its turn', (changes, ms, code) => {
-  const tie = { twoNode: true, selfId: 1, peerId: 2, selfHeld: 0, peerHeld: 0, ownNetworkFailure: null, ...changes };
+  const tie = { twoNode: true, selfId: 1, peerId: 2, selfHeld: 0, peerHeld: 0, ownImpairment: null, ...changes };
   const times = { ofSelf: { ms: 900, origin: '' }, ofPeer: { ms: 400, origin: '' } };
   expect(fencingDelay(tie, times)).toMatchObject({ ms, origin: { code } });
 });
@@ -368,7 +368,7 @@ describe('the first attempt', () => {
       silentMs: () => 500,
       agreedHolder: 'alpha',
       together: null,
-      ownNetworkFailure: null,
+      ownImpairment: null,
     };
     const view = { ...viewOf(situation), ...facts, ...changes };
     const { ms, origin, turns } = firstAttempt(view, target, restartLeftMs);

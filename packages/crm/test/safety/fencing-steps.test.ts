@@ -396,7 +396,7 @@ class Dc {
       silentMs: () => 500,
       agreedHolder: 'alpha',
       together: null,
-      ownNetworkFailure: null,
+      ownImpairment: null,
     };
     const own = { self: { name: 'alpha', id: 1 }, nowMs: 10_000, mayPeerResume: false, lacksStatus: () => false };
     this.view = { ...cluster(situation), ...race, ...own, ...changes };

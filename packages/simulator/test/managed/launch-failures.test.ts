@@ -76,12 +76,12 @@ describe('a stop that does not reach its agent', () => {
     expect(cluster.warnings('node-1')).not.toContain(WARNING);
   });
 
-  it('is given as the reason for a later group member that has already stopped', () => {
+  it('is given as the reason for a later group member that has already stopped, until the node is fenced', () => {
     const cluster = Scene.started();
     cluster.host('node-1').unlaunchable.add('address');
     cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });
-    cluster.settle();
-    expect(statusOf(cluster, 'web')?.why).toBe('it waits for address, whose agent node-1 cannot launch');
+    cluster.runUntil(() => statusOf(cluster, 'web')?.why === 'it waits for address, whose agent node-1 cannot launch');
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
   });
 });
 
@@ -172,8 +172,8 @@ it('a node does not own a resource that stopped during maintenance, because it m
   cluster.crash('web');
   cluster.host('node-2').unlaunchable.add('web');
   cluster.ask('node-1', { type: 'maintenance', begins: false, nodes: [], resources: [] });
-  cluster.runFor(10_000);
-  expect(cluster.placeOf('web')).toBeNull();
+  cluster.runUntil(() => cluster.placeOf('web') !== null);
+  expect(cluster.fenced).toEqual(['fenced node-2 by node-1']);
 });
 
 it('the node that powered a host off also powers it on, because the DC may be unable to use the device', () => {

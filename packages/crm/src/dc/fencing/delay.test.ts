@@ -4,7 +4,7 @@ import { renderPhrase } from '../../reporting/phrases.ts';
 import { fencingDelay } from './delay.ts';
 
 describe('the fencing tie-break between two nodes', () => {
-  const tie = { twoNode: true, selfId: 1, peerId: 2, selfHeld: 0, peerHeld: 0, ownNetworkFailure: null };
+  const tie = { twoNode: true, selfId: 1, peerId: 2, selfHeld: 0, peerHeld: 0, ownImpairment: null };
 
   const time = (ms: number) => ({ ms, origin: 'measured' });
   const offTimeRange = { min: 1, max: 60_000 };
@@ -25,7 +25,7 @@ describe('the fencing tie-break between two nodes', () => {
               peerId: 3 - selfId,
               selfHeld: self.held,
               peerHeld: peer.held,
-              ownNetworkFailure: self.impaired,
+              ownImpairment: self.impaired,
             },
             { ofSelf: time(self.offMs), ofPeer: time(peer.offMs) },
           ).ms;
@@ -47,9 +47,9 @@ describe('the fencing tie-break between two nodes', () => {
     ['the idle node', { peerHeld: 3 }, 900],
     ['the lower node ID when both are idle', {}, 0],
     ['the higher node ID when both are idle', { selfId: 3 }, 900],
-    ['a node of a larger cluster', { twoNode: false, peerHeld: 3, ownNetworkFailure: 'no carrier' }, 0],
-    ['the active node with a network failure', { selfHeld: 3, ownNetworkFailure: 'no carrier' }, 1300],
-    ['the idle node with a network failure', { peerHeld: 3, ownNetworkFailure: 'no carrier' }, 2200],
+    ['a node of a larger cluster', { twoNode: false, peerHeld: 3, ownImpairment: 'no carrier' }, 0],
+    ['the active node with a network failure', { selfHeld: 3, ownImpairment: 'no carrier' }, 1300],
+    ['the idle node with a network failure', { peerHeld: 3, ownImpairment: 'no carrier' }, 2200],
   ])('computes the delay for %s', (_, changes, expected) => {
     const times = { ofSelf: time(900), ofPeer: time(400) };
     expect(fencingDelay({ ...tie, ...changes }, times).ms).toBe(expected);

@@ -2,10 +2,10 @@
  * Computes the fencing delay, which decides the fence race when two nodes lose contact.
  *
  * The holder (the node that runs more services) goes first, so that the services continue without interruption. The
- * lower ID breaks ties. A node with a network failure cannot serve clients, so it goes after a node without one. That
- * gives four turns, and the two nodes never have the same turn: 0 for the holder, 1 for the other node, 2 for the
- * holder with a network failure, and 3 for the other node with a network failure. Each turn begins when the previous
- * one would have fenced this node. The turns then repeat: see `turns.ts`.
+ * lower ID breaks ties. An *impaired* node could not serve clients alone, so it goes after a node that could. That gives
+ * four turns, and the two nodes never have the same turn: 0 for the holder, 1 for the other node, 2 for an impaired
+ * holder, and 3 for the other node if it is impaired. Each turn begins when the previous one would have fenced this
+ * node. The turns then repeat: see `turns.ts`.
  *
  * The length of a turn depends only on replicated data, and covers the slowest of the target's fencing levels. A node
  * can therefore use any level in its turn, and its peer need not know which devices it can reach.
@@ -26,10 +26,12 @@ import {
   type FenceDevice,
   fencingLevelOf,
   levelDefect,
+  replicatedDisks,
   stagesOf,
   suspicionTimeoutOf,
 } from '@nyx/config';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
+import type { Partition } from '../../replicated/rules/authority.ts';
 import {
   type ClusterState,
   type ConfiguredState,
@@ -37,8 +39,10 @@ import {
   type NodeRecord,
 } from '../../replicated/state/cluster-state.ts';
 import type { UnsettledOrder } from '../../replicated/state/fencing-operation.ts';
+import { type Fitness, unfitReason } from '../../replicated/state/fitness.ts';
+import { claimantOf } from '../../replicated/state/overrides.ts';
 import { usesWitness } from '../../replicated/state/witness-terms.ts';
-import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import { type Phrase, phrase, phraseText } from '../../reporting/phrases.ts';
 import { isFencedOnlyForLoss } from './targets.ts';
 import { nextAttemptMs, type Turns } from './turns.ts';
 
@@ -50,10 +54,8 @@ export interface TieBreak {
   /** How many resources were running or promoted only on each node when they lost contact. */
   readonly selfHeld: number;
   readonly peerHeld: number;
-  /**
-   * This node's network failure, or `null`. A node with a network failure takes a later turn even if it is the holder.
-   */
-  readonly ownNetworkFailure: string | null;
+  /** See {@link impairmentOf}. An impaired node takes a later turn even if it is the holder. */
+  readonly ownImpairment: string | null;
   /** True if the peer may have a different holder: see `member/fencing/holder-watch.ts`. The last two turns then go by node ID. */
   readonly isHolderInDoubt?: boolean;
 }
@@ -88,6 +90,22 @@ const WINDOW_MS = 2500;
 /** The time in that window that is reserved for a status query, in addition to its usual duration. */
 const RESPONSE_MS = 500;
 
+/**
+ * Returns why this node could not serve clients without its peer, or `null`. An unfit node keeps a running service,
+ * unless DRBD would wait for a claim that the node cannot make.
+ */
+export function impairmentOf(
+  { state, configuration }: Pick<Partition, 'state' | 'configuration'>,
+  self: Fitness,
+  networkFailure: string | null,
+): string | null {
+  if (networkFailure !== null) return phraseText('own-network-failure', { failure: networkFailure });
+  if (configuration === null || unfitReason(self) === null) return null;
+  const disks = replicatedDisks(configuration);
+  const needsClaim = disks.length > 0 && disks.every(({ resource }) => claimantOf(state, resource) !== self.name);
+  return needsClaim ? phraseText('own-unfitness') : null;
+}
+
 const holdsMore = (tie: TieBreak): boolean =>
   tie.selfHeld === tie.peerHeld ? tie.selfId < tie.peerId : tie.selfHeld > tie.peerHeld;
 
@@ -96,7 +114,7 @@ function turnOf(tie: TieBreak): 0 | 1 | 2 | 3 {
   if (!tie.twoNode) return 0;
   if (tie.isHolderInDoubt) return tie.selfId < tie.peerId ? 2 : 3;
   const isHolder = holdsMore(tie);
-  if (tie.ownNetworkFailure === null) return isHolder ? 0 : 1;
+  if (tie.ownImpairment === null) return isHolder ? 0 : 1;
   return isHolder ? 2 : 3;
 }
 
@@ -239,7 +257,7 @@ export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): F
     ms,
     origin: tie.isHolderInDoubt
       ? phrase('yields-in-doubt', { ms, basis })
-      : phrase('yields-impaired', { ms, basis, failure: tie.ownNetworkFailure }),
+      : phrase('yields-impaired', { ms, basis, impairment: tie.ownImpairment }),
   });
   switch (turnOf(tie)) {
     case 0:
@@ -266,7 +284,7 @@ export interface DelayView extends ConfiguredState {
   readonly agreedHolder: string | null;
   /** The records from when both of two nodes were last online, which the peer uses too. `null` if they never were. */
   readonly together: { readonly held: NodeRecord['heldAtLoss']; readonly devices: ClusterState['devices'] } | null;
-  readonly ownNetworkFailure: string | null;
+  readonly ownImpairment: string | null;
 }
 
 /**
@@ -289,7 +307,7 @@ export function firstAttempt(
     twoNode,
     selfId: self.id,
     peerId: node.id,
-    ownNetworkFailure: view.ownNetworkFailure,
+    ownImpairment: view.ownImpairment,
     ...(together?.held ?? node.heldAtLoss),
   };
   const isHolderInDoubt = view.agreedHolder !== (holdsMore(tie) ? self.name : target);

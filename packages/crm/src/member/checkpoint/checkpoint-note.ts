@@ -10,13 +10,13 @@ const CheckpointNote = Type.Object({
   /** The orders of this node's power fence agents that are running, or may still take effect. */
   orders: ReadonlyList(Fencing),
   race: Nullable(RaceBasis),
-  networkFailure: TextOrNull,
+  impairment: TextOrNull,
   /** When a manager whose successor may resume was last running, on the monotonic clock, and on which ring process. */
   lastRunning: Nullable(ReadonlyFields({ incarnation: Num, atMs: Num })),
 });
 export type CheckpointNote = Static<typeof CheckpointNote>;
 
-export const EMPTY_NOTE: CheckpointNote = { orders: [], race: null, networkFailure: null, lastRunning: null };
+export const EMPTY_NOTE: CheckpointNote = { orders: [], race: null, impairment: null, lastRunning: null };
 
 /** Parses a note. One that this release cannot read counts as empty, so the manager starts from its disk. */
 export function readNote(text: string): CheckpointNote {

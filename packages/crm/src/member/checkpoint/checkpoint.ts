@@ -20,7 +20,7 @@ const RUNNING_INTERVAL_MS = 1000;
 const COPIED_EVENTS = 200;
 
 interface LocalConditions {
-  readonly networkFailure: string | null;
+  readonly impairment: string | null;
   /** See `write-hold.ts`. */
   readonly isWriteHeld: boolean;
 }
@@ -56,10 +56,10 @@ export class Checkpoint {
     localWork.holder.inherit(race);
   }
 
-  /** The network failure that decided the previous manager's turn. A new manager lacks the history to detect it. */
-  get networkFailure(): string | null {
+  /** The impairment that decided the previous manager's turn. A new manager lacks the history to detect it. */
+  get impairment(): string | null {
     const { holder } = this.#localWork;
-    return holder.isInherited && holder.basisIn(this.#replica.state) ? this.#inherited.networkFailure : null;
+    return holder.isInherited && holder.basisIn(this.#replica.state) ? this.#inherited.impairment : null;
   }
 
   /**
@@ -115,7 +115,7 @@ export class Checkpoint {
   }
 
   /** Updates the files. Call this at the end of every step, also of one that has failed. */
-  finishStep({ networkFailure, isWriteHeld }: LocalConditions, nowMs: number, effects: Effects): void {
+  finishStep({ impairment, isWriteHeld }: LocalConditions, nowMs: number, effects: Effects): void {
     const { fenceAgents, holder } = this.#localWork;
     if (!this.#hasBegun) fenceAgents.inherit(this.#inherited.orders, this.#replica, effects);
     this.#hasBegun = true;
@@ -124,7 +124,7 @@ export class Checkpoint {
     const note: CheckpointNote = {
       orders: fenceAgents.orders,
       race: holder.basis,
-      networkFailure: networkFailure ?? (holder.isInherited ? this.#inherited.networkFailure : null),
+      impairment: impairment ?? (holder.isInherited ? this.#inherited.impairment : null),
       lastRunning: this.#lastRunning,
     };
     const text = JSON.stringify(note);

@@ -38,7 +38,7 @@ function delayMs(member: Member): number {
 function defaultDelayMs(member: Member): number {
   const { replica, self } = member;
   if (!replica.inSync) return hasRebooted(member) ? CONTEST_DELAY_MS.boot : CONTEST_DELAY_MS.restart;
-  if (member.hasNetworkFailure()) return CONTEST_DELAY_MS.networkFailure;
+  if (member.isImpaired()) return CONTEST_DELAY_MS.impaired;
   return busiestNode(replica.state) === self.name ? CONTEST_DELAY_MS.holder : CONTEST_DELAY_MS.standby;
 }
 

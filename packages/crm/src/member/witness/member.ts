@@ -18,7 +18,7 @@ export interface MemberParts {
   readonly power: PowerStatusHandler;
   /** The generation of the record that the state on this node's disk knows. */
   readonly disk: { readonly storedGeneration: number };
-  readonly hasNetworkFailure: () => boolean;
+  readonly isImpaired: () => boolean;
   /** The current step of the core. A procedure spans many steps, so it must not keep the result. */
   readonly step: () => { readonly nowMs: number; readonly epochMs: number; readonly effects: Effects };
 }

@@ -6,14 +6,14 @@
  * the agent's score: its service works, and may have no other node.
  */
 import { type ClusterConfiguration, replicatedDisks } from '@nyx/config';
-import type { InstanceKey } from '../state/instance.ts';
-import { claimantOf } from '../state/overrides.ts';
-import { isDurable } from './durability.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isOnline } from '../machines/node-machine.ts';
 import { type ClusterState, findNode, onlineNames } from '../state/cluster-state.ts';
+import type { InstanceKey } from '../state/instance.ts';
 import { isPromoted, stateOf } from '../state/instance-queries.ts';
+import { claimantOf } from '../state/overrides.ts';
 import { usesWitness } from '../state/witness-terms.ts';
+import { isDurable } from './durability.ts';
 import { peerWaitOf } from './peer-wait.ts';
 
 const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;
@@ -62,7 +62,9 @@ export function claimObstacle(
   );
   if (isConnected || claimantOf(state, volume.resource) !== null) return null;
   const disks = onlineNames(state).filter((name) => !nodes.includes(name));
-  return disks.includes(node) && isDurable(configuration, false, { disks }) ? null : phrase('claim-not-storable', { nodes });
+  return disks.includes(node) && isDurable(configuration, false, { disks })
+    ? null
+    : phrase('claim-not-storable', { nodes });
 }
 
 /** Returns where and why I/O on the replicated disk `resource` is suspended, or `null` if it is not. */

@@ -5,6 +5,7 @@
  * Such a result says nothing about the resource. It does not enter the history, is not counted, and triggers no
  * `on-fail` policy. The instance keeps its previous state, so a probe leaves it `unknown` and a stop leaves it running.
  * It gets no further operations until its node reports that the agent can be launched (`member/launch-retries.ts`).
+ * If that keeps a service down, the DC may fence the node (`dc/fencing/obstructions.ts`).
  */
 
 import { judgeResult } from '@nyx/scheduler/replay';

@@ -1,13 +1,13 @@
 /** Applies the results that nodes report: updates the instance and writes the events. */
 
 import { placesOf, primitiveOf } from '@nyx/config';
-import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
 import { isRepeated, judgeResult, OCF } from '@nyx/scheduler/replay';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { ResultParameters } from '../../../reporting/resource-events.ts';
 import { isLeaving } from '../../machines/node-machine.ts';
 import type { Report, Result } from '../../messages/messages.ts';
 import { noteNotified } from '../../rules/post-notifications.ts';
+import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
 import { noteArrival } from '../../state/causes.ts';
 import { findNode } from '../../state/cluster-state.ts';
 import {

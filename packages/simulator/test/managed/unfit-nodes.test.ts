@@ -1,0 +1,200 @@
+/** Tests the rules for unfit nodes that the table of sick hosts does not reach (decision 0092). */
+import type { ClusterCommand } from '@nyx/crm/core';
+import { describe, expect, it } from 'vitest';
+import { UnfitHosts } from '../../src/managed/checkers/unfit-hosts.ts';
+import { ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
+import { SimulatedClients } from '../../src/managed/world/clients.ts';
+import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
+import { document } from './documents.ts';
+import { Scene, type SceneOptions } from './scene.ts';
+
+const UNFIT = 'NYX_CLUSTER_NODE_UNFIT';
+const probedDocument = (extra = '', nodeCount = 2): string => document(extra, nodeCount, { hasClientProbe: true });
+
+const SICKNESSES = {
+  'a failing disk': ({ disk }: ManagedHost) => Object.assign(disk, { condition: 'read-only' }),
+  'a hung disk': ({ disk }: ManagedHost) => Object.assign(disk, { hungUntilMs: Number.POSITIVE_INFINITY }),
+  'no launches': ({ unlaunchable }: ManagedHost) => unlaunchable.add('all'),
+};
+type Sickness = keyof typeof SICKNESSES;
+const ALL_SICKNESSES = Object.keys(SICKNESSES) as Sickness[];
+
+function cure(host: ManagedHost): void {
+  Object.assign(host.disk, { condition: 'well', hungUntilMs: 0 });
+  host.unlaunchable.clear();
+}
+
+function probed(options: SceneOptions = {}) {
+  const scene = Scene.started({ document: probedDocument('', options.nodeCount), ...options });
+  const clients = new SimulatedClients(scene.cluster);
+  scene.runFor(5000);
+  return { scene, clients };
+}
+
+function sicken(scene: Scene, name: string, sickness: Sickness): void {
+  SICKNESSES[sickness](scene.host(name));
+  scene.runFor(50_000);
+  expect(scene.warnings(name)).toContain(UNFIT);
+}
+
+describe.each(ALL_SICKNESSES)('an idle node with %s', (sickness) => {
+  it('is named in the status and in one alert, and is promised no takeover until its repair', () => {
+    const { scene } = probed();
+    const verdict = () => scene.core('node-1').status().verdict;
+    sicken(scene, 'node-2', sickness);
+    expect(verdict()).toMatchObject({ state: 'no-redundancy', takeover: null });
+    scene.runFor(100_000);
+    expect(scene.alerts).toEqual([expect.stringContaining('node-2 is unfit')]);
+    cure(scene.host('node-2'));
+    scene.runUntil(() => verdict().takeover !== null);
+    expect(scene.fenced).toEqual([]);
+  });
+
+  it.each<ClusterCommand>([
+    { type: 'standby', nodes: ['node-1'], stopServices: false },
+    { type: 'move', resource: 'service', node: 'node-2' },
+  ])('refuses $type with the reason and the way out', (command) => {
+    const { scene } = probed();
+    sicken(scene, 'node-2', sickness);
+    expect(scene.ask('node-1', command).refusal).toMatchObject({
+      message: expect.stringContaining('node-2 is unfit'),
+      remedy: expect.stringContaining('Repair node-2'),
+    });
+  });
+
+  it('is passed over in a failover', () => {
+    const { scene } = probed({ nodeCount: 3 });
+    sicken(scene, 'node-2', sickness);
+    scene.lose('node-1');
+    scene.expectService('node-3');
+  });
+});
+
+it('fails a change that waits for a hung disk', () => {
+  const { scene } = probed();
+  SICKNESSES['a hung disk'](scene.host('node-2'));
+  const request = scene.submit('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
+  scene.runUntil(() => request.answer !== null);
+  expect(request.answer).toMatchObject({ refusal: { remedy: expect.stringContaining('nyxctl node fence node-2') } });
+});
+
+describe('an active node that cannot launch agents', () => {
+  it.each<ClusterCommand>([
+    { type: 'standby', nodes: ['node-1'], stopServices: false },
+    { type: 'move', resource: 'service', node: null },
+    { type: 'stop', resource: 'address' },
+    { type: 'restart', resource: 'web' },
+  ])('refuses $type, and keeps the service that answers', (command) => {
+    const { scene } = probed();
+    sicken(scene, 'node-1', 'no launches');
+    expect(scene.ask('node-2', command).refusal).toMatchObject({
+      code: UNFIT,
+      remedy: expect.stringContaining('nyxctl node fence node-1'),
+    });
+    expect(scene.core('node-2').status().verdict.headline).toBe('service is running on node-1.');
+  });
+
+  const PINNED = `  job: { agent: "ocf:heartbeat:Dummy" }\nconstraints:\n  - { locate: job, avoid: node-2, score: must }\n`;
+  const maintenance = (nodes: string[], resources: string[]) => (scene: Scene) =>
+    scene.ask('node-1', { type: 'maintenance', begins: true, nodes, resources });
+
+  it.each<[string, SceneOptions, (scene: Scene) => unknown]>([
+    ['the cluster is in maintenance mode', {}, maintenance([], [])],
+    ['it is in maintenance mode', {}, maintenance(['node-1'], [])],
+    ['one of its resources is in maintenance mode', {}, maintenance([], ['address'])],
+    [
+      'the peer is in standby',
+      {},
+      (scene) => scene.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false }),
+    ],
+    ['another service works only there', { document: probedDocument(PINNED) }, () => {}],
+    ['the others would lose quorum', { nodeCount: 3 }, (scene) => scene.lose('node-3')],
+    ['the peer lacks an agent, and has not noticed', {}, (scene) => scene.host('node-2').missingAgents.add('web')],
+    ['the disk of the peer has just begun to hang', {}, (scene) => SICKNESSES['a hung disk'](scene.host('node-2'))],
+  ])('is not fenced for its dead service if %s', (_, options, prepare) => {
+    const { scene } = probed(options);
+    prepare(scene);
+    scene.settle();
+    SICKNESSES['no launches'](scene.host('node-1'));
+    scene.crash('web');
+    scene.runFor(90_000);
+    expect(scene.host('node-1').isPowered).toBe(true);
+  });
+
+  it('stays off after the second fencing in a row, however long it was fit in between', () => {
+    const { scene } = probed({ document: probedDocument().replaceAll('action: off', 'action: reboot') });
+    const host = scene.host('node-1');
+    const failOver = (): void => {
+      sicken(scene, 'node-1', 'no launches');
+      scene.crash('web');
+      scene.runUntil(() => scene.placeOf('web') === 'node-2');
+      cure(host);
+      scene.runFor(30_000);
+    };
+    failOver();
+    expect(scene.causeOfMove('web')).toBe('node-unfit');
+    expect(host.isPowered).toBe(true);
+    scene.ask('node-2', { type: 'move', resource: 'service', node: 'node-1' });
+    scene.runFor(620_000);
+    failOver();
+    expect(host.isPowered).toBe(false);
+    expect(scene.core('node-2').state.journal.map(({ code }) => code)).toContain('unfit-node-stays-off');
+  });
+});
+
+it('fences a node that has lost only the agent of its dead service', () => {
+  const { scene } = probed();
+  scene.host('node-1').missingAgents.add('web');
+  scene.crash('web');
+  scene.runUntil(() => scene.placeOf('web') === 'node-2');
+});
+
+it('moves a service that does not answer on a failed disk, without fencing', () => {
+  const { scene, clients } = probed();
+  sicken(scene, 'node-1', 'a failing disk');
+  clients.hung.add(scene.host('node-1'));
+  scene.runUntil(() => clients.server?.name === 'node-2');
+  expect(scene.fenced).toEqual([]);
+});
+
+it('fences no node for a stop that fails while all disks hang', () => {
+  const { scene } = probed({ agent: ({ kind }) => (kind === 'stop' ? { exitCode: 1, takesEffect: false } : null) });
+  for (const host of scene.cluster.hosts) SICKNESSES['a hung disk'](host);
+  scene.crash('web');
+  scene.runFor(90_000);
+  expect(scene.fenced).toEqual([]);
+});
+
+describe('with DRBD', () => {
+  it.each(['bmc', 'witness'] as const)('the fit node survives a partition from an unfit primary (%s)', (arbiter) => {
+    const run = new ReferenceCluster(arbiter, 'node-1');
+    const { active, idle, cluster } = run;
+    SICKNESSES['a failing disk'](active);
+    run.runFor(15_000);
+    cluster.ring.network.cut(active.id, idle.id, 0);
+    cluster.ring.network.cut(idle.id, active.id, 0);
+    run.volume.isLinkBroken = true;
+    run.runUntil(() => idle.agents?.active.has('web') === true, 'the fit node serves');
+  });
+
+  it('a promotion that began before its disk was known to hang succeeds after the repair', () => {
+    const run = new ReferenceCluster('bmc', 'node-2');
+    SICKNESSES['a hung disk'](run.idle);
+    run.active.isUnplugged = true;
+    run.cluster.cutPower(run.active, 'test action');
+    run.runFor(150_000);
+    cure(run.idle);
+    run.runUntil(() => run.availability.isRunning, 'the service runs');
+  });
+});
+
+it.each([
+  [false, true, false],
+  [true, false, false],
+  [true, true, true],
+])('the checkers: unfit %s and a dead service %s allow fencing: %s', (isUnfit, isDead, isAllowed) => {
+  const scene = Scene.started();
+  if (isUnfit) SICKNESSES['no launches'](scene.host('node-1'));
+  if (isDead) scene.crash('web');
+  expect(new UnfitHosts(scene.cluster).mayBeFenced(scene.host('node-1'))).toBe(isAllowed);
+});
