@@ -53,9 +53,13 @@ test.runIf(hasGroups)("runs the monitor immediately when the resource's last pro
   process.kill(parent, 'SIGKILL');
   await until('the parent is gone', () => !isAlive(parent));
   expect(executor.deathDetection('res')).toEqual({ by: 'kernel event' });
+  expect(executor.hasExited('res')).toBe(false);
   process.kill(child, 'SIGKILL');
   await until('the second report', () => reports.length === 2);
   expect(reports[1]).toMatchObject({ trigger: 'kernel event', cause: 'changed', result: { exitCode: 7 } });
+  expect(executor.hasExited('res')).toBe(true);
+  await executor.execute(bed.request('Daemon', 'stop'));
+  expect(executor.hasExited('res')).toBe(false);
 });
 
 test.runIf(hasGroups)('a resource survives a manager restart, and the new manager detects its failure', async () => {
