@@ -151,6 +151,8 @@ export class ServiceIsAvailable implements ManagedChecker {
 
   onAgent(host: ManagedHost, operation: OperationInFlight, ending: AgentEnding | null): void {
     if (ending === null || ending.exitCode === operation.expectedExitCode) return;
+    // An operation can fail before the first look.
+    this.#configuration ??= host.manager?.core.configuration ?? null;
     const { kind, resource, intervalMs } = operation;
     const operations = this.#members.find(({ primitive }) => primitive.id === resource)?.primitive.operations;
     const isOneOff = kind === 'start' || kind === 'stop' || kind === 'promote' || kind === 'demote';
