@@ -58,9 +58,9 @@ export class BootMark {
 }
 
 /** Returns a file's text, or `null` if it does not exist. Throws `NYX_RING_STATE_UNUSABLE` if it is unreadable. */
-export function readIfThere(path: string): string | null {
+export function readIfThere(path: string, encoding: BufferEncoding = 'utf8'): string | null {
   try {
-    return readFileSync(path, 'utf8');
+    return readFileSync(path, encoding);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return null;
     throw new NyxError('NYX_RING_STATE_UNUSABLE', `Cannot read ${path}.`, { data: { path }, cause });

@@ -7,6 +7,7 @@ import { silentLog } from '@nyx/foundation';
 import { afterEach, describe, expect, it } from 'vitest';
 import { KeptLog, reached } from '../../test/real-rings.ts';
 import { RingStore } from './ring-store.ts';
+import { writeSequence } from './sequence-file.ts';
 
 /** The wall clock of all stores. */
 let epochMs = 0;
@@ -100,7 +101,7 @@ describe('the ring store', () => {
       () => durable.includes(64),
       () => durable,
     );
-    expect(readFileSync(join(state, 'ring-sequence'), 'utf8')).toBe('nyx-ring-sequence 1\n64\n');
+    expect(newStore(base).store.load().reservedRingSeq).toBe(64);
     store.close();
   });
 
@@ -120,10 +121,19 @@ describe('the ring store', () => {
     store.load();
     await new Promise((resolve) => store.reserveRingSeq(100_000, resolve));
     expect(await store.restartProblem()).toBeNull();
-    mkdirSync(join(base, 'state', 'ring-sequence.test.new'));
+    rmSync(join(base, 'state'), { recursive: true });
     expect(await store.restartProblem()).toContain('cannot write');
     epochMs = 100_000;
     expect(await store.restartProblem()).toBeNull();
+  });
+
+  it.each([0, 4096])('keeps the reservation if a torn write damages the copy at byte %i', async (atByte) => {
+    const { store, base } = newStore();
+    store.load();
+    const path = join(base, 'state', 'ring-sequence');
+    for (const upTo of [64, 128]) await writeSequence(path, upTo);
+    writeFileSync(path, readFileSync(path).fill('é', atByte + 21, atByte + 512));
+    expect(newStore(base).store.load().reservedRingSeq).toBe(128);
   });
 
   it.each(['', 'nyx-ring-sequence 1\n', 'nyx-ring-sequence 2\n64\n', 'nyx-ring-sequence 1\n-4\n', '\0\0\0\0'])(

@@ -2,12 +2,11 @@
  * Persistent state of the ring process. Reserved ring sequence numbers and expected votes survive reboots. The
  * wait-for-all and was-quorate flags last until the next boot or graceful shutdown.
  *
- * Durable files are replaced atomically (write a temporary file, sync, rename, sync the directory), so a power failure
- * leaves the old or the new version. The ring never blocks on these writes: a failed write is retried, and the
- * wall clock stands in for a reservation that cannot be written (see `sequence-reservation.ts`).
+ * A power failure leaves the old or the new version of a durable file. The ring never blocks on these writes: a failed
+ * write is retried, and the wall clock stands in for a reservation that cannot be written
+ * (see `sequence-reservation.ts`).
  */
 
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { formatDuration, type Log, NyxError, type WallClock } from '@nyx/foundation';
@@ -15,8 +14,8 @@ import { ensureOwnDirectorySync, replaceFile } from '@nyx/foundation/files';
 import type { SetVotes } from '../core/quorum/expected-votes.ts';
 import { highestAtRequest, reservedByClock, usedBeforeStart } from '../core/ring/sequence-reservation.ts';
 import { BootMark, readIfThere } from './boot-mark.ts';
+import { readSequence, SEQUENCE_FORMAT, testSequenceFile, writeSequence } from './sequence-file.ts';
 
-const SEQUENCE_FORMAT = 'nyx-ring-sequence 1';
 const SEEN_FORMAT = 'nyx-all-nodes-seen 1';
 const VOTES_FORMAT = 'nyx-expected-votes 1';
 const QUORATE_FORMAT = 'nyx-was-quorate 1';
@@ -90,8 +89,7 @@ export class RingStore {
   /** Returns why a restarted ring process could not reserve a ring sequence number in time, or `null`. */
   async restartProblem(): Promise<string | null> {
     if (this.#clockProblem(this.#wantedSeq, RESTART_DELAY_MAX_MS, '') === null) return null;
-    const path = `${this.#sequencePath}.test`;
-    const written = replaceFile(path, `${SEQUENCE_FORMAT}\n`).then(() => rm(path));
+    const written = testSequenceFile(this.#sequencePath);
     const hung = delay(RESTART_DELAY_MAX_MS, 'the write hangs', { ref: false });
     const error = await Promise.race([written.then(() => null, describeError), hung]);
     return error === null ? null : this.#clockProblem(this.#wantedSeq, RESTART_DELAY_MAX_MS, error);
@@ -180,7 +178,7 @@ export class RingStore {
       this.#options.log.log('warn', 'writing the reserved ring sequence numbers to disk is slow', fields);
     }, RETRY_MS).unref();
     try {
-      await replaceFile(this.#sequencePath, `${SEQUENCE_FORMAT}\n${upTo}\n`);
+      await writeSequence(this.#sequencePath, upTo);
     } catch (error) {
       const fields = { path: this.#sequencePath, error, retryMs: RETRY_MS };
       if (this.#writeError === null)
@@ -216,11 +214,10 @@ export class RingStore {
   }
 
   #loadSequence(): number {
-    const text = readIfThere(this.#sequencePath);
+    const text = readIfThere(this.#sequencePath, 'latin1');
     if (text === null) return 0;
-    const [format, digits] = text.split('\n');
-    const seq = Number(digits);
-    if (format === SEQUENCE_FORMAT && Number.isSafeInteger(seq) && seq > 0) return seq;
+    const seq = readSequence(text);
+    if (seq > 0) return seq;
     throw new NyxError(
       'NYX_RING_STATE_UNUSABLE',
       `${this.#sequencePath} does not contain a ring sequence number in the format "${SEQUENCE_FORMAT}".`,
