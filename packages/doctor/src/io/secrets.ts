@@ -1,4 +1,4 @@
-/** Reads secrets. Each secret is a file that only root can read. It is read on every use and never cached. */
+/** Reads secrets. Each secret is a file that only root can read. */
 
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -7,6 +7,9 @@ import { isIdentifier, NyxError, t } from '@nyx/foundation';
 
 const GROUP_AND_OTHERS = 0o077;
 const FINAL_NEWLINE = /\r?\n$/;
+
+/** Returns the value that a secret's file with this text stands for. */
+export const secretValue = (text: string): string => text.replace(FINAL_NEWLINE, '');
 
 function secretPath(directory: string, name: string): string {
   if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', t`"${name}" is not a valid secret name`);
@@ -33,6 +36,6 @@ export function secretsIn(directory: string): (name: string) => Promise<string> 
         remedy: t`Run chmod 600 ${path}, and change the secret if other users may have read it.`,
       });
     }
-    return (await readFile(path, 'utf8')).replace(FINAL_NEWLINE, '');
+    return secretValue(await readFile(path, 'utf8'));
   };
 }

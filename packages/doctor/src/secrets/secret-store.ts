@@ -3,11 +3,13 @@
  *
  * The versions are in the state directory, so a host that is reset or restored claims none. They contain nothing that is
  * derived from a value. A file that was changed by hand is recognized by its modification time.
+ *
+ * The values are also kept in memory, because fencing and the witness need them when the disk has failed.
  */
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isIdentifier } from '@nyx/foundation';
-import { ensureOwnDirectory, replaceFile, syncDirectory } from '@nyx/foundation/files';
+import { ensureOwnDirectory, isReadFault, LastGood, replaceFile, syncDirectory } from '@nyx/foundation/files';
 import { type Static, Type } from 'typebox';
 import { Check } from 'typebox/value';
 import {
@@ -18,6 +20,7 @@ import {
   type SecretEntry,
   SecretVersion,
 } from '../core/secret-versions.ts';
+import { secretsIn, secretValue } from '../io/secrets.ts';
 
 /** `modifiedMs` is that of the file which Nyx wrote for this version, and null if it wrote none. */
 const Known = Type.Object({
@@ -43,6 +46,8 @@ export class SecretStore {
   #modified = new Map<string, number>();
   #saved = serialized(this.#known);
   #queue: Promise<unknown> = Promise.resolve();
+  readonly #values = new Map<string, LastGood<string>>();
+  #lastRead: Promise<unknown> = Promise.resolve();
 
   constructor(directory: string, versionsFile: string) {
     this.#directory = directory;
@@ -59,6 +64,22 @@ export class SecretStore {
     for (const known of stored.secrets) this.#known.set(known.name, known);
     this.#saved = text;
     await this.refresh();
+  }
+
+  /** Returns a value like `secretsIn`, or the last good one while the disk fails or hangs. Does not wait for writes. */
+  read(name: string): Promise<string> {
+    return (this.#values.get(name) ?? this.#keep(name)).get();
+  }
+
+  #keep(name: string, known?: string): LastGood<string> {
+    const value = new LastGood(() => {
+      // The reads take turns, so that a hung disk occupies one thread of the pool, however many secrets there are.
+      const read = this.#lastRead.then(() => secretsIn(this.#directory)(name));
+      this.#lastRead = read.catch(() => {});
+      return read;
+    }, known);
+    this.#values.set(name, value);
+    return value;
   }
 
   entry(name: string): SecretEntry {
@@ -124,6 +145,7 @@ export class SecretStore {
     await ensureOwnDirectory(this.#directory);
     if (text === null) await rm(path, { force: true }).then(() => syncDirectory(this.#directory));
     else await replaceFile(path, text);
+    this.#keep(name, text === null ? undefined : secretValue(text));
     const modifiedMs = text === null ? null : (await stat(path)).mtimeMs;
     // A newer version can become known during each wait.
     const written = (): Known => {
@@ -144,11 +166,19 @@ export class SecretStore {
       : { ...merged, isApplied: false, modifiedMs: null };
   }
 
+  /** Loads the files that have changed. A file that cannot be examined counts as unchanged, and not as removed. */
   async #scan(): Promise<void> {
     const modified = new Map<string, number>();
-    for (const name of (await readdir(this.#directory).catch(() => [])).filter(isStorableName)) {
-      const facts = await stat(join(this.#directory, name)).catch(() => null);
-      if (facts?.isFile()) modified.set(name, facts.mtimeMs);
+    const listed = (await readdir(this.#directory).catch(() => [])).filter(isStorableName);
+    for (const name of new Set([...listed, ...this.#modified.keys()])) {
+      const beforeMs = this.#modified.get(name);
+      const modifiedMs = await stat(join(this.#directory, name)).then(
+        (facts) => (facts.isFile() ? facts.mtimeMs : undefined),
+        (error: unknown) => (isReadFault(error) ? beforeMs : undefined),
+      );
+      if (modifiedMs !== undefined) modified.set(name, modifiedMs);
+      if (modifiedMs !== beforeMs || (modifiedMs !== undefined && !this.#values.get(name)?.hasValue))
+        await this.read(name).catch(() => {});
     }
     this.#modified = modified;
   }

@@ -14,7 +14,6 @@ import { type Static, Type } from 'typebox';
 import { changedAtMs, hasVersion, SecretEntry, valuesFor } from '../core/secret-versions.ts';
 import { type Inventories, secretWarnings } from '../core/secret-warnings.ts';
 import { GroupSurvey } from '../io/group-survey.ts';
-import { secretsIn } from '../io/secrets.ts';
 import { isStorableName, SecretStore } from './secret-store.ts';
 
 const INVENTORY = { entries: Type.Array(SecretEntry), publicKey: Type.String() };
@@ -147,7 +146,7 @@ export class SharedSecrets implements Secrets {
       if (this.#store.entry(name).state === 'outdated')
         this.#logOnce(problem, 'using a secret whose current version this node does not have', { name });
     }
-    return secretsIn(this.#options.directory)(name);
+    return this.#store.read(name);
   }
 
   /** Passes a warning for each secret whose current value is missing on an online node to `onWarnings`. */

@@ -8,6 +8,7 @@ export {
   openPipeForWriting,
   setOomScoreAdjustment,
 } from './kernel-interfaces.ts';
+export { isReadFault, LastGood } from './last-good.ts';
 export { overwrite } from './overwrite.ts';
 export { previousFileOf, RotatingFile, readRotatedJson } from './rotating-file.ts';
 export {

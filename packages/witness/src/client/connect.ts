@@ -4,10 +4,13 @@ import { readFile } from 'node:fs/promises';
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import { connect as connectTls, createSecureContext, getCACertificates, type SecureContext, TLSSocket } from 'node:tls';
 import { NyxError, t } from '@nyx/foundation';
+import { LastGood } from '@nyx/foundation/files';
 import type { StoreLocation } from './store.ts';
 
 /** Parsing the system's CAs blocks the thread for tens of milliseconds, so it is done once. */
 let systemContext: SecureContext | undefined;
+/** By path. A node whose disk has failed must still reach the witness. */
+const caFiles = new Map<string, LastGood<Buffer>>();
 
 async function contextFor({ fingerprint, caFile }: StoreLocation): Promise<SecureContext> {
   if (fingerprint !== null) return createSecureContext({ ca: [] });
@@ -15,8 +18,10 @@ async function contextFor({ fingerprint, caFile }: StoreLocation): Promise<Secur
     systemContext ??= createSecureContext({ ca: [...getCACertificates('default'), ...getCACertificates('system')] });
     return systemContext;
   }
+  const ca = caFiles.get(caFile) ?? new LastGood<Buffer>(() => readFile(caFile));
+  caFiles.set(caFile, ca);
   try {
-    return createSecureContext({ ca: await readFile(caFile) });
+    return createSecureContext({ ca: await ca.get() });
   } catch (cause) {
     throw new NyxError('NYX_WITNESS_UNTRUSTED', t`the CA file ${caFile} of the witness is unreadable`, { cause });
   }
