@@ -8,7 +8,7 @@ x-node: &node
     args: { BASE: "${BASE:-debian:13}" }
   init: true
   # Needed to add and remove addresses, to send gratuitous ARP, and to run the ring with real-time priority.
-  cap_add: [NET_ADMIN, NET_RAW, SYS_NICE]
+  cap_add: [NET_ADMIN, NET_RAW, SYS_NICE, IPC_LOCK]
   # Clear /run at each start of the container, as a boot does.
   tmpfs: [/run]
   volumes: ["cluster:/etc/nyx/cluster:ro"]

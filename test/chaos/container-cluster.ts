@@ -129,7 +129,7 @@ export class ContainerCluster {
       await new NetworkedContainer(engine, places)
         .withName(name)
         .withHostname(name)
-        .withAddedCapabilities('NET_ADMIN', 'NET_RAW', 'SYS_NICE')
+        .withAddedCapabilities('NET_ADMIN', 'NET_RAW', 'SYS_NICE', 'IPC_LOCK')
         .withTmpFs({ '/run': '' })
         .withBindMounts([shared('ro')])
         .withCopyContentToContainer([file])

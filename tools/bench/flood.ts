@@ -83,7 +83,7 @@ async function forgeDatagram(session: ClusterSession, node: string, link: number
   const members = ring?.membership.configuration.members ?? [];
   const recipient = members.find(({ name }) => name === node)?.node;
   const sender = members.find(({ name }) => name !== node)?.node;
-  const [key] = readKeyFile(join(session.lab.directory.diskOf(node), 'etc-nyx', 'cluster.key'));
+  const [key] = await readKeyFile(join(session.lab.directory.diskOf(node), 'etc-nyx', 'cluster.key'));
   assert(ring && recipient && sender && key, 'both nodes must be members');
   const clusterTag = createHash('sha256').update(`nyx cluster ${ring.cluster}`).digest().subarray(0, 4);
   const header = { link, sender, recipient, clusterTag, keyId: keyIdOf(key), session: randomBytes(16), counter: 1 };

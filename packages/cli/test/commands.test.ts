@@ -330,7 +330,7 @@ describe('key generate', () => {
     const { code, stdout } = await runHere('key', 'generate', '--out', path);
     expect(code).toBe(0);
     expect(statSync(path).mode & 0o777).toBe(0o600);
-    const [key] = readKeyFile(path);
+    const [key] = await readKeyFile(path);
     expect(stdout).not.toContain(Buffer.from(key ?? []).toString('hex'));
   });
 
@@ -339,7 +339,7 @@ describe('key generate', () => {
     const there = join(bed.directory, 'other', 'etc', 'cluster.key');
     const [, remote = 'false'] = (await runHere('key', 'generate', path)).stdout.split('ssh root@NODE ');
     execSync(remote.replace(path, there));
-    expect([readKeyFile(there), statSync(there).mode & 0o777]).toEqual([readKeyFile(path), 0o600]);
+    expect([await readKeyFile(there), statSync(there).mode & 0o777]).toEqual([await readKeyFile(path), 0o600]);
   });
 
   it('overwrites an existing key only with --force', async () => {
@@ -351,7 +351,7 @@ describe('key generate', () => {
     expect(refused.stderr).toContain('NYX_CLI_FILE_EXISTS');
     expect(readFileSync(path, 'utf8')).toBe('old');
     expect(await runHere('key', 'generate', path, '--force')).toMatchObject({ code: 0 });
-    expect(readKeyFile(path)).toHaveLength(1);
+    expect(await readKeyFile(path)).toHaveLength(1);
   });
 });
 

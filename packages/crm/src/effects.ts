@@ -177,6 +177,8 @@ export type InputBody =
   | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
   /** Describes the alerts that this node could not deliver. `null` once all have been delivered. */
   | { readonly type: 'alert-error'; readonly reason: string | null }
+  /** `path` is the state directory while its file system is full. */
+  | { readonly type: 'full-disk'; readonly path: string | null }
   | ({ readonly type: 'client-probe' } & ProbeChange)
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
   /** This node's configuration file was written. The digest is empty if the file is not a valid configuration. */

@@ -192,6 +192,8 @@ export class ManagerCore {
         return this.#reports.noteConditions({ addressConflicts: [...input.conflicts] }, this.#effects);
       case 'alert-error':
         return this.#reports.noteConditions({ alertError: input.reason }, this.#effects);
+      case 'full-disk':
+        return this.#reports.noteConditions({ fullDisk: input.path }, this.#effects);
       case 'copies':
         return this.#reports.noteConditions({ copies: [...input.copies] }, this.#effects);
       case 'client-probe':

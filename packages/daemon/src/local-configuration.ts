@@ -2,7 +2,8 @@
  * Reads the configuration file at startup. The whole file is used to bootstrap a cluster. The ring process uses only
  * the node-local settings, and reads them at every start.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   type CheckTiming,
@@ -40,14 +41,17 @@ export const isBootstrapped = (stateDirectory: string): boolean =>
  * Reads and validates the configuration file for this host, and logs any warnings. Once the cluster is bootstrapped,
  * errors outside the node-local settings are only warnings, because the replicated configuration is used instead.
  * Throws `NYX_HOST_CONFIGURATION_UNUSABLE` with the location and fix of every error.
+ *
+ * A running ring passes `inspectsFiles: false`, because the check of the key file and the secrets blocks on the disk.
  */
-export function readLocalConfiguration(
+export async function readLocalConfiguration(
   { configurationFile: path, stateDirectory }: Pick<DaemonOptions, 'configurationFile' | 'stateDirectory'>,
   log: Log,
-): LocalConfiguration {
-  const bytes = bytesOf(path);
+  { inspectsFiles = true } = {},
+): Promise<LocalConfiguration> {
+  const bytes = await bytesOf(path);
   const host = thisHost();
-  const surroundings = { host, files: hostFiles };
+  const surroundings = { host, ...(inspectsFiles && { files: hostFiles }) };
   let read = readConfiguration(bytes, path, surroundings);
   if (!read.ok && isBootstrapped(stateDirectory)) {
     const part = localPartOf(Buffer.from(bytes).toString('utf8'));
@@ -83,9 +87,9 @@ export function unusableConfiguration(path: string, problems: readonly Configura
   });
 }
 
-function bytesOf(path: string): Uint8Array {
+async function bytesOf(path: string): Promise<Uint8Array> {
   try {
-    return readFileSync(path);
+    return await readFile(path);
   } catch (cause) {
     throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `Cannot read ${path}: ${(cause as Error).message}`, {
       cause,

@@ -81,6 +81,13 @@ export function openLog(options: LogOptions): DaemonLog {
   let dropped = 0;
   stderr.on('drop', () => {
     dropped += 1;
+    // After an error, only a write that fits into the buffer makes the stream try again.
+    stderr.write('');
+  });
+  // Standard error may be a file on a full disk. An unhandled error would end the process, and the flush at exit would
+  // retry forever.
+  stderr.on('error', () => {
+    stderr.flushSync = () => {};
   });
   const stream = {
     write(entry: string) {

@@ -4,9 +4,9 @@
  */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, watchFile } from 'node:fs';
+import { existsSync, watch, watchFile } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Agents, type AgentsOptions, createAgents, type AgentCatalogue as NodeCatalogue } from '@nyx/agents';
 import { type ListenerLaunch, type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
@@ -189,7 +189,7 @@ async function serveApi({
     askResourceLogs: await logs.share(ring, log),
     equipment: equipmentOf({ manager, agents, examiner, secrets }),
     certificateSource: () => certificateSource(local, network),
-    clusterKey: currentKeyIn(local.settings.keyFile),
+    clusterKey: await currentKeyIn(local.settings.keyFile),
     log,
     clock: monotonicClock,
     wallClock,
@@ -266,25 +266,34 @@ function linksOf({ settings: { self, nodes } }: LocalConfiguration): WatchedAddr
 /** Returns the current cluster key, from which the CA is derived, and the node's current names. */
 async function certificateSource({ settings }: LocalConfiguration, network: NetworkEvidence) {
   const { cluster, keyFile, self } = settings;
-  const [clusterKey] = readKeyFile(keyFile);
+  const [clusterKey] = await readKeyFile(keyFile);
   assert(clusterKey !== undefined, 'a valid key file must contain at least one key');
   return { cluster, clusterKey, names: await namesOfHost(self, network.watched) };
 }
 
 /**
- * Returns a function that reads the cluster key, which the ring process may replace at any time. While the file is
- * unreadable, the ring keeps its key, and so does this function.
+ * Returns a function that returns the cluster key from memory, so that a request never blocks the manager on the disk. The
+ * ring process may replace the file at any time. While it is unreadable, the ring keeps its key, and so does this function.
  */
-function currentKeyIn(keyFile: string): () => Uint8Array {
+async function currentKeyIn(keyFile: string): Promise<() => Uint8Array> {
   let key = cryptographicRandom.bytes(32);
-  return () => {
-    try {
-      key = readKeyFile(keyFile)[0] ?? key;
-    } catch {
+  let reading = Promise.resolve();
+  const read = (): Promise<void> => {
+    reading = reading.then(async () => {
       // The renewal of the certificate reports the error.
-    }
-    return key;
+      key = (await readKeyFile(keyFile).catch(() => []))[0] ?? key;
+    });
+    return reading;
   };
+  watchFile(keyFile, { persistent: false, interval: KEY_CHECK_INTERVAL_MS }, read);
+  try {
+    // A rotation ends all sessions. With polling alone, they would last for another second.
+    watch(dirname(keyFile), { persistent: false }, (_, name) => name === basename(keyFile) && read()).on('error', read);
+  } catch {
+    // The host has no inotify watches left.
+  }
+  await read();
+  return () => key;
 }
 
 async function processesOf(log: Log): Promise<Pick<AgentsOptions, 'processes'>> {

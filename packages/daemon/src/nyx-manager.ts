@@ -18,7 +18,7 @@ async function main(words: readonly string[]): Promise<number> {
     file: recordFiles(options.stateDirectory).manager,
   });
   try {
-    const local = readLocalConfiguration(options, log);
+    const local = await readLocalConfiguration(options, log);
     await releaseLargeBlocks();
     return await runManager({ options, local, log: log.child({ node: local.settings.self, part: 'manager' }) });
   } catch (error) {

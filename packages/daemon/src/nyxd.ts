@@ -35,13 +35,14 @@ async function main(words: readonly string[]): Promise<number> {
     journal: process.env.JOURNAL_STREAM !== undefined,
     file: recordFiles(options.stateDirectory).ring,
   });
-  const withKeys = (settings: LocalFiles['settings']): LocalFiles => ({
+  const withKeys = async (settings: LocalFiles['settings']): Promise<LocalFiles> => ({
     settings,
-    keys: readKeyFile(settings.keyFile),
+    keys: await readKeyFile(settings.keyFile),
   });
-  const read = (): LocalFiles => withKeys(readLocalConfiguration(options, log).settings);
+  const read = async (): Promise<LocalFiles> =>
+    withKeys((await readLocalConfiguration(options, log, { inspectsFiles: false })).settings);
   try {
-    const files = withKeys(await establishIdentity(options, log));
+    const files = await withKeys(await establishIdentity(options, log));
     return await runRing({
       options,
       ...files,

@@ -24,7 +24,7 @@ export async function establishIdentity(options: DaemonOptions, log: Log): Promi
   const record = join(stateDirectory, 'node-name');
   const owner = isBootstrapped(stateDirectory) ? (await textOf(record)).trim() : '';
   if (owner !== '') await awaitOwnAddress(document, owner, log);
-  const { settings } = readLocalConfiguration(options, log);
+  const { settings } = await readLocalConfiguration(options, log);
   const { self, nodes } = settings;
   if (owner !== self && nodes.some(({ name }) => name === owner)) {
     throw new NyxError(

@@ -1,10 +1,11 @@
 /** Main function of the ring process: starts the ring and the manager, notifies systemd, and handles shutdown. */
 import { join } from 'node:path';
 import { type LocalSettings, pauseAllowanceMs } from '@nyx/config';
-import type { Log } from '@nyx/foundation';
+import { type Log, within } from '@nyx/foundation';
 import { type RingOptions, type SupervisionReport, startRing, type WatchdogHost } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
 import { leaveOnSignal, leaveRing } from './graceful-shutdown.ts';
+import { keepMappedFilesLocked } from './kernel/memory-lock.ts';
 import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
 import { openSocketOptions } from './kernel/socket-options.ts';
@@ -23,7 +24,7 @@ export interface RingProcessOptions {
   /** The cluster keys. The first is used for encryption. */
   readonly keys: readonly Uint8Array[];
   /** Rereads this node's configuration and key files. Throws a `NyxError` that lists every error in them. */
-  readonly read: () => LocalFiles;
+  readonly read: () => Promise<LocalFiles>;
   /** The command-line arguments, which are passed on to the manager. */
   readonly commandLine: readonly string[];
   readonly log: Log;
@@ -36,6 +37,10 @@ const REALTIME_PRIORITY = 2;
  * reaches this limit.
  */
 const REALTIME_LIMIT_MS = 2000;
+
+const LOCK_INTERVAL_MS = 10_000;
+/** On a slow disk the lock completes in the background, because the peers wait only briefly for a restarted ring. */
+const LOCK_WAIT_MS = 250;
 
 /** Time that the manager has, after the node has left the ring, to reply to the client that requested the shutdown. */
 const MANAGER_EXIT_GRACE_MS = 2000;
@@ -52,6 +57,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   const service = await openServiceNotification(process.env);
   const socketOptions = await openSocketOptions();
   if (!socketOptions.isAvailable) log.log('warn', socketOptions.reason);
+  await within(keepMappedFilesLocked(log, LOCK_INTERVAL_MS), LOCK_WAIT_MS);
   const realtime = await realtimeOf(log);
   let manager: ManagerChild | null = null;
   const onSupervision = (event: SupervisionReport) => {

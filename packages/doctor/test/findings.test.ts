@@ -69,6 +69,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     devices: [{ device: `power-${peer}`, agent: 'fence_ipmilan', target: peer, failure: '', durationMs: 1500 }],
     ring: { links: [0, 1].map((link) => ({ peer, link, isUp: true })), refused: [], watchdogTrouble: '' },
     isVirtualMachine: false,
+    canSwap: false,
     hasWatchdogDevice: false,
     disk: { path: '/var/lib/nyx', freeBytes: 2 ** 34 },
     missed: [],
@@ -275,6 +276,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'watchdog-unused': ({ alpha }) => {
     alpha.hasWatchdogDevice = true;
+  },
+  'ring-can-swap': ({ beta }) => {
+    beta.canSwap = true;
   },
   'vm-timing-unused': ({ beta }) => {
     beta.isVirtualMachine = true;

@@ -18,7 +18,8 @@ const ALLOWANCES = { memoryKiB: 8 * 1024, descriptors: 2, diskKiB: 64, files: 4 
 
 /** The size in KiB at which each kind of log is rotated or compacted. Every other file must level off. */
 const LOGS = [
-  { name: 'state log', path: /\/manager\/state\.log$/, limitKiB: 8192 },
+  // The file doubles once, when the event log approaches its limit.
+  { name: 'state log', path: /\/manager\/state\.log$/, limitKiB: 16_384 },
   { name: 'audit trail', path: /\/audit\/[a-z]+\.jsonl(\.1)?$/, limitKiB: 4096 },
   { name: 'daemon log', path: /\/log\/nyx(d|-manager)\.log(\.1)?$/, limitKiB: 2048 },
   { name: 'black box', path: /\/log\/black-box-[a-z]+\.log(\.1)?$/, limitKiB: 256 },

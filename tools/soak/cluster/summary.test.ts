@@ -65,7 +65,7 @@ describe('the verdict of a long run', () => {
     ],
     [
       'a log that is not compacted',
-      { files: (minute) => ({ '/var/lib/nyx/manager/state.log': (minute * MIB) / 10 }) },
+      { files: (minute) => ({ '/var/lib/nyx/manager/state.log': (minute * MIB) / 5 }) },
       'a: largest state log in KiB',
     ],
     ['a file that grows', { files: (minute) => ({ '/var/lib/nyx/new': minute * 2_000 }) }, 'a: other files in KiB'],

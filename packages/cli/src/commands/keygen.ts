@@ -16,9 +16,9 @@ const ROTATION_ADVICE = 'To replace the key on all nodes, run: nyxctl key rotate
 const isMembersKey = (path: string): boolean =>
   hasClusterState() && resolve(path) === (ownConfiguration()?.keyFile ?? KEY_FILE);
 
-function hasUsableKey(path: string): boolean {
+async function hasUsableKey(path: string): Promise<boolean> {
   try {
-    return readKeyFile(path).length > 0;
+    return (await readKeyFile(path)).length > 0;
   } catch {
     return false;
   }
@@ -60,7 +60,7 @@ export const keygen: Command = {
     const out = options.value('out');
     if (named !== undefined && out !== null) throw new UsageError('Specify either FILE or --out, not both.');
     const path = named ?? out ?? KEY_FILE;
-    const changed = options.has('force') || !hasUsableKey(path);
+    const changed = options.has('force') || !(await hasUsableKey(path));
     const isInUse = isMembersKey(path);
     if (changed && isInUse) {
       throw memberError(

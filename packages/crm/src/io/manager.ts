@@ -60,6 +60,7 @@ import { compileNextSchema } from './codec.ts';
 import { cachedRedaction, revisionAt } from './configuration-history.ts';
 import { configurationQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
+import { watchFreeSpace } from './free-space.ts';
 import { LocalFile } from './local-file.ts';
 import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
@@ -153,6 +154,7 @@ class Manager implements RunningManager {
   );
   readonly #self: Requester;
   readonly #coolDown: () => void;
+  #unwatchSpace = (): void => {};
   #planQueued = false;
   #statusQueued = false;
   #over = false;
@@ -233,6 +235,9 @@ class Manager implements RunningManager {
     void this.#sweep();
     this.#options.network.watchConflicts((conflicts) => this.#feed({ type: 'address-conflicts', conflicts }));
     const { ended } = await this.#session.begin();
+    this.#unwatchSpace = watchFreeSpace(this.#options.stateDirectory, (path) =>
+      this.#feed({ type: 'full-disk', path }),
+    );
     void ended.then((error) => this.#finish({ kind: 'ring-lost', reason: error.message }));
   }
 
@@ -338,6 +343,7 @@ class Manager implements RunningManager {
     this.#promotionClaims.close();
     this.#localFile.close();
     this.#localSync.close();
+    this.#unwatchSpace();
     this.#queryWorker.close();
     this.#commands.close(end.reason);
     this.#end.resolve(end);

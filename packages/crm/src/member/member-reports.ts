@@ -14,7 +14,10 @@ import type { DiskHandler } from './disk-handler.ts';
 import type { RingWatch } from './ring-watch.ts';
 
 type Conditions = Required<
-  Pick<Observed, 'launchError' | 'exitedResources' | 'networkFailure' | 'alertError' | 'addressConflicts' | 'copies'>
+  Pick<
+    Observed,
+    'launchError' | 'exitedResources' | 'networkFailure' | 'alertError' | 'fullDisk' | 'addressConflicts' | 'copies'
+  >
 > &
   Pick<Observed, 'fileDigest' | 'disk'>;
 
@@ -25,6 +28,7 @@ export class MemberReports {
     exitedResources: [],
     networkFailure: null,
     alertError: null,
+    fullDisk: null,
     addressConflicts: [],
     copies: [],
   };

@@ -39,6 +39,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...networkWarnings(input),
     ...conflictWarnings(input),
     ...alertWarnings(input),
+    ...fullDiskWarnings(input),
     ...fencingWarnings(input),
     ...missingDeviceWarnings(input),
     ...sparedNodeWarnings(input),
@@ -139,6 +140,13 @@ const alertWarnings = ({ state }: StatusInput): Warning[] =>
       ? [warning('NYX_CLUSTER_ALERT_UNDELIVERED', t`${node.name} cannot deliver ${node.alertError}`)]
       : [],
   );
+
+const fullDiskWarnings = ({ state }: StatusInput): DetailedWarning[] =>
+  state.nodes.filter(isOnline).flatMap(({ name, fullDisk }) => {
+    if (fullDisk === null) return [];
+    const message = t`the file system that holds ${fullDisk} on ${name} is full`;
+    return { ...warning('NYX_CLUSTER_DISK_FULL', message), problem: { identity: [name], nodes: [name] } };
+  });
 
 /** A new version ends an acknowledgment. */
 const secretWarnings = (input: StatusInput): DetailedWarning[] =>

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -6,6 +6,7 @@ import { StateStore } from '../../src/io/state-store.ts';
 import { type ClusterState, emptyState } from '../../src/replicated/state/cluster-state.ts';
 import { reusableSeq } from '../../src/replicated/state/journal.ts';
 import type { StoredEntry } from '../../src/reporting/catalog.ts';
+import { areaStart, compactionWrites, labelErasure, readStateFile } from '../../src/storage/state-file.ts';
 import { type Recovered, STATE_FORMAT, StateLog } from '../../src/storage/state-log.ts';
 
 let directory = '';
@@ -31,6 +32,11 @@ const entry = (seq: number): StoredEntry => ({
 });
 const stateWith = (revision: number): ClusterState => ({ ...emptyState(), revision, lastSeq: revision });
 const textOf = (revision: number): string => JSON.stringify(stateWith(revision));
+
+function endOfLog(): number {
+  const current = readStateFile(readFileSync(log()), 'log');
+  return areaStart(current.layout) + current.log.length;
+}
 
 async function recovered(): Promise<Recovered> {
   const opened = await StateStore.open(directory);
@@ -86,13 +92,12 @@ describe('the state directory', () => {
   it('keeps an acknowledged write if a crash truncates the next one at any point', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
-    const whole = readFileSync(log()).length;
+    const whole = endOfLog();
     await store.writeState(textOf(2));
     await store.close();
     const bytes = readFileSync(log());
-    for (let length = whole; length < bytes.length; length += 97) {
-      writeFileSync(log(), bytes);
-      truncateSync(log(), length);
+    for (let length = whole, end = endOfLog(); length < end; length += 97) {
+      writeFileSync(log(), Buffer.from(bytes).fill(0, length));
       const { state, tornBytes } = await recovered();
       expect(state?.revision).toBe(1);
       expect(tornBytes).toBe(length - whole);
@@ -103,17 +108,17 @@ describe('the state directory', () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
     await store.close();
-    writeFileSync(log(), Buffer.concat([readFileSync(log()), Buffer.from('garbage that is no record')]));
+    writeFileSync(log(), readFileSync(log()).fill('garbage', endOfLog(), endOfLog() + 9000));
     const again = await StateStore.open(directory);
     await again.store.writeState(textOf(5));
     await again.store.close();
-    expect((await recovered()).state?.revision).toBe(5);
+    expect(await recovered()).toMatchObject({ state: { revision: 5 }, tornBytes: 0 });
   });
 
   it('ignores a last record with a checksum error', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
-    const whole = readFileSync(log()).length;
+    const whole = endOfLog();
     await store.writeState(textOf(2));
     await store.close();
     const bytes = readFileSync(log());
@@ -125,9 +130,9 @@ describe('the state directory', () => {
   it('reads the records after a corrupt one, wherever the corruption is', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
-    const whole = readFileSync(log()).length;
+    const whole = endOfLog();
     await store.writeJournal([entry(1), entry(2)]);
-    const damaged = readFileSync(log()).length;
+    const damaged = endOfLog();
     await store.writeJournal([entry(3)]);
     await store.writeState(textOf(3));
     await store.close();
@@ -174,6 +179,58 @@ describe('the state directory', () => {
     expect(state?.journal.map(({ seq }) => seq)).toEqual([1]);
   });
 
+  it('ignores a record of which only the end was written', async () => {
+    const { store } = await StateStore.open(directory);
+    await store.writeState(textOf(1));
+    const whole = endOfLog();
+    await store.writeState(textOf(2));
+    await store.close();
+    writeFileSync(log(), readFileSync(log()).fill(0, whole, whole + 64));
+    expect(await recovered()).toMatchObject({ state: { revision: 1 }, damagedBytes: 0 });
+  });
+
+  it('has the old or the new state, whichever write of a compaction is torn', async () => {
+    const { store } = await StateStore.open(directory);
+    await store.writeState(textOf(1));
+    await store.close();
+    const file = readFileSync(log());
+    const revision = () => new StateLog().recover(readStateFile(file, 'log').log, 'log')?.state?.revision;
+    for (const next of [2, 3, 4]) {
+      const { layout } = readStateFile(file, 'log');
+      const compacted = new StateLog().rewritten(textOf(next));
+      const writes = compactionWrites({ ...layout, generation: layout.generation + 1 }, compacted);
+      const seen = [...writes, labelErasure(layout)].map(({ bytes, atByte }) => {
+        file.fill('torn', atByte, atByte + bytes.length);
+        const torn = revision();
+        bytes.copy(file, atByte);
+        return [torn, revision()];
+      });
+      expect(seen.flat()).toEqual([...Array(5).fill(next - 1), next, next, next]);
+    }
+  });
+
+  it('does not fall back to an old state if the current label is damaged', async () => {
+    const { store } = await StateStore.open(directory);
+    for (const revision of [1, 2, 3, 4]) await store.writeState(textOf(revision).padEnd(1_200_000));
+    await store.close();
+    const file = readFileSync(log());
+    const { layout } = readStateFile(file, 'log');
+    expect(layout.generation).toBe(1);
+    file.write('x', labelErasure(layout).atByte);
+    expect(() => readStateFile(file, 'log')).toThrow('damaged header');
+  });
+
+  it('tests the disk without creating or changing a state', async () => {
+    const { store } = await StateStore.open(directory);
+    await store.test();
+    expect(readdirSync(directory)).toEqual([]);
+    await store.writeState(textOf(1));
+    const before = await recovered();
+    await store.test();
+    await store.close();
+    expect(await recovered()).toEqual(before);
+  });
+
   it.each([STATE_FORMAT - 1, STATE_FORMAT + 1])(
     'rejects a log of format %i, and leaves it untouched',
     async (format) => {
@@ -188,7 +245,7 @@ describe('the state directory', () => {
         message: `${log()} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`,
         remedy: expect.stringContaining('move the file away'),
       });
-      expect([readdirSync(directory), readFileSync(log())]).toEqual([['state.log'], bytes]);
+      expect([readdirSync(directory), readFileSync(log()).equals(bytes)]).toEqual([['state.log'], true]);
     },
   );
 

@@ -57,6 +57,8 @@ export interface CLibrary {
   timer_create(clock: number, event: Int32Array, timer: BigInt64Array): number;
   timer_settime(timer: bigint, flags: number, setting: BigInt64Array, previous: null): number;
   mallopt(parameter: number, value: number): number;
+  /** Runs on a worker thread, because the call reads the pages from disk. `lastError` does not apply to it. */
+  mlock(address: bigint, byteCount: bigint): Promise<number>;
   prctl(option: number, first: number, second: number, third: number, fourth: number): number;
   getrlimit(resource: number, limits: BigUint64Array): number;
   setrlimit(resource: number, limits: BigUint64Array): number;
@@ -99,6 +101,7 @@ const PROTOTYPES = {
   timer_create: 'int timer_create(int clock, const int32_t *event, _Out_ int64_t *timer)',
   timer_settime: 'int timer_settime(int64_t timer, int flags, const int64_t *setting, void *previous)',
   mallopt: 'int mallopt(int parameter, int value)',
+  mlock: 'int mlock(uintptr_t address, size_t count)',
   prctl: 'int prctl(int option, long first, long second, long third, long fourth)',
   getrlimit: 'int getrlimit(int resource, _Out_ uint64_t *limits)',
   setrlimit: 'int setrlimit(int resource, const uint64_t *limits)',
@@ -121,6 +124,7 @@ async function load(): Promise<CLibrary> {
   return {
     ...(Object.fromEntries(functions) as Pick<CLibrary, keyof typeof PROTOTYPES>),
     posix_spawn: promisify(library.func(PROTOTYPES.posix_spawn).async) as CLibrary['posix_spawn'],
+    mlock: promisify(library.func(PROTOTYPES.mlock).async) as CLibrary['mlock'],
     addressOf: (bytes) => koffi.address(bytes),
     errorName,
     lastError: () => errorName(koffi.errno()),

@@ -66,8 +66,8 @@ async function startMember(index: number): Promise<Member> {
   const at = join(directory, `${bed}-${index}`);
   const keyFile = join(directory, `${bed}-${index}.key`);
   const settings = settingsOf(index, [0, 1], keyFile);
-  const files = { settings, keys: readKeyFile(keyFile) };
-  const operator = new Operator({ files, read: () => member.files, log: silentLog });
+  const files = { settings, keys: await readKeyFile(keyFile) };
+  const operator = new Operator({ files, read: async () => member.files, log: silentLog });
   const ring = await startRing({
     cluster: settings.cluster,
     self: settings.self,

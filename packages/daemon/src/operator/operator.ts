@@ -10,7 +10,7 @@ export interface OperatorOptions {
   /** The settings and keys that the ring was started with. */
   readonly files: LocalFiles;
   /** Reads this node's configuration and key files. Throws a `NyxError` that lists every error in them. */
-  readonly read: () => LocalFiles;
+  readonly read: () => Promise<LocalFiles>;
   readonly log: Log;
 }
 
@@ -55,7 +55,7 @@ export class Operator {
   async #reload(): Promise<readonly string[]> {
     const ring = this.#ring;
     if (!ring) throw new NyxError('NYX_RING_REQUEST_INVALID', "This node's ring process is still starting.");
-    const files = this.#options.read();
+    const files = await this.#read();
     const changes = await applyReload(ring, this.#files, files);
     this.#files = files;
     this.#rotation?.onFilesReloaded(ringNodes(files.settings).nodes, files.keys);
@@ -66,7 +66,7 @@ export class Operator {
   async #checkRestart(): Promise<readonly string[]> {
     const ring = this.#ring;
     if (!ring) throw new NyxError('NYX_RING_REQUEST_INVALID', "This node's ring process is still starting.");
-    const next = this.#readForRestart();
+    const next = await this.#readForRestart();
     // A node that is alone has no peers that could reject it, and may be restarting to correct its files.
     if (ring.status().membership.configuration.members.length > 1) checkFilesForRestart(this.#files, next);
     const problem = await ring.restartProblem();
@@ -74,9 +74,16 @@ export class Operator {
     return [];
   }
 
-  #readForRestart(): LocalFiles {
+  /** Reads again if a key rotation or another reload was applied meanwhile, which the older content would undo. */
+  async #read(): Promise<LocalFiles> {
+    const before = this.#files;
+    const files = await this.#options.read();
+    return this.#files === before ? files : this.#read();
+  }
+
+  async #readForRestart(): Promise<LocalFiles> {
     try {
-      return this.#options.read();
+      return await this.#read();
     } catch (error) {
       if (!isNyxError(error)) throw error;
       throw restartRefusal(`nyxd would not start (${error.message})`, error.remedy);

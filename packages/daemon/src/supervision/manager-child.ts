@@ -22,6 +22,11 @@ const YOUNG_HEAP = '--max-semi-space-size=4';
  * the discarded plans would take most of the manager's memory.
  */
 const OLD_HEAP = '--heap-growing-percent=100';
+/**
+ * On a frozen disk, each writer blocks one thread of libuv's pool: the state, the logs, the configuration file, the secrets
+ * and each file of the API. The default of four would leave none to launch an agent or to resolve the witness's name.
+ */
+const POOL_THREADS = 16;
 
 /** The name under which the manager registers for supervision. */
 export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
@@ -88,6 +93,7 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
   const spawnManager = () => {
     const process_ = spawn(process.execPath, [YOUNG_HEAP, OLD_HEAP, MANAGER_PROGRAM, ...commandLine], {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+      env: { ...process.env, UV_THREADPOOL_SIZE: String(POOL_THREADS) },
     });
     child = process_;
     heedsSignal = new Promise((resolve) => process_.once('disconnect', resolve));

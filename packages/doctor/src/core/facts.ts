@@ -106,6 +106,8 @@ export const HostFacts = Type.Object({
   devices: Type.Array(DeviceAnswer),
   ring: Nullable(Ring),
   isVirtualMachine: Type.Boolean(),
+  /** The kernel can move the ring's heap to a disk. */
+  canSwap: Type.Boolean(),
   hasWatchdogDevice: Type.Boolean(),
   /** Free space on the file system that holds the cluster state. */
   disk: Nullable(Type.Object({ path: Type.String(), freeBytes: Type.Number() })),

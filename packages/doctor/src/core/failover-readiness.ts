@@ -186,6 +186,21 @@ const vmTimingUnused: FindingKind = {
   },
 };
 
+const ringCanSwap: FindingKind = {
+  severity: 'hint',
+  look({ hosts }) {
+    const nodes = hosts.filter(({ facts }) => facts.canSwap).map(({ node }) => node);
+    if (nodes.length === 0) return [];
+    return [
+      {
+        nodes,
+        message: t`the heap of the ring process can be swapped out on ${listed(nodes)}: under memory pressure, the ring can stall and get its node fenced`,
+        remedy: t`If the services do not need swap, turn it off or use zram. Or set MemorySwapMax=0 for nyxd.service, which also applies to every resource that is not a systemd unit.`,
+      },
+    ];
+  },
+};
+
 /** Reports a secret whose value differs between hosts. Only the operator knows the correct value. */
 const secretDiffers: FindingKind = {
   severity: 'fault',
@@ -217,7 +232,7 @@ const diskNearlyFull: FindingKind = {
         : [
             {
               nodes: [node],
-              message: t`${node} has only ${Math.floor(disk.freeBytes / 1024 ** 2)} MB free for ${disk.path}: if the disk fills up, the cluster cannot accept changes`,
+              message: t`${node} has only ${Math.floor(disk.freeBytes / 1024 ** 2)} MB free for ${disk.path}: if the disk fills up, services can fail, and logs and secrets cannot be stored`,
               remedy: t`Free some disk space. To find the largest directories: du -xh --max-depth=2 / | sort -h | tail`,
             },
           ],
@@ -314,6 +329,7 @@ export const FAILOVER_READINESS = {
   'fencing-slow': fencingSlow,
   'bmc-password-exposed': bmcPasswordExposed,
   'watchdog-unused': watchdogUnused,
+  'ring-can-swap': ringCanSwap,
   'vm-timing-unused': vmTimingUnused,
   'service-unprobed': serviceUnprobed,
   'failover-untested': failoverUntested,

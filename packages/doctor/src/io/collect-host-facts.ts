@@ -19,6 +19,7 @@ import {
 } from '@nyx/config';
 import type { ConfigurationProblem } from '@nyx/contract';
 import { isNyxError, t, within } from '@nyx/foundation';
+import { isReadFault } from '@nyx/foundation/files';
 import type { RingStatus } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import type { HostFacts, PeerAddress } from '../core/facts.ts';
@@ -32,6 +33,7 @@ import {
   wayTo,
   withNeighbours,
 } from './host-networks.ts';
+import { canSwapToDisk } from './swap.ts';
 import { isVirtualMachine } from './this-host.ts';
 import { witnessFacts } from './witness-facts.ts';
 
@@ -121,6 +123,7 @@ export async function collectHostFacts(
     devices: [...devices],
     ring: ring && ringFacts(ring),
     isVirtualMachine: await isVirtualMachine(),
+    canSwap: await canSwapToDisk(),
     hasWatchdogDevice: existsSync('/dev/watchdog'),
     disk,
     drbdHandlers,
@@ -164,7 +167,7 @@ async function secretDigests(
   configuration: ClusterConfiguration | null,
 ): Promise<HostFacts['secrets']> {
   if (configuration === null) return [];
-  const key = keyIn(configuration.keyFile);
+  const key = await keyIn(configuration.keyFile);
   if (key === null) return [];
   const result = secretsNamed(document).map(async (name) => {
     const value = await resolveSecret(name).catch(() => null);
@@ -177,9 +180,9 @@ async function secretDigests(
 /**
  * Returns the cluster key, or `null` if it cannot be read. Configuration validation reports problems with the key file.
  */
-function keyIn(path: string): Uint8Array | null {
+async function keyIn(path: string): Promise<Uint8Array | null> {
   try {
-    return readKeyFile(path)[0] ?? null;
+    return (await readKeyFile(path))[0] ?? null;
   } catch {
     return null;
   }
@@ -265,7 +268,11 @@ function ringFacts({ links, refusedPeers, watchdog }: RingStatus): NonNullable<H
  * Returns the free space of the file system that contains `path`, or that would contain it if it does not exist yet.
  */
 async function freeSpace(path: string): Promise<HostFacts['disk']> {
-  if (!existsSync(path) && path !== dirname(path)) return freeSpace(dirname(path));
-  const { bavail, bsize } = await statfs(path);
-  return { path, freeBytes: bavail * bsize };
+  try {
+    const { bavail, bsize } = await statfs(path);
+    return { path, freeBytes: bavail * bsize };
+  } catch (error) {
+    if (isReadFault(error) || path === dirname(path)) throw error;
+    return freeSpace(dirname(path));
+  }
 }

@@ -319,6 +319,11 @@ export const CLUSTER_ERRORS = {
     remedy:
       "Reconnect it with drbdadm connect NAME. If DRBD then logs a split brain, decide which node's writes to discard, as described in docs/guides/drbd.md.",
   },
+  NYX_CLUSTER_DISK_FULL: {
+    meaning:
+      'The file system of the state directory has no free blocks or inodes. Nyx stores the cluster state in reserved space, but services can fail, and logs and secrets cannot be stored.',
+    remedy: 'Free up space on that node. To see whether blocks or inodes are used up, run df -h and df -i there.',
+  },
   NYX_CLUSTER_DATA_DISK_LOST: {
     meaning: 'The backing disk of a replicated disk has failed or was detached. Data is read from the peer.',
     remedy:

@@ -20,12 +20,12 @@ describe('the key file', () => {
     const key = generateKey();
     await replaceKeyFile(path, [key]);
     expect(statSync(path).mode & 0o777).toBe(0o600);
-    expect(readKeyFile(path)).toEqual([key]);
+    expect(await readKeyFile(path)).toEqual([key]);
   });
 
-  it('can contain several keys, in order', () => {
+  it('can contain several keys, in order', async () => {
     const keys = [generateKey(), generateKey()];
-    expect(readKeyFile(written('two.key', formatKeyFile(keys)))).toEqual(keys);
+    expect(await readKeyFile(written('two.key', formatKeyFile(keys)))).toEqual(keys);
   });
 
   const good = formatKeyFile([new Uint8Array(32).fill(5)]);
@@ -37,22 +37,24 @@ describe('the key file', () => {
     ['missing a key', 'nyx-key 1\n', 0o600, 'NYX_RING_KEY_MALFORMED', /contains no key/],
     ['truncated', good.slice(0, -10), 0o600, 'NYX_RING_KEY_MALFORMED', /has 55 characters in line 2, where 64/],
     ['far too long', good.repeat(100), 0o600, 'NYX_RING_KEY_MALFORMED', /at most 4096/],
-  ])('is rejected with its path if it is %s', (name, text, mode, code, words) => {
+  ])('is rejected with its path if it is %s', async (name, text, mode, code, words) => {
     const path = written(`${name}.key`, text, mode);
-    expect(() => readKeyFile(path)).toThrow(expect.objectContaining({ code, message: expect.stringMatching(words) }));
-    expect(() => readKeyFile(path)).toThrow(path);
+    await expect(readKeyFile(path)).rejects.toThrow(
+      expect.objectContaining({ code, message: expect.stringMatching(words) }),
+    );
+    await expect(readKeyFile(path)).rejects.toThrow(path);
   });
 
-  it('is rejected if it is missing or a directory, and the error suggests nyxctl key generate', () => {
+  it('is rejected if it is missing or a directory, and the error suggests nyxctl key generate', async () => {
     const missing = join(directory, 'missing.key');
-    expect(() => readKeyFile(missing)).toThrow(
+    await expect(readKeyFile(missing)).rejects.toThrow(
       expect.objectContaining({
         code: 'NYX_RING_KEY_MISSING',
         remedy: expect.stringContaining(`nyxctl key generate ${missing}`),
       }),
     );
     mkdirSync(join(directory, 'folder'));
-    expect(() => readKeyFile(join(directory, 'folder'))).toThrow(
+    await expect(readKeyFile(join(directory, 'folder'))).rejects.toThrow(
       expect.objectContaining({ code: 'NYX_RING_KEY_UNREADABLE' }),
     );
   });

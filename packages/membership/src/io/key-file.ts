@@ -5,7 +5,8 @@
  * encryption. During a key rotation the file has two keys. See docs/internals/membership/protection.md.
  */
 import { randomBytes } from 'node:crypto';
-import { closeSync, constants, fstatSync, openSync, readFileSync, type Stats } from 'node:fs';
+import { constants, type Stats } from 'node:fs';
+import { type FileHandle, open } from 'node:fs/promises';
 import { NyxError } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 import { SHARED_KEY_BYTES } from './node-keyring.ts';
@@ -36,19 +37,19 @@ export function replaceKeyFile(path: string, keys: readonly Uint8Array[]): Promi
  * Returns the keys in the file at `path`, starting with the encryption key. Throws a {@link NyxError} with the path and
  * a fix if the file is missing, accessible to other users, or malformed.
  */
-export function readKeyFile(path: string): readonly Uint8Array[] {
-  const descriptor = openKeyFile(path);
+export async function readKeyFile(path: string): Promise<readonly Uint8Array[]> {
+  const file = await openKeyFile(path);
   try {
-    checkExposure(path, fstatSync(descriptor));
-    return parseKeyFile(path, readFileSync(descriptor, 'utf8'));
+    checkExposure(path, await file.stat());
+    return parseKeyFile(path, await file.readFile('utf8'));
   } finally {
-    closeSync(descriptor);
+    await file.close();
   }
 }
 
-function openKeyFile(path: string): number {
+async function openKeyFile(path: string): Promise<FileHandle> {
   try {
-    return openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+    return await open(path, constants.O_RDONLY | constants.O_NONBLOCK);
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code ?? '';
     if (code === 'ENOENT') {

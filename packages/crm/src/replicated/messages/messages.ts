@@ -436,6 +436,8 @@ export const Observed = Type.Object({
   networkFailure: Type.Optional(Nullable(Type.String())),
   /** Describes the alerts that the sender could not deliver, or null if it has delivered all. */
   alertError: Type.Optional(Nullable(Type.String())),
+  /** The sender's state directory if its file system is full, otherwise null. */
+  fullDisk: Type.Optional(Nullable(Type.String())),
   /** All conflicts of the floating addresses that the sender has. */
   addressConflicts: Type.Optional(Type.Array(AddressConflict)),
   /** The state of the sender's replicated disks. */

@@ -143,6 +143,8 @@ export const NodeRecord = Type.Object({
   networkFailure: Nullable(ReadonlyFields({ reason: Text, sinceMs: Num })),
   /** The alerts that the node could not deliver, as it reported. */
   alertError: TextOrNull,
+  /** Its state directory, if it reported that file system as full. Only the status reads it. */
+  fullDisk: TextOrNull,
   /** The conflicts of its floating addresses, as it reported. Only the status reads them. */
   addressConflicts: ReadonlyList(AddressConflict),
   /** The votes that its ring expects, if the configuration has fewer. The ring reads the nodes from the local file. */

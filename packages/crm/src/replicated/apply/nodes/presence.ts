@@ -44,6 +44,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     wasFencedAsUnfit: false,
     networkFailure: null,
     alertError: null,
+    fullDisk: null,
     addressConflicts: [],
     ringVotes: null,
     replicas: [],

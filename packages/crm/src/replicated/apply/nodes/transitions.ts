@@ -40,7 +40,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
     case 'joining':
       // The node reports these again once it has caught up.
       update(node, { diskError: null, launchError: null, exitedResources: [] });
-      update(node, { networkFailure: null, alertError: null, addressConflicts: [] });
+      update(node, { networkFailure: null, alertError: null, fullDisk: null, addressConflicts: [] });
       sendAccessEvent(node, 'UNFENCING_ABANDONED');
       return endFencingOfMember(state, name);
     case 'online':
