@@ -26,6 +26,7 @@ typedef Replica {
   bit isChanging;
   bit isReportedArmed; /* B has reported its watchdog armed since the nodes last met. Kept only on A. */
   bit isCurrent = 1; /* The replica has every acknowledged change. */
+  bit isSuperseded; /* The peer's disk is known to have a later state, so no merge picks this one. */
   bit knowsNewHost; /* The replica records the installation that has replaced B's first one. */
   unsigned generation : 3;
   unsigned peerFenced : 2;
@@ -34,6 +35,8 @@ typedef Replica {
 Replica memory[2];
 Replica disk[2];
 byte storedOn; /* The nodes that have confirmed the pending change in this epoch. */
+bit isWithdrawable; /* The pending change was proposed in this epoch. */
+bit isVoteUnconfirmed[2]; /* A casting vote on this disk is void. Set only by a resignation; otherwise the model allows more than Nyx. */
 bit hasRebooted[2]; /* Set only by a recovery of the peer. After other reboots, the model allows more than Nyx. */
 
 /*
@@ -88,8 +91,10 @@ hidden byte i, store, receivers;
 #define usesWitness (witnessOf(older) != NONE || witnessOf(newer) != NONE)
 #define hasCastingVote (usesWitness && voteOf(older) == only(self) && voteOf(newer) == only(self))
 #define peerMayHaveVote ((voteOf(older) | voteOf(newer)) & only(peer))
-#define myWitness witnessOf(newer)
-#define mayUseWitness (myWitness != NONE && myWitness == witnessOf(older) && (!peerMayHaveVote || BREAK_IGNORE_VOTE))
+#define mayPeerFence (witnessOf(older) == NONE || witnessOf(newer) == NONE)
+#define lacksOnlyFencing (mayPeerFence && (voteOf(older) | voteOf(newer)) == only(self))
+#define myWitness (witnessOf(older) | witnessOf(newer))
+#define mayUseWitness (myWitness != NONE && myWitness != BOTH && (!peerMayHaveVote || BREAK_IGNORE_VOTE))
 #define hasPromised (self == B && (promiseOf(older) || promiseOf(newer)))
 #define mayRelyOnPromise (self == A && promiseOf(older) && promiseOf(newer) && mine.isReportedArmed)
 
@@ -107,6 +112,7 @@ inline copy(to, from) {
   to.isChanging = from.isChanging;
   to.isReportedArmed = from.isReportedArmed;
   to.isCurrent = from.isCurrent;
+  to.isSuperseded = from.isSuperseded;
   to.knowsNewHost = from.knowsNewHost;
   to.generation = from.generation;
   to.peerFenced = from.peerFenced;
@@ -123,6 +129,7 @@ inline copy(to, from) {
 
 inline writeDisk(n) {
   copy(disk[n], memory[n]);
+  isVoteUnconfirmed[n] = false;
   hasRebooted[n] = false
 }
 
@@ -144,6 +151,7 @@ inline count(stored) {
 inline cut() {
   when(situation[A] == TOGETHER, situation[A] = CONTENDING; situation[B] = CONTENDING);
   when(!BREAK_READ_AFTER_CHANGE || memory[A].isChanging, hasRead = NONE);
+  isWithdrawable = false;
   storedOn = NONE
 }
 
@@ -168,21 +176,29 @@ inline powerOff(n) {
   when(n == B, isArmed = false)
 }
 
-/* enterArbitration: the survivor gets the casting vote in both versions of the terms, and drops its own promise. */
-#define witnessOr(t, other) (witnessOf(t) != NONE || BREAK_VOTE_WITHOUT_WITNESS -> witnessOf(t) : witnessOf(other))
-#define forSurvivor(t, other) TERMS(witnessOr(t, other), only(self), self == A && promiseOf(t))
+/* giveCastingVote: the node gets the vote in each version of the terms that has a witness, and drops its own promise. */
+#define forSurvivor(t) when(witnessOf(t) != NONE, t = TERMS(witnessOf(t), only(self), self == A && promiseOf(t)))
+inline takeVote() {
+  forSurvivor(mine.terms);
+  forSurvivor(mine.proposed)
+}
+
+/* A recovery during a change to or from `fencing` terms continues with the witness. */
+inline dropFencingTerms() {
+  when(witnessOf(mine.terms) == NONE, mine.terms = witnessOf(mine.proposed));
+  when(witnessOf(mine.proposed) == NONE, mine.proposed = witnessOf(mine.terms))
+}
+
 inline continueAlone() {
   check(oneSurvivor, situation[peer] != ALONE);
   check(noLostChange, mine.isCurrent);
   situation[self] = ALONE;
+  mine.isSuperseded = false;
   hasSwapped[self] = false;
   when(mine.peerFenced, mine.peerFenced = BY_SURVIVOR);
-  if
-  :: usesWitness ->
-    mine.terms = forSurvivor(mine.terms, mine.proposed);
-    mine.proposed = forSurvivor(mine.proposed, mine.terms)
-  :: else
-  fi
+  when(BREAK_SURVIVOR_DROPS_FENCING, dropFencingTerms());
+  takeVote();
+  when(BREAK_VOTE_WITHOUT_WITNESS && usesWitness, mine.terms = mine.terms | only(self) << 2; mine.proposed = mine.proposed | only(self) << 2)
 }
 
 /* A node that continues with this replica violates noLostChange, so only its terms still matter. */

@@ -2,6 +2,7 @@
 
 /* Optional parts. All of them together have too many states for CI. */
 hidden byte TWO_STEPS; /* Without it, new terms reach both disks in one step. */
+hidden byte SICK_DISKS; /* With TWO_STEPS: the DC may withdraw a proposal, and a node may resign instead of storing one. */
 hidden byte LATE_SWAPS; /* A swap may be lost, lose its answer, or be executed at any later time. */
 hidden byte RECORD_LOSS; /* The record may be deleted or corrupted. */
 hidden byte CASTING_VOTE; /* The DC may give the casting vote to either node. A winner always gets it. */
@@ -41,12 +42,20 @@ hidden byte BREAK_NEW_TERMS_AT_ONCE; /* Rule 6 */
 hidden byte BREAK_OLD_TERMS_UNTIL_DONE;
 hidden byte BREAK_ONE_CONFIRMATION;
 hidden byte BREAK_CONFIRM_UNWRITTEN;
+hidden byte BREAK_WIN_REPLACES_FENCING;
+hidden byte BREAK_FENCING_REPLACES_WIN;
+hidden byte BREAK_BOTH_TERMS_FROM_DISK;
+hidden byte BREAK_SURVIVOR_DROPS_FENCING;
+hidden byte BREAK_WITHDRAW_LATER;
 hidden byte BREAK_SWAP_BEFORE_CHANGE; /* Rule 7 */
 hidden byte BREAK_READ_AFTER_CHANGE;
 hidden byte BREAK_BOOT_AFTER_RECOVER; /* Rule 8 */
 hidden byte BREAK_OVERWRITE_ONE_WITNESS;
 hidden byte BREAK_VOTE_WITHOUT_WITNESS;
 hidden byte BREAK_RECOVER_KEEPS_PROMISE;
+hidden byte BREAK_RESIGN_UNRECORDED; /* Rule 11 */
+hidden byte BREAK_RESIGN_CONFIRMED_VOTE;
+hidden byte BREAK_RESIGN_WITH_PROMISE;
 hidden byte BREAK_IGNORE_CLAIM; /* Promotion claims */
 hidden byte BREAK_CLAIM_UNWRITTEN;
 hidden byte BREAK_WRITE_BEFORE_CLAIM;
@@ -65,3 +74,5 @@ hidden byte REACH_WINNER_WRITES;
 hidden byte REACH_LATE_SWAP;
 hidden byte REACH_NEW_HOST_WINS;
 hidden byte REACH_HANDOVER;
+hidden byte REACH_WIN_AND_FENCING;
+hidden byte REACH_VOTE_LEAVES_SICK_NODE;

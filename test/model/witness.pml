@@ -19,7 +19,7 @@
 #define isLastRound (WATCHDOG && !TAKEOVER && situation[A] == ALONE)
 
 /* Nyx picks the replica with the latest primary partition. The model picks any that has all acknowledged changes. */
-#define mayBeSource (!is(TOGETHER) && !is(OFF) && situation[peer] != OFF && mine.isCurrent && !isLastRound)
+#define mayBeSource (!is(TOGETHER) && !is(OFF) && situation[peer] != OFF && mine.isCurrent && !mine.isSuperseded && !isLastRound)
 inline meet(isSnapshotDelivered) {
   endOwnership(A);
   endOwnership(B);
@@ -35,8 +35,10 @@ inline meet(isSnapshotDelivered) {
 /* ---- Rules 1 to 3: contending (alone.ts) ---- */
 
 #define isNamed (record[myWitness] & me || BREAK_IGNORE_MEMBERS || (BREAK_TRUST_UNUSABLE && !record[myWitness]))
-#define mayContend (needsWin && mayUseWitness && isNamed && hasNextGeneration)
-#define mayUseVote (needsWin && hasCastingVote && (is(CONTENDING) || !hasRebooted[self] || BREAK_VOTE_SURVIVES_BOOT))
+/* Under `fencing` terms, the peer may have fenced a node that now starts from its disk, and left no trace at the witness. */
+#define mayContend (needsWin && (is(CONTENDING) || !mayPeerFence || BREAK_BOTH_TERMS_FROM_DISK) && mayUseWitness && isNamed && hasNextGeneration)
+#define isStoredVoteValid ((!hasRebooted[self] || BREAK_VOTE_SURVIVES_BOOT) && !isVoteUnconfirmed[self])
+#define mayUseVote (needsWin && hasCastingVote && (is(CONTENDING) || isStoredVoteValid))
 
 inline useVote() {
   reach(REACH_VOTE_WITHOUT_RECORD && record[1] == NONE);
@@ -56,11 +58,14 @@ inline win() {
   mine.generation = recordGeneration;
   if
   :: BREAK_WIN_OUTLIVES_EPOCH -> hasSwapped[self] = true
+  :: mayPeerFence && !BREAK_WIN_REPLACES_FENCING -> situation[self] = CONTENDING; takeVote()
   :: else -> continueAlone()
   fi
 }
 
+#define mayFence (is(CONTENDING) && (!usesWitness || lacksOnlyFencing || (BREAK_FENCING_REPLACES_WIN && mayPeerFence)))
 inline fenceAndContinue() {
+  reach(REACH_WIN_AND_FENCING && usesWitness && record[1] == only(self) && disk[peer].terms == 1 && !disk[peer].isChanging);
   reach(REACH_FENCING_FALLBACK);
   powerOff(peer);
   continueAlone()
@@ -80,22 +85,55 @@ inline fenceAndContinue() {
 inline propose(w, vote, promise) {
   hasRead = (vote == NONE && lateSwap[w] == NONE -> w : NONE);
   if
-  :: TWO_STEPS -> multicast(memory[i].proposed = TERMS(w, vote, promise); memory[i].isChanging = true; learn(i))
+  :: TWO_STEPS ->
+    isWithdrawable = SICK_DISKS;
+    multicast(memory[i].proposed = TERMS(w, vote, promise); memory[i].isChanging = true; learn(i))
   :: else ->
     receivers = BOTH;
     multicast(memory[i].terms = TERMS(w, vote, promise); memory[i].proposed = memory[i].terms; writeDisk(i))
   fi
 }
 
-inline storeTerms() {
-  when(!BREAK_CONFIRM_UNWRITTEN, writeDisk(self));
+inline confirm() {
   storedOn = storedOn | only(self);
   if
   :: storedOn == BOTH || BREAK_ONE_CONFIRMATION ->
     storedOn = NONE;
+    isWithdrawable = false;
     multicast(memory[i].terms = memory[i].proposed; memory[i].isChanging = false)
   :: else
   fi
+}
+
+inline storeTerms() {
+  when(!BREAK_CONFIRM_UNWRITTEN, writeDisk(self));
+  confirm()
+}
+
+/* A change from an earlier epoch may have taken effect on the peer's disk. */
+#define mayWithdraw (self == A && mine.isChanging && (isWithdrawable || BREAK_WITHDRAW_LATER))
+inline withdraw() {
+  hasRead = NONE;
+  storedOn = NONE;
+  isWithdrawable = false;
+  multicast(memory[i].proposed = memory[i].terms; memory[i].isChanging = false)
+}
+
+/* Rule 11. The node's disk keeps its old terms, so the new ones must have the same witness and no promise. */
+#define mayResign (isWithdrawable && voteOf(newer) == only(peer) && witnessOf(older) == witnessOf(newer) && \
+  (!promiseOf(newer) || BREAK_RESIGN_WITH_PROMISE) && storedOn == only(peer))
+/* The node resigns only if its disk holds no confirmed vote. */
+inline beginResignation() {
+  isVoteUnconfirmed[self] = !BREAK_RESIGN_CONFIRMED_VOTE;
+  disk[self].isSuperseded = true
+}
+
+inline resign() {
+  reach(REACH_VOTE_LEAVES_SICK_NODE && voteOf(disk[self].proposed) == only(self));
+  beginResignation();
+  store = myWitness;
+  when(!BREAK_RESIGN_UNRECORDED, writeRecord(store, only(peer)));
+  confirm()
 }
 
 #define mayNameBoth (self == A && (is(TOGETHER) || is(CONTENDING)) && hasRead && hasNextGeneration && \
@@ -125,6 +163,7 @@ inline recover() {
   hasRebooted[peer] = true;
   mine.isCurrent = true;
   mine.peerFenced = TAKEOVER;
+  dropFencingTerms();
   continueAlone();
   when(!BREAK_RECOVER_KEEPS_PROMISE, dropPromise(mine.terms); dropPromise(mine.proposed));
   commit();
@@ -166,7 +205,8 @@ inline replace() {
 #define mayEndWait (is(ALONE) && mayRelyOnPromise && (!isArmed || BREAK_SHORT_WAIT))
 
 #define isIdle (is(CONTENDING) && (service[self] != RUNNING || BREAK_DISARM_WHILE_RUNNING))
-#define mayDisarm (self == B && isArmed && (!hasPromised || isIdle || (BREAK_DISARM_ON_RESTART && is(WAITING))))
+#define mayDisarm (self == B && isArmed && (!hasPromised || isIdle || (is(CONTENDING) && lacksOnlyFencing) || \
+  (BREAK_DISARM_ON_RESTART && is(WAITING))))
 inline disarm() {
   reach(REACH_LOSER_NOT_RESET && hasPromised && service[self] == RELEASED && situation[peer] == ALONE);
   isArmed = false
@@ -246,18 +286,22 @@ active [2] proctype node() {
 
   :: message(mayPropose, propose(1, NONE, false))
   :: message(mine.isChanging, storeTerms())
+  :: message(mayWithdraw, withdraw())
+  :: message(mayResign, resign())
+  :: action(LATE_SWAPS && mayResign, beginResignation(); abandonSwap(myWitness, only(peer)))
   :: action(mayNameBoth, nameBoth())
   :: message(CASTING_VOTE && mayPropose, propose(1, only(A), WATCHDOG))
   :: message(CASTING_VOTE && mayPropose, propose(1, only(B), WATCHDOG))
   :: message(CASTING_VOTE && WATCHDOG && mayPropose, propose(1, only(A), false))
   :: message(CASTING_VOTE && WATCHDOG && mayPropose, propose(1, only(B), false))
   :: message(FENCING && mayPropose, propose(NONE, NONE, false))
-  :: action(FENCING && is(CONTENDING) && !usesWitness, fenceAndContinue())
+  :: action(FENCING && mayFence, fenceAndContinue())
   :: message(SECOND_WITNESS && mayPropose, propose(2, NONE, false))
   :: action(SECOND_WITNESS && mayOverwrite(2), recordSurvivor(2))
   :: action(LATE_SWAPS && mayOverwrite(2), abandonSwap(2, only(self)))
 
   :: message(WATCHDOG && mayPropose, propose(1, NONE, true))
+  :: message(WATCHDOG && SICK_DISKS && mayPropose, propose(1, only(A), BREAK_RESIGN_WITH_PROMISE))
   :: message(WATCHDOG && self == B, isArmed = true; multicast(memory[i].isReportedArmed = (i == A)))
   :: message(mayDisarm, disarm(); when(!BREAK_DISARM_UNREPORTED, multicast(memory[i].isReportedArmed = false)))
   :: action(mayDisarm && !is(TOGETHER), disarm())

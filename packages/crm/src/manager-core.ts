@@ -75,7 +75,7 @@ export class ManagerCore {
     this.#alerting = new Alerting(options.self.name);
     this.#checkpoint = new Checkpoint(options, this.#replica, this.#ring, this.#localWork);
     this.#writeHold = new WriteHold(this.#replica, this.#ring, options.environment);
-    this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state, () => this.#isWriteHeld);
+    this.#disk = new DiskHandler(options, this.#replica.state, () => this.#isWriteHeld);
     this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
     this.#fitness = new FitnessTests({
       self: options.self.name,

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/witness-nobody-wins.txt
 edits:
   - file: packages/crm/src/replicated/rules/authority.ts
     find: |
-      intent.kind === 'fence' && partitionRole === 'contender' && usesWitness(state)
+      intent.kind === 'fence' && awaitsWin(partition)
     replace: |
       false

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/witness-record-follows-term
 edits:
   - file: packages/crm/src/member/witness/together.ts
     find: |
-      yield until(() => arbitration.terms.id === id);
+      yield pause(timeoutMs, isInEffect);
     replace: |
-      yield pause(100);
+      yield pause(100); if (id) return true;

@@ -6,11 +6,13 @@ import { mayTakeOver } from '../replicated/state/overrides.ts';
 import {
   type Arbitration,
   couldContinue,
+  dependsOnWitness,
   hasCastingVote,
+  hasSeenRecord,
   isSame,
   reliablePromiseOf,
   selfFencingMs,
-  usesWitness,
+  unstoredId,
 } from '../replicated/state/witness-terms.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
 import type { Obstacle } from '../reporting/service-events.ts';
@@ -39,7 +41,7 @@ export function fencingObstacle({ state, configuration }: ConfiguredState, node:
 
 /** Returns why the arbitration terms would not let `survivor` continue if its peer failed now, or `null`. */
 export function arbitrationObstacle(state: ClusterState, survivor: string): Obstacle | null {
-  if (!state.arbitration || !usesWitness(state) || hasCastingVote(state, survivor)) return null;
+  if (!state.arbitration || !dependsOnWitness(state, [survivor]) || hasCastingVote(state, survivor)) return null;
   const { terms, reports } = state.arbitration;
   if (terms.castingVote !== null && terms.castingVote !== survivor)
     return { cause: 'witness', why: phrase('only-casting-vote', { node: terms.castingVote }) };
@@ -65,8 +67,9 @@ export function witnessReadiness(view: ConfiguredState, arbitration: Arbitration
   const { terms, change, reports, recorded } = arbitration;
   if (!witness) return changing(phrase('witness-being-removed'));
   const names = nodes.map(({ name }) => name as string);
-  if (change)
-    return changing(phrase('terms-not-stored', { nodes: names.filter((name) => !change.storedOn.includes(name)) }));
+  const unstored = names.filter((name) => unstoredId(view.state, name) !== undefined);
+  const storing = changing(phrase('terms-not-stored', { nodes: unstored }));
+  if (change) return storing;
   if (terms.departing !== null) return changing(phrase('handing-over', { node: terms.departing }));
   if (witness.isDisarmed) {
     if (terms.castingVote === null || Object.keys(terms.watchdogs).length > 0)
@@ -84,7 +87,9 @@ export function witnessReadiness(view: ConfiguredState, arbitration: Arbitration
   if (checked.length < names.length)
     return changing(phrase('witness-unchecked', { nodes: names.filter((name) => !checked.includes(name)) }));
   if (!isSame(terms.witness, witness.location) || terms.castingVote !== null || recorded.length < names.length)
-    return changing(phrase('witness-not-recorded'));
+    return unstored.length > 0 ? storing : changing(phrase('witness-not-recorded'));
+  const unnamed = names.filter((name) => !hasSeenRecord(arbitration, name));
+  if (unnamed.length > 0) return changing(phrase('witness-unchecked', { nodes: unnamed }));
   const [unready] = names.flatMap((name) => fencingReadiness(view, name) ?? []);
   return unready ?? { state: 'ready', reason: phrase('witness-decides') };
 }

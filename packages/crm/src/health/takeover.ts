@@ -24,7 +24,7 @@ import { unpromotableVolumes } from '../replicated/rules/unpromotable-volumes.ts
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode, onlineNames } from '../replicated/state/cluster-state.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
-import { usesWitness } from '../replicated/state/witness-terms.ts';
+import { usesFenceRace, usesWitness } from '../replicated/state/witness-terms.ts';
 import { phrase } from '../reporting/phrases.ts';
 import { isUncertainGap, type Obstacle, type RecordedGap } from '../reporting/service-events.ts';
 import { endedResources } from '../scheduling/ended-resources.ts';
@@ -56,9 +56,9 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   if (obstacle !== null) return gap(heldBy(configuration, plan, node), obstacle);
   const unfenceable = fencingObstacle(view, node);
   const waiting = heldBy(configuration, plan, node).filter(
-    (id) => !usesWitness(view.state) || needsFencing(configuration, id),
+    (id) => usesFenceRace(view.state) || needsFencing(configuration, id),
   );
-  if (unfenceable !== null && (waiting.length > 0 || !usesWitness(view.state))) return gap(waiting, unfenceable);
+  if (unfenceable !== null && (waiting.length > 0 || usesFenceRace(view.state))) return gap(waiting, unfenceable);
   const without = withoutNode(model, node);
   const then = view.schedule(without);
   const endedIn = (later: Schedule): readonly string[] => {

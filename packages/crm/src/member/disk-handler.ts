@@ -13,6 +13,7 @@ import type { Snapshot } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { type ClusterState, versionOf } from '../replicated/state/cluster-state.ts';
 import { entriesAfter, reusableSeq } from '../replicated/state/journal.ts';
+import { hasConfirmedVote, unstoredId } from '../replicated/state/witness-terms.ts';
 import { type Phrase, phraseText } from '../reporting/phrases.ts';
 
 const WRITE_TIMER = 'disk/write';
@@ -44,6 +45,11 @@ type Purpose =
   | { readonly type: 'component'; readonly epoch: string; readonly revision: number; readonly isRetry: boolean }
   | { readonly type: 'snapshot'; readonly epoch: string; readonly parts: readonly Snapshot[] };
 
+interface DiskOptions {
+  readonly self: { readonly name: string; readonly boot: string };
+  readonly divergedDirectory: string;
+}
+
 export class DiskHandler {
   /** The first error since the last successful write, or `null` if the disk is writable. */
   diskError: string | null = null;
@@ -55,6 +61,9 @@ export class DiskHandler {
   readonly withheld: string[] = [];
   /** The generation of the witness's record that the state on disk knows. */
   storedGeneration: number;
+  /** Only a write with a higher token replaces the last state with a confirmed casting vote. `null` once one has. */
+  #voteToken: number | null;
+  readonly #self: DiskOptions['self'];
   readonly #divergedDirectory: string;
   readonly #purposes = new Map<string, Purpose & { readonly generation: number }>();
   readonly #isHeld: () => boolean;
@@ -70,12 +79,19 @@ export class DiskHandler {
   #writtenSeq: number;
 
   /** `recovered` is the state that was read from disk. For `isHeld`, see `checkpoint/write-hold.ts`. */
-  constructor(divergedDirectory: string, recovered: ClusterState, isHeld: () => boolean) {
+  constructor({ self, divergedDirectory }: DiskOptions, recovered: ClusterState, isHeld: () => boolean) {
     this.#isHeld = isHeld;
     this.#divergedDirectory = divergedDirectory;
     this.#state = recovered;
     this.#writtenSeq = recovered.lastSeq;
     this.storedGeneration = recovered.arbitration?.generation ?? 0;
+    this.#self = self;
+    this.#voteToken = hasConfirmedVote(recovered, self) ? 0 : null;
+  }
+
+  /** Whether the next manager may find a confirmed casting vote. A write that failed or hangs may still reach the disk. */
+  get mayHoldVote(): boolean {
+    return this.#voteToken !== null;
   }
 
   take(consequence: DiskConsequence, replica: Replica, effects: Effects): void {
@@ -85,7 +101,7 @@ export class DiskHandler {
       case 'component-changed':
         return this.#record(replica, effects, false);
       case 'terms-changed':
-        if (!replica.state.arbitration?.change) this.#write(replica, effects, null);
+        if (unstoredId(replica.state, this.#self.name) === undefined) this.#write(replica, effects, null);
         return this.storeTerms(replica, effects);
       case 'configuration-changed':
         return this.#write(replica, effects, null);
@@ -124,9 +140,9 @@ export class DiskHandler {
     this.#write(replica, effects, { type: 'component', epoch, revision: state.revision, isRetry });
   }
 
-  /** Writes the proposed arbitration terms, if there are any, and confirms them to the peer. */
+  /** Makes the write that a change of the arbitration terms waits for, if any, and confirms it to the peer. */
   storeTerms(replica: Replica, effects: Effects): void {
-    const id = replica.state.arbitration?.change?.terms.id;
+    const id = unstoredId(replica.state, this.#self.name);
     if (id !== undefined) this.#write(replica, effects, { type: 'terms', epoch: replica.epoch, id });
   }
 
@@ -174,6 +190,7 @@ export class DiskHandler {
   }
 
   #writeState(replica: Replica, token: string | null, effects: Effects): void {
+    if (hasConfirmedVote(replica.state, this.#self)) this.#voteToken = this.#tokens;
     this.#writeJournal(replica, effects);
     effects.writes.push({ type: 'state', text: JSON.stringify({ ...replica.state, journal: [] }), token });
   }
@@ -212,12 +229,17 @@ export class DiskHandler {
     }
   }
 
+  #noteStored(token: number, generation: number): void {
+    this.storedGeneration = generation;
+    if (this.#voteToken !== null && token > this.#voteToken) this.#voteToken = null;
+  }
+
   /** Handles a finished or failed write. Returns the revision to report as caught up, or `null` for other writes. */
   takeWritten(token: string | null, diskError: string | null, replica: Replica, effects: Effects): number | null {
     const purpose = token === null ? undefined : this.#purposes.get(token);
     if (!purpose || token === null) return null;
     this.#purposes.delete(token);
-    if (diskError === null) this.storedGeneration = purpose.generation;
+    if (diskError === null) this.#noteStored(Number(token), purpose.generation);
     switch (purpose.type) {
       case 'generation':
         return null;

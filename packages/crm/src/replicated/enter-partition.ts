@@ -9,7 +9,7 @@ import { forgetFencingSpeedOf } from './apply/commands/obsolete-records.ts';
 import type { ApplyContext } from './apply/context.ts';
 import { markAlertsShared, mergeAlertedIncidents } from './apply/incident-alerts.ts';
 import { endInstancesOn, noteReboot } from './apply/instances/node-events.ts';
-import { enterArbitration } from './apply/nodes/arbitration.ts';
+import { confirmVote, enterArbitration } from './apply/nodes/arbitration.ts';
 import { applyArrival, beginFromDisk } from './apply/nodes/manager-restart.ts';
 import {
   announceConditions,
@@ -237,6 +237,7 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
 /** Notes that the sender has written the primary partition record to disk. */
 export function noteRecorded({ state, sender, configuration }: ApplyContext): void {
   if (!state.primary.recordedOn.includes(sender)) state.primary.recordedOn.push(sender);
+  confirmVote(state, sender);
   if (state.primary.component.members.length === 1) state.primary.survivorOnDisk = sender;
   else if (state.primary.survivorOnDisk === sender) state.primary.survivorOnDisk = null;
   if (configuration === null || !isMembershipDurable(state, configuration)) return;

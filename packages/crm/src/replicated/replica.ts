@@ -45,7 +45,7 @@ import { isMembershipDurable } from './rules/durability.ts';
 import { openNotificationsOf } from './rules/post-notifications.ts';
 import { type ClusterState, emptyState, findNode, isNodeOnline, versionOf } from './state/cluster-state.ts';
 import { type WallClock, type Writer, writeEntry } from './state/journal.ts';
-import { hasCastingVote, usesWitness } from './state/witness-terms.ts';
+import { dependsOnWitness, hasCastingVote } from './state/witness-terms.ts';
 
 /** A member's identity and local settings, mostly from its own configuration file. */
 export interface Membership {
@@ -305,7 +305,7 @@ export class Replica {
       nyxVersion: this.#environment.nyxVersion,
       featureLevel: this.#environment.featureLevel,
       hasFault: this.integrity.fault !== null,
-      ...(usesWitness(state) && { witness: { hasCastingVote: hasCastingVote(state, name) } }),
+      ...(dependsOnWitness(state, [name]) && { witness: { hasCastingVote: hasCastingVote(state, name) } }),
       generation: state.arbitration?.generation ?? 0,
       requiredLevel: requiredFeatureLevel(state, this.#environment),
       alertedOutsidePrimary: state.alerting.incidents
@@ -351,7 +351,7 @@ export class Replica {
     applyMessage(context, body);
     if (this.inSync && this.partitionRole === 'primary') this.state.primary.lastRevision = this.state.revision;
     if (!this.inSync || this.partitionRole === 'primary') return;
-    const needsWin = recoveries === 0 && usesWitness(this.state);
+    const needsWin = recoveries === 0 && dependsOnWitness(this.state, context.members);
     const isWin = body.type === 'witness' && body.step.kind === 'written' && isAdmitted(context, body);
     // Become primary with a win, if the peer can no longer act, or if an operator has confirmed that all other nodes are off.
     if (this.partitionRole === 'non-primary' && recoveries === 0) return;

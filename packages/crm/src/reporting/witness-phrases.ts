@@ -8,6 +8,8 @@ export const WITNESS_PHRASES = {
   'record-corrupt': () => t`the cluster's record is corrupt; Nyx writes it again when both nodes are online`,
   'record-foreign': ({ key }: With<'key'>) => t`the record ${key} belongs to another cluster; delete it from the store`,
   'record-outdated': () => t`the cluster's record is outdated; Nyx writes it again when both nodes are online`,
+  'record-differs': ({ peer }: With<'peer'>) =>
+    t`it does not get the record that ${peer} reads; give both nodes the same credentials for the same store`,
   'record-names-peer': ({ peer }: With<'peer'>) => t`${peer} has continued alone and may have newer data`,
   'record-overruled': () =>
     t`another host has overwritten this node's record at the witness and may run the services; reconnect the nodes, or power that host off and reboot this node`,

@@ -10,7 +10,7 @@ import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { fenceRaceWeights } from '../replicated/state/instance-queries.ts';
 import { mayTakeOver } from '../replicated/state/overrides.ts';
-import { usesWitness } from '../replicated/state/witness-terms.ts';
+import { usesFenceRace } from '../replicated/state/witness-terms.ts';
 import { phrase, renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
 import { awaitsWatchdogOf } from './witness-status.ts';
@@ -83,7 +83,7 @@ function currentDelay(input: StatusInput): FencingStatus['delay'] {
     },
     fencingTimesOf(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),
   );
-  const delay = usesWitness(state) ? { ms: 0, origin: phrase('witness-replaces-race') } : inRace;
+  const delay = usesFenceRace(state) ? inRace : { ms: 0, origin: phrase('witness-replaces-race') };
   const { ms, origin } = withGracePeriod(withDelayOfDevice(delay, configuration, peer.name), configuration, 0);
   return { ms, origin: renderPhrase(origin) };
 }

@@ -5,10 +5,17 @@ import { formatDuration, t } from '@nyx/foundation';
 import { isSpared } from '../dc/fencing/targets.ts';
 import { witnessReadiness } from '../health/readiness.ts';
 import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
-import { findNode, isNodeOnline, type NodeRecord } from '../replicated/state/cluster-state.ts';
+import { findNode, isNodeOnline, type NodeRecord, onlineNames } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { findEntry } from '../replicated/state/journal.ts';
-import { type Arbitration, isSame, promiseOf, selfFencingMs, usesWitness } from '../replicated/state/witness-terms.ts';
+import {
+  type Arbitration,
+  dependsOnWitness,
+  isSame,
+  promiseOf,
+  selfFencingMs,
+  usesWitness,
+} from '../replicated/state/witness-terms.ts';
 import { hasCode, phraseText, renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -43,7 +50,8 @@ function conditionOf(input: StatusInput, arbitration: Arbitration): Pick<Witness
       reason: renderPhrase(readiness.reason),
     };
   }
-  if (!usesWitness(state)) return { state: 'degraded', reason: t`the witness is not used until both nodes are online` };
+  if (!witness.defeat && !dependsOnWitness(state, [self.name]))
+    return { state: 'degraded', reason: t`the witness is not used until both nodes are online` };
   if (witness.defeat)
     return { state: 'blocked', reason: t`${self.name} cannot continue alone: ${renderPhrase(witness.defeat)}` };
   if (witness.situation === 'contending') {
@@ -94,7 +102,7 @@ function nodeOf(input: StatusInput, name: string): WitnessStatus['nodes'][number
 
 /** Whether this node is outside the primary partition of a cluster with a witness. Its peer may then have won. */
 export const lacksWin = ({ state, partitionRole }: Pick<StatusInput, 'state' | 'partitionRole'>): boolean =>
-  partitionRole !== 'primary' && usesWitness(state);
+  partitionRole !== 'primary' && dependsOnWitness(state, onlineNames(state));
 
 /** Whether the node will count as fenced by its watchdog, even if no fence device works. */
 export function awaitsWatchdogOf({ state, configuration, partitionRole }: StatusInput, name: string): boolean {

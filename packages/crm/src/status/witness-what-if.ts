@@ -10,7 +10,13 @@ import { busiestNode } from '../member/witness/member.ts';
 import { canFenceEachOther } from '../member/witness/together.ts';
 import { wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { type ClusterState, type ConfiguredState, onlineNames } from '../replicated/state/cluster-state.ts';
-import { hasCastingVote, selfFencingMs, usesWitness } from '../replicated/state/witness-terms.ts';
+import {
+  dependsOnWitness,
+  hasCastingVote,
+  selfFencingMs,
+  usesFenceRace,
+  usesWitness,
+} from '../replicated/state/witness-terms.ts';
 import { phraseText, renderPhrase } from '../reporting/phrases.ts';
 
 /** The question for the scheduler, and the function that completes its answer. */
@@ -55,7 +61,7 @@ export function whatIfQuestion(
       sparedNodes(view).reduce(withoutFencing, isDown ? noted(answer, describeFallback(view)) : answer);
     return { ...plain, complete };
   }
-  if (!usesWitness(state))
+  if (!dependsOnWitness(state, [survivor]))
     return {
       ...plain,
       complete: (answer) => noted(answer, t`The witness is not in use, so ${phraseText('fencing-decides')}`),
@@ -75,7 +81,10 @@ export function whatIfQuestion(
   const wins = hasCastingVote(state, survivor)
     ? t`${survivor} would continue with its casting vote`
     : t`${survivor} would win at the witness`;
-  const takeover = configuration.fencing.enabled && mayRunExclusive(view, lost) && describeTakeover(view, lost, wins);
+  const takeover =
+    configuration.fencing.enabled &&
+    (usesFenceRace(state) || mayRunExclusive(view, lost)) &&
+    describeTakeover(view, lost, wins);
   const complete = (answer: WhatIfAnswer): WhatIfAnswer =>
     takeover
       ? noted(devicesFor(configuration, lost).length > 0 ? answer : withoutFencing(answer, lost), takeover)
@@ -87,7 +96,7 @@ export function whatIfQuestion(
 const sparedNodes = (view: ConfiguredState): readonly string[] =>
   view.configuration.nodes
     .map(({ name }) => name)
-    .filter((name) => usesWitness(view.state) && !onlineNames(view.state).includes(name))
+    .filter((name) => !usesFenceRace(view.state) && !onlineNames(view.state).includes(name))
     .filter((name) => devicesFor(view.configuration, name).length === 0 || !mayRunExclusive(view, name));
 
 function withoutFencing(answer: WhatIfAnswer, target: string): WhatIfAnswer {

@@ -26,7 +26,7 @@ export class WitnessNode {
   readonly handler: WitnessHandler;
   readonly replica: Replica;
   readonly power = new PowerStatusHandler();
-  readonly disk = { storedGeneration: 5 };
+  readonly disk = { storedGeneration: 5, mayHoldVote: false };
   /** Lines such as `1000 read`, with the time in milliseconds. Requests for the test record begin with `test-`. */
   readonly log: string[] = [];
   readonly reports: NodeReport[] = [];
@@ -124,6 +124,9 @@ export class WitnessNode {
     this.#note(step.kind === 'foreign-write' ? step.how : step.kind);
     apply(step);
     if (step.kind === 'report') this.reports.push(step.report);
+    if (step.kind === 'try-write')
+      for (const { name, diskError } of this.context.state.nodes)
+        if (!diskError) apply({ kind: 'stored', id: step.id }, name);
     if (step.kind !== 'propose') return;
     this.proposals.push(step.terms);
     for (const sender of ['alpha', 'beta']) apply({ kind: 'stored', id: step.terms.id }, sender);

@@ -29,6 +29,7 @@ const RESTARTED: Script = {
 const ALONE: Script = { beta: 'lost', primary: componentOf('alpha'), terms: { castingVote: 'alpha' } };
 const WINNER: Script = { ...ALONE, arbitration: { recorded: ['alpha'] }, record: { members: ['alpha'] } };
 const SLOW_RING = { more: `${witnessWith().replace('3s', '30s')}\ntiming: { profile: wide-area }` };
+const TO_FENCING = { arbitration: { change: { terms: termsOf({ witness: null }), storedOn: [] } } };
 const NO_DEVICES = { fencing: null };
 const RECORD = / (read|swap|written|renewed|continue|ask-power|deleted|overwritten|overruled)$/;
 const win = (ms: number): string => `${ms} read, ${ms} swap, ${ms} written`;
@@ -43,8 +44,15 @@ describe('a node that has lost its peer', () => {
     ['and has restarted', { ...RESTARTED, beta: 'left' }, 1000, resume(1000), null],
     ['and has rebooted', { ...RESTARTED, alpha: { boot: 'earlier' } }, 5000, resume(5000), null],
     [
-      'and has restarted with the casting vote',
+      'and has restarted with an unconfirmed vote',
       { ...RESTARTED, terms: { castingVote: 'alpha' } },
+      1000,
+      resume(1000),
+      null,
+    ],
+    [
+      'and has restarted with the casting vote',
+      { ...RESTARTED, terms: { castingVote: 'alpha' }, arbitration: { voteConfirmedIn: 'boot' } },
       1000,
       '1000 continue',
       null,
@@ -124,9 +132,11 @@ describe('a node that has lost its peer', () => {
       '0 read',
       'record-names-peer',
     ],
+    ['during a change to fencing', { ...CONTENDER, ...TO_FENCING }, 0, win(0), null],
+    ['and has restarted during that change', { ...RESTARTED, ...TO_FENCING }, 1000, '0 read', 'terms-changing'],
     [
-      'during a change of the terms',
-      { ...CONTENDER, arbitration: { change: { terms: termsOf({ witness: null }), storedOn: [] } } },
+      'during that change, while the disk of the peer calls it the last survivor',
+      { ...CONTENDER, ...TO_FENCING, primary: { survivorOnDisk: 'beta' } },
       0,
       '0 read',
       'terms-changing',

@@ -47,7 +47,7 @@ it.each<[Situation, string, number]>([
   [{ terms: { castingVote: 'beta' } }, 'witness', 1],
   [{ terms: OWN_VOTE, arbitration: changing({}) }, 'witness contends continues', 1],
   [{ arbitration: changing({ castingVote: 'beta' }) }, 'witness', 1],
-  [{ arbitration: changing({ witness: null }) }, 'witness', 1],
+  [{ arbitration: changing({ witness: null }) }, 'witness contends continues', 1],
   [{ arbitration: changing({ witness: OTHER }) }, 'witness', 2],
   [{ arbitration: changing({ witness: { ...LOCATION, backend: 's3' } }) }, 'witness', 2],
   [{ terms: { witness: { ...LOCATION, timeoutMs: 1 } }, arbitration: changing({}) }, 'witness contends continues', 1],
@@ -184,6 +184,8 @@ describe('a witness message', () => {
       { generation: 5, ...changing({}) },
       '',
     ],
+    [{ kind: 'withdraw', id: 'new' }, { arbitration: last({}) }, { terms: termsOf(), change: null }, CHANGED],
+    [{ kind: 'withdraw', id: 'old' }, { arbitration: last({}) }, last({}), ''],
     [STORED, {}, { change: null }, ''],
     [STORED, { arbitration: last({ id: 'other' }) }, { change: { storedOn: ['beta'] } }, ''],
     [STORED, { arbitration: changing({ id: 'new' }) }, { change: { storedOn: ['alpha'] } }, ''],
@@ -232,7 +234,7 @@ it.each<[Situation, string, boolean, Partial<Terms>, boolean]>([
   [{ terms: LEAVING }, 'alpha beta', false, { watchdogs: PROMISES }, true],
   [{ terms: LEAVING }, 'alpha', false, SURVIVING, false],
   [{ terms: LEAVING }, 'alpha', true, OWN_VOTE, false],
-  [{ terms: { witness: null }, arbitration: changing({}, ['alpha']) }, 'alpha', false, OWN_VOTE, false],
+  [{ terms: { witness: null }, arbitration: changing({}, ['alpha']) }, 'alpha', true, OWN_VOTE, false],
   [{ terms: { witness: null, departing: 'beta' }, more: witnessWith() }, 'alpha', false, { witness: null }, false],
   [{ terms: { witness: null, departing: 'beta' } }, 'alpha beta', false, { witness: null, departing: 'beta' }, false],
 ])('row %#: a new primary partition adapts the terms', (situation, members, isRecovery, terms, isRecordOutdated) => {
@@ -241,6 +243,12 @@ it.each<[Situation, string, boolean, Partial<Terms>, boolean]>([
   expect(context.state.arbitration?.terms).toEqual(termsOf(terms));
   expect(context.state.arbitration?.change).toEqual(situation.arbitration ? changing(terms).change : null);
   expect(context.state.arbitration?.recorded.length).toBe(isRecordOutdated ? 0 : 2);
+});
+
+it('a node that has won and fenced keeps the fencing terms that its peer may follow', () => {
+  const context = cluster({ arbitration: changing({ witness: null }) });
+  enterArbitration(context, ['alpha'], false);
+  expect(context.state.arbitration).toMatchObject({ terms: OWN_VOTE, ...changing({ witness: null }) });
 });
 
 it.each<[Situation, string | undefined, object | undefined]>([

@@ -41,7 +41,7 @@ import {
 import type { UnsettledOrder } from '../../replicated/state/fencing-operation.ts';
 import { type Fitness, unfitReason } from '../../replicated/state/fitness.ts';
 import { claimantOf } from '../../replicated/state/overrides.ts';
-import { usesWitness } from '../../replicated/state/witness-terms.ts';
+import { usesFenceRace } from '../../replicated/state/witness-terms.ts';
 import { type Phrase, phrase, phraseText } from '../../reporting/phrases.ts';
 import { isFencedOnlyForLoss } from './targets.ts';
 import { nextAttemptMs, type Turns } from './turns.ts';
@@ -302,7 +302,7 @@ export function firstAttempt(
   if (!node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)) return { ms: 0, origin: '', turns: null };
   const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
   // Without a usable device this node cannot race, and the operator should learn that without waiting for a turn.
-  const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0 && !usesWitness(state);
+  const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0 && usesFenceRace(state);
   const tie = {
     twoNode,
     selfId: self.id,

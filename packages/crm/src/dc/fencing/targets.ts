@@ -16,7 +16,7 @@ import {
 } from '../../replicated/state/fencing-operation.ts';
 import { fenceRaceWeights, knownNodes, makesRun, mayRunAt } from '../../replicated/state/instance-queries.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
-import { selfFencingMs, usesWitness } from '../../replicated/state/witness-terms.ts';
+import { selfFencingMs, usesFenceRace } from '../../replicated/state/witness-terms.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 
 /** A node that must be fenced, with the reason and the event that caused it. */
@@ -51,7 +51,7 @@ export function lostTargets({ state, configuration }: TargetView): readonly Fenc
 
 /** The winner at the witness has authority without fencing, so it spares a lost peer that has nothing to take over. */
 export const isSpared = (view: Pick<TargetView, 'state' | 'configuration'>, target: string): boolean =>
-  usesWitness(view.state) && isFencedOnlyForLoss(view.state, target) && !mayRunExclusive(view, target);
+  !usesFenceRace(view.state) && isFencedOnlyForLoss(view.state, target) && !mayRunExclusive(view, target);
 
 /** The lost nodes that are fenced without waiting for a plan. */
 export const urgentTargets = (view: TargetView): readonly FencingNeed[] =>

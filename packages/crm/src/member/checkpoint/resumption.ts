@@ -8,7 +8,7 @@ import { type ClusterConfiguration, suspicionTimeoutOf } from '@nyx/config';
 import type { Environment } from '../../replicated/apply/context.ts';
 import { canBeFabricFenced } from '../../replicated/rules/access.ts';
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
-import { usesWitness } from '../../replicated/state/witness-terms.ts';
+import { possibleTerms } from '../../replicated/state/witness-terms.ts';
 import { phraseText } from '../../reporting/phrases.ts';
 
 /** A manager resumes only if the peer last responded at most this long after the previous manager was last running. */
@@ -25,7 +25,7 @@ export const contactAfterExitMs = ({ timing }: ClusterConfiguration): number =>
 
 /**
  * Whether a new manager of `node` may resume: one answer for the current configuration, and one for each proposed
- * configuration, which the other node may have committed.
+ * configuration, which the other node may have committed. The same goes for proposed arbitration terms.
  */
 export function allowsResumption(
   { state, configuration }: ConfiguredState,
@@ -37,7 +37,9 @@ export function allowsResumption(
     .map(({ document }) => environment.readDocument(document, phraseText('proposed-document')))
     .flatMap((reading) => (reading.ok ? [reading.configuration] : []));
   // A running ring proves that its host was not powered off. It proves nothing about the other ways to continue alone.
-  return [configuration, ...proposed].map(
-    (each) => each.quorum.twoNode && each.fencing.enabled && !canBeFabricFenced(each, node) && !usesWitness(state),
+  return [configuration, ...proposed].flatMap((each) =>
+    possibleTerms(state).map(
+      ({ witness }) => each.quorum.twoNode && each.fencing.enabled && !canBeFabricFenced(each, node) && !witness,
+    ),
   );
 }

@@ -4,9 +4,11 @@ import { findNode } from '../../replicated/state/cluster-state.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
 import {
   hasCastingVote,
+  hasConfirmedVote,
   isSame,
   possibleWitnesses,
   selfFencingMs,
+  usesFenceRace,
   witnessFor,
 } from '../../replicated/state/witness-terms.ts';
 import { phrase } from '../../reporting/phrases.ts';
@@ -81,12 +83,14 @@ function* watchPeer(member: Member, peer: string): Steps {
 export function* contend(member: Member): Steps {
   const { replica, self } = member;
   const peer = peerOf(member)?.name ?? '';
-  if (!replica.inSync && hasCastingVote(replica.state, self.name) && !hasRebooted(member)) {
+  if (!replica.inSync && hasConfirmedVote(replica.state, self)) {
     yield* awaitTurn(member);
     return endWait(member);
   }
   const location = witnessFor(replica.state, self.name);
-  if (location === null) {
+  // A win is useless if `fencing` terms may apply, and those would make this node wait for its peer.
+  const mustWait = usesFenceRace(replica.state) && (!replica.inSync || replica.state.primary.survivorOnDisk === peer);
+  if (location === null || mustWait) {
     const isPeers = hasCastingVote(replica.state, peer);
     member.defeat = isPeers ? phrase('peer-has-casting-vote', { peer }) : phrase('terms-changing');
     return yield* watchPeer(member, peer);

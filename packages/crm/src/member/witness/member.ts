@@ -16,8 +16,8 @@ export interface MemberParts {
   readonly startId: string;
   readonly replica: Replica;
   readonly power: PowerStatusHandler;
-  /** The generation of the record that the state on this node's disk knows. */
-  readonly disk: { readonly storedGeneration: number };
+  /** What the state on this node's disk knows: the generation of the record, and perhaps a confirmed casting vote. */
+  readonly disk: { readonly storedGeneration: number; readonly mayHoldVote: boolean };
   readonly isImpaired: () => boolean;
   /** The current step of the core. A procedure spans many steps, so it must not keep the result. */
   readonly step: () => { readonly nowMs: number; readonly epochMs: number; readonly effects: Effects };
@@ -26,6 +26,8 @@ export interface MemberParts {
 export interface Member extends MemberParts {
   readonly nextId: () => number;
   health: WitnessHealth | null;
+  /** See `NodeReport`. `undefined` unless the last check of this epoch has read the record. */
+  namedIn: number | null | undefined;
   /** Why this node, having lost its peer, cannot continue. `null` while it may still win in time. */
   defeat: Phrase | null;
   /** When this node began to wait for its peer's watchdog. It outlasts epochs, which a flapping link keeps ending. */

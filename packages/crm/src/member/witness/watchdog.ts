@@ -6,7 +6,7 @@ import { mustResetItself } from '../../replicated/rules/self-reset.ts';
 import { findNode, isNodeOnline } from '../../replicated/state/cluster-state.ts';
 import { failoverTestOf } from '../../replicated/state/fencing-operation.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
-import { isSame, promiseOf, usesWitness } from '../../replicated/state/witness-terms.ts';
+import { dependsOnWitness, isSame, promiseOf, usesWitness } from '../../replicated/state/witness-terms.ts';
 import type { Member } from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
 
@@ -109,8 +109,10 @@ export class WatchdogControl {
   #wanted(): Settings | 'disarmed' | 'reset' | 'unchanged' {
     const situation = this.#situation();
     if (situation === 'unagreed') return 'unchanged';
-    if (situation !== 'together') return this.#promise === null || this.#isIdle() ? 'disarmed' : 'unchanged';
     const { replica, self } = this.#member;
+    // Only a fence device can give the peer this node's resources now.
+    if (situation === 'contending' && !dependsOnWitness(replica.state, [self.name])) return 'disarmed';
+    if (situation !== 'together') return this.#promise === null || this.#isIdle() ? 'disarmed' : 'unchanged';
     if (mustResetItself(replica.state, replica.configuration, self.name)) return 'reset';
     if (this.isLeaving && this.#isIdle()) return 'disarmed';
     return this.#promise?.settings ?? this.#offered() ?? 'disarmed';

@@ -5,12 +5,13 @@ import { stopsWithoutWin } from '../../health/exclusive.ts';
 import { isLeaving, isMember } from '../../replicated/machines/node-machine.ts';
 import type { WitnessHealth } from '../../replicated/messages/witness-messages.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
-import { couldContinue, usesWitness } from '../../replicated/state/witness-terms.ts';
+import { couldContinue, dependsOnWitness, usesWitness } from '../../replicated/state/witness-terms.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import { awaitSelfFencing, contend, keepRecord, limitContest } from './alone.ts';
 import { type Member, type MemberParts, peerOf, sendStep } from './member.ts';
 import { Procedure, pause, type Steps, until } from './procedure.ts';
+import { resign } from './resignation.ts';
 import { checkWitness, maintainTerms } from './together.ts';
 import { type Situation, WatchdogControl } from './watchdog.ts';
 
@@ -31,8 +32,8 @@ export interface LocalWitnessView {
 export class WitnessHandler {
   readonly #member: Member;
   readonly #watchdog: WatchdogControl;
-  /** Each situation has up to two concurrent procedures, `first` and `second`. The others outlive it. */
-  readonly #procedures: Readonly<Record<'first' | 'second' | 'watchdog' | 'restart' | 'leave', Procedure>>;
+  /** Each situation has up to three concurrent procedures, `first` to `third`. The others outlive it. */
+  readonly #procedures: Readonly<Record<'first' | 'second' | 'third' | 'watchdog' | 'restart' | 'leave', Procedure>>;
   /** The commands that announce a restart of this node and are not answered yet. */
   readonly #announcements = new Set<string>();
   readonly #heldReplies: Reply[] = [];
@@ -45,12 +46,13 @@ export class WitnessHandler {
   constructor(parts: MemberParts) {
     let count = 0;
     const nextId = (): number => ++count;
-    this.#member = { ...parts, nextId, health: null, defeat: null, waitingSinceMs: null };
+    this.#member = { ...parts, nextId, health: null, namedIn: undefined, defeat: null, waitingSinceMs: null };
     this.#watchdog = new WatchdogControl(this.#member, () => this.#situation);
     const named = (name: string): Procedure => new Procedure(name, nextId);
     this.#procedures = {
       first: named('first'),
       second: named('second'),
+      third: named('third'),
       watchdog: named('watchdog'),
       restart: named('restart'),
       leave: named('leave'),
@@ -101,16 +103,23 @@ export class WitnessHandler {
   }
 
   #followSituation(effects: Effects): void {
-    const { first, second, watchdog } = this.#procedures;
+    const { first, second, third, watchdog } = this.#procedures;
     if (this.#runsFor === null) watchdog.run(this.#watchdog.run(), effects);
-    const runsFor = `${this.#member.replica.epoch} ${this.#situation}`;
+    const runsFor = `${this.#member.replica.epoch} ${this.#situation} ${this.#lacksOnlyFencing}`;
     if (runsFor === this.#runsFor) return;
     this.#runsFor = runsFor;
     this.#member.defeat = null;
+    this.#member.namedIn = undefined;
     if (this.#situation === 'together') this.#member.waitingSinceMs = null;
     const steps = this.#steps();
     first.run(steps[0] ?? null, effects);
     second.run(steps[1] ?? null, effects);
+    third.run(steps[2] ?? null, effects);
+  }
+
+  get #lacksOnlyFencing(): boolean {
+    const { replica, self } = this.#member;
+    return this.#situation === 'contending' && !dependsOnWitness(replica.state, [self.name]);
   }
 
   #steps(): readonly Steps[] {
@@ -119,9 +128,9 @@ export class WitnessHandler {
     const situation = this.#situation;
     if (situation === 'together') {
       const repair = { isNeeded: false };
-      return [checkWitness(member, repair), maintainTerms(member, repair)];
+      return [checkWitness(member, repair), maintainTerms(member, repair), resign(member)];
     }
-    if (situation === 'unagreed' || !usesWitness(state)) return [];
+    if (situation === 'unagreed' || !usesWitness(state) || this.#lacksOnlyFencing) return [];
     if (situation === 'alone') return [keepRecord(member), awaitSelfFencing(member)];
     return inSync && partitionRole === 'non-primary' ? [limitContest(member)] : [contend(member), limitContest(member)];
   }
@@ -170,16 +179,21 @@ export class WitnessHandler {
   }
 
   #report(effects: Effects): void {
-    const { replica, health } = this.#member;
+    const { replica, health, namedIn, disk } = this.#member;
     const shown = JSON.stringify(this.view);
     effects.statusChanged ||= shown !== this.#shown;
     this.#shown = shown;
     if (this.#situation !== 'together' || !(replica.configuration?.witness || usesWitness(replica.state))) return;
     const watchdog = this.#watchdog.report(this.#reportedIn !== replica.epoch);
-    const reported = JSON.stringify([replica.epoch, health, watchdog]);
+    const own = {
+      witness: health,
+      ...(namedIn !== undefined && { namedIn }),
+      ...(disk.mayHoldVote && { mayHoldVote: true as const }),
+    };
+    const reported = JSON.stringify([replica.epoch, own, watchdog]);
     if (!watchdog || reported === this.#reported) return;
     this.#reported = reported;
     this.#reportedIn = replica.epoch;
-    sendStep(this.#member, { kind: 'report', report: { witness: health, ...watchdog } });
+    sendStep(this.#member, { kind: 'report', report: { ...own, ...watchdog } });
   }
 }

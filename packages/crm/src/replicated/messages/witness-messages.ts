@@ -60,6 +60,10 @@ export type WitnessHealth = Static<typeof WitnessHealth>;
 export const NodeReport = ReadonlyFields({
   /** `null` until the node has tried the witness. */
   witness: Nullable(WitnessHealth),
+  /** The generation of the record that the node's last check read, or `null` if that record would not let it win. */
+  namedIn: Type.Optional(Nullable(Count)),
+  /** Present if the node's disk may hold a confirmed casting vote. Only a write can end that vote. */
+  mayHoldVote: Type.Optional(Type.Literal(true)),
   watchdog: Nullable(ArmedWatchdog),
   /** Present if the watchdog is armed only because of a promise, from which the node asks to be released. */
   isWithdrawn: Type.Optional(Type.Literal(true)),
@@ -74,12 +78,16 @@ export const WitnessMessage = Type.Object({
   epoch: Epoch,
   step: Type.Union([
     Type.Object({ kind: Type.Literal('report'), report: NodeReport }),
+    /** Both nodes write their state, and answer with `stored`. */
+    Type.Object({ kind: Type.Literal('try-write'), id: Text }),
     /** Both nodes store the terms together with `generation`, which the DC has read at the witness. */
-    Type.Object({ kind: Type.Literal('propose'), terms: Terms, generation: Count }),
+    Type.Object({ kind: Type.Literal('propose'), terms: Terms, generation: Count, resigning: Type.Optional(Name) }),
+    /** Ends a proposal of this epoch. One from an earlier epoch may have taken effect on a disk. */
+    Type.Object({ kind: Type.Literal('withdraw'), id: Text }),
     Type.Object({ kind: Type.Literal('stored'), id: Text }),
     /** The sender has written the record. If it names only the sender, the sender has won. */
     Type.Object({ kind: Type.Literal('written'), generation: Count, members: Type.Array(Name) }),
-    /** The sender continues alone, and has written the record once more. */
+    /** The sender has written the record without a contest: it already continues alone, or it resigns. */
     Type.Object({ kind: Type.Literal('renewed'), generation: Count }),
     /** The record was not as this cluster had written it. It is repaired, unless it has `overruled` the sender. */
     Type.Object({ kind: Type.Literal('foreign-write'), how: OneOf('deleted', 'overwritten', 'overruled') }),

@@ -11,7 +11,7 @@ import type { PartitionRole } from '../agreement/primary-component.ts';
 import { isMember } from '../machines/node-machine.ts';
 import { type ClusterState, lostNames } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/overrides.ts';
-import { awaitsWatchdog, promiseOf, usesWitness } from '../state/witness-terms.ts';
+import { awaitsWatchdog, dependsOnWitness, promiseOf } from '../state/witness-terms.ts';
 import { isMembershipDurableFor } from './durability.ts';
 import { isOwner } from './ownership.ts';
 
@@ -46,7 +46,7 @@ export function denialOf(partition: Partition, intent: PartitionIntent): Denial 
       return startDenial(partition, intent);
     case 'query-power':
     case 'fence':
-      if (intent.kind === 'fence' && partitionRole === 'contender' && usesWitness(state)) return 'witness-not-won';
+      if (intent.kind === 'fence' && awaitsWin(partition)) return 'witness-not-won';
       // Without a witness, a contender has to fence its peer in order to become the primary partition.
       return quorate && partitionRole !== 'non-primary' ? null : 'no-quorum';
     case 'unfence':
@@ -61,10 +61,15 @@ export function denialOf(partition: Partition, intent: PartitionIntent): Denial 
 export const may = (partition: Partition, kind: 'query-power' | 'fence' | 'unfence' | 'commit'): boolean =>
   denialOf(partition, { kind }) === null;
 
+const memberNames = ({ nodes }: ClusterState): string[] => nodes.filter(isMember).map(({ name }) => name);
+
+const awaitsWin = ({ state, partitionRole }: Partition): boolean =>
+  partitionRole === 'contender' && dependsOnWitness(state, memberNames(state));
+
 /** A member can be fenced or declared lost before the epoch ends, while the witness's record still names it. */
 const needsWin = ({ state, partitionRole }: Partition): boolean =>
-  usesWitness(state) &&
-  (partitionRole === 'contender' || state.nodes.filter(isMember).length < state.primary.component.members.length);
+  dependsOnWitness(state, memberNames(state)) &&
+  (partitionRole === 'contender' || memberNames(state).length < state.primary.component.members.length);
 
 const PARTITION_ROLE_DENIALS: Readonly<Record<PartitionRole, Denial | null>> = {
   primary: null,
@@ -83,8 +88,7 @@ function startDenial(partition: Partition, intent: Extract<PartitionIntent, { re
   if (partitionRole !== 'primary' && promiseOf(state, intent.node) && !requiresNothing) return 'witness-not-won';
   if (isOwner(state, intent)) return null;
   if (awaitsWatchdog(state, intent.node)) return 'watchdog-not-armed';
-  const roleDenial =
-    partitionRole === 'contender' && usesWitness(state) ? 'witness-not-won' : PARTITION_ROLE_DENIALS[partitionRole];
+  const roleDenial = awaitsWin(partition) ? 'witness-not-won' : PARTITION_ROLE_DENIALS[partitionRole];
   const denial = requiresNothing ? null : roleDenial;
   return denial ?? (isMembershipDurableFor(state, configuration, intent.node) ? null : 'membership-not-durable');
 }

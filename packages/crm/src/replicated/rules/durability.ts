@@ -5,6 +5,7 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import { isMajority, votersOf } from '../agreement/primary-component.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { hasCastingVote } from '../state/witness-terms.ts';
 
 /** The nodes that have written a fact to their state disks. */
 export interface Disks {
@@ -40,5 +41,7 @@ export const isMembershipDurableFor = (
   node: string,
 ): boolean =>
   state.primary.survivorOnDisk === node ||
+  // The peer cannot continue alone, even if its disk still calls it the last survivor.
+  hasCastingVote(state, node) ||
   findNode(state, node)?.isOnRecord === true ||
   isMembershipDurable(state, configuration);

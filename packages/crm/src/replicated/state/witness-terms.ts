@@ -5,7 +5,7 @@
 
 import type { WitnessLocation } from '@nyx/config';
 import { type Static, Type } from 'typebox';
-import { Flag, Nullable, Num, ReadonlyFields, ReadonlyList, Table, Text } from '../../schema-parts.ts';
+import { Flag, Nullable, Num, ReadonlyFields, ReadonlyList, Table, Text, TextOrNull } from '../../schema-parts.ts';
 import { type ArmedWatchdog, NodeReport, Terms } from '../messages/witness-messages.ts';
 
 export const Arbitration = Type.Object({
@@ -13,7 +13,18 @@ export const Arbitration = Type.Object({
   cluster: Text,
   terms: Terms,
   /** The proposed terms, and the nodes that have stored the proposal in this epoch. */
-  change: Nullable(ReadonlyFields({ terms: Terms, storedOn: ReadonlyList(Text) })),
+  change: Nullable(
+    ReadonlyFields({
+      terms: Terms,
+      storedOn: ReadonlyList(Text),
+      /** The node that confirms the proposal by removing itself from the record (rule 11). Valid only in this epoch. */
+      resigning: Type.Optional(Text),
+    }),
+  ),
+  /** The write that precedes a proposal, and the nodes that have completed it in this epoch. It changes no rights. */
+  trialWrite: Type.Optional(ReadonlyFields({ id: Text, storedOn: ReadonlyList(Text) })),
+  /** The boot in which the node with the casting vote has shown that it can write. See {@link hasConfirmedVote}. */
+  voteConfirmedIn: Type.Optional(TextOrNull),
   /** The reports since the nodes last met. */
   reports: Table(NodeReport),
   /** The highest generation of the record that is known to have been written. */
@@ -37,7 +48,7 @@ interface WithArbitration {
 export const isSame = (left: unknown, right: unknown): boolean => JSON.stringify(left) === JSON.stringify(right);
 
 /** The versions of the terms that the peer may be following (rule 6). */
-function possibleTerms({ arbitration }: WithArbitration): readonly Terms[] {
+export function possibleTerms({ arbitration }: WithArbitration): readonly Terms[] {
   if (!arbitration) return [FENCING_TERMS];
   return arbitration.change ? [arbitration.terms, arbitration.change.terms] : [arbitration.terms];
 }
@@ -45,6 +56,18 @@ function possibleTerms({ arbitration }: WithArbitration): readonly Terms[] {
 /** Whether a lone node needs a win or the casting vote. Otherwise it continues by fencing its peer. */
 export const usesWitness = (state: WithArbitration): boolean =>
   possibleTerms(state).some(({ witness }) => witness !== null);
+
+/** Whether the peer may continue by fencing this node. A lone node must then fence too, even if it has won. */
+export const usesFenceRace = (state: WithArbitration): boolean =>
+  possibleTerms(state).some(({ witness }) => witness === null);
+
+/**
+ * Whether the witness decides if the lone node in `members` continues. Between a witness and `fencing` terms, that ends with its
+ * win or its casting vote. It then follows the rules of a cluster without a witness (rule 6).
+ */
+export const dependsOnWitness = (state: WithArbitration, members: readonly string[]): boolean =>
+  !usesFenceRace(state) ||
+  possibleTerms(state).some(({ witness, castingVote }) => witness !== null && !isSame([castingVote], members));
 
 /** The stores that the peer may be using, each with its latest settings. There are two while the witness is replaced. */
 export function possibleWitnesses(state: WithArbitration): readonly WitnessLocation[] {
@@ -55,22 +78,41 @@ export function possibleWitnesses(state: WithArbitration): readonly WitnessLocat
 export const hasCastingVote = (state: WithArbitration, node: string): boolean =>
   possibleTerms(state).every(({ castingVote }) => castingVote === node);
 
+/** Whether a manager that finds this state on its disk may continue without a win (rule 3). */
+export const hasConfirmedVote = (
+  state: WithArbitration,
+  self: { readonly name: string; readonly boot: string },
+): boolean => hasCastingVote(state, self.name) && state.arbitration?.voteConfirmedIn === self.boot;
+
 /** The witness at which the node may win, or `null` if there is none. */
 export function witnessFor(state: WithArbitration, node: string): WitnessLocation | null {
-  const all = possibleTerms(state);
-  const latest = all.at(-1)?.witness ?? null;
-  const isAllowed = all.every(
-    ({ witness, castingVote }) =>
-      witness?.url === latest?.url && witness?.backend === latest?.backend && (castingVote ?? node) === node,
-  );
-  return isAllowed ? latest : null;
+  const [witness = null, other] = possibleWitnesses(state);
+  const isAllowed = possibleTerms(state).every(({ castingVote }) => !other && (castingVote ?? node) === node);
+  return isAllowed ? witness : null;
 }
 
-/** Whether the node could continue if its peer, which is still a member, disappeared now. */
-export const couldContinue = (state: WithArbitration, node: string): boolean =>
-  !usesWitness(state) ||
-  hasCastingVote(state, node) ||
-  (witnessFor(state, node) !== null && state.arbitration?.recorded.length === 2);
+/** Whether the node has read the latest record, and has found itself in it. */
+export const hasSeenRecord = ({ reports, generation }: Arbitration, node: string): boolean =>
+  (reports[node]?.namedIn ?? -1) >= generation;
+
+/** Whether the node could continue if its peer, which is still a member, disappeared now. It may have to fence the peer first. */
+export function couldContinue(state: WithArbitration, node: string): boolean {
+  const { arbitration } = state;
+  if (!arbitration || !dependsOnWitness(state, [node]) || hasCastingVote(state, node)) return true;
+  const witness = witnessFor(state, node);
+  if (!witness) return false;
+  const report = arbitration.reports[node];
+  const isRecorded = arbitration.recorded.length === 2;
+  if (report?.witness?.location.url !== witness.url) return isRecorded;
+  // After a meeting, an unwritable disk keeps the DC from writing the record, but the old record still counts.
+  return isRecorded ? report.namedIn !== null : hasSeenRecord(arbitration, node);
+}
+
+/** The proposal or trial write that the node has yet to store, or `undefined`. */
+export function unstoredId({ arbitration }: WithArbitration, node: string): string | undefined {
+  const { change, trialWrite } = arbitration ?? {};
+  return (change ?? trialWrite)?.storedOn.includes(node) ? undefined : (change?.terms.id ?? trialWrite?.id);
+}
 
 /** The watchdog promise that the node must keep, or `null`. */
 export const promiseOf = (state: WithArbitration, node: string): ArmedWatchdog | null =>

@@ -38,7 +38,11 @@ export class OneNodeContinues implements ManagedChecker {
 
   onFencing({ name, manager }: ManagedHost, { target }: FenceOrder): void {
     if (!manager || !hasWitness(manager.core)) return;
-    const { nodes, primary } = manager.core.state;
+    const { nodes, primary, arbitration } = manager.core.state;
+    // Between a witness and fencing, a win gives the casting vote, but the winner continues alone only after it has fenced.
+    const versions = [arbitration?.terms, arbitration?.change?.terms];
+    if (versions.some((terms) => terms?.witness === null) && versions.some((terms) => terms?.castingVote === name))
+      return;
     const isLost = nodes.some((node) => node.name === target && node.condition === 'lost');
     if (isLost && !manager.sees(this.#cluster.host(target).id) && primary.component.members.length > 1)
       throw new Violation(this.property, `${name} is fencing the lost ${target} without a win`);

@@ -107,6 +107,8 @@ export function describeUnreadyWitness({ hosts, witness: store, watchdogs }: Man
     )
       return `${host.name} has outdated terms`;
     if (isUsed && (recorded.length < 2 || store.members.length < 2)) return 'the record does not name both nodes';
+    if (isUsed && hosts.some(({ name }) => reports[name]?.namedIn !== state.arbitration?.generation))
+      return 'a node has not read the record';
     const timeoutMs =
       isUsed && !host.watchdog.isMissing && mayTakeOver(state, configuration) ? witness.watchdog?.timeoutMs : undefined;
     if (

@@ -28,6 +28,10 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
       return standby(cluster, []);
     case 'witness':
       return describeUnreadyWitness(cluster);
+    case 'proposed':
+      return cluster.hosts.some(({ manager }) => manager?.core.state.arbitration?.change)
+        ? null
+        : 'no terms are proposed';
     case 'record':
       return cluster.witness.members.join() ===
         (second === 'none' ? [] : [second, ...others]).map((id) => nameOfNode(Number(id))).join()

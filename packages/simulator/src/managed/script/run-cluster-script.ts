@@ -70,6 +70,7 @@
  *     outcome unknown                 the last request was answered with `NYX_CLUSTER_OUTCOME_UNKNOWN`
  *     standby 2 | no standby          which nodes are in standby
  *     witness ready                   the terms, the record and the watchdogs are as configured
+ *     proposed                        a change of the terms is pending
  *     record 1 2 | none               the witness's record names exactly these nodes
  *     armed 1 | disarmed 1            the state of a host's watchdog
  *     one dc                          exactly one manager is the DC

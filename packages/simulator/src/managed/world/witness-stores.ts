@@ -50,6 +50,8 @@ export class WitnessStores {
   latencyMs = 2;
   /** The nodes that the most recent swap has named. */
   members: readonly string[] = [];
+  /** The nodes whose credentials select records of their own. */
+  readonly separated = new Set<string>();
   readonly #cluster: Surroundings;
   readonly #random: SeededRandom;
   readonly #records = new Map<string, { readonly text: string; readonly version: string }>();
@@ -140,7 +142,7 @@ export class WitnessStores {
 
   #serve(node: string, work: StoreWork): WitnessAnswer {
     if (this.#outage('down', node)) return { kind: 'failed', reason: 'connection refused' };
-    const path = `${work.location.url} ${work.key}`;
+    const path = `${work.location.url} ${work.key}${this.separated.has(node) ? ` of ${node}` : ''}`;
     const stored = this.#records.get(path) ?? null;
     if (work.kind === 'read') return { kind: 'record', stored };
     if (this.#outage('full', node)) return { kind: 'failed', reason: 'no space left on device' };

@@ -3,9 +3,16 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import { assertNever } from '@nyx/foundation';
 import type { Terms, WitnessMessage } from '../../messages/witness-messages.ts';
-import { findNode, type Proposal } from '../../state/cluster-state.ts';
+import { type ClusterState, findNode, type Proposal } from '../../state/cluster-state.ts';
 import { writeEntry, writeTrigger } from '../../state/journal.ts';
-import { type Arbitration, FENCING_TERMS, possibleWitnesses, usesWitness } from '../../state/witness-terms.ts';
+import {
+  type Arbitration,
+  FENCING_TERMS,
+  hasCastingVote,
+  possibleWitnesses,
+  usesFenceRace,
+  usesWitness,
+} from '../../state/witness-terms.ts';
 import type { ApplyContext } from '../context.ts';
 import { sendNodeEvent } from './transitions.ts';
 
@@ -21,15 +28,23 @@ export function applyWitness(context: ApplyContext, { step }: WitnessMessage): v
       arbitration.reports = { ...arbitration.reports, [sender]: step.report };
       return;
     }
+    case 'try-write':
+      arbitration.trialWrite = { id: step.id, storedOn: [] };
+      context.consequences.push({ type: 'terms-changed' });
+      return;
+    case 'withdraw':
+      return withdrawChange(context, arbitration, step.id);
     case 'propose':
       arbitration.generation = Math.max(arbitration.generation, step.generation);
-      return arbitration.change ? undefined : beginChange(context, arbitration, step.terms);
+      return arbitration.change ? undefined : beginChange(context, arbitration, step);
     case 'stored':
       return applyStored(context, arbitration, step.id);
     case 'written': {
       arbitration.generation = Math.max(arbitration.generation, step.generation);
       arbitration.recorded = step.members;
       delete arbitration.isRecoveryUnrecorded;
+      // The winner still has to fence its peer before it becomes primary.
+      if (context.partitionRole === 'contender' && usesFenceRace(state)) giveCastingVote(arbitration, sender);
       const cause = state.nodes.find(({ name }) => name !== sender)?.conditionSeq || null;
       if (step.members.length > 1) writeEntry(state, writer, { code: 'witness-ready', parameters: {} });
       else writeTrigger(state, writer, { code: 'witness-won', parameters: { node: sender }, node: sender, cause });
@@ -48,8 +63,19 @@ export function applyWitness(context: ApplyContext, { step }: WitnessMessage): v
   }
 }
 
-function beginChange({ consequences }: ApplyContext, arbitration: Arbitration, terms: Terms): void {
-  arbitration.change = { terms, storedOn: [] };
+function beginChange(
+  { consequences }: ApplyContext,
+  arbitration: Arbitration,
+  { terms, resigning }: { readonly terms: Terms; readonly resigning?: string },
+): void {
+  arbitration.change = { terms, storedOn: [], ...(resigning && { resigning }) };
+  delete arbitration.trialWrite;
+  consequences.push({ type: 'terms-changed' });
+}
+
+function withdrawChange({ consequences }: ApplyContext, arbitration: Arbitration, id: string): void {
+  if (arbitration.change?.terms.id !== id) return;
+  arbitration.change = null;
   consequences.push({ type: 'terms-changed' });
 }
 
@@ -58,7 +84,9 @@ function applyStored(
   arbitration: Arbitration,
   id: string,
 ): void {
-  const { change, terms: before } = arbitration;
+  const { change, trialWrite, terms: before } = arbitration;
+  if (trialWrite?.id === id && !trialWrite.storedOn.includes(sender))
+    arbitration.trialWrite = { id, storedOn: [...trialWrite.storedOn, sender] };
   if (change?.terms.id !== id || change.storedOn.includes(sender)) return;
   arbitration.change = { ...change, storedOn: [...change.storedOn, sender] };
   if (arbitration.change.storedOn.length < 2) return;
@@ -67,10 +95,33 @@ function applyStored(
   delete arbitration.isRecoveryUnrecorded;
   consequences.push({ type: 'terms-changed' });
   const { witness, castingVote: node } = change.terms;
+  arbitration.voteConfirmedIn = null;
+  if (node !== null) confirmVote(state, node);
   if (node !== null || witness?.url !== before.witness?.url) arbitration.recorded = [];
   if (node !== null && node !== before.castingVote && change.terms.departing === null)
     writeEntry(state, writer, { code: 'casting-vote-given', parameters: { node }, node });
   if (!witness && before.witness) writeEntry(state, writer, { code: 'arbitration-by-fencing', parameters: {} });
+}
+
+/** Lets the node's casting vote, if it has one, outlast a restart of its manager. */
+export function confirmVote(state: ClusterState, node: string): void {
+  if (state.arbitration && hasCastingVote(state, node))
+    state.arbitration.voteConfirmedIn = findNode(state, node)?.boot ?? null;
+}
+
+/** A pending change stays pending, because only the peer's disk can complete it. */
+function adaptTerms(arbitration: Arbitration, adapted: (terms: Terms) => Terms): void {
+  const { terms, change } = arbitration;
+  arbitration.terms = adapted(terms);
+  arbitration.change = change && { terms: adapted(change.terms), storedOn: [] };
+}
+
+/** `fencing` terms stay as they are. The peer may know only those, and its recovery would then leave the record unchanged. */
+function giveCastingVote(arbitration: Arbitration, survivor: string): void {
+  adaptTerms(arbitration, (terms) => {
+    const { [survivor]: _own, ...watchdogs } = terms.watchdogs;
+    return terms.witness ? { ...terms, castingVote: survivor, watchdogs } : terms;
+  });
 }
 
 /** The target may only have stopped its resources, so unlike after power fencing, the same incarnation can rejoin. */
@@ -96,20 +147,15 @@ export function enterArbitration(
   const { arbitration } = state;
   if (!arbitration || !(configuration?.witness || usesWitness(state))) return;
   const [survivor, other] = members;
-  // A casting vote in terms without a witness would let the survivor continue, and also let its peer fence it.
-  const [witness] = possibleWitnesses(state);
-  const adapted = (agreed: Terms): Terms => {
-    const terms = { ...agreed, departing: null };
-    if (survivor === undefined || other !== undefined || !witness) return terms;
-    // Before a recovery the peer may have won, and stored terms without its own promise.
-    const { [survivor]: _own, ...watchdogs } = isRecovery ? FENCING_TERMS.watchdogs : terms.watchdogs;
-    return { ...terms, witness: terms.witness ?? witness, castingVote: survivor, watchdogs };
-  };
-  // A pending change stays pending, because only the peer's disk can complete it.
-  const { terms, change } = arbitration;
-  arbitration.terms = adapted(terms);
-  arbitration.change = change && { terms: adapted(change.terms), storedOn: [] };
+  delete arbitration.trialWrite;
+  adaptTerms(arbitration, (terms) => ({ ...terms, departing: null }));
   if (other !== undefined) Object.assign(arbitration, { reports: {}, recorded: [] });
+  if (survivor === undefined || other !== undefined) return;
+  const [witness = null] = possibleWitnesses(state);
+  // Before a recovery the peer may have won, and stored terms without its own promise.
+  if (isRecovery) adaptTerms(arbitration, (terms) => ({ ...terms, witness: terms.witness ?? witness, watchdogs: {} }));
+  giveCastingVote(arbitration, survivor);
+  if (isRecovery) confirmVote(state, survivor);
 }
 
 /** Applies a committed configuration. The terms end with the pair of nodes that agreed on them. */

@@ -16,7 +16,7 @@ import type { AbsentNode, MessageOf, Summary } from '../../messages/messages.ts'
 import { type ClusterState, findNode, type NodeRecord } from '../../state/cluster-state.ts';
 import { mayRunOn } from '../../state/instance-queries.ts';
 import { type EntryDraft, type Writer, writeEntry, writeTrigger } from '../../state/journal.ts';
-import { usesWitness } from '../../state/witness-terms.ts';
+import { dependsOnWitness } from '../../state/witness-terms.ts';
 import type { ApplyContext } from '../context.ts';
 import { sendNodeEvent } from './transitions.ts';
 import { sendAccessEvent } from './unfencing.ts';
@@ -142,7 +142,7 @@ export const pendingAbsentNodes = ({
       !members.includes(name) &&
       (partitionRole === 'non-primary' ||
         // Without a win, even a peer that has left or is off blocks this node.
-        (partitionRole === 'contender' && usesWitness(state)) ||
+        (partitionRole === 'contender' && dependsOnWitness(state, members)) ||
         ['lost', 'pending', 'manager-gone'].includes(condition) ||
         (condition === 'left' && mayRunOn(state, name).length > 0)),
   );
