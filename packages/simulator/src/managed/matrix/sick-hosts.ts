@@ -156,7 +156,7 @@ class SickRun implements ManagedChecker {
           !hasTakenPart ||
           manager?.core
             .status()
-            .warnings.some(({ code, message }) => /UNFIT|UNWRITABLE|LAUNCH/.test(code) && message.includes(name)),
+            .warnings.some(({ code, message }) => code === 'NYX_CLUSTER_NODE_UNFIT' && message.includes(name)),
       );
     for (let waitedMs = 0; ; waitedMs += REST_MS) {
       const missed = this.#sick.find((host) => host.manager && !host.isFit && !isNamed(host));
