@@ -44,9 +44,10 @@ resources:
         parameters: { ip: 192.168.2.235, cidr_netmask: "24", nic: enp2s0 }
         operations: { monitor: [{ interval: 10s }] }
       # The monitor requests a page, so a hung nginx is restarted. Install curl for it.
+      # nginx must serve that page itself, not through a backend: server { listen 127.0.0.1:8079; return 200 ok; }
       res_nginx:
         agent: ocf:heartbeat:nginx
-        parameters: { configfile: /etc/nginx/nginx.conf, status10url: "http://127.0.0.1/", status10regex: . }
+        parameters: { configfile: /etc/nginx/nginx.conf, status10url: "http://127.0.0.1:8079/", status10regex: . }
         operations: { monitor: [{ interval: 10s, timeout: 10s, check-level: 10 }] }
       # The service starts even if the chat server is unreachable.
       res_mattermost:

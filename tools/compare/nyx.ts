@@ -25,7 +25,8 @@ function resourceOf(resource: Resource, idOf: Naming): object {
   const operations = { ...Object.fromEntries(all), monitor };
   const primitive = { agent: 'ocf:lab:Logged', operations };
   const members = group && { group: Object.fromEntries(group.map((name) => [idOf(name), primitive])) };
-  const meta = { 'migration-threshold': migrationThreshold };
+  // Pacemaker has no retries.
+  const meta = { 'migration-threshold': migrationThreshold, retry: false };
   if (mode === undefined) return { ...(members ?? primitive), ...meta };
   return { [mode]: cloneOptionsOf(resource), ...(members ?? { primitive }), ...meta };
 }

@@ -121,6 +121,7 @@ function assessed(
     conditionOf: () => undefined,
     hasPeerWon: false,
     countdownFor: () => null,
+    attemptFor: () => null,
     absenceOf: () => null,
     addresses: new Map(),
     standbyRequestOf: () => undefined,

@@ -131,8 +131,16 @@ const meta = {
   ),
   liveMigration: fc.boolean(),
   builtIn: fc.boolean(),
+  retry: fc.boolean(),
 } satisfies Record<keyof ResourceMeta, unknown>;
-const { targetRole: _role, isManaged: _managed, maintenance: _maintenance, builtIn: _builtIn, ...timed } = meta;
+const {
+  targetRole: _role,
+  isManaged: _managed,
+  maintenance: _maintenance,
+  builtIn: _builtIn,
+  retry: _retry,
+  ...timed
+} = meta;
 const when = fc.uniqueArray(
   fc.record({ condition: fc.constantFrom(...TIMES), settings: fc.record(timed, { requiredKeys: [] }) }),
   { selector: ({ condition }) => conditionText(condition), minLength: 1 },

@@ -381,6 +381,7 @@ const META_SOURCES: {
   multipleActive: ['multiple-active', (text) => MULTIPLE_ACTIVE[text]],
   liveMigration: ['allow-migrate', (text) => flagOf(text, false)],
   builtIn: ['built-in', (text) => flagOf(text, true)],
+  retry: ['retry', (text) => flagOf(text, true)],
 };
 
 /** The attributes that {@link convertMeta} converts. */

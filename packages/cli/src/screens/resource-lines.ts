@@ -53,11 +53,11 @@ function commonReason(members: readonly ResourceStatus[]): string | null {
 const isQuiet = (resource: ResourceStatus): boolean =>
   resource.state === 'started' && resource.operation === null && !isActiveTwice(resource);
 
-/** A fail count of INFINITY: a start or stop has failed, and the resource is not retried on that node. */
+/** A fail count of INFINITY: a start or stop has failed, and only a retry puts the resource on that node. */
 export const FAIL_COUNT_INFINITY = 1_000_000;
 
 function failuresInWords(count: number, node: string): string {
-  if (count >= FAIL_COUNT_INFINITY) return `failed on ${node}; not retried there until a cleanup`;
+  if (count >= FAIL_COUNT_INFINITY) return `failed to start or stop on ${node}`;
   return `failed ${count === 1 ? 'once' : `${count} times`} on ${node}`;
 }
 

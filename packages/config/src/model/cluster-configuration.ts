@@ -187,11 +187,13 @@ export interface ResourceMeta {
   readonly liveMigration: boolean;
   /** If false, the agent's script runs even if Nyx has a built-in implementation of the agent. */
   readonly builtIn: boolean;
+  /** Whether the resource is tried again when failures have left it without a node. */
+  readonly retry: boolean;
 }
 
 /** The meta attributes that can vary with time. Only the scheduler reads them. */
 export type TimedSettings = Readonly<
-  Partial<Omit<ResourceMeta, 'targetRole' | 'isManaged' | 'maintenance' | 'builtIn'>>
+  Partial<Omit<ResourceMeta, 'targetRole' | 'isManaged' | 'maintenance' | 'builtIn' | 'retry'>>
 >;
 
 /** Settings that apply while a time condition is true. If several match, the last one wins. */

@@ -74,6 +74,15 @@ const META_OPTIONS = {
     write: (value) => (value === null ? 'never' : formatDuration(value)),
     when: 'allowed',
   }),
+  retry: option('retry', {
+    key: 'retry',
+    schema: Type.Boolean({
+      description:
+        'If false, a resource that failures have left without a node stays stopped until they expire or are cleared. Default: true.',
+    }),
+    ...UNCHANGED,
+    when: () => t`Move this setting out of \`when\`. It cannot vary with time.`,
+  }),
   targetRole: option('targetRole', {
     key: 'target-role',
     schema: OneOf(

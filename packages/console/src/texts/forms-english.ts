@@ -54,6 +54,7 @@ export const englishForms = {
     stickiness: 'How strongly the resource prefers its current node: a score, or "must".',
     'migration-threshold': 'The number of failures after which the resource moves to another node, or "never".',
     'failure-timeout': 'The time after which the fail count expires, such as 1h, or "never".',
+    retry: 'If false, a resource that has failed on every node stays stopped until its failures expire or are cleared.',
     priority: 'If not all resources can run, those with a higher number are placed first.',
     critical: 'If false, a failing resource stops instead of moving the resources that it runs with.',
     'is-managed': 'If false, the resource is monitored, but never started or stopped.',

@@ -56,6 +56,7 @@ export const japaneseForms: FormWording = {
     stickiness: '現在のノードにとどまる強さです。スコアまたは must を指定します。',
     'migration-threshold': '別のノードへ移動するまでの故障回数です。never も指定できます。',
     'failure-timeout': '故障回数がリセットされるまでの時間です（例: 1h）。never も指定できます。',
+    retry: 'false の場合、すべてのノードで故障したリソースは、故障回数がリセットされるまで停止したままになります。',
     priority: 'すべてのリソースを稼働できない場合は、値の大きいものから配置します。',
     critical: 'false の場合、故障しても同居するリソースを移動させず、このリソースを停止します。',
     'is-managed': 'false の場合、監視だけを行い、起動や停止は行いません。',

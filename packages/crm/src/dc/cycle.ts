@@ -8,7 +8,7 @@
  *    are unfit and keep a service down.
  * 4. **Gate.** The actions without pending predecessors pass safety checks that do not rely on the scheduler.
  * 5. **Dispatch.** The DC multicasts the actions that have passed. If there are none, and no work is in flight, it
- *    reports that the cluster has settled.
+ *    reports that the cluster has settled. It also schedules the retries of services that failures have left without a node.
  *
  * The DC never changes the state. Each decision is a message, which takes effect on every member, including the DC, in
  * `replicated/apply-message.ts`. The nodes then run the agents and multicast the results, which begin the next cycle.
@@ -92,6 +92,7 @@ import { PlanPause } from './planning/plan-pause.ts';
 import { PlanSpacing } from './planning/plan-spacing.ts';
 import { inOrderOfRemoval } from './planning/removal-order.ts';
 import { awaitsReprobe } from './planning/reprobe-waits.ts';
+import { reviewRetries } from './planning/retries.ts';
 import { withinStartLimit } from './planning/start-queue.ts';
 
 export interface ControllerView extends FencingView, Pick<IncidentView, 'problems' | 'silenceSince'> {
@@ -257,6 +258,8 @@ export class Controller {
     if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
     const drainPlans = drainingNodes(state).map((node) => this.#drain(view, node, effects));
     const dispatch = this.#dispatch(view, effects, this.#gate(view, model, plan, effects));
+    const retries = reviewRetries({ ...view, model, plan });
+    if (retries.update) effects.send.push({ type: 'retry', epoch: view.epoch, ...retries.update });
     if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
     if (dispatch) this.#pause.begin(state, dispatch, effects);
     else if (!state.settled && effects.send.length === 0 && hasSettled(view) && !this.unfit.isDeciding(state)) {
@@ -266,7 +269,7 @@ export class Controller {
     this.#spacing.begin(view, dispatch, effects);
     // The review would delay the next step of a transition. The plan at the end of the pause does it instead.
     if (!(dispatch?.announce === null && this.#pause.isActive)) this.#alerts.reviewServices(view, model, plan, effects);
-    armRecheck([plan, ...drainPlans], epochMs, effects);
+    armRecheck([plan, ...drainPlans, retries], epochMs, effects);
   }
 
   /** Dispatches only the part of the plan that a frozen cluster may carry out. */
@@ -577,6 +580,7 @@ const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfigura
 const isDecision = (body: MessageBody): boolean =>
   body.type === 'dispatch' ||
   body.type === 'settled' ||
+  body.type === 'retry' ||
   (body.type === 'unfencing' && body.step === 'started') ||
   (body.type === 'fencing' && isFencingDecision(body));
 
@@ -604,7 +608,7 @@ const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguratio
     (node) => isOnline(node) && node.diskError === null && !state.primary.recordedOn.includes(node.name),
   );
 
-function armRecheck(plans: readonly Schedule[], epochMs: number, effects: Effects): void {
+function armRecheck(plans: readonly Pick<Schedule, 'recheckAtMs'>[], epochMs: number, effects: Effects): void {
   const times = plans.flatMap(({ recheckAtMs }) => recheckAtMs ?? []);
   if (times.length === 0) effects.timers.push({ type: 'cancel', id: RECHECK_TIMER });
   else effects.timers.push({ type: 'arm', id: RECHECK_TIMER, delayMs: Math.max(100, Math.min(...times) - epochMs) });

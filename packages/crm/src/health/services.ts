@@ -49,6 +49,7 @@ import {
 import { entriesAbout, entriesOfKind, findEntry } from '../replicated/state/journal.ts';
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../replicated/state/overrides.ts';
 import { probeResultOf } from '../replicated/state/probe-results.ts';
+import { isInAttempt } from '../replicated/state/retries.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
 import { compareProbes, FINDING_DELAY_MS, PROBE_GAP_MS, type ProbeComparison } from './client-probes.ts';
@@ -448,7 +449,9 @@ function assessDownMember(
   const wasServing = (node: NodeRecord): boolean =>
     mayRunThere(node) && (!mustBePromoted || names.some((name) => findInstance(state, name, node.name)?.wasPromoted));
   const isOpen = lost ? unprobed.some(wasServing) : unprobed.length > 0 || state.nodes.some(isCatchingUpUncertain);
-  if (!isFailed && isOpen) return { is: 'unknown' };
+  // The probe with which an attempt begins casts no doubt on the outage.
+  const isAttempt = isInAttempt(state, placed.primitive.id) && !unprobed.some(mayRunThere);
+  if (!isFailed && isOpen && !isAttempt) return { is: 'unknown' };
   const places = mustBePromoted ? state.lastPromoted : state.lastNode;
   const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
   const record = node === null ? undefined : findNode(state, node);

@@ -88,6 +88,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
     case 'witness-record':
     case 'quorum':
     case 'dc':
+    case 'retry':
     case 'transition-started':
     case 'operation-started':
     case 'operation-finished':

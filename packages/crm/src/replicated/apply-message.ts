@@ -58,6 +58,7 @@ import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
 import { applyLaunchable } from './apply/instances/launch-failures.ts';
 import { noteSent, probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
 import { applyReport, applyResult } from './apply/instances/results.ts';
+import { applyRetry } from './apply/instances/retries.ts';
 import { applyWitness } from './apply/nodes/arbitration.ts';
 import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './apply/nodes/device-checks.ts';
 import { applyFencing } from './apply/nodes/fencing.ts';
@@ -126,6 +127,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   dispatch: fromDcInThisEpoch,
   settled: fromDcInThisEpoch,
   overdue: fromDcInThisEpoch,
+  retry: fromDcInThisEpoch,
   dampened: fromDcInThisEpoch,
   incidents: fromDcInThisEpoch,
   'caught-up': inThisEpoch,
@@ -175,6 +177,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   fencing: applyFencing,
   unfencing: applyUnfencing,
   overdue: applyOverdue,
+  retry: applyRetry,
   dampened: applyDampened,
   incidents: applyIncidentUpdate,
   // The node that ran an agent reports its result, which is recorded in the instance's state and history. No
@@ -217,6 +220,8 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
 
 /** Applies or refuses a command. One whose declared state already holds is accepted without a version or an event. */
 export function applyCommand(context: ApplyContext, message: CommandMessage): void {
+  // The sender may wait for the event that ends the current transition.
+  context.state.transition.isAttempt = false;
   if (changesNothing(context, message.command)) acceptUnchanged(context, message.commandId);
   else COMMANDS[message.command.type](context, message as never);
 }

@@ -63,6 +63,15 @@ export const PLAN_EVENTS = {
     const latest = joinWithCommas(changes.map(describeAttribute));
     return omitted === 0 ? latest : t`${latest}, and ${omitted} more attributes have changed`;
   }),
+  'retries-began': event<{ service: string }>(
+    'retry',
+    ({ service }) =>
+      t`failures have left ${service} without a node. Nyx keeps trying to start it, and does not log a start that fails as before`,
+  ),
+  'retries-ended': event<{ service: string; attempts: number }>(
+    'retry',
+    ({ service, attempts }) => t`the retries of ${service} have ended after attempt ${attempts}`,
+  ),
   'cluster-settled': event<{ blocked: Names }>('settled', ({ blocked }) =>
     blocked.length === 0 ? t`the cluster has settled` : t`the cluster has settled; blocked: ${listed(blocked)}`,
   ),

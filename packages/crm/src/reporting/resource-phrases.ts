@@ -100,7 +100,7 @@ export const RESOURCE_PHRASES = {
   'pinned-to-node': ({ resource, node }: With<'resource' | 'node'>) =>
     t`location constraints allow ${resource} only on ${node}`,
   'failed-on-successors': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
-    t`${resource} cannot run on ${listed(nodes)} until its failures there are cleared`,
+    t`${resource} has failed on ${listed(nodes)}, and its failures there have not been cleared`,
   'no-other-node': () => t`there is no other node`,
   'no-usable-device': ({ node }: With<'node'>) => t`no usable fence device is configured for ${node}`,
   'promotion-undecided': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>

@@ -24,6 +24,8 @@ import { isFit } from '../replicated/state/fitness.ts';
 import { findInstance, type Instance } from '../replicated/state/instance.ts';
 import { instanceHistory } from '../replicated/state/instance-queries.ts';
 import { isOnProbationFor } from '../replicated/state/probation.ts';
+import { isRetried, retriesOf } from '../replicated/state/retries.ts';
+import { assumingRetries } from './assumed-retries.ts';
 import { endedResources } from './ended-resources.ts';
 
 interface SparingView extends ConfiguredState {
@@ -55,7 +57,28 @@ export function withSparedNodes(
     .filter((name) => fencingOf(state, name)?.phase !== 'running');
   const view = { state, configuration, blocking: { ...blockingOn(model, failing), quorate: true } };
   const spared = failing.filter((name) => !isWorthFencing(view, name));
-  return blockingOn(model, spared);
+  const targets = failing.filter((name) => !spared.includes(name));
+  return blockingOn(model, [...spared, ...(lacksTicket(model) ? [] : beyondOneFencing(state, targets))]);
+}
+
+const lacksTicket = ({ tickets }: ClusterModel): boolean => tickets.some(({ granted, standby }) => !granted || standby);
+
+/** Returns the targets that would be fenced only over retries which have already cost a node, or are about to. */
+function beyondOneFencing(state: ClusterState, targets: readonly string[]): readonly string[] {
+  const retriesOn = (node: string) => failedStopsOn(state, node).flatMap((resource) => retriesOf(state, resource));
+  const spent = new Set([
+    ...state.retries.filter(({ hasFenced }) => hasFenced),
+    ...state.nodes.flatMap(({ name, fencing, condition }) =>
+      fencing?.phase === 'running' || condition === 'lost' ? retriesOn(name) : [],
+    ),
+  ]);
+  return targets.filter((node) => {
+    const isSpared = failedStopsOn(state, node).every(
+      (resource) => isRetried(state, resource) && retriesOf(state, resource).some((retry) => spent.has(retry)),
+    );
+    if (!isSpared) for (const retry of retriesOn(node)) spent.add(retry);
+    return isSpared;
+  });
 }
 
 function isWorthFencing({ state, configuration, blocking }: SparingView, node: string): boolean {
@@ -65,7 +88,7 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
     .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isBeingFenced(name))
     .map(({ name }) => name);
   const failed = failedStopsOn(state, node);
-  const isTicketMissing = blocking.tickets.some(({ granted, standby }) => !granted || standby);
+  const isTicketMissing = lacksTicket(blocking);
   // A reboot clears the failures of a node, but does not repair a stop that fails everywhere.
   const hasFailedAlike = (other: string): boolean =>
     !isTicketMissing &&
@@ -92,7 +115,8 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
   const history = blocking.history.filter(
     (each) => !manageable.includes(idOf(each.resource)) || !failedStopsOn(state, each.node).includes(each.resource),
   );
-  const fenced = inject({ ...blocking, history }, [{ kind: 'node', node, state: 'down' }]);
+  const retried = assumingRetries({ state, configuration }, blocking, node, failed);
+  const fenced = inject({ ...retried, history }, [{ kind: 'node', node, state: 'down' }]);
   const then = schedule(fenced);
   const running = (plan: Schedule): readonly ResourceAssignment[] =>
     placed(plan).filter(({ resource }) => !plan.blocked.some((each) => each.resource === resource));

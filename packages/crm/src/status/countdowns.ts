@@ -1,4 +1,4 @@
-/** Computes when the cluster stops waiting for an absent node. It uses only replicated times, so all members agree. */
+/** Computes when the wait for an absent node or for a retry ends. It uses only replicated times, so all members agree. */
 
 import type { Countdown } from '@nyx/contract';
 import { t } from '@nyx/foundation';
@@ -8,6 +8,7 @@ import { eventMs } from '../history/event-subjects.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { mayRunSomething } from '../replicated/state/instance-queries.ts';
 import { findEntry, isoTime } from '../replicated/state/journal.ts';
+import { isInAttempt, nextAttemptMs } from '../replicated/state/retries.ts';
 import { selfFencingMs } from '../replicated/state/witness-terms.ts';
 import type { StatusInput } from './view-input.ts';
 import { awaitsWatchdogOf } from './witness-status.ts';
@@ -34,4 +35,11 @@ export function countdownFor(input: StatusInput, name: string): Countdown | null
   if (fencing?.phase !== 'delayed' || fencing.delayMs === 0 || fencingObstacle({ state, configuration }, name))
     return null;
   return { label: t`Time until fencing`, endsAt: isoTime(fencing.sinceMs + Math.ceil(fencing.delayMs)) };
+}
+
+/** Returns `null` unless an attempt for the primitive is scheduled or running. A running one has no countdown. */
+export function attemptFor({ state }: StatusInput, resource: string): { readonly countdown?: Countdown } | null {
+  const atMs = nextAttemptMs(state, resource);
+  if (atMs === null) return isInAttempt(state, resource) ? {} : null;
+  return { countdown: { label: t`Time until the next attempt`, endsAt: isoTime(atMs) } };
 }

@@ -103,6 +103,8 @@ export interface FailCount {
   readonly count: number;
   /** The time of the last failure in milliseconds since the Unix epoch, or 0 if unknown. */
   readonly lastFailureMs: number;
+  /** The migration threshold does not apply while all fail counts of a resource on a node are waived. Not in a CIB. */
+  readonly isWaived?: boolean;
 }
 
 /**

@@ -12,17 +12,19 @@ export interface OnFailPolicy {
    * For the other policies, the result of the probe decides whether the resource still needs recovery.
    */
   readonly survivesProbe: boolean;
+  /** The resource may be tried again on the node when failures have left it no other. */
+  readonly allowsRetry: boolean;
 }
 
 export const ON_FAIL_POLICIES = {
-  ignore: { survivesStop: false, survivesProbe: false },
-  block: { survivesStop: false, survivesProbe: true },
-  demote: { survivesStop: false, survivesProbe: false },
-  stop: { survivesStop: true, survivesProbe: true },
-  restart: { survivesStop: false, survivesProbe: false },
-  standby: { survivesStop: true, survivesProbe: true },
-  fence: { survivesStop: false, survivesProbe: false },
-  'restart-container': { survivesStop: false, survivesProbe: false },
+  ignore: { survivesStop: false, survivesProbe: false, allowsRetry: true },
+  block: { survivesStop: false, survivesProbe: true, allowsRetry: false },
+  demote: { survivesStop: false, survivesProbe: false, allowsRetry: true },
+  stop: { survivesStop: true, survivesProbe: true, allowsRetry: false },
+  restart: { survivesStop: false, survivesProbe: false, allowsRetry: true },
+  standby: { survivesStop: true, survivesProbe: true, allowsRetry: false },
+  fence: { survivesStop: false, survivesProbe: false, allowsRetry: false },
+  'restart-container': { survivesStop: false, survivesProbe: false, allowsRetry: true },
 } as const satisfies Readonly<Record<string, OnFailPolicy>>;
 
 export type OnFail = keyof typeof ON_FAIL_POLICIES;

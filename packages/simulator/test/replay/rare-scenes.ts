@@ -65,6 +65,17 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
       scene.runFor(15_000);
     },
   },
+  retries: {
+    options: { document: document('defaults: { migration-threshold: 1 }\n') },
+    play(scene) {
+      for (let crashes = 0; crashes < 3; crashes++) {
+        scene.crash('web');
+        scene.runUntil(() => scene.placeOf('web') !== null);
+        scene.settle();
+      }
+      scene.runUntil(() => scene.core('node-1').state.retries.length === 0);
+    },
+  },
   administration: {
     options: {},
     play(scene) {

@@ -5,7 +5,7 @@
  * own clock once it has seen a timestamp, because the wall clocks of two nodes may differ.
  */
 
-import { placedPrimitives } from '@nyx/config';
+import { namesInState, placedPrimitives, serviceLayout } from '@nyx/config';
 import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { Effects } from '../../effects.ts';
@@ -15,7 +15,9 @@ import type { Environment } from '../../replicated/apply/context.ts';
 import type { IncidentUpdate, Successor } from '../../replicated/messages/alert-messages.ts';
 import { plannedRevision } from '../../replicated/state/cluster-state.ts';
 import { isService, type ServiceIncident } from '../../replicated/state/incidents.ts';
+import { instancesOf } from '../../replicated/state/instance.ts';
 import { operationsInFlight } from '../../replicated/state/instance-queries.ts';
+import { isRetried } from '../../replicated/state/retries.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { type MeasuringView, reportsOf } from './incident-reports.ts';
 import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
@@ -126,6 +128,7 @@ export class IncidentReconciler {
     const review = reviewIncidents(alerting.incidents, healths, epochMs, (notedMs) => this.#ageOf(notedMs, view), {
       membershipAgeMs: nowMs - this.#firstReviewMs,
       isBusy: !state.settled,
+      isUnproven: (subject) => isUnproven(view, subject),
       isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
     });
     const nextMs = Math.min(review.nextReviewMs ?? Infinity, ...waitsMs);
@@ -220,6 +223,24 @@ export class IncidentReconciler {
     }
     return found;
   }
+}
+
+/** Whether a critical member of the resource is being retried, or has failed and not passed a monitor since its start. */
+function isUnproven({ state, configuration }: IncidentView, top: string): boolean {
+  const members = serviceLayout(configuration).members.get(top) ?? [];
+  return members.some((placed) => {
+    if (!placed.meta.critical) return false;
+    const instances = instancesOf(state, namesInState(configuration, placed));
+    // The first result of a monitor with its own timing can be hours away.
+    const awaitsMonitor = instances
+      .flatMap(({ pending }) => pending)
+      .some(
+        ({ kind, options }) => kind === 'monitor' && (options?.startDelayMs ?? options?.intervalOriginMs) === undefined,
+      );
+    return (
+      isRetried(state, placed.primitive.id) || (awaitsMonitor && instances.some(({ failures }) => failures.length > 0))
+    );
+  });
 }
 
 /** A cluster shutdown is reported in one alert for all services, after the last stop. */

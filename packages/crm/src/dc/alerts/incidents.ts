@@ -57,6 +57,8 @@ interface Members {
   readonly isFinalReview: boolean;
   /** The cluster has not settled, so services that are down may still recover. */
   readonly isBusy: boolean;
+  /** Whether a service that is up may be about to fail as before, so that its recovery must not be reported yet. */
+  readonly isUnproven?: (subject: string) => boolean;
 }
 
 /**
@@ -226,10 +228,11 @@ function dueOf(
   incident: ServiceIncident,
   health: ServiceHealth,
   ageOf: (notedMs: number) => number,
-  { membershipAgeMs, isFinalReview }: Members,
+  { membershipAgeMs, isFinalReview, isUnproven }: Members,
 ): Pick<OpenIncident, 'dueMs' | 'isOver'> {
   const { endedMs } = incident;
-  if (endedMs !== null && health.is === 'up') return { isOver: true, dueMs: STEADY_MS - ageOf(endedMs) };
+  if (endedMs !== null && health.is === 'up')
+    return { isOver: true, dueMs: isUnproven?.(incident.subject) ? null : STEADY_MS - ageOf(endedMs) };
   // A stop soon after a recovery must neither erase the outage nor count as part of it.
   if (endedMs !== null && health.is === 'stopped' && isService(incident.subject)) return { isOver: true, dueMs: 0 };
   if (incident.isStopped) return { isOver: false, dueMs: null };

@@ -25,6 +25,7 @@ import { dependentNames, mayBePromotedAt, mayRun } from '../../replicated/state/
 import { claimantOf, effectiveOverrides, unmanagedBy } from '../../replicated/state/overrides.ts';
 import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import { assumingRetries } from '../../scheduling/assumed-retries.ts';
 import { avoidingNodes, hasServingRole, instancesOfTops, servedPrimitives } from '../../scheduling/avoided-nodes.ts';
 
 export interface ObstructionView extends TakeoverView {
@@ -175,8 +176,14 @@ export function curedByFencing(
   if (obstructions.length === 0 || successors.length === 0 || obstacleTo(view, node.name) !== null) return undefined;
   if (mayHaveNewerData(view, node)) return undefined;
   const others = onlineNames(state).filter((name) => name !== node.name && !successors.includes(name));
+  const retried = assumingRetries(
+    view,
+    model,
+    node.name,
+    obstructions.flatMap(({ down }) => down),
+  );
   const then = view.schedule(
-    inject(avoidingNodes(view, model, others), [{ kind: 'node', node: node.name, state: 'down' }]),
+    inject(avoidingNodes(view, retried, others), [{ kind: 'node', node: node.name, state: 'down' }]),
   );
   const blocked = new Set(then.blocked.map(({ resource }) => resource));
   const served = servedPrimitives(configuration, then, (each) => each.managed && !blocked.has(each.resource));

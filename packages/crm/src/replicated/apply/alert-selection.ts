@@ -50,6 +50,7 @@ const ALERT_EVENTS: Readonly<Record<JournalKind, AlertEvent | null>> = {
   'operation-finished': 'operation',
   'operation-failed': 'operation',
   failure: 'failure',
+  retry: null,
   'launch-failed': null,
   'launch-recovered': null,
   'multiply-active': 'service',
@@ -72,6 +73,8 @@ const ALERT_EVENTS: Readonly<Record<JournalKind, AlertEvent | null>> = {
 export function eventOf(entry: StoredEntry): AlertEvent | null {
   const { kind, data } = entry;
   if (isProbe(entry) && !('alsoOn' in data)) return null;
+  // The failures before the first attempt have been reported.
+  if (data.isRetry === true) return null;
   // An inconsistent state suspends failover.
   if (kind === 'divergence' && data.code === 'NYX_CLUSTER_STATE_INCONSISTENT') return 'redundancy';
   return isKnownKind(kind) ? ALERT_EVENTS[kind] : null;

@@ -37,6 +37,7 @@ import {
   HolderSeen,
   PowerChecked,
 } from './fencing-messages.ts';
+import { RetryUpdate } from './retry-messages.ts';
 import { WitnessMessage } from './witness-messages.ts';
 
 /**
@@ -526,6 +527,7 @@ export const MESSAGE_SCHEMAS = {
   resync: ResyncMessage,
   unsent: UnsentMessage,
   overdue: Overdue,
+  retry: RetryUpdate,
   command: Command,
   bootstrap: BootstrapMessage,
   durable: Durable,

@@ -76,13 +76,14 @@ const pendingRecord = ({ operationId: id, operation, migration }: OperationInFli
 const failCountModels = ({ resource, node, failures }: Instance): readonly FailCount[] =>
   failures
     .filter(({ count }) => count > 0)
-    .map(({ count, latest: { operation, intervalMs, lastChangeMs = 0 } }) => ({
+    .map(({ count, isWaived, latest: { operation, intervalMs, lastChangeMs = 0 } }) => ({
       resource,
       node,
       operation,
       intervalMs,
       count,
       lastFailureMs: lastChangeMs,
+      ...(isWaived && { isWaived }),
     }));
 
 const entriesOf = indexBy(({ resource }: InstanceKey): string | undefined => resource);

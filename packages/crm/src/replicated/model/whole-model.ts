@@ -46,6 +46,7 @@ import { fencingOperations } from '../state/fencing-operation.ts';
 import { findInstance, type OperationInFlight } from '../state/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '../state/instance-queries.ts';
 import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts';
+import { nextAttemptMs } from '../state/retries.ts';
 import { ticketModels } from '../state/tickets.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { cloneAttributes } from './clone-model.ts';
@@ -115,11 +116,18 @@ export function wholeModel(input: ModelInput): ClusterModel {
     justStopped: state.transition.stopped,
     overrides: state.committed.overrides,
     restarting: state.transition.restarts.map(({ resource }) => resource),
+    ...(state.retries.length > 0 && { retries: retryModels(state) }),
     tickets: ticketModels(state.agentAttributes),
     ...instanceModels(state, configuration),
     inFlight: inFlight(state),
   };
 }
+
+const retryModels = (state: ClusterState): NonNullable<ClusterModel['retries']> =>
+  [...new Set(state.retries.flatMap(({ resources }) => resources))].flatMap((resource) => {
+    const atMs = nextAttemptMs(state, resource);
+    return atMs === null ? [] : { resource, atMs };
+  });
 
 /** With self-fencing or a witness, the scheduler sees the nodes' watchdogs as one device that can fence every node. */
 const selfFencing = ({ watchdog, witness, nodes }: ClusterConfiguration): ClusterModel['fenceDevices'] =>
@@ -215,6 +223,8 @@ const META_ATTRIBUTES: {
   multipleActive: ['multiple-active', (policy) => MULTIPLE_ACTIVE[policy]],
   liveMigration: ['allow-migrate', String],
   builtIn: ['built-in', String],
+  // The DC decides on retries. The scheduler sees only the failures that they have waived.
+  retry: ['retry', () => null],
 };
 const META_NAMES = Object.keys(META_ATTRIBUTES) as readonly (keyof ResourceMeta)[];
 

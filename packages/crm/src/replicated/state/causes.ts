@@ -17,6 +17,7 @@ import { entriesAfter, entriesOfKind, findEntry } from './journal.ts';
 const CONSEQUENCES: readonly string[] = [
   'attribute',
   'transition-started',
+  'retry',
   'dc',
   'fencing-started',
   'fencing-succeeded',

@@ -45,6 +45,7 @@ import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
 import { PendingAlert, ServiceIncident, StoredAcknowledgment } from './incidents.ts';
 import { Instance } from './instance.ts';
+import { Retry } from './retries.ts';
 import { Arbitration } from './witness-terms.ts';
 
 /**
@@ -307,6 +308,8 @@ const Transition = Type.Object({
   ranBefore: ReadonlyList(Text),
   /** The primitives that were added to the configuration, unless they replace members of their group. For the status. */
   added: ReadonlyList(Text),
+  /** Only a retry has caused the work. Its routine events are not logged, or they would displace all others. */
+  isAttempt: Flag,
 });
 type Transition = Static<typeof Transition>;
 
@@ -356,6 +359,7 @@ export const ClusterState = Type.Object({
   formerNodes: Type.Array(ReadonlyFields({ name: Text, id: Num, isFabricFenced: Flag })),
   /** One record for each resource instance on each node. See `instance.ts`. */
   instances: Type.Array(Instance),
+  retries: ReadonlyList(Retry),
   /** Increases with each recorded result, and orders the history records. */
   callId: Num,
   /** The node on which each resource last ran, by the resource name in `instances`. */
@@ -394,6 +398,7 @@ export const noTransition = (): Transition => ({
   stopped: [],
   ranBefore: [],
   added: [],
+  isAttempt: false,
 });
 
 /** The state of a cluster before bootstrap. */
@@ -437,6 +442,7 @@ export function emptyState(): ClusterState {
     nodes: [],
     formerNodes: [],
     instances: [],
+    retries: [],
     callId: 0,
     lastNode: {},
     lastPromoted: {},

@@ -4,6 +4,7 @@ import { judgeResult, resultWords } from '@nyx/scheduler/replay';
 import { type ClusterState, isNodeOnline } from './cluster-state.ts';
 import { clearFailures, findInstance, type Instance, type InstanceKey, sendEvent } from './instance.ts';
 import { isoTime } from './journal.ts';
+import { forgetRetries } from './retries.ts';
 
 /** The latest failure of one operation and interval of an instance. */
 export interface ListedFailure extends InstanceKey {
@@ -37,6 +38,7 @@ export function cleanUpInstance(state: ClusterState, resource: string, node: str
   const instance = findInstance(state, resource, node);
   if (!instance) return;
   clearFailures(instance);
+  forgetRetries(state, resource);
   if (isNodeOnline(state, node)) sendEvent(instance, 'REPROBE');
 }
 

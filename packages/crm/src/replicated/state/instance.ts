@@ -28,7 +28,7 @@ export interface InstanceKey {
   readonly node: string;
 }
 
-/** An operation that was dispatched and has no result yet. `startedSeq` is its `operation-started` event. */
+/** An operation that was dispatched and has no result yet. `startedSeq` is its `operation-started` event, or that of its retry. */
 export const OperationInFlight = ReadonlyFields({ ...Operation.properties, startedSeq: Num });
 export type OperationInFlight = Static<typeof OperationInFlight>;
 
@@ -103,6 +103,8 @@ const InstanceFailure = ReadonlyFields({
    * then gets it separately, so that an `on-fail` policy such as `block` stays in effect.
    */
   predatesProbe: Flag,
+  /** A retry has lifted the ban that the count causes. The next failure of the instance restores it. */
+  isWaived: Type.Optional(Flag),
 });
 
 /** Whether the node may restart (or promote) the instance while a peer is unreachable. See `rules/ownership.ts`. */
@@ -296,6 +298,11 @@ export const isSameOperation = (one: OperationName, other: OperationName): boole
 export function endOnFailPolicies(instance: Instance): void {
   if (instance.failures.length === 0) return;
   instance.failures = instance.failures.map((failure) => ({ ...failure, predatesProbe: false }));
+}
+
+/** Allows the instance on its node until it fails again. Its fail counts stay. */
+export function waiveFailures(instance: Instance): void {
+  instance.failures = instance.failures.map((failure) => ({ ...failure, isWaived: true }));
 }
 
 /** Clears the failures and fail counts. The state stays: a failed start may have left the resource partly active. */

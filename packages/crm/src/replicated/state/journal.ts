@@ -97,6 +97,7 @@ export function reusableSeq(written: readonly StoredEntry[], adopted: readonly S
 /** Records the entry `seq` as the trigger of the next plan, and marks the cluster as not settled. */
 export function trigger(state: ClusterState, seq: number): void {
   state.transition.triggerSeq = seq;
+  state.transition.isAttempt = false;
   state.settled = false;
 }
 

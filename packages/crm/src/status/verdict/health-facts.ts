@@ -13,7 +13,7 @@ import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/state/link-outages.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
-import { countdownFor } from '../countdowns.ts';
+import { attemptFor, countdownFor } from '../countdowns.ts';
 import { unusableLinks } from '../link-warnings.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
@@ -43,6 +43,8 @@ export interface HealthFacts {
   readonly conditionOf: (node: string) => NodeCondition | undefined;
   readonly hasPeerWon: boolean;
   readonly countdownFor: (node: string) => Countdown | null;
+  /** Takes a primitive or a top-level resource. */
+  readonly attemptFor: (resource: string) => ReturnType<typeof attemptFor>;
   readonly standbyRequestOf: (node: string) => Pick<Override, 'by' | 'reason' | 'at'> | undefined;
   /** The floating address of each primitive that has one. */
   readonly addresses: ReadonlyMap<string, string>;
@@ -95,6 +97,7 @@ export function collectHealthFacts(
     conditionOf: (node) => findNode(state, node)?.condition,
     hasPeerWon: hasPeerWon(input),
     countdownFor: (node) => countdownFor(input, node),
+    attemptFor: (id) => attemptFor(input, layout?.members.get(id)?.at(-1)?.primitive.id ?? id),
     absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
     addresses: new Map(
       (configuration ? floatingAddresses(configuration) : []).map(({ resource, address }) => [resource, address]),

@@ -102,6 +102,7 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
         summary: stateSentence(condition, idsOf(all)),
         causes: [cause ? causeText(cause, all.length) : unknownReason(facts, id)],
         nextStep: outageStep(facts, id, cause),
+        ...facts.attemptFor(id),
         services: facts.servicesWith(idsOf(all)),
         nodes: cause && 'node' in cause ? [cause.node] : [],
         ...(cause?.type === 'failed' && { failure: cause }),
@@ -131,7 +132,7 @@ function awaitedNode(cause: OutageCause): string | null {
   return cause.type === 'stopped' || cause.type === 'replica-frozen' ? (cause.lostNode ?? null) : null;
 }
 
-function outageStep({ status }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
+function outageStep({ status, attemptFor }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
   if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
   if (cause?.type === 'unanswered' && cause.isUnmonitored)
@@ -140,6 +141,11 @@ function outageStep({ status }: HealthFacts, resource: string, cause: OutageCaus
     return nextStepOf(t`Check the service and its probe address. To restart it, run: nyxctl restart ${resource}`);
   if (cause?.type === 'restarting')
     return nextStepOf(t`If it does not finish, check on ${cause.node}: systemctl list-jobs`);
+  if (cause?.type === 'failed' && attemptFor(resource))
+    return nextStepOf(
+      t`Fix the cause. Nyx keeps trying to start the service. To try at once, run: nyxctl cleanup ${cause.resource}`,
+      { type: 'cleanup', resource: cause.resource },
+    );
   if (!status.settled) return null;
   if (cause?.type === 'failed') return cleanupStep(cause.resource);
   const node = cause?.type === 'no-node' && cause.nodes.find(({ state }) => state === 'standby')?.node;
@@ -185,9 +191,11 @@ function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], gap: 
 export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
   const caused = Map.groupBy(facts.takeovers.gaps, (gap) => causeOfGap(facts, problems, gap));
   const defined = new Set(idsOf(facts.services));
-  const describe = ({ node, resources }: RecordedGap): string => {
+  const describe = ({ node, resources, cause }: RecordedGap): string => {
     const named = resources.filter((id) => defined.has(id));
     const names = listed(named.length > 0 ? named : resources);
+    // A retry may still succeed there.
+    if (cause === 'failures') return t`If ${node} fails now, no other node is known to be able to run ${names}.`;
     return t`If ${node} fails now, no other node takes over ${names}.`;
   };
   const extended = problems.map((problem): ProblemDraft => {

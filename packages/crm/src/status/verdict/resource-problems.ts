@@ -139,7 +139,7 @@ function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly 
   if (state === 'unknown') return [{ ...about, summary: stateSentence('unknown', [id]) }];
   return activeOn.length > 0
     ? [{ ...about, severity: 'critical', summary: t`${id} is blocked.` }]
-    : [{ ...about, summary: t`${id} is not running.` }];
+    : [{ ...about, summary: t`${id} is not running.`, ...facts.attemptFor(id) }];
 }
 
 function failureProblems({ status, failures, assessments, servicesWith }: HealthFacts): readonly ProblemDraft[] {

@@ -65,6 +65,13 @@ export const failureCause = (failure: NodeFailure): Cause =>
     }),
   });
 
+/** Appends the time until the next attempt to `text`, or returns `null` if the resource is not retried. */
+function withNextAttempt({ model }: PlanIndex, resource: string, text: string): string | null {
+  const [retry] = entriesOf(model.retries ?? [], resource);
+  if (!retry) return null;
+  return t`${text}; the next attempt is in ${Math.max(0, Math.ceil((retry.atMs - model.nowMs) / 1000))} s`;
+}
+
 /** Explains that a primitive is banned from a node because its fail count reached the migration threshold. */
 export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause {
   const { resource, node, count } = failure;
@@ -81,9 +88,10 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
   return {
     ...failureCause(failure),
     say: () =>
-      timeoutMs > 0 && last > 0
+      withNextAttempt(lookup, resource, failed) ??
+      (timeoutMs > 0 && last > 0
         ? t`${failed}, so it is banned from that node until ${momentWords(last + timeoutMs)} (failure-timeout)`
-        : t`${failed}, so it is banned from that node until a cleanup`,
+        : t`${failed}, so it is banned from that node until a cleanup`),
   };
 }
 
@@ -129,7 +137,10 @@ function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
   if (!lack) return count > 0 ? [tooManyFailures(lookup, failure)] : [];
   const how = t`${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${quoted(last)}`;
-  const say = (nodes: readonly string[]): string => t`${resource} cannot run on ${listed(nodes)}: ${lack()} (${how})`;
+  const say = (nodes: readonly string[]): string => {
+    const text = t`${resource} cannot run on ${listed(nodes)}: ${lack()} (${how})`;
+    return withNextAttempt(lookup, resource, text) ?? text;
+  };
   return [{ ...failureCause(failure), key: say([]), nodes: [node], say }];
 }
 

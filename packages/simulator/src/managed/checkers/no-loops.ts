@@ -5,6 +5,8 @@
  * A failure is not a change, because a broken agent fails as often as it is run. But each failure may cost one
  * recovery. So two limits apply: between changes, an operation may fail only a few times, and between failures and
  * changes, it may run only a few times. Neither limit depends on the speed of a loop.
+ *
+ * A resource with `retry` may fail forever, but only with the full delay between a failure and the next run.
  */
 import {
   type Ending,
@@ -25,6 +27,11 @@ import type { ManagedChecker } from './checker.ts';
 const RUNS_MAX = 6;
 /** A recovery continues after the failure that reaches the migration threshold, and its operations can fail again. */
 const FAILURES_BEYOND_THRESHOLD = 3;
+/** The documented delays between retries: three shorter ones, and then always this one. */
+const RETRY_DELAY_MS = 30_000;
+const EARLY_RETRIES = 3;
+/** The DC's clock may run faster than true time. */
+const CLOCK_ERROR_MS = 500;
 
 /** The inputs with which the world or an operator gives a manager a reason to act. */
 const CHANGES: readonly InputBody['type'][] = [
@@ -74,6 +81,8 @@ export class OperationsDoNotLoop implements ManagedChecker {
   readonly #failures = new Map<string, Set<string>>();
   /** When the `failure-timeout` of each failed instance expires. */
   readonly #expiresMs = new Map<string, number>();
+  /** When each operation of a resource with `retry` last failed, until it runs again. */
+  readonly #failedMs = new Map<string, number>();
   readonly #inFlight = new Map<string, OperationInFlight>();
 
   constructor(cluster: ManagedCluster) {
@@ -111,6 +120,11 @@ export class OperationsDoNotLoop implements ManagedChecker {
       this.#expiresMs.delete(instance);
       this.#forget();
     }
+    if (!this.#failures.get(what)?.has(operationId)) {
+      const pauseMs = this.#cluster.queue.nowMs - (this.#failedMs.get(what) ?? Infinity);
+      if (pauseMs >= RETRY_DELAY_MS - CLOCK_ERROR_MS) this.#failures.delete(what);
+      this.#failedMs.delete(what);
+    }
     const runs = count(this.#runs, what, operationId);
     if (runs > RUNS_MAX) throw new Violation(this.property, `${what} ran ${runs} times without a change or a failure`);
   }
@@ -119,12 +133,16 @@ export class OperationsDoNotLoop implements ManagedChecker {
     // With `on-fail: ignore` or `block`, a monitor keeps running and reports the same failure again.
     if (this.#failures.get(what)?.has(failed.operationId)) return;
     this.#runs.clear();
-    const { migrationThreshold = 0, failureTimeoutMs = null } = metaOf(host, failed.resource) ?? {};
+    const { migrationThreshold = 0, failureTimeoutMs = null, retry = false } = metaOf(host, failed.resource) ?? {};
+    if (retry) this.#failedMs.set(what, this.#cluster.queue.nowMs);
     if (failureTimeoutMs !== null)
       this.#expiresMs.set(`${failed.resource} ${host.name}`, this.#cluster.queue.nowMs + failureTimeoutMs);
     const failures = count(this.#failures, what, failed.operationId);
     // `migration-threshold: never` asks for a recovery after every failure.
-    if (migrationThreshold !== null && failures > migrationThreshold + FAILURES_BEYOND_THRESHOLD)
+    if (
+      migrationThreshold !== null &&
+      failures > migrationThreshold + FAILURES_BEYOND_THRESHOLD + (retry ? EARLY_RETRIES : 0)
+    )
       throw new Violation(this.property, `${what} failed ${failures} times without a change`);
   }
 }

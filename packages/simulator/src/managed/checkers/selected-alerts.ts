@@ -47,7 +47,11 @@ export class RecipientsGetTheirEvents implements ManagedChecker {
     const { journal = [] } = this.#cluster.hosts[0]?.manager?.core.state ?? {};
     // No recipient exists before the first configuration is committed.
     const configured = journal.findIndex((entry) => entry.code === 'cluster-created');
-    for (const { seq, kind } of journal.slice(configured + 1)) {
+    let hasRetries = false;
+    for (const { seq, kind, code, data } of journal.slice(configured + 1)) {
+      // An incident is alerted once, so the failures of its retries are only logged.
+      hasRetries ||= code === 'retries-began';
+      if (hasRetries && data.isRetry === true && data.operation !== 'stop') continue;
       if (required.includes(kind) && !this.#received.has(`${seq} ${kind}`))
         throw new Violation(this.property, `no alert was sent for event ${seq} (${kind})`);
     }

@@ -100,6 +100,13 @@ export function outcomeOf(which: FailureCase, nodes: readonly string[]): Outcome
   }
 }
 
+/** Returns what retries must achieve without an operator once the fault has ended, or `null` if none are needed or allowed. */
+export function outcomeAfterRepair(which: FailureCase, nodes: readonly string[]): Outcome | null {
+  const { isHopeless, eligible, runs, bystanderRuns, noFencing } = termsOf(which, nodes);
+  const isAllowed = ['default', 'demote'].includes(which.policy) && !which.failure.operations.includes('stop');
+  return isHopeless && isAllowed ? [runs(eligible), bystanderRuns, noFencing] : null;
+}
+
 /** The cluster continues as if the operation had succeeded, but never lets a resource run twice. */
 function ignoredOutcome(which: FailureCase, nodes: readonly string[]): Demand {
   const { failure, pattern } = which;

@@ -1,13 +1,21 @@
 /**
  * The matrix of agent failures: each kind of resource, each operation, each pattern of failure and each `on-fail`
  * policy. The fault stays in place, also across reboots, until the cluster has reached the outcome that
- * `failure-outcomes.ts` states. Then the agent is repaired, and a cleanup must bring everything back.
+ * `failure-outcomes.ts` states. Then the agent is repaired. A retry must bring the service back, and a cleanup everything.
  */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import { type Cell, CellRun, type Layout, nameOfLayout } from './cell.ts';
-import { brokenNodesOf, type Failure, type FailureCase, outcomeOf, PATTERNS, type Policy } from './failure-outcomes.ts';
+import {
+  brokenNodesOf,
+  type Failure,
+  type FailureCase,
+  outcomeAfterRepair,
+  outcomeOf,
+  PATTERNS,
+  type Policy,
+} from './failure-outcomes.ts';
 import { HOME, PEER, SHAPES, type Shape } from './shapes.ts';
 
 const TIMEOUT_MS = 1000;
@@ -142,6 +150,8 @@ function runFailure(which: FailureCase, onTrace?: (line: string) => void): void 
   // A timeout leaves the same state as an error, so the repair is not tried a second time.
   if (pattern === 'hangs') return cluster.rest();
   run.repair();
+  const repaired = outcomeAfterRepair(which, run.nodes);
+  if (repaired) run.expect(() => repaired);
   run.ask({ type: 'cleanup', resource: null, node: null });
   if (failure.trigger === 'standby') run.ask({ type: 'unstandby', nodes: 'all' });
   if (failure.trigger === 'stop') for (const { id } of shape.layers) run.ask({ type: 'start', resource: id });

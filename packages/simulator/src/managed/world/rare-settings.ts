@@ -117,7 +117,7 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   })),
   [{ defaults: 'live-migration: true' }],
   forEach('defaults.without-quorum', (policy) => ({ defaults: `without-quorum: ${policy}` })),
-  [{ defaults: 'start-failure-is-fatal: false' }],
+  [{ defaults: 'start-failure-is-fatal: false' }, { defaults: 'retry: false' }],
   [{ defaults: 'concurrent-starts: 1' }, { defaults: 'concurrent-starts: 2' }],
   [{ document: 'time-zone: Asia/Tokyo' }],
   [{ devices: 'delay: 2s' }],

@@ -7,6 +7,7 @@ import { type ClusterState, noTransition, plannedRevision, versionOf } from '../
 import { clearFailures, instanceRecord, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
 import { writeEntry, writeTrigger } from '../../state/journal.ts';
+import { isRetried } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
 import { dropRemovedResources } from './configuration-changes.ts';
 import { suspectUnprobed } from './launch-failures.ts';
@@ -47,7 +48,9 @@ function announce(
   { announce: plan, because }: Dispatch,
 ): number | null {
   const { transition } = state;
-  if (plan === null) return transition.transitionSeq ?? transition.triggerSeq;
+  if (plan?.steps.some(({ resource }) => resource === null || !isRetried(state, resource)))
+    transition.isAttempt = false;
+  if (plan === null || transition.isAttempt) return transition.transitionSeq ?? transition.triggerSeq;
   if (because !== null)
     writeTrigger(state, writer, {
       code: 'attributes-changed',
@@ -68,12 +71,13 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   if (operationsOnOnlineNodes(state).length > 0) return;
   // A restart whose stop is blocked must not leave the resource stopped later: the operator wants it to run.
   if (state.transition.restarts.length > 0) return startAgain(context, state.transition.restarts);
-  const cause = state.transition.triggerSeq;
+  const { triggerSeq: cause, isAttempt } = state.transition;
   state.settled = true;
   state.blocked = settled.blocked;
   state.transition = noTransition();
   for (const instance of state.instances) instance.fencingNotifications = [];
   if (context.configuration) dropRemovedResources(state, context.configuration);
+  if (isAttempt) return;
   writeEntry(state, context.writer, {
     ...settledEvent(settled.blocked),
     cause,

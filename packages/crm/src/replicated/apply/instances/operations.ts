@@ -32,6 +32,7 @@ import {
 } from '../../state/instance.ts';
 import { makesRun } from '../../state/instance-queries.ts';
 import { writeEntry } from '../../state/journal.ts';
+import { isInAttempt } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
 
 /** The event that each kind of operation sends when it begins. */
@@ -61,14 +62,17 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   const instance = instanceRecord(state, dispatched);
   if (instance.pending.some((other) => other.kind !== 'monitor')) return;
   state.settled = false;
-  const startedSeq = writeEntry(state, writer, {
-    code: 'operation-started',
-    parameters: operationParameters(dispatched),
-    node: node.name,
-    resource,
-    cause,
-    data: { operation, intervalMs },
-  });
+  const startedSeq =
+    cause !== null && isInAttempt(state, resource)
+      ? cause
+      : writeEntry(state, writer, {
+          code: 'operation-started',
+          parameters: operationParameters(dispatched),
+          node: node.name,
+          resource,
+          cause,
+          data: { operation, intervalMs },
+        });
   const inFlight: OperationInFlight = { ...dispatched, startedSeq };
   const event = BEGIN_EVENTS[kind];
   // An operation that changes the instance ends its recurring monitors. Their history records stay until its result: a
@@ -240,6 +244,11 @@ function addToHistory(context: RecordingContext, instance: Instance, ended: Ende
       instance.failures = instance.failures.map((each) => (each === known ? { ...each, predatesProbe: true } : each));
     return;
   }
-  const failure = { latest, count: failCounts[0]?.count ?? count, predatesProbe: known?.predatesProbe ?? false };
+  const failure = {
+    latest,
+    count: failCounts[0]?.count ?? count,
+    predatesProbe: known?.predatesProbe ?? false,
+    ...(blame === 'listed' && known?.isWaived && { isWaived: true }),
+  };
   instance.failures = [...instance.failures.filter((other) => other !== known), failure];
 }

@@ -9,12 +9,13 @@ import type { Report, Result } from '../../messages/messages.ts';
 import { noteNotified } from '../../rules/post-notifications.ts';
 import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
 import { noteArrival } from '../../state/causes.ts';
-import { findNode } from '../../state/cluster-state.ts';
+import { type ClusterState, findNode } from '../../state/cluster-state.ts';
 import {
   findInstance,
   type Instance,
   type InstanceKey,
   instanceRecord,
+  isSameOperation,
   type OperationInFlight,
   sendEvent,
   setStartParameters,
@@ -22,6 +23,7 @@ import {
 import { mayRun, operationsInFlight } from '../../state/instance-queries.ts';
 import { trigger, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { unmanagedBy } from '../../state/overrides.ts';
+import { isInAttempt, isRetried } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
 import { isLaunchFailure, recordLaunchFailure } from './launch-failures.ts';
 import { receptionOf } from './migrations.ts';
@@ -35,6 +37,7 @@ import {
   operationParameters,
   recordEnd,
 } from './operations.ts';
+import { triggerAttempt } from './retries.ts';
 
 /** The fault or command that caused a start, promotion or move. */
 type Origin = { readonly originSeq?: number | null };
@@ -53,7 +56,7 @@ export function applyResult(context: ApplyContext, result: Result): void {
   const ended = endedOperation(context, operation, { ...result, status: status === 'not-launched' ? 'error' : status });
   if (operation.kind === 'notify') {
     noteNotified(instance, operation);
-    writeEnd(context, operation, ended, result, null);
+    if (!isInAttempt(state, operation.resource)) writeEnd(context, operation, ended, result, null);
     return;
   }
   // A start that is canceled for a shutdown must not keep the resource off the node later.
@@ -65,16 +68,20 @@ export function applyResult(context: ApplyContext, result: Result): void {
     sendEvent(instance, 'REPROBE');
     return trigger(state, writeEnd(context, operation, ended, result, null));
   }
+  const isRoutine = isInAttempt(state, operation.resource) && isNothingNew(instance, operation, ended);
   recordEnd(context, instance, ended, isCanceled ? 'none' : blameFor(context, instance));
   updateStartParameters(context, instance, operation, meaning !== 'failed');
   const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
   const hasArrived =
     meaning === 'expected' && (STARTING_KINDS.includes(operation.kind) || operation.kind === 'promote');
   const origin = hasArrived ? { originSeq: noteArrival(state, context.configuration, operation) } : {};
-  const seq = writeEnd(context, operation, ended, result, multiple, origin);
+  const seq =
+    isRoutine && multiple === null
+      ? operation.startedSeq
+      : writeEnd(context, operation, ended, result, multiple, origin);
   if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }), seq);
   if (operation.kind !== 'stop') noteSupervision(instance, result);
-  if (isCanceled) return;
+  if (isCanceled || (isRoutine && meaning === 'failed')) return;
   if (meaning === 'failed') writeFailure(context, ended, seq, null);
   else if (multiple === null) noteLocation(context, instance, operation, seq, origin);
   else trigger(state, seq);
@@ -84,6 +91,22 @@ export function applyResult(context: ApplyContext, result: Result): void {
     beginOperation(context, reception, state.transition.transitionSeq ?? state.transition.triggerSeq);
   }
 }
+
+/** Whether a result of a retry only repeats a failed start or probe, or cleans up after a failure. */
+function isNothingNew({ failures, beforeOperation }: Instance, { kind }: OperationInFlight, ended: Ended): boolean {
+  if (judgeResult(ended) !== 'failed')
+    return kind === 'probe' || (kind === 'stop' && beforeOperation?.state === 'failed');
+  const before = failures.find(({ latest }) => isSameOperation(latest, ended))?.latest;
+  return (
+    (kind === 'start' || kind === 'probe') && before?.status === ended.status && before.exitCode === ended.exitCode
+  );
+}
+
+/** Marks the events of a retried resource, which cause no alerts of their own. A failed stop is a new problem. */
+const retryMark = (state: ClusterState, ended: Ended): { readonly isRetry?: true } =>
+  isRetried(state, ended.resource) && !(ended.operation === 'stop' && judgeResult(ended) === 'failed')
+    ? { isRetry: true }
+    : {};
 
 /** Applies a result of a recurring monitor: its first one, or one that differs from the one before. */
 export function applyReport(context: ApplyContext, report: Report): void {
@@ -199,6 +222,7 @@ function writeEnd(
       expectedExitCode: operation.expectedExitCode,
       durationMs: result.durationMs,
       ...origin,
+      ...(multiple === null && retryMark(state, ended)),
       ...(multiple === null || failed ? {} : { alsoOn: multiple.alsoOn.join(', ') }),
     },
   });
@@ -217,7 +241,8 @@ function writeFailure(
   const { state, writer } = context;
   const { resource, node, operation, intervalMs, exitCode, expectedExitCode } = ended;
   const failure = { resource, node, ...resultParameters(ended), isManaged: isManaged(context, ended) };
-  writeTrigger(state, writer, {
+  const mark = retryMark(state, ended);
+  const seq = writeEntry(state, writer, {
     ...(detectedBy === null
       ? { code: 'resource-failed', parameters: { ...failure, operation } }
       : {
@@ -233,8 +258,11 @@ function writeFailure(
       exitCode,
       expectedExitCode,
       ...(detectedBy === null ? {} : { trigger: detectedBy }),
+      ...mark,
     },
   });
+  if (mark.isRetry) triggerAttempt(state, seq);
+  else trigger(state, seq);
 }
 
 const STARTING_KINDS: readonly OperationInFlight['kind'][] = ['start', 'migrateFrom'];

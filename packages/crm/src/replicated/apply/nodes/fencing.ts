@@ -30,6 +30,7 @@ import {
 import { isUnfitForAny } from '../../state/fitness.ts';
 import { isoTime, type Writer, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { interruptProbation } from '../../state/probation.ts';
+import { noteFencedRetries } from '../../state/retries.ts';
 import { selfFencingMs } from '../../state/witness-terms.ts';
 import type { ApplyContext } from '../context.ts';
 import { deviceRecord } from './device-checks.ts';
@@ -240,6 +241,7 @@ function markIncarnationFenced(context: ApplyContext, node: NodeRecord, step: Fe
   recordFencedAccess(context, node, step.device);
   node.lateFencingMs = 0;
   interruptProbation(node, writer.epochMs);
+  noteFencedRetries(state, node.name);
   // The ring treats a fenced incarnation as ended forever, so it is not notified of fabric fencing. A fabric-fenced
   // node can return with the same incarnation, and must be fenced again if it is lost again.
   if (!isFabricDevice(context.configuration, step.device)) {

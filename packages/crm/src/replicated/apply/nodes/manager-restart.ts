@@ -18,6 +18,7 @@ import { clearFailures, instancesOn } from '../../state/instance.ts';
 import { mayRun } from '../../state/instance-queries.ts';
 import { type Writer, writeTrigger } from '../../state/journal.ts';
 import { beginProbation } from '../../state/probation.ts';
+import { noteFencedRetries } from '../../state/retries.ts';
 import { noteStateFromDisk } from '../instances/node-events.ts';
 import { disproveFencing } from './fencing.ts';
 import { determineDc, nodeRecord, type Presence } from './presence.ts';
@@ -30,6 +31,8 @@ export function applyArrival(state: ClusterState, arrival: Presence, boot: strin
   if (node.incarnation !== arrival.incarnation) {
     // Resources outlive a restart of `nyxd`. Their placement depends on failures and attributes, so these do too.
     if (node.boot !== boot || hasEndedResources(state, node)) {
+      // A host that has reset itself can be back before it counts as fenced.
+      noteFencedRetries(state, node.name);
       for (const instance of instancesOn(state, node.name)) clearFailures(instance);
       state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
     }

@@ -1,0 +1,139 @@
+/**
+ * Decides when a service that failures have left without a node is tried again (decision 0094).
+ *
+ * Failures decide where a service runs, not whether. A fault that all nodes share, such as a switch that boots late,
+ * says nothing about any of them, and Nyx learns of its end only by trying. `retry-trials.ts` chooses the node.
+ */
+
+import { namesInState, type PlacedPrimitive, type ServiceDefinition, serviceLayout } from '@nyx/config';
+import type { GraphAction } from '@nyx/scheduler';
+import type { RetryProgress, RetryUpdate } from '../../replicated/messages/retry-messages.ts';
+import { operationModels } from '../../replicated/rules/operation-settings.ts';
+import { actionsFor } from '../../replicated/rules/safety.ts';
+import { isWaivable } from '../../replicated/rules/waivers.ts';
+import { type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
+import { hasFailedStop } from '../../replicated/state/failures.ts';
+import { instancesOf } from '../../replicated/state/instance.ts';
+import { isKeptStopped } from '../../replicated/state/overrides.ts';
+import { chooseAttempts, type StrandedService, type TrialView } from './retry-trials.ts';
+
+const FIRST_DELAY_MS = 5000;
+const DELAY_MAX_MS = 30_000;
+/** Some agents score a replica only at its next monitor. The former primary must not return during that failover. */
+const PROMOTION_DELAY_MS = 20_000;
+/** The shortest time that a service must run before its retries end. */
+const STEADY_MIN_MS = 30_000;
+
+const CHANGES: readonly GraphAction['kind'][] = ['start', 'stop', 'promote', 'demote', 'migrateTo', 'migrateFrom'];
+
+export interface RetryReview {
+  /** `null` if nothing changes. */
+  readonly update: Pick<RetryUpdate, 'changed' | 'ended' | 'waived'> | null;
+  /** The wall-clock time of the next review that no other change causes. */
+  readonly recheckAtMs: number | null;
+}
+
+/** Reviews the retries of all services. Runs the scheduler only for those that are down with waivable failures. */
+export function reviewRetries(view: TrialView): RetryReview {
+  const { state, configuration, epochMs } = view;
+  if (state.retries.length === 0 && !state.instances.some((instance) => isWaivable(view, instance)))
+    return { update: null, recheckAtMs: null };
+  const known = new Map<string, RetryProgress>(state.retries.map((retry) => [retry.service, retry]));
+  const next = new Map<string, RetryProgress>();
+  const stranded: Facts[] = [];
+  for (const service of serviceLayout(configuration).services) {
+    const before = known.get(service.id);
+    const facts = factsOf(view, service, before?.attempts ?? 0);
+    const progress = before && withoutAttempt(view, before, facts);
+    if (progress) next.set(service.id, progress);
+    const isStranded = facts.missing.length > 0 && facts.waivable.length > 0 && !facts.isBusy;
+    if (isStranded && progress?.phase !== 'waiting') stranded.push(facts);
+  }
+  const waived = chooseAttempts(view, stranded).flatMap(({ service, instances, resources }) => {
+    const { id, attempts } = service;
+    const base = { service: id, resources, sinceMs: epochMs };
+    if (known.get(id)?.phase !== 'waiting') {
+      next.set(id, { ...base, attempts, phase: 'waiting', durationMs: delayMs(view, service) });
+      return [];
+    }
+    next.set(id, { ...base, attempts: attempts + 1, phase: 'trying', durationMs: 0 });
+    return instances.map(({ resource, node }) => ({ resource, node }));
+  });
+  const changed = [...next.values()].filter((each) => each !== known.get(each.service));
+  const ended = [...known.keys()].filter((service) => !next.has(service));
+  const ends = [...next.values()].flatMap((each) => (isOver(each, epochMs) ? [] : each.sinceMs + each.durationMs));
+  return {
+    update: changed.length + ended.length > 0 ? { changed, ended, waived } : null,
+    recheckAtMs: ends.length > 0 ? Math.min(...ends) : null,
+  };
+}
+
+/** Returns the progress if no attempt is scheduled or made now: `before` itself if unchanged, `null` if the retries end. */
+function withoutAttempt(view: TrialView, before: RetryProgress, facts: Facts): RetryProgress | null {
+  const { service, resources, attempts, phase } = before;
+  const { missing, isBusy, isBlocked, members } = facts;
+  const base = { service, resources, attempts, sinceMs: view.epochMs };
+  if (phase === 'waiting' && missing.length > 0 && (isBusy || !isOver(before, view.epochMs))) return before;
+  if (attempts === 0) return null;
+  // The record of a blocked service stays, because it may be what prevents a second fencing.
+  if (isBlocked || (missing.length > 0 && isBusy))
+    return phase === 'trying' ? before : { ...base, phase: 'trying', durationMs: 0 };
+  if (phase !== 'watching') return { ...base, phase: 'watching', durationMs: steadyMs(view, members) };
+  return isOver(before, view.epochMs) ? null : before;
+}
+
+/** A phase that seems to begin in the future is over too: a clock that was set back must not postpone an attempt. */
+const isOver = ({ sinceMs, durationMs }: RetryProgress, epochMs: number): boolean =>
+  Math.abs(epochMs - sinceMs) >= durationMs;
+
+interface Facts extends StrandedService {
+  readonly isBlocked: boolean;
+  /** The ordinary recovery, or the last attempt, has not ended. */
+  readonly isBusy: boolean;
+}
+
+function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: number): Facts {
+  const { state, configuration, plan } = view;
+  const members = parts.flatMap((part) => serviceLayout(configuration).members.get(part) ?? []);
+  const names = members.flatMap((placed) => namesInState(configuration, placed));
+  const all = instancesOf(state, names);
+  const online = all.filter(({ node }) => isNodeOnline(state, node));
+  return {
+    id,
+    attempts,
+    members,
+    missing: members.flatMap((placed) => missingNames(view, placed)),
+    waivable: online.filter((instance) => isWaivable(view, instance)),
+    isBlocked: all.some(hasFailedStop),
+    isBusy:
+      online.some(({ pending }) => pending.some(({ kind }) => kind !== 'monitor')) ||
+      names.some((name) => actionsFor(plan.graph.actions, name).some(({ kind }) => CHANGES.includes(kind))),
+  };
+}
+
+/** Returns the names of the primitive that should run, or be promoted, and are not on any online node. */
+function missingNames({ state, configuration }: ConfiguredState, placed: PlacedPrimitive): readonly string[] {
+  if (isKeptStopped(state, placed)) return [];
+  const has = (name: string, role: 'started' | 'promoted'): boolean =>
+    instancesOf(state, [name]).some((each) => each.state === role && isNodeOnline(state, each.node));
+  const names = namesInState(configuration, placed);
+  const mustBePromoted = placed.clone?.promotion != null && placed.meta.targetRole === 'Started';
+  if (mustBePromoted && !names.some((name) => has(name, 'promoted'))) return names;
+  return names.filter((name) => !has(name, 'started') && !has(name, 'promoted'));
+}
+
+function delayMs({ state }: ConfiguredState, { attempts, missing }: Facts): number {
+  const hasReplica = instancesOf(state, missing).some((instance) => instance.state === 'started');
+  return Math.min(DELAY_MAX_MS, (hasReplica ? PROMOTION_DELAY_MS : FIRST_DELAY_MS) * 2 ** attempts);
+}
+
+/** A start that succeeds proves little: each member's most frequent monitor must have had the time to fail. */
+function steadyMs({ state, configuration }: ConfiguredState, members: readonly PlacedPrimitive[]): number {
+  const detections = members.map((placed) => {
+    const times = operationModels(configuration, placed, state.agents[placed.primitive.agent] ?? null).flatMap(
+      ({ intervalMs, timeoutMs = 0 }) => (intervalMs > 0 ? intervalMs + timeoutMs : []),
+    );
+    return times.length > 0 ? Math.min(...times) : 0;
+  });
+  return Math.ceil(Math.max(STEADY_MIN_MS, ...detections));
+}

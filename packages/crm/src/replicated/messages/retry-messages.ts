@@ -1,0 +1,30 @@
+/** The DC's decisions about services that failures have left without a node. See `dc/planning/retries.ts`. */
+
+import { type Static, Type } from 'typebox';
+import { Count, Epoch, Name, Num, OneOf, ReadonlyFields, ReadonlyList } from '../../schema-parts.ts';
+
+export const RETRY_PROGRESS = {
+  service: Name,
+  /** The primitives that its attempts may start or move. */
+  resources: ReadonlyList(Name),
+  attempts: Count,
+  /** `waiting` for the next attempt, `trying`, or `watching` whether another attempt becomes necessary. */
+  phase: OneOf('waiting', 'trying', 'watching'),
+  /** When the phase began, by the DC's wall clock. */
+  sinceMs: Num,
+  /** How long the phase lasts. 0 for `trying`, which does not end by time. */
+  durationMs: Count,
+};
+const RetryProgress = ReadonlyFields(RETRY_PROGRESS);
+export type RetryProgress = Static<typeof RetryProgress>;
+
+export const RetryUpdate = Type.Object({
+  type: Type.Literal('retry'),
+  epoch: Epoch,
+  changed: ReadonlyList(RetryProgress),
+  /** The services that are no longer retried. */
+  ended: ReadonlyList(Name),
+  /** The instances whose failures so far stop banning them from their nodes. */
+  waived: ReadonlyList(ReadonlyFields({ resource: Name, node: Name })),
+});
+export type RetryUpdate = Static<typeof RetryUpdate>;

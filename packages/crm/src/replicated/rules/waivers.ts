@@ -1,0 +1,32 @@
+/** Decides which bans a retry may waive: those that only follow from failures which Nyx recovers from by itself. */
+
+import { primitiveOf } from '@nyx/config';
+import type { OperationRecord } from '@nyx/scheduler';
+import { judgeResult, OCF, ON_FAIL_POLICIES } from '@nyx/scheduler/replay';
+import { type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
+import { hasFailedStop } from '../state/failures.ts';
+import type { Instance } from '../state/instance.ts';
+import { operationModels } from './operation-settings.ts';
+
+/** Whether the record bans its resource from the node for as long as it is in the history, whatever the fail count. */
+export const isHardError = (record: OperationRecord): boolean =>
+  ['failed', 'cannot-run'].includes(judgeResult(record)) &&
+  (record.status === 'not-installed' ||
+    (record.exitCode >= OCF.invalidParameter && record.exitCode <= OCF.notConfigured));
+
+/** Whether the instance has failures that may ban it from its node, and a retry may waive all of them. */
+export function isWaivable({ state, configuration }: ConfiguredState, instance: Instance): boolean {
+  const { failures, history, pending, node } = instance;
+  if (instance.state === 'started' || instance.state === 'promoted' || pending.length > 0) return false;
+  if (!failures.some(({ count, isWaived }) => count > 0 && !isWaived) && !history.some(isHardError)) return false;
+  const placed = primitiveOf(configuration, instance.resource);
+  if (!placed?.meta.retry || !isNodeOnline(state, node) || hasFailedStop(instance)) return false;
+  const operations = operationModels(configuration, placed, null);
+  return failures.every(({ count, latest: { operation, intervalMs } }) => {
+    if (operation === 'stop') return count === 0;
+    const own = operations.find((each) => each.name === operation && each.intervalMs === intervalMs)?.onFail;
+    // A demotion without a policy inherits that of the promoted role's monitor.
+    const inherited = operations.find(({ role, onFail }) => operation === 'demote' && role === 'Promoted' && onFail);
+    return ON_FAIL_POLICIES[own ?? inherited?.onFail ?? 'restart'].allowsRetry;
+  });
+}

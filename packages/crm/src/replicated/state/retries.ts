@@ -1,0 +1,68 @@
+/** The services that are being retried. The records are replicated, so a new DC continues with the same delays. */
+
+import { withoutNumber } from '@nyx/config';
+import { memoized } from '@nyx/foundation';
+import type { Static } from 'typebox';
+import { Flag, Num, ReadonlyFields } from '../../schema-parts.ts';
+import { RETRY_PROGRESS } from '../messages/retry-messages.ts';
+import { type Instance, instancesOn } from './instance.ts';
+
+export const Retry = ReadonlyFields({
+  ...RETRY_PROGRESS,
+  /** The `retries-began` event, which is the cause of every attempt. */
+  seq: Num,
+  /** A node has been fenced over a failed stop since the first attempt. */
+  hasFenced: Flag,
+});
+export type Retry = Static<typeof Retry>;
+
+/** The part of the replicated state that holds the records. Each change replaces the whole list. */
+interface WithRetries {
+  retries: readonly Retry[];
+}
+
+const byResource = memoized((retries: readonly Retry[]) =>
+  Map.groupBy(
+    retries.flatMap((retry) => retry.resources.map((resource) => ({ resource, retry }))),
+    ({ resource }) => resource,
+  ),
+);
+
+/** Returns the retries that concern this primitive or instance. */
+export const retriesOf = ({ retries }: WithRetries, resource: string): readonly Retry[] =>
+  byResource(retries)
+    .get(withoutNumber(resource))
+    ?.map(({ retry }) => retry) ?? [];
+
+/** Whether the resource belongs to a service that has had an attempt, and has not run steadily since. */
+export const isRetried = (state: WithRetries, resource: string): boolean =>
+  retriesOf(state, resource).some(({ attempts }) => attempts > 0);
+
+/** Whether the current transition is only another attempt for this resource, whose routine events are not logged. */
+export const isInAttempt = (
+  state: WithRetries & { readonly transition: { readonly isAttempt: boolean } },
+  resource: string,
+): boolean => state.transition.isAttempt && isRetried(state, resource);
+
+/** Returns the wall-clock time of the next attempt that concerns the resource, or `null` if none is scheduled. */
+export function nextAttemptMs(state: WithRetries, resource: string): number | null {
+  const waiting = retriesOf(state, resource).filter(({ phase }) => phase === 'waiting');
+  return waiting.length === 0 ? null : Math.min(...waiting.map(({ sinceMs, durationMs }) => sinceMs + durationMs));
+}
+
+/** Charges the fencing or reset of a node to the retries whose resources it could not stop. */
+export function noteFencedRetries(state: WithRetries & { instances: Instance[] }, node: string): void {
+  const failed = instancesOn(state, node).filter(({ failures }) =>
+    failures.some(({ latest }) => latest.operation === 'stop'),
+  );
+  const affected = new Set(failed.flatMap(({ resource }) => retriesOf(state, resource)));
+  state.retries = state.retries.map((each) =>
+    affected.has(each) && each.attempts > 0 ? { ...each, hasFenced: true } : each,
+  );
+}
+
+/** Forgets the retries that concern the resource, so that its next failure begins a new incident. */
+export function forgetRetries(state: WithRetries, resource: string): void {
+  const affected = new Set(retriesOf(state, resource));
+  if (affected.size > 0) state.retries = state.retries.filter((each) => !affected.has(each));
+}

@@ -1,0 +1,229 @@
+/** Tests that failures decide where a service runs, not whether. */
+import type { ClusterCommand } from '@nyx/crm/core';
+import { assert } from '@nyx/foundation';
+import { why } from '@nyx/scheduler';
+import { describe, expect, it } from 'vitest';
+import { SimulatedClients } from '../../src/managed/world/clients.ts';
+import { DATA } from '../../src/managed/world/documents.ts';
+import { document, GROUP } from './documents.ts';
+import { Scene, type SceneOptions } from './scene.ts';
+
+const MINUTE_MS = 60_000;
+/** The longest delay, and time for the operations. */
+const ATTEMPT_MS = 32_000;
+const DUMMY = 'agent: ocf:heartbeat:Dummy';
+const ON_DATA = document('', 2, { resources: [...GROUP, DATA], stickiness: 100 });
+
+const withWeb = (settings: string): string => document().replace(/nginx", operations: .*/, `nginx", ${settings} }`);
+const withResources = (text: string): string => document().replace(/^resources:[\s\S]*/m, `resources:\n${text}\n`);
+
+/** Boots a cluster in which the operations fail whose `KIND RESOURCE NODE` matches `fault.pattern`. */
+function failing(pattern: RegExp | null, options: SceneOptions = {}, exitCode = 1) {
+  const fault = { pattern, timesMs: [] as number[] };
+  const scene: Scene = new Scene({
+    ...options,
+    agent: ({ kind, resource }, node) => {
+      if (!fault.pattern?.test(`${kind} ${resource} ${node}`)) return null;
+      fault.timesMs.push(scene.nowMs);
+      return { exitCode, takesEffect: false };
+    },
+  });
+  scene.boot();
+  scene.settle();
+  const repair = (resource = 'web', rest: RegExp | null = null, limitMs = ATTEMPT_MS): void => {
+    fault.pattern = rest;
+    scene.runUntil(() => scene.placeOf(resource) !== null, limitMs, `${resource} running`);
+    scene.settle();
+  };
+  /** Returns the operations of the next minutes. */
+  const workIn = (minutes: number): readonly string[] => {
+    const from = scene.log.length;
+    scene.runFor(minutes * MINUTE_MS);
+    return scene.log.slice(from);
+  };
+  return { scene, fault, repair, workIn };
+}
+
+describe('a service that has failed on every node', () => {
+  const chain = `  disk: { ${DUMMY} }\n  address: { ${DUMMY} }\n  web: { ${DUMMY} }
+constraints: [{ colocate: address, with: disk }, { colocate: web, with: address }, { order: [disk, address, web] }]`;
+  it.for<readonly [string, RegExp, number, string, string?]>([
+    ...[1, 2, 5, 6, 7].map((code) => [`starts that exit with ${code}`, /start web/, code, document()] as const),
+    ...[1, 2, 5, 6].map((code) => [`probes that exit with ${code}`, /(probe|start) web/, code, document()] as const),
+    ['monitors', /monitor web/, 7, document()],
+    ['different members of a group', /start (address node-1|web node-2)/, 1, document()],
+    ['different links of a chain', /start (address node-1|web node-2)/, 1, withResources(chain)],
+    ['starts of a clone', /start cache/, 1, document(`  cache: { clone: {}, primitive: { ${DUMMY} } }\n`), 'cache'],
+    ['starts of its replicas', /start data/, 1, ON_DATA],
+    ['promotions', /promote/, 1, ON_DATA],
+    ['promotions with a hard error', /promote/, 6, ON_DATA],
+  ])('returns and stays after failed %s', ([, pattern, exitCode, text, resource = 'web']) => {
+    const { scene, repair, workIn } = failing(pattern, { document: text }, exitCode);
+    workIn(1);
+    repair(resource);
+    expect(workIn(1)).toEqual([]);
+    expect(scene.core('node-1').state.retries).toEqual([]);
+    expect(scene.fenced).toEqual([]);
+  });
+
+  it('is tried with a growing delay, first where its prerequisites run, and keeps its fail counts', () => {
+    const { scene, fault, repair, workIn } = failing(/start web/);
+    const home = scene.placeOf('disk');
+    expect(new Set(workIn(1.5))).toEqual(new Set([`start web ${home}`, `stop web ${home}`]));
+    workIn(1);
+    const delays = fault.timesMs.slice(2).map((ms, index) => Math.floor((ms - (fault.timesMs[index + 1] ?? 0)) / 1000));
+    expect(delays).toEqual([5, 10, 20, 30, 30, 30]);
+    repair();
+    const { resources } = scene.core('node-1').status();
+    expect(resources.find(({ id }) => id === 'web')?.failCounts).toEqual({ 'node-1': 1_000_000, 'node-2': 1_000_000 });
+  });
+
+  it.each([
+    [/start web/, /start web node-1/, 'node-2'],
+    [/start web/, /start web node-2/, 'node-1'],
+    [/start (web node-1|data node-2)/, /start web node-1/, 'node-2'],
+  ])('after %s finds the node that works while %s still fails', (pattern, rest, node) => {
+    const { scene, repair } = failing(pattern, { document: ON_DATA });
+    repair('web', rest, 100_000);
+    scene.expectService(node);
+  });
+
+  it.each<readonly [string, (scene: Scene) => void]>([
+    ['the loss of node-1', (scene) => scene.lose('node-1')],
+    ['the loss of node-2', (scene) => scene.lose('node-2')],
+    ['a restart of both managers', (scene) => void ['node-1', 'node-2'].map((node) => scene.restartManager(node))],
+  ])('is still tried after %s', (_, interrupt) => {
+    const { scene, repair, workIn } = failing(/start web/);
+    workIn(1);
+    interrupt(scene);
+    expect(workIn(1).filter((line) => line.startsWith('start web'))).toHaveLength(2);
+    repair();
+  });
+
+  it('keeps running through a restart of its manager once an attempt has succeeded', () => {
+    const { scene, repair, workIn } = failing(/start web/, {}, 6);
+    repair();
+    scene.restartManager(scene.placeOf('web') ?? '');
+    expect(workIn(1)).toEqual([]);
+  });
+
+  it('shows its next attempt on every node', () => {
+    const { scene } = failing(/start web/);
+    for (const core of [scene.core('node-1'), scene.core('node-2')]) {
+      expect(core.status().verdict.problems[0]?.countdown?.label).toBe('Time until the next attempt');
+      const model = core.schedulerModel();
+      assert(model, 'the node is a member');
+      expect(JSON.stringify(why(model, 'web'))).toMatch(/the next attempt is in \d s/);
+    }
+  });
+
+  it('counts as down throughout an attempt that begins with a probe', () => {
+    const { scene } = failing(/start disk/, {}, 6);
+    const core = scene.core('node-1');
+    scene.runUntil(() => !core.state.settled);
+    scene.runUntil(() => {
+      expect(core.status().verdict.state).toBe('down');
+      return core.state.settled;
+    });
+  });
+
+  it('logs nothing for a start that fails as before', () => {
+    const { scene, workIn } = failing(/start disk/);
+    workIn(2);
+    const { lastSeq } = scene.core('node-1').state;
+    expect(workIn(5)).toContain('start disk node-1');
+    expect(scene.core('node-1').state.journal.filter(({ seq }) => seq > lastSeq)).toEqual([]);
+  });
+
+  it('is one incident, even if each attempt runs for a while', () => {
+    const text = document('defaults: { migration-threshold: 1 }\n').replace(
+      'to: webhook,',
+      'to: webhook, events: [service, failure, operation, failover],',
+    );
+    const { scene, repair, workIn } = failing(/start web/, { document: text });
+    workIn(1);
+    const before = scene.alerts.length;
+    for (let crashes = 0; crashes < 5; crashes++) {
+      repair('web', null, 2 * ATTEMPT_MS);
+      scene.runFor(15_000);
+      scene.crash('web');
+    }
+    expect(scene.alerts.slice(before)).toEqual([]);
+    workIn(2);
+    const kinds = scene.core('node-1').state.journal.map(({ kind }) => kind);
+    expect(kinds.filter((kind) => kind.startsWith('service-'))).toEqual(['service-down', 'service-back']);
+  });
+});
+
+describe('a retry', () => {
+  it.each([
+    'retry: false',
+    ...['stop', 'block', 'standby'].map((policy) => `operations: { start: { on-fail: ${policy} } }`),
+  ])('is not made with %s', (settings) => {
+    const { scene, fault, workIn } = failing(/start web/, { document: withWeb(settings) });
+    fault.pattern = null;
+    expect(workIn(1.5)).toEqual([]);
+    expect(scene.core('node-1').state.retries).toEqual([]);
+  });
+
+  it.each<readonly [string, ClusterCommand]>([
+    ['is in standby', { type: 'standby', nodes: ['node-2'], stopServices: true }],
+    ['has outdated data', { type: 'claim-promotion', resource: DATA, node: 'node-1' }],
+  ])('avoids a node that %s', (_, command) => {
+    const { scene, fault, repair, workIn } = failing(null, { document: ON_DATA });
+    expect(scene.ask('node-1', command).refusal).toBeUndefined();
+    fault.pattern = /promote/;
+    scene.host('node-1').agents?.crashResource(DATA);
+    expect(workIn(4)).not.toContain('promote data node-2');
+    repair();
+    scene.expectService('node-1');
+  });
+
+  it('leaves the failed instance of a clone alone while another one runs', () => {
+    expect(failing(/start data node-2/, { document: ON_DATA }).workIn(1.5)).toEqual([]);
+  });
+
+  it('does not move a prerequisite that a working service shares', () => {
+    const text = withResources(`  disk: { ${DUMMY} }\n  web: { ${DUMMY} }\n  queue: { ${DUMMY} }
+constraints: [{ colocate: web, with: disk }, { colocate: queue, with: disk }]`);
+    const { repair, workIn } = failing(/start queue/, { document: text });
+    expect(workIn(5).filter((line) => !line.includes('queue'))).toEqual([]);
+    repair('queue');
+  });
+
+  it('whose stop fails leaves the resource blocked if its node runs another service', () => {
+    const text = document(`  queue: { ${DUMMY} }\nconstraints: [{ locate: queue, prefer: node-2 }]\n`);
+    const { scene, fault, workIn } = failing(/start web/, { document: text });
+    expect(scene.placeOf('disk')).toBe('node-2');
+    fault.pattern = /(start|stop) web/;
+    workIn(1);
+    fault.pattern = null;
+    expect(workIn(1.5)).toEqual([]);
+  });
+
+  it('whose stop fails continues on the other node after a fencing', () => {
+    const { scene, fault, repair, workIn } = failing(/start web/);
+    fault.pattern = /start web|stop web node-2/;
+    expect(workIn(1)).toContain('fenced node-2 by node-1');
+    repair();
+    scene.expectService('node-1');
+  });
+
+  it('takes over from an unfit node, on a node where the service has failed earlier', () => {
+    const { scene, repair } = failing(/start web node-1/, { document: document('', 2, { hasClientProbe: true }) });
+    new SimulatedClients(scene.cluster);
+    scene.runFor(5000);
+    scene.host('node-2').unlaunchable.add('all');
+    scene.crash('web');
+    repair('web', null, 2 * MINUTE_MS);
+    scene.expectService('node-1');
+  });
+
+  it('fences at most one node, even after its probation and the expiry of the failures', () => {
+    const text = document('defaults: { failure-timeout: 11min }\n', 2, { fenceAction: 'reboot' });
+    const { scene, fault, workIn } = failing(/start web/, { document: text });
+    fault.pattern = /(start|stop) web/;
+    workIn(12);
+    expect(scene.core('node-1').state.journal.filter(({ kind }) => kind === 'fencing-succeeded')).toHaveLength(1);
+  });
+});
