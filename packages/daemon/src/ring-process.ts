@@ -60,8 +60,11 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   await within(keepMappedFilesLocked(log, LOCK_INTERVAL_MS), LOCK_WAIT_MS);
   const realtime = await realtimeOf(log);
   let manager: ManagerChild | null = null;
-  const onSupervision = (event: SupervisionReport) => {
-    if (event.type === 'missed' && event.name === MANAGER_SUPERVISION_NAME) manager?.unresponsive(event.reason);
+  const onSupervision = (event: SupervisionReport): void => {
+    if (event.type !== 'missed' || event.name !== MANAGER_SUPERVISION_NAME || manager === null) return;
+    manager.unresponsive(event.reason);
+    // On a hung disk, the killed manager cannot exit. It would stay a member, or even the DC, and block every recovery.
+    ring.disconnectSupervised(MANAGER_SUPERVISION_NAME);
   };
   const operator = new Operator({ files: parts, read: parts.read, log });
   const blackBox = new BlackBox(parts.options.stateDirectory);

@@ -113,6 +113,24 @@ describe('a supervised program', () => {
     );
   });
 
+  it('that keeps its socket open leaves its groups when it is disconnected, and other clients stay', async () => {
+    const one = await newBed(1).start(0);
+    const joined = async (name: string) => {
+      const client = await one.client();
+      await client.supervise({ name, intervalMs: 0, recovery: 'report' });
+      return client.join('work');
+    };
+    await joined('stuck');
+    const { events } = await joined('healthy');
+    one.ring.disconnectSupervised('stuck');
+    const reasons: string[] = [];
+    for await (const event of events) {
+      if (event.type === 'configuration') reasons.push(...event.left.map(({ reason }) => reason));
+      if (reasons.length > 0) break;
+    }
+    expect(reasons).toEqual(['process-died']);
+  });
+
   it('cannot be the ring process itself or use a name that is taken', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);

@@ -118,6 +118,11 @@ export class ClientConnection {
     this.#socket.destroySoon();
   }
 
+  /** Closes the connection without waiting for the client to read. The owner is notified in a later turn of the event loop. */
+  destroy(): void {
+    this.#socket.destroy();
+  }
+
   #read(): void {
     if (!this.#isGreeted && !this.#greet()) return;
     while (!this.isHeldBack && !this.#isGone) {

@@ -53,7 +53,8 @@ interface ClientState {
    * quorum.
    */
   startRequest: number;
-  isSupervised: boolean;
+  /** The name under which the client is supervised. */
+  supervisedAs: string | null;
 }
 
 /**
@@ -106,7 +107,7 @@ export class ClientService implements ConnectionOwner {
       multicastsAcknowledged: 0,
       messages: [],
       startRequest: 0,
-      isSupervised: false,
+      supervisedAs: null,
     });
     connection.send(ringFrames.welcome({ ...this.#options.self, client: connection.number }));
   }
@@ -114,7 +115,7 @@ export class ClientService implements ConnectionOwner {
   onRequest(connection: ClientConnection, numbered: NumberedRequest): void {
     const { type } = numbered.request;
     // The manager, which is supervised, reads the status during a failover and must not wait behind other clients.
-    if (type === 'registry' || (type === 'get-status' && !this.#clients.get(connection.number)?.isSupervised)) {
+    if (type === 'registry' || (type === 'get-status' && !this.#clients.get(connection.number)?.supervisedAs)) {
       const { budget } = this.#options;
       const work = (): void => this.#handle(connection, numbered);
       if (!budget.tryRun(work)) budget.enqueue(work, connection.suspend());
@@ -176,6 +177,12 @@ export class ClientService implements ConnectionOwner {
   /** Starts rejecting requests that are not allowed during a graceful leave. */
   beginLeave(): void {
     this.#isLeaving = true;
+  }
+
+  /** Ends the connection of the supervised client with this name, as if its process had exited. */
+  disconnectSupervised(name: string): void {
+    for (const [number, { supervisedAs }] of this.#clients)
+      if (supervisedAs === name) this.#options.connection(number)?.destroy();
   }
 
   /** Sends a ping to a supervised client. */
@@ -347,7 +354,7 @@ export class ClientService implements ConnectionOwner {
     switch (request.type) {
       case 'supervise': {
         const registered = supervision.register(client, request.processId, request.terms);
-        state.isSupervised = true;
+        state.supervisedAs = request.terms.name;
         connection.send(ringFrames.supervised(number, registered.instance, registered.state));
         return;
       }

@@ -128,6 +128,11 @@ export interface RunningRing {
   changeTransport(multicast: MulticastOptions | null): void;
   /** Switches to new cluster keys at runtime. See the procedure in docs/internals/membership/protection.md. */
   replaceKeys(keys: readonly Uint8Array[]): void;
+  /**
+   * Disconnects a supervised process that the caller has killed, so that it leaves its groups. A process with a thread in
+   * uninterruptible sleep runs no more code, but keeps its sockets open. May be called from `onSupervision`.
+   */
+  disconnectSupervised(name: string): void;
 }
 
 /** Options of a UDP socket that Node.js cannot set. Each function takes the descriptor, and throws on failure. */

@@ -339,6 +339,10 @@ class Ring implements RunningRing {
     this.#driver.perform(this.#core.adopt(effects, nowMs));
   }
 
+  disconnectSupervised(name: string): void {
+    this.#service.disconnectSupervised(name);
+  }
+
   #buildService(self: NodeId): ClientService {
     return new ClientService({
       step: (event) => this.#driver.step(event),
