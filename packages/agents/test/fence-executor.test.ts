@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { openSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { FenceResult } from '../src/index.ts';
@@ -225,4 +226,17 @@ test.each([
     executor.execute(bed.request('Go', 'start')),
   ]);
   expect(leftovers).toMatchObject([{ pid: Number(bed.read('pid')), action, outcome }]);
+});
+
+test('times out if the launch of the agent hangs', async () => {
+  bed.fenceAgent('fence_test', script('exit 0'));
+  const launch = Promise.withResolvers<number>();
+  const fifo = bed.path('pipe');
+  await once(spawn('mkfifo', [fifo]), 'exit');
+  const openPipe = () => ({ readFd: openSync(fifo, 'r+'), writeFd: openSync(fifo, 'w') });
+  const { fencing } = bed.agents({ processes: { start: () => launch.promise, openPipe } });
+  const result = await fencing.execute(bed.fenceRequest('fence_test', 'off', { timeoutMs: 500 }));
+  expect(result).toMatchObject({ status: 'timed-out', succeeded: false });
+  launch.promise.catch(() => {});
+  launch.reject(new Error('the disk has failed'));
 });

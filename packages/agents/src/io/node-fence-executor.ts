@@ -55,6 +55,9 @@ function ending(status: OperationStatus, exitReason: string): Ending {
   return { status, power: 'unknown', exitCode, exitReason, stdoutTail: '', stderrTail: '' };
 }
 
+const timedOut = ({ agent, timeoutMs }: FenceRequest): Ending =>
+  ending('timed-out', t`${agent} timed out after ${timeoutMs} ms`);
+
 /** Converts the process outcome to a fence result. The reason for a failure is taken from the agent's output. */
 function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome: AgentProcessOutcome): Ending {
   const secrets = secretValues(request);
@@ -77,7 +80,7 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
     case 'cancelled':
       return { ...ending('cancelled', t`the fencing action was canceled`), ...output };
     case 'timed-out':
-      return { ...ending('timed-out', t`${request.agent} timed out after ${request.timeoutMs} ms`), ...output };
+      return { ...timedOut(request), ...output };
     case 'not-started':
       return ending('error', t`${request.agent} could not be started: ${end.reason}`);
   }
@@ -99,7 +102,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     if (!isDuplicate) this.#running.set(request.operationId, running);
     const result = isDuplicate
       ? ending('error', t`an operation with the ID ${request.operationId} is already in progress`)
-      : await this.#perform(request, running).catch((error: unknown) =>
+      : await this.#performInTime(request, running).catch((error: unknown) =>
           ending('error', t`${request.agent} could not be run: ${String(error)}`),
         );
     if (!isDuplicate) this.#running.delete(request.operationId);
@@ -128,6 +131,20 @@ export class NodeFenceExecutor implements FenceExecutor {
     const processes = [...this.#running.values()].flatMap(({ process }) => process ?? []);
     for (const operationId of this.#running.keys()) this.cancel(operationId);
     await Promise.all(processes.map(({ outcome }) => outcome));
+  }
+
+  /**
+   * A running agent enforces its own timeout. The steps before it read from the disk, which can hang, and the cluster
+   * would then never try another device or member.
+   */
+  #performInTime(request: FenceRequest, running: Running): Promise<Ending> {
+    const overdue = Promise.withResolvers<Ending>();
+    const timer = setTimeout(() => {
+      if (running.process !== null) return;
+      running.isCancelled = true;
+      overdue.resolve(timedOut(request));
+    }, request.timeoutMs);
+    return Promise.race([this.#perform(request, running), overdue.promise]).finally(() => clearTimeout(timer));
   }
 
   async #perform(request: FenceRequest, running: Running): Promise<Ending> {
@@ -160,7 +177,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     timeoutMs: number,
     running: Running,
   ): Promise<Ending> {
-    if (timeoutMs <= 0) return ending('timed-out', t`${request.agent} timed out after ${request.timeoutMs} ms`);
+    if (timeoutMs <= 0) return timedOut(request);
     const { records, surroundings } = this.#parts;
     const { file, metadata, parameters } = invocation;
     const environment = { ...this.#parts.environment, ...invocation.environment };
