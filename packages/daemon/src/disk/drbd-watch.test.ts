@@ -74,3 +74,12 @@ test('retries a failed status query even if no event arrives', async () => {
   await vi.waitFor(() => expect(reported).toMatchObject([{ disk: 'UpToDate' }]), DEADLINE);
   watch.watch([]);
 });
+
+test('abandons a query whose process does not end on a signal', async () => {
+  const { path } = program();
+  writeFileSync(path, `#!/bin/sh\ntrap '' TERM\nwhile [ -e "$0" ]; do sleep 0.2; done\n`);
+  const watch = new DrbdWatch(path);
+  watch.watch(['r0']);
+  expect(await watch.volumes()).toEqual([]);
+  watch.watch([]);
+});

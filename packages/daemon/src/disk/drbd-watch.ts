@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { promisify } from 'node:util';
 import type { ReplicatedVolume } from '@nyx/contract';
 import type { ReplicatedCopy, ReplicationPort } from '@nyx/crm';
+import { within } from '@nyx/foundation';
 import { drbdObjects, parseDrbdState } from './drbd-state.ts';
 import { parseDrbdVolumes } from './drbd-volumes.ts';
 
@@ -132,11 +133,11 @@ export class DrbdWatch implements ReplicationPort {
     return answer === null ? [] : parseDrbdVolumes(answer, this.#names);
   }
 
+  /** The timeout of `execFile` only sends a signal, which does not end a process that waits for a lock in DRBD. */
   #ask(): Promise<string | null> {
     const words = ['events2', '--now', '--statistics', 'all'];
-    return new Promise((resolve) => {
-      execFile(this.#program, words, { timeout: ANSWER_LIMIT_MS }, (error, answer) => resolve(error ? null : answer));
-    });
+    const answer = promisify(execFile)(this.#program, words, { timeout: ANSWER_LIMIT_MS }).then(({ stdout }) => stdout);
+    return within(answer, ANSWER_LIMIT_MS);
   }
 
   #report(copies: readonly ReplicatedCopy[]): void {
