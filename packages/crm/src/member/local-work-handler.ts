@@ -60,7 +60,8 @@ interface BegunUnfencing extends Pick<Unfencing, 'incarnation' | 'attempt' | 'de
 export class LocalWorkHandler {
   readonly holder = new HolderWatch();
   readonly #self: string;
-  readonly #described = new Set<string>();
+  /** The epoch in which each agent's metadata was last read. A merge can replace the state that holds the reading. */
+  readonly #describedIn = new Map<string, string>();
   #checkedDevices = '';
   readonly fenceAgents: FenceAgentRuns;
   #fencingCount = 0;
@@ -237,8 +238,10 @@ export class LocalWorkHandler {
     this.#cancelMigrationsToFenced(state, effects);
     this.powerChecks.follow(replica, effects);
     const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
-    const missing = [...agents].filter((agent) => !state.agents[agent] && !this.#described.has(agent));
-    for (const agent of missing) this.#described.add(agent);
+    const missing = [...agents].filter(
+      (agent) => !state.agents[agent] && this.#describedIn.get(agent) !== replica.epoch,
+    );
+    for (const agent of missing) this.#describedIn.set(agent, replica.epoch);
     if (missing.length > 0) effects.agents.push({ type: 'describe', agents: missing });
     // A check may have failed only because this node could not launch the agent.
     const devices = JSON.stringify([configuration.fencing.devices, findNode(state, this.#self)?.launchError ?? null]);

@@ -34,6 +34,11 @@ const timeoutFor = (node: NodeRecord, configuration: ClusterConfiguration | null
 export class AbsenceWatch {
   /** When the wait for each node began, on the local clock. Every member tracks this because any may become the DC. */
   readonly #since = new Map<string, { readonly condition: string; readonly sinceMs: number }>();
+  /**
+   * The nodes whose deadline has passed while this member could not act, as during a round of synchronization. If each
+   * new manager of a node hangs in its round, the DC can act only for a moment between two rounds.
+   */
+  readonly #postponed = new Set<string>();
 
   /**
    * Updates the timers from the state. A node that keeps restarting without coming online does not restart its wait.
@@ -43,10 +48,11 @@ export class AbsenceWatch {
       const id = `${TIMER_PREFIX}${node.name}`;
       const timeoutMs = timeoutFor(node, configuration);
       const known = this.#since.get(node.name);
+      const isPostponed = this.#postponed.delete(node.name);
       if (timeoutMs === null) {
         if (known) effects.timers.push({ type: 'cancel', id });
         this.#since.delete(node.name);
-      } else if (known?.condition !== node.condition) {
+      } else if (isPostponed || known?.condition !== node.condition) {
         const sinceMs = known?.sinceMs ?? nowMs;
         this.#since.set(node.name, { condition: node.condition, sinceMs });
         effects.timers.push({ type: 'arm', id, delayMs: Math.max(0, sinceMs + timeoutMs - nowMs) });
@@ -63,8 +69,10 @@ export class AbsenceWatch {
     if (!since) return;
     // Check again later, because this member may be the DC by then.
     effects.timers.push({ type: 'arm', id, delayMs: RECHECK_MS });
+    if (!view) this.#postponed.add(name);
     if (!view || !node || timeoutFor(node, view.configuration) === null) return;
-    if (!mayRunSomething(view.state, view.configuration, name)) return;
+    // A node that was unreachable may have started resources that its records do not show, so it blocks their starts.
+    if (!node.uncertain && !mayRunSomething(view.state, view.configuration, name)) return;
     const { epoch, nowMs } = view;
     const waitedMs = Math.round(nowMs - since.sinceMs);
     effects.send.push({ type: 'overdue', epoch, node: name, incarnation: node.incarnation, waitedMs });
