@@ -76,6 +76,7 @@ import { clusterModel } from '../scheduling/cluster-model.ts';
 import { IncidentReconciler, type IncidentView } from './alerts/incident-reconciler.ts';
 import { ShutdownAlert } from './alerts/shutdown-alert.ts';
 import { AbsenceWatch } from './fencing/absence-watch.ts';
+import { DepartureWatch } from './fencing/departure-watch.ts';
 import { FencingReconciler, type FencingView } from './fencing/fencing-reconciler.ts';
 import { MissedHeartbeatHandler, type MissedHeartbeatView } from './fencing/missed-heartbeat-handler.ts';
 import { PowerStatusHandler, type PowerStatusReply } from './fencing/power-status-handler.ts';
@@ -150,6 +151,7 @@ export class Controller {
   readonly fencing = new FencingReconciler(this.power);
   readonly silence = new MissedHeartbeatHandler(this.power);
   readonly unfit = new UnfitWatch();
+  readonly #departures = new DepartureWatch(this.power);
   readonly #alerts = new IncidentReconciler();
   readonly #unfencing = new UnfencingReconciler();
   readonly #watch = new OperationWatch();
@@ -181,6 +183,7 @@ export class Controller {
     this.fencing.takeTimer(fencingView, id, effects);
     this.#watch.takeTimer(view?.isFrozen === false, id, effects);
     this.absences.takeTimer(id, fencingView, effects);
+    if (this.#departures.takeTimer(fencingView, id, effects)) this.#take('CHANGED', effects);
     this.#noteSent(before, effects);
   }
 
@@ -203,11 +206,13 @@ export class Controller {
   ): void {
     // The query has ended even if its answer cannot be used. Otherwise the target would never be queried again.
     if (!member) return this.power.forget(answer.target);
-    if (!this.power.take(answer, member.nowMs)) return;
+    const finding = this.power.take(answer, member.nowMs);
+    if (!finding) return;
     this.silence.notePower(member, answer.target, effects);
     if (!view || !may(view, 'fence')) return;
     const before = effects.send.length;
     this.fencing.notePower(view, answer.target, effects);
+    if (this.#departures.notePower(view, answer.target, finding, effects)) this.#take('CHANGED', effects);
     this.#noteSent(before, effects);
   }
 
@@ -217,6 +222,7 @@ export class Controller {
     this.#shutdownsSent = [];
     this.fencing.reset(effects);
     this.unfit.reset();
+    this.#departures.reset();
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
     this.#alerts.reset(effects);
@@ -255,14 +261,16 @@ export class Controller {
     const model = clusterModel(view);
     const plan = view.schedule(model);
     this.#fence(view, model, plan, effects);
+    if (may(view, 'fence')) this.#departures.reconcile(view, effects);
     if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
     const drainPlans = drainingNodes(state).map((node) => this.#drain(view, node, effects));
     const dispatch = this.#dispatch(view, effects, this.#gate(view, model, plan, effects));
     const retries = reviewRetries({ ...view, model, plan });
     if (retries.update) effects.send.push({ type: 'retry', epoch: view.epoch, ...retries.update });
     if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
+    const isDeciding = this.unfit.isDeciding(state) || this.#departures.awaitsFirstReply;
     if (dispatch) this.#pause.begin(state, dispatch, effects);
-    else if (!state.settled && effects.send.length === 0 && hasSettled(view) && !this.unfit.isDeciding(state)) {
+    else if (!state.settled && effects.send.length === 0 && hasSettled(view) && !isDeciding) {
       const blocked = blockedResources(state, view.configuration, model, plan);
       effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
     }

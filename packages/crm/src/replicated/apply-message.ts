@@ -69,6 +69,7 @@ import { applyUnfencing } from './apply/nodes/unfencing.ts';
 import { noteRecorded } from './enter-partition.ts';
 import { isFencingDecision } from './messages/fencing-messages.ts';
 import type { MessageOf, OrderedBody } from './messages/messages.ts';
+import { findNode } from './state/cluster-state.ts';
 import { operationsInFlight } from './state/instance-queries.ts';
 
 /**
@@ -138,8 +139,12 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   fault: inThisEpoch,
   resync: always,
   // Only the target itself can prove that it is running.
+  // A node that has left cannot send messages, so the DC reports that its host responds.
   'power-checked': (context, check) =>
-    inThisEpoch(context, check) && (check.powerStatus !== 'runs' || context.sender === check.target),
+    inThisEpoch(context, check) &&
+    (check.powerStatus !== 'runs' ||
+      context.sender ===
+        (findNode(context.state, check.target)?.condition === 'left' ? context.state.dc : check.target)),
   // Unlike the outcome of a fencing attempt, a status reply of "off" expires: the host may have been powered on since.
   fencing: (context, step) =>
     (!isFencingDecision(step) && step.action !== 'status') || fromDcInThisEpoch(context, step),

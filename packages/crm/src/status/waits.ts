@@ -2,8 +2,7 @@
  * Describes what the cluster is waiting for, per node and as a whole: how long the wait lasts, and how an operator can
  * end it.
  *
- * Every wait has either a bound, or a command that is shown with its risk. docs/internals/crm/control.md lists them
- * all.
+ * Every wait has either a bound, or a command that is shown with its risk. docs/internals/crm/waits.md lists them all.
  */
 
 import { isPromotable, placedPrimitives } from '@nyx/config';
@@ -118,11 +117,11 @@ export function describeNodeWaitWithRemedy(
 ): string | null {
   const awaited = describeNodeWait(input, name, record);
   if (awaitsWatchdogOf(input, name) || lacksWin(input) || hasPeerWon(input)) return awaited;
-  const isStuck =
-    record?.condition === 'left' ||
-    pendingFencing(input.state).some(
-      ({ target, phase, lastError }) => target === name && (phase === 'no-device' || lastError),
-    );
+  if (awaited !== null && record?.condition === 'left' && mayRunOn(input.state, name).length > 0)
+    return t`${awaited}. Outside maintenance mode, the wait ends when a fence device reports that ${name} is powered off. If it is off and no device reports that, run: nyxctl recover`;
+  const isStuck = pendingFencing(input.state).some(
+    ({ target, phase, lastError }) => target === name && (phase === 'no-device' || lastError),
+  );
   const isAbsent = pendingAbsentNodes(input).some((node) => node.name === name);
   return awaited !== null && isStuck && isAbsent
     ? t`${awaited}. If ${name} is powered off, run: nyxctl recover`

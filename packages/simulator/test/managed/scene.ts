@@ -382,7 +382,14 @@ function behaviorOf(options: SceneOptions): ClusterBehavior {
     deviceLies = false,
     devicesReportPower = true,
   } = options;
+  const calledOff = new Set<string>();
+  const deviceSays = (target: string): 'on' | 'off' | null => {
+    const says = options.deviceSays?.(target) ?? null;
+    if (says === 'off') calledOff.add(target);
+    return says;
+  };
   return {
+    calledOff,
     agent: ({ name }, operation) => {
       const wanted = agent?.(operation, name) ?? {};
       return { durationMs: AGENT_MS, effectAt: 0.5, takesEffect: true, exitCode: null, ...wanted };
@@ -394,7 +401,7 @@ function behaviorOf(options: SceneOptions): ClusterBehavior {
     power: (target) => ({
       answerMs: deviceMs,
       looksAt: 0.5,
-      says: options.deviceSays?.(target) ?? null,
+      says: deviceSays(target),
       succeeds: devicesReportPower && deviceWorks(target),
     }),
     managerRestMs: () => 200,

@@ -24,7 +24,7 @@ import {
   QUERY_PAUSE_MS,
 } from './fencing-machine.ts';
 import { chooseLevel } from './level-choice.ts';
-import type { PowerStatusHandler } from './power-status-handler.ts';
+import { foundOffStep, type PowerStatusHandler } from './power-status-handler.ts';
 import {
   actionFor,
   chooseRunner,
@@ -227,15 +227,8 @@ export class FencingReconciler {
     // The running agent may have caused the "off". Only its own result leads to the host being powered on again.
     const operation = fencingOf(view.state, target);
     if (operation?.phase === 'running' && operation.action === 'reboot') return false;
-    const step = {
-      device: proof.device,
-      agent: view.configuration.fencing.devices.find(({ id }) => id === proof.device)?.agent ?? null,
-      action: 'status',
-      by: view.self.name,
-      durationMs: view.nowMs - (this.sinceMs(target) ?? view.nowMs),
-      agentMs: proof.tookMs,
-    };
-    this.#send(view, target, { step: 'succeeded', ...step }, effects);
+    const durationMs = view.nowMs - (this.sinceMs(target) ?? view.nowMs);
+    this.#send(view, target, { ...foundOffStep(view, view.self.name, proof), durationMs }, effects);
     return true;
   }
 

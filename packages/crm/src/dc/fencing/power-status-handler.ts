@@ -45,11 +45,36 @@ export interface PowerProof {
   readonly tookMs: number;
 }
 
+/** What one reply of the level that begins with `device` shows. `contradicted`: it reports `off`, but the host responds. */
+export interface PowerFinding {
+  readonly device: string;
+  readonly verdict: 'on' | 'off' | 'contradicted' | 'unknown';
+}
+
+/** The fields of the fencing step with which the node `by` reports a proof. */
+export const foundOffStep = (
+  { configuration }: ConfiguredState,
+  by: string,
+  { incarnation, device, tookMs }: PowerProof,
+) => {
+  const agent = configuration.fencing.devices.find(({ id }) => id === device)?.agent ?? null;
+  return {
+    step: 'succeeded',
+    action: 'status',
+    by,
+    incarnation,
+    device,
+    agent,
+    durationMs: tookMs,
+    agentMs: tookMs,
+  } as const;
+};
+
 interface LevelQueries extends LevelContact {
   /** Identifies the pending or latest query. */
   readonly number: number;
   readonly incarnation: number;
-  /** False if an order to power the host on could still take effect when the query began. */
+  /** False if the level was distrusted, or an order to power the host on could still take effect, when the query began. */
   readonly canProve: boolean;
 }
 
@@ -61,8 +86,16 @@ export class PowerStatusHandler {
   readonly #poweringOnSinceMs = new Map<string, number>();
   #count = 0;
 
-  /** Queries the power status of the target's current incarnation, on each level that has no such query pending. */
-  ask({ state, configuration, nowMs }: PowerView, target: string, effects: Effects): void {
+  /**
+   * Queries the power status of the target's current incarnation, on each level that has no such query pending. The reply
+   * of a distrusted level is never a proof, but can show that the level was repaired.
+   */
+  ask(
+    { state, configuration, nowMs }: PowerView,
+    target: string,
+    effects: Effects,
+    { includesDistrusted = false } = {},
+  ): void {
     const incarnation = findNode(state, target)?.incarnation ?? null;
     if (incarnation === null) return;
     const levels = powerLevels(configuration, target);
@@ -74,14 +107,21 @@ export class PowerStatusHandler {
     this.#queries.set(target, queries);
     for (const { device, level } of levels) {
       const { askedMs, latest } = this.contactOf(state, target, device);
-      if (askedMs !== null || (state.devices[device]?.distrustReason ?? null) !== null) continue;
+      const isTrusted = (state.devices[device]?.distrustReason ?? null) === null;
+      if (askedMs !== null || !(isTrusted || includesDistrusted)) continue;
       if (level[0] && levelDefect(configuration, level[0])) continue;
       const uses = level.map((each) => ({
         ...useOf(configuration, each, target),
         timeoutMs: Math.min(each.timeoutMs, QUERY_TIMEOUT_MS),
       }));
       this.#count += 1;
-      queries.set(device, { number: this.#count, incarnation, canProve, askedMs: nowMs, latest });
+      queries.set(device, {
+        number: this.#count,
+        incarnation,
+        canProve: canProve && isTrusted,
+        askedMs: nowMs,
+        latest,
+      });
       effects.agents.push({ type: 'ask-power', question: this.#count, target, addresses, uses });
     }
   }
@@ -101,17 +141,19 @@ export class PowerStatusHandler {
     return nowMs - sinceMs < settlingMs(configuration, operation.unsettled ?? { ...operation, hasAgentEnded: false });
   }
 
-  /** Handles a reply. Returns false if it does not belong to a pending query. */
-  take({ question, target, powerStatus, aliveMsAgo }: PowerStatusReply, nowMs: number): boolean {
+  /** Handles a reply. Returns `null` if it does not belong to a pending query. */
+  take({ question, target, powerStatus, aliveMsAgo }: PowerStatusReply, nowMs: number): PowerFinding | null {
     const queries = this.#queries.get(target);
     const [device, asked] = [...(queries ?? [])].find(([, { number }]) => number === question) ?? [];
-    if (!device || !asked || asked.askedMs === null) return false;
+    if (!device || !asked || asked.askedMs === null) return null;
     const tookMs = nowMs - asked.askedMs;
     queries?.set(device, { ...asked, askedMs: null, latest: { hasAnswered: powerStatus !== null, tookMs } });
     const wasSilent = aliveMsAgo !== null && nowMs - aliveMsAgo < asked.askedMs;
-    if (powerStatus === 'off' && wasSilent && asked.canProve)
-      this.#proofs.set(target, { incarnation: asked.incarnation, device, tookMs });
-    return true;
+    if (powerStatus !== 'off') return { device, verdict: powerStatus ?? 'unknown' };
+    if (!wasSilent) return { device, verdict: aliveMsAgo === null ? 'unknown' : 'contradicted' };
+    if (!asked.canProve) return { device, verdict: 'unknown' };
+    this.#proofs.set(target, { incarnation: asked.incarnation, device, tookMs });
+    return { device, verdict: 'off' };
   }
 
   /** The queries about the target's current incarnation to the level that begins with `device`. */

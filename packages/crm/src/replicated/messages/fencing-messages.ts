@@ -100,7 +100,8 @@ export const DeviceChecked = Type.Object({
 
 /**
  * The power status that the level of `device` reports for a member, queried and answered within `epoch`. The target
- * itself replies to `off` with `runs`, which proves that the report was wrong.
+ * itself replies to `off` with `runs`, which proves that the report was wrong. For a target that has left, the DC sends
+ * `runs` (`dc/fencing/departure-watch.ts`).
  */
 export const PowerChecked = Type.Object({
   type: Type.Literal('power-checked'),

@@ -152,7 +152,10 @@ function outageStep({ status, attemptFor }: HealthFacts, resource: string, cause
   if (node) return nextStepOf(t`To bring ${node} online, run: nyxctl unstandby ${node}`, { type: 'unstandby', node });
   const left = cause === null && status.nodes.find(({ state, pending }) => state === 'left' && pending !== null)?.name;
   return left
-    ? nextStepOf(t`Start ${left}. If it is powered off, run: nyxctl recover`, { type: 'recover', node: left })
+    ? nextStepOf(
+        t`Start Nyx on ${left}, or power it off. If it is off and no fence device reports that, run: nyxctl recover`,
+        { type: 'recover', node: left },
+      )
     : explainStep(resource);
 }
 

@@ -217,13 +217,13 @@ const isCurrentAttempt = (step: Fencing, operation: FencingOperation | undefined
   operation?.attempt === step.attempt && operation.incarnation === step.incarnation;
 
 /**
- * Applies a report from the fence devices that a lost node is powered off. This counts as fencing if the node is still
- * lost. The node may only be in the middle of a power cycle, but its resources have stopped in that case too.
+ * Applies a report from the fence devices that a node is powered off. This counts as fencing if the node is still lost,
+ * or has left. The node may only be in the middle of a power cycle, but its resources have stopped in that case too.
  */
 function applyFoundOff(context: ApplyContext, step: Fencing, operation: FencingOperation | undefined): void {
   const { state, writer } = context;
   const node = findNode(state, step.target);
-  if (node?.condition !== 'lost' || node.incarnation !== step.incarnation) return;
+  if (node?.condition !== (step.isLost ? 'lost' : 'left') || node.incarnation !== step.incarnation) return;
   const seq = writeTrigger(state, writer, {
     code: 'found-powered-off',
     parameters: { target: step.target, device: step.device },
