@@ -2,6 +2,7 @@
  * Checks whether this machine can run lab nodes. If it cannot, the reason is printed once and the tests are skipped.
  */
 import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { missingPackages } from '../../tools/lab/packages.ts';
 
 function reasonAgainst(): string | null {
@@ -17,6 +18,9 @@ if (reason !== null) process.stderr.write(`namespace tests are skipped: ${reason
 
 /** True where the namespace tests can run. */
 export const canMakeNodes = reason === null;
+
+/** True where the nodes can have system disks, which are loop devices. */
+export const canMakeDisks = canMakeNodes && process.getuid?.() === 0 && existsSync('/dev/loop-control');
 
 function reasonAgainstSoftware(): string | null {
   if (process.getuid?.() !== 0) return 'the databases need their own user ids, which only root can map into the lab';

@@ -19,7 +19,7 @@ import { dirname, join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership';
 import { type ClusterOptions, clusterConfiguration, hostsFile, NODE_READY_SCRIPT } from './cluster-files.ts';
-import type { LabSpecification } from './contract.ts';
+import type { LabSpecification, SystemDisks } from './contract.ts';
 import { makeControlGroup, writableControlGroups } from './control-groups.ts';
 import { waitFor } from './deadline.ts';
 import { endLab, Lab } from './lab-client.ts';
@@ -41,6 +41,7 @@ export interface BringUpOptions extends ClusterOptions {
    * source.
    */
   readonly installed?: string;
+  readonly systemDisks?: SystemDisks;
   /** If true, the lab shuts down when this process exits. */
   readonly owned: boolean;
 }
@@ -87,6 +88,7 @@ function specify(directory: LabDirectory, options: BringUpOptions): LabSpecifica
     keep: [REPOSITORY, dirname(realpathSync(process.execPath))],
     cgroupMount: group === null ? null : cgroupMount,
     cgroupDirectory: group,
+    systemDisks: options.systemDisks ?? null,
     mode: isRoot ? 'root' : 'user',
     missing,
   };

@@ -3,6 +3,24 @@ import type { NyxErrorCode } from '@nyx/foundation';
 import type { Fault } from './faults.ts';
 import type { NetworkName } from './topology.ts';
 
+/** Puts each node's /etc, /var and /srv on a block device of its own. Needs root. */
+export interface SystemDisks {
+  /** An ext4 image of which each disk is a copy (`system-image.ts`). Its /usr replaces the host's. */
+  readonly image?: string;
+  /** Whether the `limit` request can be used. That needs the memory and I/O controllers of cgroups. */
+  readonly hasLimits?: boolean;
+}
+
+/** `full`: no block is free. `frozen`: writes hang, until a power cut at the latest. `failed`: all I/O returns EIO, for good. */
+export type DiskState = 'working' | 'full' | 'frozen' | 'failed';
+
+/** The size of a node's memory, including its page cache, and the speed of its system disk. */
+export interface MachineLimits {
+  readonly memoryBytes: number;
+  readonly readsPerSecond: number;
+  readonly readBytesPerSecond: number;
+}
+
 /** The settings of a lab. Written once, by `up`. */
 export interface LabSpecification {
   readonly nodes: number;
@@ -14,6 +32,7 @@ export interface LabSpecification {
   readonly cgroupMount: string | null;
   /** The path of the parent of the machines' control groups, as seen by the controller, or null. */
   readonly cgroupDirectory: string | null;
+  readonly systemDisks: SystemDisks | null;
   readonly mode: 'root' | 'user';
   /** Descriptions of the features that are unavailable on this host or for this user. */
   readonly missing: readonly string[];
@@ -79,6 +98,8 @@ export type LabRequest =
       readonly networks: readonly NetworkName[];
       readonly durationMs: number;
     }
+  | { readonly command: 'disk'; readonly node: string; readonly state: DiskState }
+  | ({ readonly command: 'limit'; readonly node: string } & MachineLimits)
   | { readonly command: 'heal' | 'boot' | 'status' }
   /** The node's BMC stops responding, until `heal`. PDUs are not affected. */
   | { readonly command: 'kill-bmc'; readonly node: string }

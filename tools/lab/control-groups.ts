@@ -2,8 +2,18 @@
  * Creates control groups for the lab's machines, if this user is permitted to. Each machine gets one cgroup2 group,
  * which it sees as the root of its hierarchy.
  */
-import { accessSync, constants, mkdirSync, readdirSync, readFileSync, rmdirSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmdirSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, join } from 'node:path';
+import type { MachineLimits } from './contract.ts';
 
 /** Returns the host's cgroup2 mount point if it is writable, otherwise null. */
 export function writableControlGroups(): string | null {
@@ -46,3 +56,42 @@ export function removeControlGroup(group: string): boolean {
     return (error as NodeJS.ErrnoException).code === 'ENOENT';
   }
 }
+
+/**
+ * Returns the groups that go with the cgroup2 `group` on a host whose memory and I/O controllers use cgroup version 1. Empty on
+ * any other host. `machine` selects a machine's groups below those of the lab.
+ */
+export const legacyGroupsOf = (group: string, machine = ''): readonly string[] =>
+  ['/sys/fs/cgroup/memory', '/sys/fs/cgroup/blkio']
+    .filter((root) => existsSync(join(root, 'tasks')))
+    .map((root) => join(root, basename(group), machine));
+
+/** Lets the machines of the lab's `group` have limits. Memory is charged to a machine only from then on. */
+export function enableLimits(group: string): void {
+  if (legacyGroupsOf(group).length === 0) writeFileSync(join(group, 'cgroup.subtree_control'), '+memory +io');
+}
+
+/** Limits a machine until its next boot, and forbids it to swap. `device` is its disk, as `MAJOR:MINOR`. */
+export function setLimits(group: string, machine: string, device: string, limits: MachineLimits): void {
+  const { memoryBytes, readsPerSecond, readBytesPerSecond } = limits;
+  const [memory, io] = legacyGroupsOf(group, machine);
+  const own = join(group, machine);
+  const values =
+    memory && io
+      ? {
+          [`${memory}/memory.swappiness`]: 0,
+          [`${memory}/memory.limit_in_bytes`]: memoryBytes,
+          [`${io}/blkio.throttle.read_iops_device`]: `${device} ${readsPerSecond}`,
+          [`${io}/blkio.throttle.read_bps_device`]: `${device} ${readBytesPerSecond}`,
+        }
+      : {
+          [`${own}/memory.swap.max`]: 0,
+          [`${own}/memory.max`]: memoryBytes,
+          [`${own}/io.max`]: `${device} riops=${readsPerSecond} rbps=${readBytesPerSecond}`,
+        };
+  for (const [file, value] of Object.entries(values)) writeFileSync(file, String(value));
+}
+
+/** Returns the beginning of a shell command that moves the shell into `groups`. */
+export const joining = (groups: readonly string[]): string =>
+  groups.map((group) => `echo $$ >'${group}/cgroup.procs' && `).join('');

@@ -131,6 +131,12 @@ class Controller {
         await this.#changeFaults(withFaults(this.#faults, faultsBetween(node, peer, networks, percent, oneWay)));
         return outcome(describe(request));
       }
+      case 'disk':
+        await this.#find(request.node).systemDisk.enter(request.state);
+        return outcome(`the system disk of ${request.node} is ${request.state}`);
+      case 'limit':
+        await this.#find(request.node).limit(request);
+        return outcome(`limited the memory and the disk of ${request.node}`);
       case 'timed-cut':
         await cutFor(this.#find(request.node).machine, request.networks, request.durationMs);
         return outcome(`cut ${request.node} for ${request.durationMs} ms`);

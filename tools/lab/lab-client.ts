@@ -5,14 +5,22 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { createReadStream, readFileSync } from 'node:fs';
+import { createReadStream, existsSync, readFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
 import { type AddressInfo, connect, createServer, isIPv4 } from 'node:net';
 import { join } from 'node:path';
 import { type ApiClient, createApiClient } from '@nyx/api/client';
 import { NyxError } from '@nyx/foundation';
-import type { LabErrorReply, LabOutcome, LabRequest, LabSpecification, LabStatus, MachineStatus } from './contract.ts';
-import { removeControlGroup } from './control-groups.ts';
+import type {
+  DiskState,
+  LabErrorReply,
+  LabOutcome,
+  LabRequest,
+  LabSpecification,
+  LabStatus,
+  MachineStatus,
+} from './contract.ts';
+import { joining, legacyGroupsOf, removeControlGroup } from './control-groups.ts';
 import { waitFor } from './deadline.ts';
 import type { LabDirectory, LabRecord } from './lab-directory.ts';
 import { networkNamespaceOf, onlyInNamespace } from './namespace-guard.ts';
@@ -51,6 +59,7 @@ export class Lab {
   kill = (node: string): Promise<LabOutcome> => this.request({ command: 'kill', node });
   start = (node: string): Promise<LabOutcome> => this.request({ command: 'start', node });
   stop = (node: string, timeoutMs = 120_000): Promise<LabOutcome> => this.request({ command: 'stop', node, timeoutMs });
+  setDisk = (node: string, state: DiskState): Promise<LabOutcome> => this.request({ command: 'disk', node, state });
   heal = (): Promise<LabOutcome> => this.request({ command: 'heal' });
 
   /** Returns a machine's status. Rejects if the lab has no machine with that name. */
@@ -92,7 +101,11 @@ export class Lab {
       ...(process.env.TERM ? [`TERM=${process.env.TERM}`] : []),
     ];
     const enter = [...toLab, '--', 'nsenter', ...toMachine, '--', ...onlyInNamespace(networkNamespace)];
-    return spawn('nsenter', [...enter, ...parent, ...joined, 'env', '-i', ...environment, ...command], options);
+    const words = [...enter, ...parent, ...joined, 'env', '-i', ...environment, ...command];
+    if (!specification.systemDisks?.hasLimits || specification.cgroupDirectory === null)
+      return spawn('nsenter', words, options);
+    const limited = joining(legacyGroupsOf(specification.cgroupDirectory, machine));
+    return spawn('sh', ['-c', `${limited}exec nsenter "$@"`, 'sh', ...words], options);
   }
 
   /**
@@ -153,6 +166,10 @@ export class Lab {
   /** Kills all processes of the lab and removes everything it created. Also succeeds if the lab is not running. */
   async down(): Promise<void> {
     const record = this.directory.readRecord();
+    const disks = this.directory.systemDiskOf('');
+    // A process that waits for a frozen disk would outlive the lab. The command fails for a disk that is not frozen.
+    const thaw = 'for disk in "$0"/*/; do mountpoint -q "$disk" && fsfreeze --unfreeze "$disk"; done';
+    if (this.isUp() && existsSync(disks)) await this.execOnSwitch(['sh', '-c', thaw, disks]).catch(() => {});
     if (record) await endLab(record);
     this.directory.remove();
   }
@@ -245,6 +262,8 @@ export async function endLab(record: LabRecord): Promise<void> {
   }
   const { controlGroup } = record;
   if (controlGroup !== null) {
-    await waitFor('the control groups to be removed', DOWN_DEADLINE_MS, () => removeControlGroup(controlGroup));
+    await waitFor('the control groups to be removed', DOWN_DEADLINE_MS, () =>
+      [controlGroup, ...legacyGroupsOf(controlGroup)].every(removeControlGroup),
+    );
   }
 }

@@ -76,6 +76,11 @@ export class LabDirectory {
     return join(this.path, 'disks', machine);
   }
 
+  /** Returns the mount point of a node's system disk, which only the lab sees. The first boot copies {@link diskOf} to it. */
+  systemDiskOf(node: string): string {
+    return join(this.path, 'system-disks', node);
+  }
+
   /** Returns the directory of the programs that machines of this kind get in /usr/local/sbin. */
   programsOf(kind: 'node' | 'client'): string {
     return join(this.path, 'programs', kind);

@@ -13,6 +13,8 @@ export interface PacemakerOptions {
   readonly ipmi?: boolean;
   /** Runs these `ocf:heartbeat:Dummy` resources on the first node instead of the lab's service. */
   readonly dummies?: readonly string[];
+  /** Runs a group of these {@link primitive}s instead of the lab's service. */
+  readonly group?: readonly string[];
 }
 
 interface PacemakerFiles {
@@ -28,16 +30,22 @@ export const parametersOf = (id: string, parameters: Readonly<Record<string, str
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
     .join('\n');
 
+const checkLevelOf = (id: string, level: number): string =>
+  level === 0
+    ? ''
+    : `<instance_attributes id="${id}-check">${parametersOf(`${id}-check`, { OCF_CHECK_LEVEL: level })}</instance_attributes>`;
+
 /** Returns the XML of a primitive with one monitor operation, like those in the lab's Nyx configuration. */
-const primitive = (
+export const primitive = (
   id: string,
   agent: string,
   interval: string,
   parameters: Readonly<Record<string, string>>,
+  { timeout = '60s', checkLevel = 0 } = {},
 ): string => `
   <primitive id="${id}" class="ocf" provider="heartbeat" type="${agent}">
     <instance_attributes id="${id}-parameters">${parametersOf(id, parameters)}</instance_attributes>
-    <operations><op id="${id}-monitor" name="monitor" interval="${interval}" timeout="60s"/></operations>
+    <operations><op id="${id}-monitor" name="monitor" interval="${interval}" timeout="${timeout}">${checkLevelOf(id, checkLevel)}</op></operations>
   </primitive>`;
 
 /** Returns the XML of the fence device of `node`. */
@@ -58,13 +66,14 @@ const SERVICE_GROUP = `<group id="web">
   ${primitive('server', 'nginx', '1s', { configfile: '/etc/nyx-lab/nginx.conf' })}
 </group>`;
 
-function cibOf({ nodes, fencing, ipmi, dummies }: PacemakerOptions): string {
+function cibOf({ nodes, fencing, ipmi, dummies, group }: PacemakerOptions): string {
   const deviceOf = ({ name, id }: Machine): string =>
     ipmi
       ? fenceDevice(name, 'fence_ipmilan', ipmiParametersOf(id))
       : fenceDevice(name, 'fence_nyx_lab', { plug: name });
   const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
-  const resources = dummies?.map((id) => primitive(id, 'Dummy', '60s', {})).join('') ?? SERVICE_GROUP;
+  const service = group ? `<group id="web">${group.join('')}</group>` : SERVICE_GROUP;
+  const resources = dummies?.map((id) => primitive(id, 'Dummy', '60s', {})).join('') ?? service;
   const locations = (dummies ?? []).map(
     (id) => `<rsc_location id="${id}-place" rsc="${id}" node="${members[0]?.name}" score="1000"/>`,
   );

@@ -9,13 +9,14 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { NyxError } from '@nyx/foundation';
-import type { LabSpecification, MachineStatus, PowerState } from './contract.ts';
-import { removeControlGroup } from './control-groups.ts';
+import type { LabSpecification, MachineLimits, MachineStatus, PowerState } from './contract.ts';
+import { enableLimits, joining, legacyGroupsOf, removeControlGroup, setLimits } from './control-groups.ts';
 import type { LabDirectory } from './lab-directory.ts';
 import { ModelWatchdog } from './model-watchdog.ts';
 import { networkNamespaceOf } from './namespace-guard.ts';
 import { childrenOf, pidNamespaceOf, processesOfNamespace } from './processes.ts';
 import { plugIn, portsDown, unplug } from './switchboard.ts';
+import { SystemDisk } from './system-disk.ts';
 import type { Machine } from './topology.ts';
 
 const BOOT_DEADLINE_MS = 90_000;
@@ -44,6 +45,7 @@ export class RunningMachine {
   readonly machine: Machine;
   readonly #directory: LabDirectory;
   readonly #specification: LabSpecification;
+  #systemDisk: SystemDisk | null = null;
   #starting: Starting | null = null;
   #boot: Boot | null = null;
   /** The PID namespace of the most recent boot. Kept after the machine is off. */
@@ -70,6 +72,19 @@ export class RunningMachine {
     return this.#boot?.pid ?? null;
   }
 
+  /** Throws unless the machine is a node of a lab with system disks. */
+  get systemDisk(): SystemDisk {
+    if (!this.#systemDisk) throw new NyxError('NYX_LAB_USAGE', `${this.machine.name} has no system disk`);
+    return this.#systemDisk;
+  }
+
+  async limit(limits: MachineLimits): Promise<void> {
+    const { cgroupDirectory, systemDisks } = this.#specification;
+    if (cgroupDirectory === null || !systemDisks?.hasLimits)
+      throw new NyxError('NYX_LAB_USAGE', 'this lab has no limits');
+    setLimits(cgroupDirectory, this.machine.name, await this.systemDisk.device(), limits);
+  }
+
   /** Boots the machine and resolves once its init is running. Rejects if the machine is already on. */
   switchOn(): Promise<void> {
     return this.#inTurn(async () => {
@@ -91,6 +106,7 @@ export class RunningMachine {
     if (this.#boot) {
       const { pid, ended } = this.#boot;
       sendQuietly(pid, 'SIGKILL');
+      this.#systemDisk?.thaw();
       this.#cut = ended;
       await ended;
     } else if (this.#starting) {
@@ -180,7 +196,15 @@ export class RunningMachine {
   async #bootAfresh(): Promise<void> {
     this.#cut = null;
     await unplug(this.machine);
-    const log = this.#directory.logOf(this.machine.name);
+    const { name, kind } = this.machine;
+    const { systemDisks } = this.#specification;
+    if (systemDisks && kind === 'node')
+      this.#systemDisk ??= await SystemDisk.create(
+        this.#directory.systemDiskOf(name),
+        this.#directory.diskOf(name),
+        systemDisks,
+      );
+    const log = this.#directory.logOf(name);
     appendFileSync(log, `--- boot ${this.#boots + 1} ---\n`);
     const child = this.#spawn();
     const ended = new Promise<NodeJS.Signals | null>((resolve) => {
@@ -290,17 +314,23 @@ export class RunningMachine {
 
   #spawn(): ChildProcess {
     const { name } = this.machine;
-    const { cgroupMount, cgroupDirectory, keep, service } = this.#specification;
-    const disk = this.#directory.diskOf(name);
+    const { cgroupMount, cgroupDirectory, keep, service, systemDisks } = this.#specification;
+    const disk = this.#systemDisk?.files ?? this.#directory.diskOf(name);
     mkdirSync(join(disk, 'etc-nyx'), { recursive: true });
     mkdirSync(join(disk, 'var-lib-nyx'), { recursive: true });
     const namespaces = ['--mount', '--net', '--pid', '--uts', '--ipc', '--fork', '--kill-child'];
     let command = `exec unshare ${namespaces.join(' ')} sh "$BOOT"`;
     if (cgroupMount !== null && cgroupDirectory !== null) {
-      const group = join(cgroupDirectory, name);
-      removeControlGroup(group);
-      mkdirSync(group, { recursive: true });
-      command = `echo $$ >"$GROUP/cgroup.procs" && exec unshare --cgroup ${namespaces.join(' ')} sh "$BOOT"`;
+      const groups = [join(cgroupDirectory, name)];
+      if (systemDisks?.hasLimits) {
+        enableLimits(cgroupDirectory);
+        groups.push(...legacyGroupsOf(cgroupDirectory, name));
+      }
+      for (const group of groups) {
+        removeControlGroup(group);
+        mkdirSync(group, { recursive: true });
+      }
+      command = `${joining(groups)}exec unshare --cgroup ${namespaces.join(' ')} sh "$BOOT"`;
     }
     return spawn('sh', ['-c', command], {
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -308,9 +338,9 @@ export class RunningMachine {
         PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
         LANG: 'C.UTF-8',
         BOOT: join(import.meta.dirname, 'machine', 'boot.sh'),
-        GROUP: cgroupDirectory === null ? '' : join(cgroupDirectory, name),
         MACHINE: name,
         DISK: disk,
+        USR: this.#systemDisk?.usr ?? '',
         LAB: this.#directory.path,
         POWER: this.#directory.powerDirectory,
         SHARED: this.#directory.sharedDirectory,

@@ -9,6 +9,7 @@
 # Environment:
 #   MACHINE   the host name
 #   DISK      the directory of the machine's persistent files
+#   USR       the directory that replaces /usr and has Nyx installed, or empty
 #   LAB       the lab directory
 #   POWER     the directory of the power controller's socket
 #   SHARED    the directory that all machines share
@@ -76,6 +77,10 @@ ln -s /proc/self/fd/2 "$stage/dev/stderr"
 mkdir -p "$stage/usr-local-sbin"
 cp -dR /usr/local/sbin/. "$stage/usr-local-sbin" 2>/dev/null || true
 cp -R "$PROGRAMS/." "$stage/usr-local-sbin"
+if [ -n "$USR" ]; then
+  rm "$stage/usr-local-sbin/nyxd" "$stage/usr-local-sbin/nyxctl"
+  mount -n --bind "$USR" /usr
+fi
 
 echo "$KEEP" | while IFS= read -r path; do
   case "$path" in
