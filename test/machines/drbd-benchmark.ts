@@ -12,27 +12,22 @@ import { waitFor } from '../../tools/lab/deadline.ts';
 import { requireCommand } from '../../tools/lab/system-command.ts';
 import { ipmiParametersOf, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { WatchSession } from '../../tools/lab/watch-session.ts';
-import { hasDrbdState } from './disk-checks.ts';
 import { DEADLINE_MS } from './findings.ts';
 import { REPOSITORY } from './image.ts';
-import { type Pair, until } from './machine.ts';
+import type { Pair } from './machine.ts';
 import { areBothActive } from './observers.ts';
-import { PRODUCTS, type Product } from './user-mode/benchmarked-products.ts';
+import {
+  awaitFailoverReadiness,
+  createVolume,
+  PRODUCT_PACKAGES,
+  PRODUCTS,
+  type Product,
+} from './user-mode/benchmarked-products.ts';
 import type { Guest } from './user-mode/guest.ts';
-import { bmcAddress, GUEST_NAMES } from './user-mode/networks.ts';
+import { bmcAddress } from './user-mode/networks.ts';
 import { runOnTwoGuests } from './user-mode/two-guests.ts';
 
 const STEADY_MS = 1_000;
-const DRBD_DEFAULTS = 'global { usage-count no; cmd-timeout-short 600; cmd-timeout-medium 600; }\n';
-const SITE = 'server { listen 80 default_server; root /srv/nyx; add_header X-Nyx-Node $hostname; }\n';
-/** Skips the initial synchronization. The page names both nodes, because the client expects the name of the node that serves it. */
-const FORMAT = `set -e
-drbdadm new-current-uuid --clear-bitmap data
-drbdadm primary data
-mkdir /tmp/page
-echo ${GUEST_NAMES.join(' ')} >/tmp/page/index.html
-mkfs.ext4 -q -d /tmp/page /dev/drbd0
-drbdadm secondary data`;
 
 /** Prints the time of the same commands on this machine and in the idle `guest`. */
 async function printSlowdown(guest: Guest): Promise<void> {
@@ -50,28 +45,8 @@ async function printSlowdown(guest: Guest): Promise<void> {
   }
 }
 
-/** Creates the volume with a page on it, and leaves DRBD down on both guests. */
-async function createVolume(guests: Pair<Guest>, { drbdResource }: Product): Promise<void> {
-  await Promise.all(
-    guests.map(async (guest) => {
-      await guest.write('/etc/drbd.d/global_common.conf', DRBD_DEFAULTS);
-      await guest.write('/etc/drbd.d/data.res', drbdResource);
-      await guest.write('/etc/nginx/sites-enabled/default', SITE);
-      await guest.must('mkdir -p /srv/nyx && drbdadm create-md --force data && drbdadm up data');
-    }),
-  );
-  await until('DRBD connects', DEADLINE_MS, async () => (await hasDrbdState(guests[0], 'cs:Connected')) || null);
-  await guests[0].must(FORMAT);
-  for (const guest of guests) await guest.must('drbdadm down data');
-}
-
 async function measure(guests: Pair<Guest>, product: Product, event: 'switchover' | 'failover') {
-  await product.settle(guests[0]);
-  await until(
-    'both replicas are up to date',
-    DEADLINE_MS,
-    async () => (await hasDrbdState(guests[0], 'UpToDate/UpToDate')) || null,
-  );
+  await awaitFailoverReadiness(guests[0], product);
   // The client runs only during a measurement, because its requests slow a guest down.
   const client = [join(REPOSITORY, 'tools/lab/client-watch.ts'), SERVICE_ADDRESS];
   const watch = new WatchSession(spawn(process.execPath, client, { stdio: ['pipe', 'pipe', 'ignore'] }));
@@ -101,5 +76,4 @@ async function scenario(guests: Pair<Guest>): Promise<void> {
   if (events.includes('failover')) await measure(guests, product, 'failover');
 }
 
-// Both products get the same root disk.
-process.exit(await runOnTwoGuests(scenario, ['pacemaker', 'pacemaker-cli-utils']));
+process.exit(await runOnTwoGuests(scenario, PRODUCT_PACKAGES));

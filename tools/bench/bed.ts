@@ -45,7 +45,7 @@ export interface PowerDevices {
   readonly slowMs: number;
 }
 
-const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
+export const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 
 export class Bed {
   readonly #lab: Lab;

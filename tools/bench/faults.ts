@@ -2,6 +2,9 @@
  * `pnpm bench:faults [NAME...]` injects faults that are harder to detect than a power failure into the active node. It
  * prints the downtime and which node was fenced. Exits with 1 if two nodes had the service address at once, or if a
  * resource was started before fencing finished. The name `witness` selects all rows for a cluster with a witness.
+ *
+ * The name `sick` selects the rows of `sick-hosts.ts`, which also fail if Nyx does not recover. They run both Nyx and Pacemaker,
+ * unless `--nyx` or `--pacemaker` is given.
  */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -13,6 +16,7 @@ import type { Lab } from '../lab/lab-client.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
 import { NETWORKS, type NetworkName } from '../lab/topology.ts';
+import { measureSickHost, PRODUCTS, SICK_HOST_FAULTS } from './sick-hosts.ts';
 import { measureWithWitness, WITNESS_FAULTS } from './witness-faults.ts';
 
 const DEVICE_MS = 20;
@@ -114,18 +118,36 @@ async function measure(session: ClusterSession, name: string, strike: Strike): P
   return violations.length === 0;
 }
 
-const named = process.argv.slice(2).flatMap((name) => (name === 'witness' ? Object.keys(WITNESS_FAULTS) : name));
-const known = Object.keys({ ...FAULTS, ...PDU_FAULTS, ...WITNESS_FAULTS });
-const isChosen = ([name]: readonly [string, unknown]): boolean => named.length === 0 || named.includes(name);
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  witness: Object.keys(WITNESS_FAULTS),
+  sick: SICK_HOST_FAULTS,
+};
+const words = process.argv.slice(2);
+const onlyProducts = PRODUCTS.filter((product) => words.includes(`--${product}`));
+const products = onlyProducts.length > 0 ? onlyProducts : PRODUCTS;
+const named = words
+  .filter((word) => !products.some((product) => word === `--${product}`))
+  .flatMap((name) => GROUPS[name] ?? name);
+const known = [...Object.keys({ ...FAULTS, ...PDU_FAULTS, ...WITNESS_FAULTS }), ...SICK_HOST_FAULTS];
+const isChosen = ([name]: readonly [string, unknown?]): boolean => named.length === 0 || named.includes(name);
 if (!named.every((name) => known.includes(name))) {
-  process.stderr.write(`Usage: pnpm bench:faults [witness] [NAME...]\nFaults: ${known.join(', ')}\n`);
+  process.stderr.write(
+    `Usage: pnpm bench:faults [witness] [sick] [NAME...] [--nyx|--pacemaker]\nFaults: ${known.join(', ')}\n`,
+  );
   process.exit(2);
 }
-await requirePackages({ ask: false });
+const sickHostFaults = SICK_HOST_FAULTS.filter((name) => isChosen([name]));
+if (sickHostFaults.length > 0 && process.getuid?.() !== 0) {
+  process.stderr.write(`These faults need root: ${sickHostFaults.splice(0).join(', ')}\n`);
+  if (named.length > 0) process.exit(2);
+}
+await requirePackages({ ask: false, peers: sickHostFaults.length > 0 && products.includes('pacemaker') });
 const verdicts = await withOwnLab('faults', async (directory) => {
-  const installed = await layOutInstalled();
-  const begin = (pdus: 0 | 1 | 2 = 0) =>
-    ClusterSession.begin(directory, { nodes: 2, pdus, fencingTakesSeconds: 0, owned: true, installed });
+  let installed: string | undefined;
+  const begin = async (pdus: 0 | 1 | 2 = 0) => {
+    installed ??= await layOutInstalled();
+    return ClusterSession.begin(directory, { nodes: 2, pdus, fencingTakesSeconds: 0, owned: true, installed });
+  };
   const found: boolean[] = [];
   let session: ClusterSession | undefined;
   for (const [name, strike] of Object.entries(FAULTS).filter(isChosen)) {
@@ -143,6 +165,9 @@ const verdicts = await withOwnLab('faults', async (directory) => {
     await session.lab.request({ command: 'power-answers', afterMs: DEVICE_MS });
     found.push(await measureWithWitness(session, name, fault));
   }
+  await session?.end();
+  for (const name of sickHostFaults)
+    for (const product of products) found.push(await measureSickHost(directory, name, product));
   return found;
 });
 process.exit(verdicts.includes(false) ? 1 : 0);

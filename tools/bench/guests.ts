@@ -9,9 +9,6 @@ import { createInterface } from 'node:readline';
 import type { Measurement } from './bed.ts';
 import type { Entrant, EventName } from './contender.ts';
 
-const PROGRAM = join(import.meta.dirname, '../../test/machines/drbd-benchmark.ts');
-
-/** The program prints each measurement as one line of JSON. Its other lines are for the reader. */
 export interface GuestMeasurement extends Measurement {
   readonly event: EventName;
 }
@@ -29,15 +26,26 @@ export async function turnInGuests(
   onMeasurement: (event: EventName, measurement: Measurement) => void,
   say: (line: string) => void,
 ): Promise<void> {
-  const child = spawn(process.execPath, [PROGRAM, system, ...events], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const onResult = ({ event, ...measurement }: GuestMeasurement) => onMeasurement(event, measurement);
+  await runInGuests('drbd-benchmark.ts', [system, ...events], onResult, say);
+}
+
+/** Runs a program of `test/machines` that prints each result as one line of JSON. Its other lines are for the reader. */
+export async function runInGuests<Result>(
+  program: string,
+  words: readonly string[],
+  onResult: (result: Result) => void,
+  say: (line: string) => void,
+): Promise<void> {
+  const path = join(import.meta.dirname, '../../test/machines', program);
+  const child = spawn(process.execPath, [path, ...words], { stdio: ['ignore', 'pipe', 'inherit'] });
   const stop = () => child.kill('SIGKILL');
   process.once('exit', stop);
   createInterface({ input: child.stdout }).on('line', (line) => {
     if (!line.startsWith('{')) return say(`     ${line}`);
-    const { event, ...measurement } = JSON.parse(line) as GuestMeasurement;
-    onMeasurement(event, measurement);
+    onResult(JSON.parse(line) as Result);
   });
   const [status] = await once(child, 'close');
   process.off('exit', stop);
-  if (status !== 0) throw new Error(`${PROGRAM} exited with status ${status}`);
+  if (status !== 0) throw new Error(`${path} exited with status ${status}`);
 }

@@ -29,7 +29,7 @@ const standby = (node: string, value: readonly string[]): readonly string[] => [
 
 export const pacemakerWith = (
   name: string,
-  options: Pick<PacemakerOptions, 'tokenMs' | 'dummies' | 'ipmi'>,
+  options: Pick<PacemakerOptions, 'tokenMs' | 'dummies' | 'group' | 'ipmi'>,
 ): Contender => {
   const { corosync, cib } = pacemakerFiles({ nodes: 2, fencing: true, ...options });
   return {
@@ -39,7 +39,7 @@ export const pacemakerWith = (
     service: ['sh', '-c', SERVICE, 'sh', corosync, cib],
     async settle(running) {
       await waitFor('both nodes online and the service running', SETTLE_DEADLINE_MS, () =>
-        isServing(running, options.dummies?.length ?? GROUP_SIZE),
+        isServing(running, (options.dummies ?? options.group)?.length ?? GROUP_SIZE),
       );
       await running.lab.exec(running.nodes[0] ?? '', ['crm_resource', '--wait']);
     },

@@ -7,7 +7,7 @@ import { resourceText } from '../../../packages/cli/src/replicated-disk.ts';
 import { isServing } from '../../../tools/lab/cluster-session.ts';
 import { cibWith, corosyncConf, fenceDevice, notOnItself, parametersOf } from '../../../tools/lab/pacemaker.ts';
 import { ipmiParametersOf, SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';
-import { statusOf, submitChange } from '../disk-checks.ts';
+import { hasDrbdState, statusOf, submitChange } from '../disk-checks.ts';
 import { withLongTimeouts } from '../documented-setup.ts';
 import { DEADLINE_MS } from '../findings.ts';
 import { clusterKey } from '../installed-machine.ts';
@@ -44,10 +44,21 @@ const DRBD_RESOURCE = resourceText(
   8,
 );
 
+/** Both products get the same root disk, with these additional packages. The nginx agent needs `curl` to request a page. */
+export const PRODUCT_PACKAGES = ['pacemaker', 'pacemaker-cli-utils', 'curl'];
+
+/** With `tolerant`, a guest may stall for 6 s before a product or DRBD suspects it. Filling a disk stalls a guest. */
+type Detection = 'default' | 'tolerant';
+const TOLERANT = {
+  nyx: { timing: { profile: 'wide-area', 'heartbeat-interval': '1s', 'suspicion-timeout': '6s' } },
+  tokenMs: 6000,
+  drbd: 'common { net { ping-timeout 60; } }\n',
+};
+
 export interface Product {
   /** The contents of /etc/drbd.d/data.res. */
   readonly drbdResource: string;
-  start(guests: Pair<Guest>): Promise<void>;
+  start(guests: Pair<Guest>, detection?: Detection): Promise<void>;
   /** Resolves once both nodes are online, all resources run and the cluster is idle. */
   settle(guest: Guest): Promise<void>;
   setStandby(guest: Guest, isOn: boolean): Promise<void>;
@@ -74,8 +85,9 @@ const NYX_CONFIGURATION = {
 
 const nyx: Product = {
   drbdResource: DRBD_RESOURCE,
-  async start(guests) {
-    const [key, configuration] = [clusterKey(), withLongTimeouts(stringify(NYX_CONFIGURATION), MONITOR_SECONDS)];
+  async start(guests, detection) {
+    const document = stringify({ ...NYX_CONFIGURATION, ...(detection === 'tolerant' && TOLERANT.nyx) });
+    const [key, configuration] = [clusterKey(), withLongTimeouts(document, MONITOR_SECONDS)];
     await Promise.all(guests.map((guest) => startNyx(guest, configuration, key)));
   },
   async settle(guest) {
@@ -135,10 +147,11 @@ const pacemaker: Product = {
     /fence-peer ".*";/,
     'fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";',
   ),
-  async start(guests) {
+  async start(guests, detection) {
+    const tokenMs = detection === 'tolerant' ? TOLERANT.tokenMs : undefined;
     await Promise.all(
       guests.map(async (guest) => {
-        await guest.write('/etc/corosync/corosync.conf', corosyncConf(NODES));
+        await guest.write('/etc/corosync/corosync.conf', corosyncConf(NODES, tokenMs));
         await guest.write('/var/lib/pacemaker/cib/cib.xml', CIB, '600');
         await guest.must(START_PACEMAKER);
       }),
@@ -160,3 +173,46 @@ const pacemaker: Product = {
 };
 
 export const PRODUCTS: ReadonlyMap<string, Product> = new Map(Object.entries({ nyx, pacemaker }));
+
+const DRBD_DEFAULTS = 'global { usage-count no; cmd-timeout-short 600; cmd-timeout-medium 600; }\n';
+const SITE = 'server { listen 80 default_server; root /srv/nyx; add_header X-Nyx-Node $hostname; }\n';
+/** Skips the initial synchronization. The page names both nodes, because the client expects the name of the node that serves it. */
+const FORMAT = `set -e
+drbdadm new-current-uuid --clear-bitmap data
+drbdadm primary data
+mkdir /tmp/page
+echo ${GUEST_NAMES.join(' ')} >/tmp/page/index.html
+mkfs.ext4 -q -d /tmp/page /dev/drbd0
+drbdadm secondary data`;
+
+/** Creates the volume with a page on it, and leaves DRBD down on both guests. */
+export async function createVolume(
+  guests: Pair<Guest>,
+  { drbdResource }: Product,
+  detection?: Detection,
+): Promise<void> {
+  await Promise.all(
+    guests.map(async (guest) => {
+      await guest.write(
+        '/etc/drbd.d/global_common.conf',
+        DRBD_DEFAULTS + (detection === 'tolerant' ? TOLERANT.drbd : ''),
+      );
+      await guest.write('/etc/drbd.d/data.res', drbdResource);
+      await guest.write('/etc/nginx/sites-enabled/default', SITE);
+      await guest.must('mkdir -p /srv/nyx && drbdadm create-md --force data && drbdadm up data');
+    }),
+  );
+  await until('DRBD connects', DEADLINE_MS, async () => (await hasDrbdState(guests[0], 'cs:Connected')) || null);
+  await guests[0].must(FORMAT);
+  for (const guest of guests) await guest.must('drbdadm down data');
+}
+
+/** Resolves once the cluster is idle and both replicas are up to date. */
+export async function awaitFailoverReadiness(guest: Guest, product: Product): Promise<void> {
+  await product.settle(guest);
+  await until(
+    'both replicas are up to date',
+    DEADLINE_MS,
+    async () => (await hasDrbdState(guest, 'UpToDate/UpToDate')) || null,
+  );
+}
