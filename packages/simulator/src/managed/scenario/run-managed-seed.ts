@@ -5,7 +5,7 @@
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
-import { AVAILABLE_WITHIN_MS, ServiceIsAvailable } from '../checkers/availability.ts';
+import { AVAILABLE_WITHIN_MS, ServiceIsAvailable, type WatchedService } from '../checkers/availability.ts';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
@@ -99,8 +99,10 @@ const checkersOf = (
 ];
 
 /** The availability checker does not evaluate tickets, conditions or capacities. With those, it tests only promises. */
-const watchedResources = ({ settings, tickets, shape }: DocumentTerms): readonly string[] =>
-  settings || tickets || shape ? [] : [DATA, ...SERVICE_MEMBERS];
+const watchedService = ({ settings, tickets, shape }: DocumentTerms): WatchedService => ({
+  resources: settings || tickets || shape ? [] : [DATA, ...SERVICE_MEMBERS],
+  boundMs: AVAILABLE_WITHIN_MS,
+});
 
 function ringOf({ nodeCount, terms }: ManagedScenario): ReturnType<typeof ringScenario> {
   const ring = ringScenario(nodeCount);
@@ -142,10 +144,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
     !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const availability = new ServiceIsAvailable(cluster, {
-    resources: watchedResources(scenario.terms),
-    boundMs: AVAILABLE_WITHIN_MS,
-  });
+  const availability = new ServiceIsAvailable(cluster, watchedService(scenario.terms));
   const promises = scenario.testsPromises
     ? [new PromisedTakeovers(cluster, availability, random.stream('promises'))]
     : [];
