@@ -86,6 +86,7 @@ const BENCHMARKS: readonly Step[] = [
   step('bench-failover-lab', 4, 'pnpm bench:failover --runs 1 --only nyx-default,keepalived,pacemaker-default,ipmi'),
   step('bench-failover-drbd', 8, 'pnpm bench:failover --runs 1 --only drbd --events failover'),
   step('bench-faults', 3, 'pnpm bench:faults frozen dead-with-pdu witness-dead-bmc witness-measured witness-quorum'),
+  step('bench-sick-hosts', 9, 'pnpm bench:faults sick --nyx'),
   step('bench-flood', 1, 'pnpm bench:flood --seconds 10'),
   step('bench-hostile', 1, 'pnpm bench:hostile --seconds 10'),
   step('bench-cost', 1, 'pnpm bench:cost --seconds 5 --warm-up 5'),
