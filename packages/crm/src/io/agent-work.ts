@@ -4,7 +4,7 @@
  */
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
 import type { DeviceUse } from '@nyx/config';
-import { errorMessage, type Log, t } from '@nyx/foundation';
+import { errorMessage, type Log, t, within } from '@nyx/foundation';
 import type { AgentWork, InputBody } from '../effects.ts';
 import type { FenceExecutorPort, NetworkEvidencePort } from '../ports.ts';
 import { FenceRuns } from './fence-runs.ts';
@@ -165,6 +165,17 @@ export class AgentRunner {
     this.#feed({ type: 'kernel-known', target, kernel });
   }
 
+  /** Rejects at the device's timeout. A secret that was never read is not in memory, so a hung disk blocks its read. */
+  async #secretsOf({
+    agent,
+    secrets,
+    timeoutMs,
+  }: Pick<DeviceUse, 'agent' | 'secrets' | 'timeoutMs'>): Promise<Record<string, string>> {
+    const values = resolveSecrets(this.#ports, secrets);
+    if (await within(Promise.allSettled([values]), timeoutMs)) return values;
+    throw new Error(t`${agent} timed out after ${timeoutMs} ms`);
+  }
+
   async #requestTo(
     { device, agent, plug, targetId, parameters, secrets, timeoutMs, unfence }: DeviceUse,
     target: string,
@@ -176,7 +187,7 @@ export class AgentRunner {
       ...(unfence && { isFabric: true }),
       ...(plug === null ? {} : { plug }),
       ...(targetId === null ? {} : { targetId }),
-      parameters: { ...parameters, ...(await resolveSecrets(this.#ports, secrets)) },
+      parameters: { ...parameters, ...(await this.#secretsOf({ agent, secrets, timeoutMs })) },
       secretParameters: Object.keys(secrets),
       timeoutMs,
     };
@@ -205,7 +216,7 @@ export class AgentRunner {
     const operationId = `check-${device}-${this.#checkCount}`;
     try {
       await this.#ports.fencing.prepare(agent);
-      const secrets = await resolveSecrets(this.#ports, work.secrets);
+      const secrets = await this.#secretsOf(work);
       const result = await this.#ports.fencing.execute({
         operationId,
         device,

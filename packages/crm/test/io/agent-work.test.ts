@@ -53,7 +53,7 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
         prepare: () => Promise.resolve(),
       },
       describeAgent: () => Promise.resolve(null),
-      resolveSecret: () => '',
+      resolveSecret: (name) => (name === 'on-hung-disk' ? new Promise<string>(() => {}) : ''),
       network: { kernelAnswer: () => Promise.resolve(kernel) },
       heardMsAgo: () => Promise.resolve(1000),
     },
@@ -279,4 +279,12 @@ test.each(URGENT)('does not send a routine power check just before or during $ty
   runner.carryOut(checkPower('bmc'));
   await expect.poll(() => fed).toMatchObject([{ powerStatus: null }, { powerStatus: null }]);
   await expect.poll(() => asked).toHaveLength(1);
+});
+
+test('a fencing attempt fails if the read of its secret hangs', async () => {
+  const { runner, asked, fed } = slowDevices();
+  const devices = [{ ...use('power'), secrets: { password: 'on-hung-disk' }, timeoutMs: 10 }];
+  runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices });
+  await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', succeeded: false }]);
+  expect(asked).toEqual([]);
 });
