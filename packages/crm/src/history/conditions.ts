@@ -36,6 +36,12 @@ const flapping = (key: string, isOver: boolean): ConditionTie => tie(isOver ? 'e
 /** Returns the two nodes of a link event, sorted by name. */
 export const linkEnds = ({ by, node }: StoredEntry): string[] => [by, node ?? ''].sort();
 
+const absenceTies = ({ node }: StoredEntry): readonly ConditionTie[] => [
+  tie('begins', `node ${node}`),
+  tie('follows', `removal ${node}`, FLAPPING_MS),
+  tie('mentions', MEMBERSHIP),
+];
+
 /** Returns the ties of an event, the strongest first. */
 export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
   const { kind, node, resource, data } = entry;
@@ -43,11 +49,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
     case 'node-lost':
     case 'node-left':
     case 'fencing-succeeded':
-      return [
-        tie('begins', `node ${node}`),
-        tie('follows', `removal ${node}`, FLAPPING_MS),
-        tie('mentions', MEMBERSHIP),
-      ];
+      return absenceTies(entry);
     case 'node-joined':
       return [tie('ends', `node ${node}`), tie('mentions', MEMBERSHIP)];
     case 'fencing-delayed':
