@@ -488,6 +488,18 @@ test('reports an operation as not launched, and runs nothing, while its record c
   for (const request of requests()) expect(await executor.execute(request)).toMatchObject({ status: 'done' });
 });
 
+test('a launch check fails if a built-in agent cannot start the program that its stop needs', async ({ skip }) => {
+  const start: StartProcess = (command, onEnd) =>
+    startByNode(command.args.includes('-V') ? { ...command, file: '/nonexistent' } : command, onEnd);
+  const { executor } = bed.agents({ ocfRoots: ['/usr/lib/ocf'], processes: { start } as HostProcesses });
+  const address = { agent: 'ocf:heartbeat:IPaddr2', parameters: { ip: '192.0.2.1', nic: 'lo', cidr_netmask: '32' } };
+  const monitor = await executor.execute(bed.request('', 'monitor', address));
+  skip(!monitor.implementation?.startsWith('built'), 'this host has no known version of IPaddr2');
+  expect(monitor.status).toBe('done');
+  const check = bed.request('', 'monitor', { ...address, isLaunchCheck: true });
+  expect(await executor.execute(check)).toMatchObject({ status: 'not-launched' });
+});
+
 test('does not report an agent as not launched if its record becomes unwritable after the launch', async () => {
   bed.ocfAgent('Fine', 'exit 0');
   const start: StartProcess = (command, onEnd) => {

@@ -54,6 +54,14 @@ describe('a node whose service is stopped', () => {
     expect(announced).toEqual([expect.stringContaining('web would run nowhere without node-1')]);
   });
 
+  test('says why it must wait if it cannot launch its stops, and does not exit without them', async () => {
+    const refusal = new NyxError('NYX_CLUSTER_NODE_UNFIT', 'cannot stop web');
+    expect(await stop([refusal, READY])).toMatchObject({
+      outcome: 'left',
+      announced: [expect.stringContaining('web')],
+    });
+  });
+
   test('waits until it has caught up, so that peers do not treat it as lost', async () => {
     expect(await stop([NOT_READY, NOT_READY, READY])).toMatchObject({ outcome: 'left' });
   });

@@ -45,6 +45,11 @@ export async function leaveOnStop({ manager, log, hasWatchdog, announce }: StopP
         log.log('warn', text);
         announce(text);
         stopServices = true;
+      } else if (error.code === 'NYX_CLUSTER_NODE_UNFIT') {
+        const text = `The shutdown of Nyx on this host must wait: ${error.message}. ${error.remedy}`;
+        log.log('warn', text);
+        announce(text);
+        stopServices = true;
       } else if (
         (error.code === 'NYX_CLUSTER_NOT_READY' || error.code === 'NYX_CLUSTER_OUTCOME_UNKNOWN') &&
         (hasWatchdog || isWorthWaiting(manager.status())) &&

@@ -67,6 +67,8 @@ export class UnusualHostState extends Error {
 }
 
 export interface BuiltinAgent {
+  /** The programs that its start or stop needs, although its monitor does not. A launch check runs each with `-V`. */
+  readonly programs?: readonly string[];
   /**
    * Runs the action. A rejection is reported as an OCF generic error with the error's message. Must settle soon after
    * `signal` is aborted.

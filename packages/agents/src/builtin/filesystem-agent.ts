@@ -86,6 +86,7 @@ async function monitor(mountPoint: string): Promise<BuiltinAnswer> {
 }
 
 export const filesystemAgent: BuiltinAgent = {
+  programs: ['mount', 'umount'],
   async run(call) {
     const mountPoint = await mountPointOf(directoryOf(call.parameters));
     if (mountPoint === '/') throw new UnusualHostState('the directory is a link to the root directory');

@@ -159,6 +159,7 @@ async function remove(
 }
 
 export const ipaddr2Agent: BuiltinAgent = {
+  programs: ['ip'],
   async run(call) {
     if (call.action === 'start') return start(call);
     if (call.action === 'stop') return stop(call);

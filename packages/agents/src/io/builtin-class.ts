@@ -93,6 +93,7 @@ async function launch(
   request: OperationRequest,
 ): Promise<BuiltinAnswer> {
   if (request.action === 'start' || request.isLaunchCheck) call.programs.begin();
+  if (request.isLaunchCheck) for (const program of agent.programs ?? []) await call.programs.run(program, '-V');
   return agent.run(call);
 }
 

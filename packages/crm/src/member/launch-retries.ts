@@ -7,6 +7,7 @@
 import type { Effects, InputOf } from '../effects.ts';
 import { isLaunchFailure } from '../replicated/apply/instances/launch-failures.ts';
 import type { Replica } from '../replicated/replica.ts';
+import { findNode } from '../replicated/state/cluster-state.ts';
 import { findInstance, type OperationInFlight } from '../replicated/state/instance.ts';
 import { launchFailures } from '../replicated/state/instance-queries.ts';
 
@@ -58,6 +59,8 @@ export class LaunchRetries {
     const instance = findInstance(replica.state, resource, this.#self);
     const kind = this.#latest.get(resource)?.kind;
     if (!replica.inSync || !instance?.launchFailure || !kind || isLaunchFailure(instance, kind, status)) return;
+    // A built-in monitor needs no process, so it passes on a host that can create none.
+    if (findNode(replica.state, this.#self)?.launchError) return;
     effects.send.push({ type: 'launchable', resource });
   }
 }

@@ -86,7 +86,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   // Quorum is local knowledge, so it is checked here. The partition's role is checked when the command is delivered.
   if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') return commitRefusal(view);
   const configured = { ...view, configuration };
-  const unfit = unfitRefusal(configured, command);
+  const unfit = unfitRefusal(configured, command, self);
   if (unfit) return unfit;
   if (command.type === 'standby' && !command.stopServices) {
     const names = namedNodes(configuration, command.nodes);

@@ -3,22 +3,26 @@
  * that need no process for that, and then leave the service half stopped until the node is fenced.
  */
 
-import { namesInState } from '@nyx/config';
+import { namesInState, primitiveOf } from '@nyx/config';
 import type { ClusterCommand } from '@nyx/contract';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { type ConfiguredState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { isFit, isUnfit, isUnlaunchable, unfitReason } from '../replicated/state/fitness.ts';
-import { type Instance, instancesOf } from '../replicated/state/instance.ts';
+import { type Instance, instancesOf, instancesOn } from '../replicated/state/instance.ts';
 import { dependentNames, mayRun } from '../replicated/state/instance-queries.ts';
+import { unmanagedBy } from '../replicated/state/overrides.ts';
 import { phrase, renderPhrase } from '../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../reporting/refusals.ts';
 import { hasServingRole } from '../scheduling/avoided-nodes.ts';
 
 /** Returns why an unfit node blocks the command, or `null`. The replicas refuse a change that a disk cannot store. */
-export function unfitRefusal(cluster: ConfiguredState, command: ClusterCommand): Refusal | null {
-  const { state } = cluster;
+export function unfitRefusal(cluster: ConfiguredState, command: ClusterCommand, self: string): Refusal | null {
+  const { state, configuration } = cluster;
   const target = command.type === 'move' && command.node !== null ? findNode(state, command.node) : undefined;
-  const ended = endedBy(cluster, command).filter(({ node }) => isNodeOnline(state, node));
+  const ended = endedBy(cluster, command, self).filter(({ resource, node }) => {
+    const placed = primitiveOf(configuration, resource);
+    return isNodeOnline(state, node) && !(placed && unmanagedBy(state, configuration, placed, node));
+  });
   const whyNotThere = target && isUnfit(target) && ended.length > 0 && unfitReason(target);
   if (whyNotThere) return refusalFor('target-unfit', { node: target.name, reason: renderPhrase(whyNotThere) });
   const stuck = ended.find((instance) => isUnlaunchable(state, instance));
@@ -33,8 +37,10 @@ export function unfitRefusal(cluster: ConfiguredState, command: ClusterCommand):
 }
 
 /** The instances that the command would stop or demote. */
-function endedBy(cluster: ConfiguredState, command: ClusterCommand): readonly Instance[] {
+function endedBy(cluster: ConfiguredState, command: ClusterCommand, self: string): readonly Instance[] {
   const { state, configuration } = cluster;
+  // A forced shutdown, as by systemd, cannot be refused.
+  if (command.type === 'leave') return command.stopServices ? [] : instancesOn(state, self).filter(mayRun);
   if (command.type === 'standby')
     return state.instances.filter(
       (each) => mayRun(each) && (command.nodes === 'all' || command.nodes.includes(each.node)),

@@ -164,13 +164,13 @@ describe('a delivered step', () => {
     ['settled', { attempt: 6 }, lost(fencing('ended', { unsettled: ORDER })), { fencing: { unsettled: ORDER } }, ''],
     [
       'succeeded',
-      { action: 'status' },
+      { action: 'status', isLost: true },
       lost(DELAYED, { lateFencingMs: 5 }),
       { ...FENCED, lateFencingMs: 0, conditionSeq: 1 },
       'found-powered-off fenced',
     ],
-    ['succeeded', { action: 'status' }, member(null), { condition: 'online' }, ''],
-    ['succeeded', { action: 'status' }, lost(null, { incarnation: 2 }), { condition: 'lost' }, ''],
+    ['succeeded', { action: 'status', isLost: true }, member(null), { condition: 'online' }, ''],
+    ['succeeded', { action: 'status', isLost: true }, lost(null, { incarnation: 2 }), { condition: 'lost' }, ''],
     [
       'succeeded',
       {},
@@ -350,8 +350,8 @@ describe('a delivered step', () => {
 
   it.each<[Fencing['step'], Partial<Fencing>, FencingOperation | null, number | null]>([
     ['started', {}, { ...DELAYED, causeSeq: 7 }, 7],
-    ['succeeded', { action: 'status' }, { ...DELAYED, causeSeq: 7 }, 7],
-    ['succeeded', { action: 'status' }, null, 6],
+    ['succeeded', { action: 'status', isLost: true }, { ...DELAYED, causeSeq: 7 }, 7],
+    ['succeeded', { action: 'status', isLost: true }, null, 6],
     ['succeeded', {}, { ...RUNNING, startedSeq: 8 }, 8],
     ['failed', {}, { ...RUNNING, startedSeq: 8 }, 8],
     ['failed', {}, null, null],

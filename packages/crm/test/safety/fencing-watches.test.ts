@@ -59,7 +59,7 @@ describe('a power status query', () => {
     const power = new PowerStatusHandler();
     const [{ state }, { state: rebooted }] = [cluster(), cluster({ beta: { incarnation: 2 } })];
     ask(power, situation);
-    expect([power.take({ ...OFF, ...reply }, 1100), power.take({ ...OFF, ...reply }, 1100)]).toEqual([
+    expect([power.take({ ...OFF, ...reply }, 1100) !== null, power.take({ ...OFF, ...reply }, 1100) !== null]).toEqual([
       hasAnswered !== undefined,
       false,
     ]);
@@ -123,7 +123,7 @@ describe('a missed heartbeat', () => {
     const { evicted } = effectsOf((effects) => {
       handler.take(viewOf({}), 'beta', silence(true), effects);
       handler.takeKernel(viewOf({}), KERNEL, effects);
-      power.take({ ...OFF, ...reply }, 1100);
+      power.take({ ...OFF, ...reply }, 1100) !== null;
       for (const each of later) handler.take(null, 'beta', each, effects);
       handler.notePower(viewOf(situation), 'beta', effects);
     });

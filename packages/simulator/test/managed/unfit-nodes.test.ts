@@ -84,10 +84,11 @@ describe('an active node that cannot launch agents', () => {
     { type: 'move', resource: 'service', node: null },
     { type: 'stop', resource: 'address' },
     { type: 'restart', resource: 'web' },
+    { type: 'leave', stopServices: false },
   ])('refuses $type, and keeps the service that answers', (command) => {
     const { scene } = probed();
     sicken(scene, 'node-1', 'no launches');
-    expect(scene.ask('node-2', command).refusal).toMatchObject({
+    expect(scene.ask('node-1', command).refusal).toMatchObject({
       code: UNFIT,
       remedy: expect.stringContaining('nyxctl node fence node-1'),
     });
@@ -147,6 +148,18 @@ it('fences a node that has lost only the agent of its dead service', () => {
   scene.host('node-1').missingAgents.add('web');
   scene.crash('web');
   scene.runUntil(() => scene.placeOf('web') === 'node-2');
+});
+
+it('fences a node whose launch checks pass while its stop can never be launched', () => {
+  const { scene } = probed();
+  const host = scene.host('node-1');
+  host.missingAgents.add('web');
+  scene.crash('web');
+  for (let second = 0; second < 30 && host.isPowered; second++) {
+    host.manager?.take({ type: 'launch-checked', resource: 'web', status: 'done' });
+    scene.runFor(1000);
+  }
+  expect(host.isPowered).toBe(false);
 });
 
 it('moves a service that does not answer on a failed disk, without fencing', () => {

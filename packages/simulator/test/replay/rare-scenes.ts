@@ -65,6 +65,15 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
       scene.runFor(15_000);
     },
   },
+  'an unfit node': {
+    options: { document: document('', 2, { hasClientProbe: true }) },
+    play(scene) {
+      const clients = new SimulatedClients(scene.cluster);
+      scene.host('node-1').unlaunchable.add('all');
+      scene.crash('web');
+      scene.runUntil(() => clients.server !== undefined);
+    },
+  },
   retries: {
     options: { document: document('defaults: { migration-threshold: 1 }\n') },
     play(scene) {

@@ -27,6 +27,8 @@ import type { FencingNeed } from './targets.ts';
 const TIMER = 'fencing-unfit/review';
 /** Longer than the intervals in which a node retests itself and its agents, and as long as a client probe must be silent. */
 const GRACE_MS = 5000;
+/** A host at its process limit can pass a test and fail the next launch. So short a recovery does not restart the grace period. */
+const RELAPSE_MS = 1500;
 const QUERY_EVERY_MS = 10_000;
 /** A node whose claim is refused asks again every second. */
 const CLAIM_LASTS_MS = 3000;
@@ -40,12 +42,14 @@ interface WatchView extends TakeoverView {
 interface Suspect {
   readonly queryId: string;
   queryDueMs: number;
+  /** When its reason ended, or `null` while that lasts. */
+  clearedMs: number | null;
   /** Whether each member that has replied is fit. */
   readonly replies: Map<string, boolean>;
 }
 
 export class UnfitWatch {
-  #suspects = new Map<string, Suspect>();
+  readonly #suspects = new Map<string, Suspect>();
   /** When a claim was last requested, by resource. */
   readonly #claimedMs = new Map<string, number>();
   #queryCount = 0;
@@ -71,9 +75,13 @@ export class UnfitWatch {
 
   /** Whether a fencing may be about to begin, so that the cluster has not settled. */
   isDeciding(state: ClusterState): boolean {
-    return [...this.#suspects].some(([target, { replies }]) =>
+    return this.#current.some(([target, { replies }]) =>
       successorsOf(state, target).some((name) => !replies.has(name)),
     );
+  }
+
+  get #current(): readonly (readonly [string, Suspect])[] {
+    return [...this.#suspects].filter(([, { clearedMs }]) => clearedMs === null);
   }
 
   /** Returns the nodes to fence now: `needs` and the unfit members, without those that wait for the others' tests. */
@@ -84,19 +92,19 @@ export class UnfitWatch {
     effects: Effects,
   ): readonly FencingNeed[] {
     const { state, configuration, nowMs } = view;
-    const before = this.#suspects;
-    this.#suspects = new Map();
+    for (const [target, suspect] of this.#suspects) {
+      suspect.clearedMs ??= nowMs;
+      if (nowMs - suspect.clearedMs > RELAPSE_MS) this.#suspects.delete(target);
+    }
     const tested: TestedSuccessors = (target, graceMs, resources) => {
       const successors = successorsOf(state, target);
       if (pendingFencing(state).some((each) => each.target === target)) return successors;
-      const { replies } = this.#query(
-        view,
-        target,
-        before.get(target) ?? this.#suspect(view, graceMs),
-        resources,
-        effects,
-      );
-      return successors.filter((name) => replies.get(name));
+      const suspect = this.#suspect(view, target, graceMs);
+      if (nowMs >= suspect.queryDueMs) {
+        suspect.queryDueMs = nowMs + QUERY_EVERY_MS;
+        effects.send.push({ type: 'fitness-query', id: suspect.queryId, resources: [...resources] });
+      }
+      return successors.filter((name) => suspect.replies.get(name));
     };
     const due = needs.filter(({ target }) => !isForFailedStop(state, target) || tested(target, 0, []).length > 0);
     const claimed = [...this.#claimedMs].flatMap(([resource, atMs]) => (nowMs - atMs < CLAIM_LASTS_MS ? resource : []));
@@ -107,27 +115,20 @@ export class UnfitWatch {
           configuration.fencing.enabled && mayTakeOver(state, configuration) && !isNodeFabricFenced(state, name),
       )
       .flatMap((node) => unfitNeed({ ...view, ...planned, claimed }, node, tested) ?? []);
-    const dueMs = Math.min(...[...this.#suspects.values()].map(({ queryDueMs }) => queryDueMs));
-    if (this.#suspects.size > 0) effects.timers.push({ type: 'arm', id: TIMER, delayMs: Math.ceil(dueMs - nowMs) });
+    const dueMs = Math.min(...this.#current.map(([, { queryDueMs }]) => queryDueMs));
+    if (Number.isFinite(dueMs)) effects.timers.push({ type: 'arm', id: TIMER, delayMs: Math.ceil(dueMs - nowMs) });
     return [...due, ...unfit];
   }
 
-  #suspect({ idPrefix, nowMs }: WatchView, graceMs: number): Suspect {
-    this.#queryCount += 1;
-    return { queryId: `${idPrefix}-${this.#queryCount}`, queryDueMs: nowMs + graceMs, replies: new Map() };
-  }
-
-  #query(
-    { nowMs }: WatchView,
-    target: string,
-    suspect: Suspect,
-    resources: readonly string[],
-    effects: Effects,
-  ): Suspect {
+  /** Notes that there is a reason to fence the target now. */
+  #suspect({ idPrefix, nowMs }: WatchView, target: string, graceMs: number): Suspect {
+    const known = this.#suspects.get(target) ?? {
+      queryId: `${idPrefix}-${++this.#queryCount}`,
+      queryDueMs: nowMs + graceMs,
+      replies: new Map(),
+    };
+    const suspect = { ...known, clearedMs: null };
     this.#suspects.set(target, suspect);
-    if (nowMs < suspect.queryDueMs) return suspect;
-    suspect.queryDueMs = nowMs + QUERY_EVERY_MS;
-    effects.send.push({ type: 'fitness-query', id: suspect.queryId, resources: [...resources] });
     return suspect;
   }
 }
