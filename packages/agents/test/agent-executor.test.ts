@@ -488,6 +488,14 @@ test('reports an operation as not launched, and runs nothing, while its record c
   for (const request of requests()) expect(await executor.execute(request)).toMatchObject({ status: 'done' });
 });
 
+test('a monitor that fails on a host that has run out of room counts as not launched', async () => {
+  bed.ocfAgent('Fails', 'exit 2');
+  bed.ocfAgent('Starved', `rm -r ${bed.path('run/operations')}; exit 2`);
+  const { executor } = bed.agents();
+  expect(await executor.execute(bed.request('Fails', 'monitor'))).toMatchObject({ status: 'done', exitCode: 2 });
+  expect(await executor.execute(bed.request('Starved', 'monitor'))).toMatchObject({ status: 'not-launched' });
+});
+
 test('a launch check fails if a built-in agent cannot start the program that its stop needs', async ({ skip }) => {
   const start: StartProcess = (command, onEnd) =>
     startByNode(command.args.includes('-V') ? { ...command, file: '/nonexistent' } : command, onEnd);

@@ -123,6 +123,11 @@ export const NodeStatus = Named('NodeStatus', {
   ),
   state: NodeState,
   standby: Type.Boolean(),
+  unfit: Type.Optional(
+    Type.Boolean({
+      description: 'True if the node cannot store the cluster state or launch agents; otherwise absent.',
+    }),
+  ),
   dc: Type.Boolean(),
   links: Type.Array(Ref(LinkStatus), {
     description:

@@ -262,6 +262,11 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     cluster.document = withWatchdog;
     if (cluster.beta.ring) cluster.beta.ring.watchdogTrouble = 'there is no /dev/watchdog';
   },
+  'node-unfit': (cluster) => {
+    const message = t`${'beta'} is unfit, because it cannot launch agents (${'ENOSPC'})`;
+    const remedy = t`Check the system disk, the free space in /run and the process limit on ${'beta'}.`;
+    cluster.warnings = [{ code: 'NYX_CLUSTER_NODE_UNFIT', message, remedy }];
+  },
   'disk-nearly-full': ({ beta }) => {
     beta.disk = { path: '/var/lib/nyx', freeBytes: 3_000_000 };
   },

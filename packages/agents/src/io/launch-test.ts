@@ -1,6 +1,8 @@
 /** Tests whether this host can launch agents: write an operation record, read programs from disk, and fork. */
 
-import { errorMessage, t } from '@nyx/foundation';
+import { errorMessage, t, within } from '@nyx/foundation';
+import { OCF_EXIT } from '../core/ocf-exit-code.ts';
+import { type ResourceAgentClass, withoutRun } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 import { HostCommands, Interrupted } from './host-commands.ts';
 import type { OperationRecords, RunRecord } from './operation-records.ts';
@@ -24,8 +26,8 @@ export async function testLaunch(records: OperationRecords, surroundings: AgentP
   try {
     while (written.length < RECORD_COUNT) written.push(records.begin(TEST));
     for (const record of written.splice(0)) records.end(record);
-    // An agent is a script, which needs a second process for its first command.
-    const { exitCode } = await new HostCommands(TEST, surroundings).call('sh', '-c', '(exit 0) && exit 0');
+    // An agent is a script with pipelines and nested commands, so it needs several processes at once.
+    const { exitCode } = await new HostCommands(TEST, surroundings).call('sh', '-c', ': | : | : | : | : | : | : | :');
     return exitCode === 0 ? null : t`a shell could not create a process`;
   } catch (error) {
     for (const record of written) records.end(record);
@@ -33,3 +35,27 @@ export async function testLaunch(records: OperationRecords, surroundings: AgentP
     return error.end.kind === 'not-started' ? error.end.reason : describeEnd(error.end, TEST).exitReason;
   }
 }
+
+/** How long a failed monitor waits for the test. A recovery must not wait for a hung disk. */
+const DOUBT_MS = 2000;
+
+/**
+ * Returns an agent class whose failed monitors end as `not-launched` if the host fails the launch test too. A script that
+ * cannot fork or read its tools exits with an arbitrary code, which says nothing about its resource.
+ */
+export const doubtingSickHosts = (
+  scripts: ResourceAgentClass,
+  test: () => Promise<string | null>,
+): ResourceAgentClass => ({
+  run(request) {
+    const run = scripts.run(request);
+    if (request.action !== 'monitor') return run;
+    const plausible = [OCF_EXIT.success, OCF_EXIT.runningPromoted, ...(request.expectedExitCodes ?? [])];
+    const outcome = run.outcome.then(async (ended) => {
+      const hasFailed = ended.status === 'error' || (ended.status === 'done' && !plausible.includes(ended.exitCode));
+      const error = hasFailed ? await within(test(), DOUBT_MS) : null;
+      return error === null ? ended : withoutRun('not-launched', error);
+    });
+    return { outcome, cancel: () => run.cancel() };
+  },
+});

@@ -4,7 +4,7 @@
  * An action succeeds only if the agent exits in time and reports success. After a timeout, a signal or a failure to run
  * the agent, the target's state is unknown.
  */
-import { type Log, NyxError, t, within } from '@nyx/foundation';
+import { errorMessage, type Log, NyxError, t, within } from '@nyx/foundation';
 import {
   type FenceExecutor,
   type FenceRequest,
@@ -103,7 +103,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     const result = isDuplicate
       ? ending('error', t`an operation with the ID ${request.operationId} is already in progress`)
       : await this.#performInTime(request, running).catch((error: unknown) =>
-          ending('error', t`${request.agent} could not be run: ${String(error)}`),
+          ending('error', t`${request.agent} could not be run: ${errorMessage(error)}`),
         );
     if (!isDuplicate) this.#running.delete(request.operationId);
     const { operationId, device, action, target = null } = request;

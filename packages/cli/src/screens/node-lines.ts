@@ -20,8 +20,9 @@ const LOOKS: Readonly<
   'never-seen': ['○', 'dim', 'never seen'],
 };
 
-function lookOf({ overrides }: StatusView, { name, state, links }: NodeStatus): (typeof LOOKS)[NodeState] {
+function lookOf({ overrides }: StatusView, { name, state, links, unfit }: NodeStatus): (typeof LOOKS)[NodeState] {
   if ((state === 'online' || state === 'standby') && isUnresponsive(links)) return ['?', 'warn', 'not responding'];
+  if (unfit && state === 'online') return ['▲', 'warn', 'unfit'];
   const isPaused = overrides.some(({ kind, node }) => kind === 'maintenance' && node === name);
   return isPaused && state === 'online' ? ['◇', 'warn', 'maintenance'] : LOOKS[state];
 }

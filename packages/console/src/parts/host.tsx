@@ -51,12 +51,13 @@ function Frame({ status, node, children }: HostProperties) {
   const states = [
     isSilent ? t.node.unresponsive : t.nodeStates[node.state],
     ...(node.standby && node.state !== 'standby' ? [t.nodeStates.standby] : []),
+    ...(node.unfit ? [t.node.unfit] : []),
     ...(isPaused ? [t.resourceStates.maintenance] : []),
   ];
   return (
     <article
       class="host"
-      data-tone={isSilent || (isPaused && node.state === 'online') ? 'warn' : TONE_OF_NODE[node.state]}
+      data-tone={isSilent || ((isPaused || node.unfit) && node.state === 'online') ? 'warn' : TONE_OF_NODE[node.state]}
     >
       <header>
         <h2>

@@ -129,6 +129,7 @@ export const english = {
     link: (number: number) => `link ${number}`,
     linkDownTo: (link: number, peers: readonly string[]) => `Link ${link} to ${list(peers)} is down`,
     linkDown: 'down',
+    unfit: 'unfit',
     unresponsive: 'not responding',
     links: 'Links',
     nowhere: 'Not running',

@@ -125,6 +125,7 @@ export const japanese: Wording = {
     link: (number) => `リンク ${number}`,
     linkDownTo: (link, peers) => `${list(peers)} へのリンク ${link} が切断されています`,
     linkDown: '切断',
+    unfit: '稼働不適格',
     unresponsive: '応答待ち',
     links: 'リンク',
     nowhere: 'どこでも稼働していません',

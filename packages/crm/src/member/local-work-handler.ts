@@ -26,6 +26,7 @@ import { FenceAgentRuns } from './fencing/agent-runs.ts';
 import { HolderWatch } from './fencing/holder-watch.ts';
 import { PowerCheckHandler } from './fencing/power-check-handler.ts';
 import { LaunchRetries } from './launch-retries.ts';
+import { stopRefusal } from './unfit-refusals.ts';
 
 type LocalReport = Input &
   InputOf<
@@ -98,6 +99,12 @@ export class LocalWorkHandler {
             target: operation.migration.target,
           });
         this.launchRetries.noteOperation(operation);
+        const exitReason = stopRefusal(replica, operation);
+        if (exitReason !== null) {
+          const ending = { status: 'not-launched', exitCode: 1, exitReason, durationMs: 0, detection: null } as const;
+          effects.send.push({ type: 'result', operationId: operation.operationId, ...ending });
+          return;
+        }
         const recurring = operation.kind === 'monitor' && operation.intervalMs > 0;
         effects.agents.push({ type: recurring ? 'schedule' : 'execute', operation });
         return;

@@ -40,7 +40,7 @@ import { avoidingNodes } from '../scheduling/avoided-nodes.ts';
 import { clusterModel, wallClock } from '../scheduling/cluster-model.ts';
 import { type EndedResources, endedResources } from '../scheduling/ended-resources.ts';
 import { outcomeSince } from './outcome.ts';
-import { unfitRefusal } from './unfit-refusals.ts';
+import { targetRefusal, unfitRefusal } from './unfit-refusals.ts';
 
 export interface SubmissionView extends Partition {
   readonly epochMs: number;
@@ -124,6 +124,8 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
       .filter((each) => primitiveOf(configuration, each.resource) === placed)
       .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
   const assignedNodes = assignedNodesIn(plan);
+  const [unfit] = to === null ? assignedNodes.flatMap((node) => targetRefusal(view.state, node) ?? []) : [];
+  if (unfit) return unfit;
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
   const remedy = t`To see why, run: nyxctl ${to === null ? `why ${resource}` : `why ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
   if (to === null && assignedNodes.length === 0)

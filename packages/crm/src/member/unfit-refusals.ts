@@ -1,14 +1,16 @@
 /**
- * Refuses the commands that need agents on a node which cannot launch them. Such a command would stop the resources
- * that need no process for that, and then leave the service half stopped until the node is fenced.
+ * Refuses the commands and stops that need agents on a node which cannot launch them. They would stop the resources that
+ * need no process for that, and then leave a working service half stopped until the node is fenced.
  */
 
 import { namesInState, primitiveOf } from '@nyx/config';
 import type { ClusterCommand } from '@nyx/contract';
 import { primitivesNamed } from '../replicated/apply/names.ts';
-import { type ConfiguredState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { isLeaving } from '../replicated/machines/node-machine.ts';
+import type { Partition } from '../replicated/rules/authority.ts';
+import { type ClusterState, type ConfiguredState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { isFit, isUnfit, isUnlaunchable, unfitReason } from '../replicated/state/fitness.ts';
-import { type Instance, instancesOf, instancesOn } from '../replicated/state/instance.ts';
+import { type Instance, instancesOf, instancesOn, type OperationInFlight } from '../replicated/state/instance.ts';
 import { dependentNames, mayRun } from '../replicated/state/instance-queries.ts';
 import { unmanagedBy } from '../replicated/state/overrides.ts';
 import { phrase, renderPhrase } from '../reporting/phrases.ts';
@@ -18,13 +20,12 @@ import { hasServingRole } from '../scheduling/avoided-nodes.ts';
 /** Returns why an unfit node blocks the command, or `null`. The replicas refuse a change that a disk cannot store. */
 export function unfitRefusal(cluster: ConfiguredState, command: ClusterCommand, self: string): Refusal | null {
   const { state, configuration } = cluster;
-  const target = command.type === 'move' && command.node !== null ? findNode(state, command.node) : undefined;
   const ended = endedBy(cluster, command, self).filter(({ resource, node }) => {
     const placed = primitiveOf(configuration, resource);
     return isNodeOnline(state, node) && !(placed && unmanagedBy(state, configuration, placed, node));
   });
-  const whyNotThere = target && isUnfit(target) && ended.length > 0 && unfitReason(target);
-  if (whyNotThere) return refusalFor('target-unfit', { node: target.name, reason: renderPhrase(whyNotThere) });
+  const unfitTarget = command.type === 'move' && ended.length > 0 && targetRefusal(state, command.node);
+  if (unfitTarget) return unfitTarget;
   const stuck = ended.find((instance) => isUnlaunchable(state, instance));
   const node = stuck && findNode(state, stuck.node);
   if (!stuck || !node) return null;
@@ -34,6 +35,13 @@ export function unfitRefusal(cluster: ConfiguredState, command: ClusterCommand, 
     phrase('cannot-launch-agent', { node: node.name, resource, error: launchFailure?.reason ?? '' });
   const hasSuccessor = state.nodes.some((other) => other !== node && isFit(other));
   return refusalFor('stop-unlaunchable', { node: node.name, resource, reason: renderPhrase(reason), hasSuccessor });
+}
+
+/** Refuses a move to the node if it is unfit. */
+export function targetRefusal(state: ClusterState, name: string | null): Refusal | null {
+  const node = state.nodes.find((each) => each.name === name && isUnfit(each));
+  const reason = node && unfitReason(node);
+  return reason ? refusalFor('target-unfit', { node: node.name, reason: renderPhrase(reason) }) : null;
 }
 
 /** The instances that the command would stop or demote. */
@@ -53,4 +61,21 @@ function endedBy(cluster: ConfiguredState, command: ClusterCommand, self: string
   return all.filter((each) =>
     command.type === 'move' ? each.node !== command.node && hasServingRole(cluster, each) : mayRun(each),
   );
+}
+
+/**
+ * Returns the node's launch error if it must not even try the operation, or else `null`. That covers the stops which no
+ * command announces, as after a changed parameter. A recovery, a shutdown, or a loss of quorum or of a ticket tries anyway.
+ */
+export function stopRefusal(
+  { state, configuration, partitionRole }: Partition,
+  { kind, node }: OperationInFlight,
+): string | null {
+  const record = findNode(state, node);
+  if ((kind !== 'stop' && kind !== 'demote') || !record?.launchError) return null;
+  const isRecovery = instancesOn(state, node).some((each) =>
+    [each.state, each.beforeOperation?.state].includes('failed'),
+  );
+  const hasTickets = configuration?.constraints.some((each) => each.kind === 'ticket');
+  return isRecovery || isLeaving(record) || partitionRole !== 'primary' || hasTickets ? null : record.launchError;
 }

@@ -187,7 +187,7 @@ const REFUSALS = {
   }),
   'change-not-written': ({ node, reason }: With<'node' | 'reason'>) => ({
     code: 'NYX_CLUSTER_NOT_DURABLE',
-    message: t`${node} could not write the change to its disk: ${reason}`,
+    message: t`${node} cannot write changes to its disk: ${reason}`,
     remedy: t`Repair the disk of ${node}, and repeat the command. If the other nodes can run the cluster without ${node}, you can instead stop nyxd there, or run: nyxctl node fence ${node}`,
   }),
   'target-unfit': ({ node, reason }: With<'node' | 'reason'>) => ({
@@ -204,7 +204,7 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_NODE_UNFIT',
     message: t`cannot stop ${resource}: ${reason}`,
     remedy: hasSuccessor
-      ? t`Repair ${node}, and repeat the command. If nyxctl status shows that the other nodes have current data, you can instead run: nyxctl node fence ${node}`
+      ? t`Repair ${node}, and repeat the command. If nyxctl status says that another node takes over, you can instead run: nyxctl node fence ${node}`
       : t`Repair ${node}, and repeat the command.`,
   }),
   'secret-unreadable': ({ node, resource, secret, reason }: With<'node' | 'resource' | 'secret' | 'reason'>) => ({

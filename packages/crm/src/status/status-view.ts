@@ -8,6 +8,7 @@ import { t } from '@nyx/foundation';
 import { isRuledOutWhenReady } from '../health/readiness.ts';
 import { findNode, isInStandby, type NodeRecord, versionOf } from '../replicated/state/cluster-state.ts';
 import { listFailures } from '../replicated/state/failures.ts';
+import { isUnfit } from '../replicated/state/fitness.ts';
 import { knownNodes } from '../replicated/state/instance-queries.ts';
 import { isoTime } from '../replicated/state/journal.ts';
 import { linkOutages } from '../replicated/state/link-outages.ts';
@@ -155,6 +156,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       ...(version !== undefined && { version }),
       state: nodeState(input, name, record),
       standby: !isConfigured || isInStandby(input.state, name),
+      ...(isCurrent && isUnfit(record) && { unfit: true }),
       dc: input.isCurrent && input.state.dc === name,
       links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
       ...(downLinks.length > 0 && { downLinks }),

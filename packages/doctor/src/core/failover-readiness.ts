@@ -17,6 +17,7 @@ import {
 import { describeDuration, joinSentences, listed, listedInFull, t } from '@nyx/foundation';
 import { isFalselyOff, isSlow, usualFix } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
+import { fromStatus } from './finding-kind.ts';
 
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
@@ -324,6 +325,7 @@ export const FAILOVER_READINESS = {
   'drbd-calls-pacemaker': drbdCallsPacemaker,
   'secret-differs': secretDiffers,
   'watchdog-unusable': watchdogUnusable,
+  'node-unfit': fromStatus('NYX_CLUSTER_NODE_UNFIT'),
   'disk-nearly-full': diskNearlyFull,
   'failover-test-failed': failoverTestFailed,
   'fencing-slow': fencingSlow,

@@ -2,6 +2,7 @@
 
 import type { ClusterConfiguration } from '@nyx/config';
 import type { FailoverTestResult, HostFinding, Warning, WitnessStatus } from '@nyx/contract';
+import type { NyxErrorCode } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 import type { OperationEvent } from './stop-time.ts';
 
@@ -57,3 +58,10 @@ export interface FindingKind {
 /** Returns all pairs of items, each pair in list order. */
 export const pairs = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
   items.flatMap((one, index) => items.slice(index + 1).map((other) => [one, other] as const));
+
+/** Repeats the status's warnings with this code. */
+export const fromStatus = (wanted: NyxErrorCode): FindingKind => ({
+  severity: 'warning',
+  look: ({ warnings = [] }) =>
+    warnings.filter(({ code }) => code === wanted).map(({ message, remedy }) => ({ nodes: [], message, remedy })),
+});

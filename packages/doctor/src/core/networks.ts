@@ -2,9 +2,16 @@
 
 import { isInNetwork, isListenAddress, parseNetwork } from '@nyx/config';
 import type { HostFinding } from '@nyx/contract';
-import { listed, type NyxErrorCode, t } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
-import { type Examined, type ExaminedHost, type FindingKind, type Occurrence, pairs } from './finding-kind.ts';
+import {
+  type Examined,
+  type ExaminedHost,
+  type FindingKind,
+  fromStatus,
+  type Occurrence,
+  pairs,
+} from './finding-kind.ts';
 
 const hostOf = ({ hosts }: Examined, node: string): ExaminedHost | undefined =>
   hosts.find((host) => host.node === node);
@@ -104,14 +111,6 @@ const linkDead: FindingKind = {
         message: t`link ${link} between ${one.node} and ${other.node} is down: no traffic gets through`,
         remedy: t`Check the link's cables and switches.`,
       })),
-};
-
-const addressConflict: FindingKind = {
-  severity: 'warning',
-  look: ({ warnings = [] }) =>
-    warnings
-      .filter(({ code }) => code === ('NYX_CLUSTER_ADDRESS_CONFLICT' satisfies NyxErrorCode))
-      .map(({ message, remedy }) => ({ nodes: [], message, remedy })),
 };
 
 const multicastUnused: FindingKind = {
@@ -303,7 +302,7 @@ export const NETWORKS = {
   'port-unusable': portUnusable,
   'heartbeats-filtered': heartbeatsFiltered,
   'link-dead': linkDead,
-  'address-conflict': addressConflict,
+  'address-conflict': fromStatus('NYX_CLUSTER_ADDRESS_CONFLICT'),
   'multicast-unused': multicastUnused,
   'long-packets-lost': longPacketsLost,
   'api-unreachable': apiUnreachable,

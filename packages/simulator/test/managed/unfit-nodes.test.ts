@@ -43,6 +43,7 @@ describe.each(ALL_SICKNESSES)('an idle node with %s', (sickness) => {
     const verdict = () => scene.core('node-1').status().verdict;
     sicken(scene, 'node-2', sickness);
     expect(verdict()).toMatchObject({ state: 'no-redundancy', takeover: null });
+    expect(scene.core('node-1').status().nodes[1]).toMatchObject({ unfit: true });
     scene.runFor(100_000);
     expect(scene.alerts).toEqual([expect.stringContaining('node-2 is unfit')]);
     cure(scene.host('node-2'));
@@ -53,6 +54,7 @@ describe.each(ALL_SICKNESSES)('an idle node with %s', (sickness) => {
   it.each<ClusterCommand>([
     { type: 'standby', nodes: ['node-1'], stopServices: false },
     { type: 'move', resource: 'service', node: 'node-2' },
+    { type: 'move', resource: 'service', node: null },
   ])('refuses $type with the reason and the way out', (command) => {
     const { scene } = probed();
     sicken(scene, 'node-2', sickness);
@@ -93,6 +95,19 @@ describe('an active node that cannot launch agents', () => {
       remedy: expect.stringContaining('nyxctl node fence node-1'),
     });
     expect(scene.core('node-2').status().verdict.headline).toBe('service is running on node-1.');
+  });
+
+  it('keeps its service after a change that would move it, even if some stops need no process', () => {
+    const { scene } = probed();
+    const host = scene.host('node-1');
+    host.launchError = () => null;
+    sicken(scene, 'node-1', 'no launches');
+    const ban = 'constraints:\n  - { locate: service, avoid: node-1, score: must }\n';
+    scene.ask('node-2', { type: 'configure', document: probedDocument(ban), origin: 'test' });
+    scene.runFor(30_000);
+    scene.expectService('node-1');
+    cure(host);
+    scene.runUntil(() => scene.placeOf('web') === 'node-2');
   });
 
   const PINNED = `  job: { agent: "ocf:heartbeat:Dummy" }\nconstraints:\n  - { locate: job, avoid: node-2, score: must }\n`;
