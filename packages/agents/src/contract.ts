@@ -243,7 +243,7 @@ export interface AgentExecutor {
   /** Returns how this node would currently detect a failure of the resource. */
   deathDetection(resource: string): DeathDetection;
 
-  /** Whether the resource had processes at its last successful monitor, and has none now. Launches nothing. */
+  /** Whether the resource has lost all its processes since it last passed a monitor, or since this manager first saw them. Launches nothing. */
   hasExited(resource: string): boolean;
 
   /**

@@ -105,7 +105,7 @@ export class NodeAgentExecutor implements AgentExecutor {
   readonly #listeners = new Set<(report: RecurringReport) => void>();
   /** The last known state of each resource, as the exit code of a monitor. */
   readonly #lastCodes = new Map<string, number | null>();
-  /** The last successful monitor of each resource that had processes then. */
+  /** The last monitor of each resource that had processes, until it is found to work without any. */
   readonly #withProcesses = new Map<string, OperationRequest>();
   #isClosed = false;
 
@@ -261,16 +261,18 @@ export class NodeAgentExecutor implements AgentExecutor {
       const result = operationResult(request, outcome);
       const isInformative = request.action !== 'notify' && !(request.intervalMs > 0 && result.status === 'cancelled');
       if (isInformative) this.#lastCodes.set(request.resource, impliedMonitorCode(request.action, result));
-      if (result.status === 'done') this.#noteProcesses(request, result);
+      this.#noteProcesses(request, result);
       return result;
     });
   }
 
-  #noteProcesses(request: OperationRequest, { exitCode }: OperationResult): void {
+  #noteProcesses(request: OperationRequest, { status, exitCode }: OperationResult): void {
     const { action, resource } = request;
     const isRunning = action === 'monitor' && (exitCode === OCF_EXIT.success || exitCode === OCF_EXIT.runningPromoted);
-    if (isRunning && this.#parts.deathWatch.hasProcesses(request)) this.#withProcesses.set(resource, request);
-    else if (isRunning || CHANGING_ACTIONS.has(action)) this.#withProcesses.delete(resource);
+    // Any monitor counts, because a manager that restarts on a sick host can launch none.
+    if (action === 'monitor' && this.#parts.deathWatch.hasProcesses(request))
+      this.#withProcesses.set(resource, request);
+    else if (status === 'done' && (isRunning || CHANGING_ACTIONS.has(action))) this.#withProcesses.delete(resource);
   }
 
   /** Launches the agent after the operation's start delay, when its turn has come. The timeout begins only then. */

@@ -122,6 +122,7 @@ describe('the configuration', () => {
     cluster.expectService('node-1');
     expect(cluster.core('node-1').configurationDocument().version).toBe(1);
     cluster.host('node-2').disk.condition = 'well';
+    cluster.runUntil(() => cluster.warnings('node-1').length === 0);
     expect(cluster.ask('node-1', configure).acceptance?.version).toBe(2);
   });
 

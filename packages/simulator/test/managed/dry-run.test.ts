@@ -66,21 +66,17 @@ describe('the dry run of a configuration change', () => {
     expect(saidAndDone(cluster, change(terms))).toEqual({ said, done });
   });
 
-  it('reports a new resource as blocked if a gate would hold back its start', () => {
-    const basis = structuredClone(
-      Scene.started({ document: documentOf(TERMS) })
-        .core('node-2')
-        .dryRunBasis(),
-    );
-    basis.state.primary.survivorOnDisk = 'node-1';
-    for (const node of basis.state.nodes) {
-      if (node.name === 'node-1') node.diskError = 'the disk is full';
-      else node.isOnRecord = false;
-    }
-    const command = change({ resources: [...TERMS.resources, 'queue'] });
+  it('reports a resource as blocked if a gate would hold back its start', () => {
+    const cluster = Scene.started({ document: documentOf(TERMS) });
+    cluster.host('node-2').unlaunchable.add('queue');
+    cluster.ask('node-1', change({ resources: [...TERMS.resources, 'queue'] }));
+    cluster.ask('node-1', { type: 'stop', resource: 'queue' });
+    cluster.settle();
+    const [basis, command] = [cluster.core('node-2').dryRunBasis(), { type: 'start', resource: 'queue' } as const];
     expect(
-      dryRunCommand(basis, cachingEnvironment(), command, { by: 'alice', reason: '' }).consequences?.blocked,
-    ).toEqual([{ resource: 'queue', sentence: 'too few nodes can write the cluster membership to disk' }]);
+      dryRunCommand(structuredClone(basis), cachingEnvironment(), command, { by: 'alice', reason: '' }).consequences
+        ?.blocked,
+    ).toEqual([{ resource: 'queue', sentence: expect.stringContaining('node-2') }]);
   });
 
   it('also predicts the moves caused by a standby command', () => {

@@ -198,7 +198,7 @@ describe('an acknowledged request', () => {
     cluster.settle();
     cluster.runFor(2000);
     for (const name of ['node-1', 'node-2'])
-      expect(warned(name)).toEqual([expect.stringMatching(/^node-2 cannot write.*ENOSPC/)]);
+      expect(warned(name)).toEqual([expect.stringMatching(/^node-2 is unfit.*cannot write.*ENOSPC/)]);
     cluster.restartManager('node-2');
     cluster.runFor(5000);
     expect(warned('node-1')).toHaveLength(1);

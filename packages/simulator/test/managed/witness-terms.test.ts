@@ -169,7 +169,7 @@ it.each([HOLDER, STANDBY])('a shutdown is refused if %s cannot store the handove
   scene.ask(HOLDER, { type: 'restart', resource: 'web' });
   scene.runFor(AFTERMATH_MS);
   const { refusal } = scene.ask(HOLDER, { type: 'leave', stopServices: false });
-  expect(refusal?.message).toContain(`cannot be written on ${node}`);
+  expect(refusal?.message).toContain(node === HOLDER ? `cannot be written on ${node}` : `${node} is unfit`);
   scene.expectService(HOLDER);
 });
 
