@@ -6,12 +6,13 @@
  */
 
 import { describeDuration, t } from '@nyx/foundation';
-import type { Effects, InputBody } from '../effects.ts';
+import type { Effects, Input, InputBody } from '../effects.ts';
 import type { MessageOf } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
+import { failedStopsOn } from '../replicated/state/failures.ts';
 import { isUnlaunchable, unfitReason } from '../replicated/state/fitness.ts';
 import { instancesOn } from '../replicated/state/instance.ts';
-import { mayRun } from '../replicated/state/instance-queries.ts';
+import { hasLaunchFailure, mayRun } from '../replicated/state/instance-queries.ts';
 import { type DiskHandler, TEST_TOKEN } from './disk-handler.ts';
 import type { LaunchRetries } from './launch-retries.ts';
 import type { MemberReports } from './member-reports.ts';
@@ -21,6 +22,10 @@ const TEST_EVERY_MS = 10_000;
 const RETEST_EVERY_MS = 1000;
 /** A snapshot may freeze a file system for 30 s, and the waiting writes then need a moment. */
 const HANG_MS = 35_000;
+/** A test that takes this long has met a stall, which can also make a stop time out. */
+const STALL_MS = 5000;
+/** On a host that stalls all the time, a failed stop must still lead to fencing. */
+const RECOVERY_EVERY_MS = 600_000;
 
 const TEST_TIMER = 'fitness/test';
 const DEADLINE_TIMERS = { disk: 'fitness/disk', launch: 'fitness/launch' } as const;
@@ -45,6 +50,9 @@ interface OpenQuery {
 export class FitnessTests {
   readonly #parts: FitnessParts;
   readonly #running = new Set<Test>();
+  /** Since when the tests have been running or failing without a break. */
+  #doubt: { readonly sinceMs: number; readonly wasUnfit: boolean } | null = null;
+  #nextRecoveryMs = Number.NEGATIVE_INFINITY;
   #queries: readonly OpenQuery[] = [];
   /** The interval of the armed timer. `null` until the sweep has ended, which would take a test for a leftover agent. */
   #intervalMs: number | null = null;
@@ -54,12 +62,28 @@ export class FitnessTests {
   }
 
   /** Sees every input, after the rest of the core has handled it. */
-  take(input: InputBody, effects: Effects): void {
+  take(input: Input, effects: Effects): void {
     if (input.type === 'swept') this.#test(effects);
     if (this.#intervalMs === null) return;
     this.#handle(input, effects);
     if (this.#isUnfit && this.#intervalMs > RETEST_EVERY_MS) this.#test(effects);
+    this.#reportRecovery(input.nowMs, effects);
     this.#answerQueries(effects);
+  }
+
+  /** Reports the end of a stall or of unfitness, so that the stops which failed meanwhile get another chance. */
+  #reportRecovery(nowMs: number, effects: Effects): void {
+    if (this.#running.size > 0 || this.#isUnfit) {
+      this.#doubt = { sinceMs: this.#doubt?.sinceMs ?? nowMs, wasUnfit: this.#doubt?.wasUnfit || this.#isUnfit };
+      return;
+    }
+    const { self, replica, reports } = this.#parts;
+    const doubt = this.#doubt;
+    this.#doubt = null;
+    if (!doubt || (!doubt.wasUnfit && nowMs - doubt.sinceMs < STALL_MS) || nowMs < this.#nextRecoveryMs) return;
+    if (!replica.inSync || failedStopsOn(replica.state, self).length === 0) return;
+    this.#nextRecoveryMs = nowMs + RECOVERY_EVERY_MS;
+    reports.observe({ recoveredAfterMs: Math.ceil(nowMs - doubt.sinceMs) + TEST_EVERY_MS }, effects);
   }
 
   #handle(input: InputBody, effects: Effects): void {
@@ -145,8 +169,13 @@ export class FitnessTests {
   }
 
   #takeQuery({ id, resources }: MessageOf<'fitness-query'>, effects: Effects): void {
-    const unchecked = new Set(resources.filter((resource) => this.#parts.launchRetries.check(resource, effects)));
-    this.#queries = [...this.#queries.filter((each) => each.id !== id), { id, unchecked, canLaunchAll: true }];
+    const { self, replica, launchRetries } = this.#parts;
+    const untried = resources.filter((resource) => !hasLaunchFailure(replica.state, resource, self));
+    const unchecked = new Set(untried.filter((resource) => launchRetries.check(resource, effects)));
+    this.#queries = [
+      ...this.#queries.filter((each) => each.id !== id),
+      { id, unchecked, canLaunchAll: untried.length === resources.length },
+    ];
     this.#test(effects);
   }
 

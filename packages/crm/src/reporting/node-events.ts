@@ -48,6 +48,11 @@ export const NODE_EVENTS = {
   ),
   'node-unfit': event<{ reason: Phrase }>('node-unfit', ({ reason }) => renderPhrase(reason)),
   'node-fit': event<OfNode>('node-fit', ({ node }) => t`${node} can store the cluster state and launch agents again`),
+  'failed-stops-cleared': event<{ node: string; resources: Names }>(
+    'node-fit',
+    ({ node, resources }) =>
+      t`the stop of ${listed(resources)} failed while ${node} was stalled or unfit; that has ended, so Nyx probes again instead of fencing`,
+  ),
   'dc-changed': event<{ node: string; previous: string | null }>('dc', ({ node, previous }) =>
     previous === null ? t`${node} is now the DC` : t`${node} took over from ${previous} as the DC`,
   ),

@@ -76,7 +76,7 @@ describe('the dry run of a configuration change', () => {
     expect(
       dryRunCommand(structuredClone(basis), cachingEnvironment(), command, { by: 'alice', reason: '' }).consequences
         ?.blocked,
-    ).toEqual([{ resource: 'queue', sentence: expect.stringContaining('node-2') }]);
+    ).toEqual([{ resource: 'queue', sentence: 'the resource may still be running or promoted on another node' }]);
   });
 
   it('also predicts the moves caused by a standby command', () => {

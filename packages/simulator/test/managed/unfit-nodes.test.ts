@@ -9,6 +9,7 @@ import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
 
 const UNFIT = 'NYX_CLUSTER_NODE_UNFIT';
+const FAILS = { exitCode: 1, takesEffect: false };
 const probedDocument = (extra = '', nodeCount = 2): string => document(extra, nodeCount, { hasClientProbe: true });
 
 const SICKNESSES = {
@@ -185,12 +186,31 @@ it('moves a service that does not answer on a failed disk, without fencing', () 
   expect(scene.fenced).toEqual([]);
 });
 
-it('fences no node for a stop that fails while all disks hang', () => {
-  const { scene } = probed({ agent: ({ kind }) => (kind === 'stop' ? { exitCode: 1, takesEffect: false } : null) });
-  for (const host of scene.cluster.hosts) SICKNESSES['a hung disk'](host);
+it.each([
+  [30_000, ['node-1']],
+  [30_000, ['node-1', 'node-2']],
+  [125_000, ['node-1', 'node-2']],
+])('fences no node for a stop that fails during a hang of %i ms on %j', (hangMs, nodes) => {
+  let isHung = false;
+  const { scene } = probed({ agent: ({ kind }) => (isHung && kind === 'stop' ? FAILS : null) });
+  // The peer recovers first.
+  for (const [index, name] of nodes.entries()) scene.host(name).disk.hungUntilMs = scene.nowMs + hangMs - 1000 * index;
+  isHung = true;
   scene.crash('web');
-  scene.runFor(90_000);
+  scene.runFor(hangMs);
+  isHung = false;
+  scene.runUntil(() => scene.placeOf('web') !== null);
   expect(scene.fenced).toEqual([]);
+});
+
+it('fences a node whose stop keeps failing, although its disk keeps stalling', () => {
+  const { scene } = probed({ agent: ({ kind }, node) => (node === 'node-1' && kind === 'stop' ? FAILS : null) });
+  scene.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });
+  for (let stalls = 0; stalls < 4; stalls++) {
+    scene.host('node-1').disk.hungUntilMs = scene.nowMs + 10_000;
+    scene.runFor(10_070);
+  }
+  scene.expectService('node-2');
 });
 
 describe('with DRBD', () => {

@@ -41,8 +41,8 @@ export interface Obstruction {
   readonly reason: Phrase;
   /** The ids of the primitives that are down, or whose writes wait. */
   readonly down: readonly string[];
-  /** The resources whose agents the node would have to launch. */
-  readonly unlaunchable: readonly string[];
+  /** Lists the resources whose agents the node would have to launch. */
+  readonly unlaunchable: () => readonly string[];
 }
 
 /** Returns what the node obstructs. That is nothing while it, or a resource on it, is in the operator's hands. */
@@ -57,7 +57,34 @@ export function obstructionsBy(view: ObstructionView, node: NodeRecord): readonl
     .some((placed) => unmanagedBy(state, configuration, placed, node.name) !== null);
   if (isInMaintenance || hasUnmanaged) return [];
   const { services } = serviceLayout(configuration);
-  return [...blockedClaims(view, node), ...services.flatMap((service) => blockedRecovery(view, node, service) ?? [])];
+  const suspect = asSuspect(view, node);
+  const recoveries = services.flatMap((service) => blockedRecovery(view, suspect, service) ?? []);
+  return [...blockedClaims(view, node), ...recoveries];
+}
+
+/** The facts about a node that are the same for every service. */
+interface Suspect {
+  readonly node: NodeRecord;
+  /** Whether it is unfit and serves nothing. */
+  readonly isDispensable: boolean;
+  /** The instances that the plan stops or demotes there, and whose agents cannot be launched. */
+  readonly stuck: readonly string[];
+  /** Whether an `on-fail` setting leaves one of them to the operator. */
+  readonly isOperators: boolean;
+}
+
+function asSuspect(view: ObstructionView, node: NodeRecord): Suspect {
+  const { state, configuration, plan } = view;
+  const instances = instancesOn(state, node.name);
+  const stuck = instances
+    .filter((each) => isUnlaunchable(state, each) && stopsOrDemotes(plan, each.resource, node.name))
+    .map(({ resource }) => resource);
+  return {
+    node,
+    isDispensable: isUnfit(node) && !instances.some((each) => hasServingRole(view, each)),
+    stuck,
+    isOperators: stuck.some((resource) => forbidsRecovery(primitiveOf(configuration, resource))),
+  };
 }
 
 /** A claim needs the disk of every member, and the claiming node needs processes to make it and to resume I/O. */
@@ -78,7 +105,7 @@ function blockedClaims(view: ObstructionView, node: NodeRecord): readonly Obstru
     .map(([resource, members]) => ({
       reason: phrase('target-blocks-claim', { target: node.name, resource }),
       down: members.map(({ primitive }) => primitive.id),
-      unlaunchable: [],
+      unlaunchable: () => [],
     }));
 }
 
@@ -90,33 +117,33 @@ function replicasOf({ configuration }: ConfiguredState, resource: string, nodes:
 const isInSync = ({ connection, disk }: ReplicatedCopy): boolean => connection === 'Connected' && disk === 'UpToDate';
 
 /** A recovery needs a stop, a demotion or a probe wherever the service may be. */
-function blockedRecovery(view: ObstructionView, node: NodeRecord, service: ServiceDefinition): Obstruction | null {
+function blockedRecovery(view: ObstructionView, suspect: Suspect, service: ServiceDefinition): Obstruction | null {
   const { state, configuration } = view;
+  const { node } = suspect;
   const own = instancesOfTops(view, service.parts);
-  const down = downPrimitives(view, node, service, own);
+  const down = downPrimitives(view, suspect, service, own);
   if (down.length === 0) return null;
   const dependents = new Set(own.flatMap(({ resource }) => dependentNames(configuration, resource)));
   const related = [...new Set([...own, ...instancesOf(state, [...dependents])])];
   const isProgressing = related.some(
     (each) => !isUnlaunchable(state, each) && each.pending.some(({ kind }) => kind !== 'monitor'),
   );
-  // An instance of another service can be in the way too, as under an anti-colocation.
   const isOnlySilent = down.every((id) => own.some((each) => idOf(each) === id && isWorking(view, each)));
-  const inTheWay = instancesOn(state, node.name).filter((each) => {
-    if (!isUnlaunchable(state, each)) return false;
-    if (own.includes(each) && hasServingRole(view, each)) return true;
-    if (isOnlySilent) return false;
-    return own.includes(each) && each.state === 'unknown'
-      ? !isDiscoveryDisabled(state, configuration, each.resource, node.name)
-      : stopsOrDemotes(view.plan, each.resource, node.name);
-  });
-  if (isProgressing || inTheWay.length === 0) return null;
-  const isOperators = (each: Instance): boolean => forbidsRecovery(primitiveOf(configuration, each.resource));
-  if (inTheWay.some(isOperators)) return null;
+  const needsProbe = (each: Instance): boolean =>
+    !isOnlySilent && each.state === 'unknown' && !isDiscoveryDisabled(state, configuration, each.resource, node.name);
+  const inTheWay = own
+    .filter((each) => each.node === node.name && isUnlaunchable(state, each))
+    .filter((each) => hasServingRole(view, each) || needsProbe(each))
+    .map(({ resource }) => resource);
+  // An instance of another service can be in the way too, as under an anti-colocation.
+  const stuck = isOnlySilent ? [] : suspect.stuck;
+  if (isProgressing || inTheWay.length + stuck.length === 0) return null;
+  if (stuck.length > 0 && suspect.isOperators) return null;
+  if (inTheWay.some((resource) => forbidsRecovery(primitiveOf(configuration, resource)))) return null;
   return {
     reason: phrase('target-blocks-recovery', { target: node.name, service: service.id }),
     down,
-    unlaunchable: inTheWay.map(({ resource }) => resource),
+    unlaunchable: () => [...new Set([...inTheWay, ...stuck])],
   };
 }
 
@@ -125,7 +152,7 @@ const idOf = ({ resource }: Instance): string => withoutNumber(resource);
 /** Returns the service's primitives that are known to be down. `instances` are those of all its parts. */
 function downPrimitives(
   view: ObstructionView,
-  node: NodeRecord,
+  { isDispensable }: Suspect,
   { id, resources, dependencies }: ServiceDefinition,
   instances: readonly Instance[],
 ): readonly string[] {
@@ -134,10 +161,9 @@ function downPrimitives(
   if (probe === 'answered') return [];
   const working = new Set(instances.filter((each) => isWorking(view, each)).map(idOf));
   // The first start of a new resource is no recovery, and is not worth the services that work on the node.
-  const isIdle = (): boolean => !instancesOn(state, node.name).some((each) => hasServingRole(view, each));
   const hasRun = new Set(instances.filter(({ resource }) => resource in state.lastNode).map(idOf));
   const expected = [...resources, ...dependencies].filter(
-    (each) => placedPrimitive(configuration, each)?.meta.critical && (hasRun.has(each) || (isUnfit(node) && isIdle())),
+    (each) => placedPrimitive(configuration, each)?.meta.critical && (hasRun.has(each) || isDispensable),
   );
   const missing = expected.filter((each) => !working.has(each));
   // Silence is expected while a member is stopped, which may be on purpose.

@@ -13,13 +13,14 @@ import { isLeaving } from '../../replicated/machines/node-machine.ts';
 import type { MessageBody } from '../../replicated/messages/messages.ts';
 import {
   type ClusterState,
+  findNode,
   isNodeFabricFenced,
   isNodeOnline,
   type NodeRecord,
 } from '../../replicated/state/cluster-state.ts';
 import { failedStopsOn } from '../../replicated/state/failures.ts';
 import { isFencingRequested, isUnderFencingOrder, pendingFencing } from '../../replicated/state/fencing-operation.ts';
-import { isFit, isUnfitForAny, unfitSeq } from '../../replicated/state/fitness.ts';
+import { isFit, isUnfit, isUnfitForAny, unfitSeq } from '../../replicated/state/fitness.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
 import { curedByFencing, type ObstructionView, obstructionsBy } from './obstructions.ts';
 import type { FencingNeed } from './targets.ts';
@@ -76,7 +77,7 @@ export class UnfitWatch {
   /** Whether a fencing may be about to begin, so that the cluster has not settled. */
   isDeciding(state: ClusterState): boolean {
     return this.#current.some(([target, { replies }]) =>
-      successorsOf(state, target).some((name) => !replies.has(name)),
+      [target, ...successorsOf(state, target)].some((name) => !replies.has(name)),
     );
   }
 
@@ -104,9 +105,15 @@ export class UnfitWatch {
         suspect.queryDueMs = nowMs + QUERY_EVERY_MS;
         effects.send.push({ type: 'fitness-query', id: suspect.queryId, resources: [...resources] });
       }
+      // The target's own reply follows its report of a recovery, which can make the fencing needless.
+      if (!suspect.replies.has(target)) return [];
       return successors.filter((name) => suspect.replies.get(name));
     };
-    const due = needs.filter(({ target }) => !isForFailedStop(state, target) || tested(target, 0, []).length > 0);
+    const due = needs.filter(
+      ({ target }) =>
+        !isForFailedStop(state, target) ||
+        tested(target, isUnfit(findNode(state, target)) ? GRACE_MS : 0, []).length > 0,
+    );
     const claimed = [...this.#claimedMs].flatMap(([resource, atMs]) => (nowMs - atMs < CLAIM_LASTS_MS ? resource : []));
     const unfit = state.nodes
       .filter((node) => isUnfitForAny(state, node) && !needs.some(({ target }) => target === node.name))
@@ -141,7 +148,7 @@ function unfitNeed(view: ObstructionView, node: NodeRecord, tested: TestedSucces
   const target = node.name;
   const obstructions = obstructionsBy(view, node);
   const expected = curedByFencing(view, node, obstructions, successorsOf(state, target));
-  const cured = expected && curedByFencing(view, node, obstructions, tested(target, GRACE_MS, expected.unlaunchable));
+  const cured = expected && curedByFencing(view, node, obstructions, tested(target, GRACE_MS, expected.unlaunchable()));
   return cured ? { target, reason: cured.reason, causeSeq: unfitSeq(state, target) } : null;
 }
 

@@ -431,6 +431,8 @@ export const Observed = Type.Object({
   disk: Type.Optional(Nullable(Type.String())),
   /** Why the sender cannot launch agents, or null if it can again. */
   launchError: Type.Optional(Nullable(Type.String())),
+  /** The sender has just recovered from a stall or from being unfit, which lasted at most this long. */
+  recoveredAfterMs: Type.Optional(Count),
   /** All resources that the sender cannot monitor, and whose processes have exited. */
   exitedResources: Type.Optional(Type.Array(Name)),
   /** The sender's local network failure, or null if the failure has ended. */

@@ -33,13 +33,14 @@ export const listFailures = ({ instances }: ClusterState): readonly ListedFailur
       at: isoTime(latest.lastChangeMs ?? 0),
     }));
 
-/** Clears the failures of an instance. If its node is online, the instance is also probed again. */
-export function cleanUpInstance(state: ClusterState, resource: string, node: string): void {
-  const instance = findInstance(state, resource, node);
-  if (!instance) return;
-  clearFailures(instance);
-  forgetRetries(state, resource);
-  if (isNodeOnline(state, node)) sendEvent(instance, 'REPROBE');
+/** Clears the failures of these instances. Those whose node is online are also probed again. */
+export function cleanUpInstances(state: ClusterState, keys: readonly InstanceKey[]): void {
+  const instances = keys.flatMap(({ resource, node }) => findInstance(state, resource, node) ?? []);
+  forgetRetries(state, instances);
+  for (const instance of instances) {
+    clearFailures(instance);
+    if (isNodeOnline(state, instance.node)) sendEvent(instance, 'REPROBE');
+  }
 }
 
 export const hasFailedStop = ({ state, history }: Instance): boolean =>

@@ -61,8 +61,8 @@ export function noteFencedRetries(state: WithRetries & { instances: Instance[] }
   );
 }
 
-/** Forgets the retries that concern the resource, so that its next failure begins a new incident. */
-export function forgetRetries(state: WithRetries, resource: string): void {
-  const affected = new Set(retriesOf(state, resource));
+/** Forgets the retries that concern the instances, so that their next failure begins a new incident. */
+export function forgetRetries(state: WithRetries, instances: readonly Instance[]): void {
+  const affected = new Set(instances.flatMap(({ resource }) => retriesOf(state, resource)));
   if (affected.size > 0) state.retries = state.retries.filter((each) => !affected.has(each));
 }

@@ -20,7 +20,7 @@ import {
   onlineNames,
   versionOf,
 } from '../../state/cluster-state.ts';
-import { cleanUpInstance } from '../../state/failures.ts';
+import { cleanUpInstances } from '../../state/failures.ts';
 import { removedInstances } from '../../state/instance-queries.ts';
 import { type WallClock, writeTrigger } from '../../state/journal.ts';
 import { ticketChanges } from '../../state/tickets.ts';
@@ -153,16 +153,20 @@ export function decideCleanup(
     then() {
       if (resource === null) {
         if (!skipsFenceDevices) trustDevicesAgain(state, configuration);
-        for (const removed of removedInstances(state, configuration)) {
-          if (removed.state === 'failed' && (node === null || node === removed.node))
-            cleanUpInstance(state, removed.resource, removed.node);
-        }
+        const removed = removedInstances(state, configuration);
+        cleanUpInstances(
+          state,
+          removed.filter((each) => each.state === 'failed' && (node === null || node === each.node)),
+        );
       }
-      for (const placed of primitives) {
-        for (const name of node === null ? known : [node]) {
-          for (const recorded of namesInState(configuration, placed)) cleanUpInstance(state, recorded, name);
-          state.agentAttributes = withoutBan(state.agentAttributes, placed.primitive.id, name);
-        }
+      const names = primitives.flatMap((placed) => namesInState(configuration, placed));
+      for (const name of node === null ? known : [node]) {
+        cleanUpInstances(
+          state,
+          names.map((recorded) => ({ resource: recorded, node: name })),
+        );
+        for (const { primitive } of primitives)
+          state.agentAttributes = withoutBan(state.agentAttributes, primitive.id, name);
       }
     },
   };

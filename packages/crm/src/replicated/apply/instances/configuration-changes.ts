@@ -14,10 +14,11 @@ import { judgeResult } from '@nyx/scheduler/replay';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { operationModels } from '../../rules/operation-settings.ts';
 import { type ClusterState, type CommittedState, withCommitted } from '../../state/cluster-state.ts';
-import { cleanUpInstance } from '../../state/failures.ts';
+import { cleanUpInstances } from '../../state/failures.ts';
 import {
   clearFailures,
   type InstanceKey,
+  instancesOf,
   removeBlankInstances,
   sendEvent,
   setStartParameters,
@@ -103,10 +104,8 @@ function retryCorrected(state: ClusterState, before: ClusterConfiguration, after
       .filter(({ failures, launchFailure }) => failures.length > 0 || launchFailure !== null)
       .map(({ resource }) => resource),
   );
-  for (const resource of failed) {
-    if (definitionOf(before, resource) === definitionOf(after, resource)) continue;
-    for (const { name } of state.nodes) cleanUpInstance(state, resource, name);
-  }
+  const corrected = [...failed].filter((resource) => definitionOf(before, resource) !== definitionOf(after, resource));
+  cleanUpInstances(state, instancesOf(state, corrected));
 }
 
 /** Cleans up each resource whose maintenance mode has ended: an operator may have changed it while it was not monitored. */
@@ -117,12 +116,12 @@ function probeAfterMaintenance(
 ): void {
   if (!before.some(({ kind }) => kind === 'maintenance')) return;
   const now = effectiveOverrides(state, configuration);
-  for (const placed of placedPrimitives(configuration)) {
-    for (const { name } of state.nodes) {
-      if (!maintenanceOf(before, placed, name) || maintenanceOf(now, placed, name)) continue;
-      for (const resource of namesInState(configuration, placed)) cleanUpInstance(state, resource, name);
-    }
-  }
+  const released = placedPrimitives(configuration).flatMap((placed) =>
+    instancesOf(state, namesInState(configuration, placed)).filter(
+      ({ node }) => maintenanceOf(before, placed, node) && !maintenanceOf(now, placed, node),
+    ),
+  );
+  cleanUpInstances(state, released);
 }
 
 /** Selects the instances of globally unique clones that are not unique in `after`. */

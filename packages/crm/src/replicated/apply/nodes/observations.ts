@@ -1,13 +1,16 @@
 /** Applies what nodes report about themselves and their ring, such as links, quorum, absent nodes and local errors. */
 
+import { primitiveOf } from '@nyx/config';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import { renderPhrase } from '../../../reporting/phrases.ts';
 import type { ReplicatedCopy } from '../../messages/agent-messages.ts';
 import type { MessageOf, Observed } from '../../messages/messages.ts';
 import { findNode, type NodeRecord } from '../../state/cluster-state.ts';
-import { listFailures } from '../../state/failures.ts';
+import { cleanUpInstances, failedStopsOn, listFailures } from '../../state/failures.ts';
+import { isUnderFencingOrder } from '../../state/fencing-operation.ts';
 import { unfitReason } from '../../state/fitness.ts';
 import { clearFailures, instanceRecord } from '../../state/instance.ts';
+import { instanceHistory } from '../../state/instance-queries.ts';
 import { isoTime, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { linkDownSince } from '../../state/link-outages.ts';
 import type { ApplyContext } from '../context.ts';
@@ -34,6 +37,7 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   }
   const node = findNode(state, sender);
   if (node) noteFitness(context, node, observed);
+  if (observed.recoveredAfterMs !== undefined) repeatFailedStops(context, writer.epochMs - observed.recoveredAfterMs);
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
   if (node && observed.alertError !== undefined) node.alertError = observed.alertError;
   if (node && observed.fullDisk !== undefined) node.fullDisk = observed.fullDisk;
@@ -57,6 +61,24 @@ function noteFitness({ state, writer }: ApplyContext, node: NodeRecord, observed
       ? { code: 'node-fit', parameters: { node: node.name } }
       : { code: 'node-unfit', parameters: { reason } };
   writeTrigger(state, writer, { ...event, node: node.name });
+}
+
+/** A stop that failed on a sick host says little about the recovered one, so a probe decides again. */
+function repeatFailedStops({ state, configuration, writer, sender: node }: ApplyContext, sinceMs: number): void {
+  if (!configuration || isUnderFencingOrder(state, node)) return;
+  const resources = failedStopsOn(state, node).filter((resource) => {
+    const stop = instanceHistory(state, resource, node).findLast(({ operation }) => operation === 'stop');
+    return (
+      (stop?.lastChangeMs ?? 0) >= sinceMs &&
+      primitiveOf(configuration, resource)?.primitive.operations.stop.onFail === null
+    );
+  });
+  if (resources.length === 0) return;
+  cleanUpInstances(
+    state,
+    resources.map((resource) => ({ resource, node })),
+  );
+  writeTrigger(state, writer, { code: 'failed-stops-cleared', parameters: { node, resources }, node });
 }
 
 /** A resource can fail this long before its network failure is detected: the kernel reports a lost address at once. */
