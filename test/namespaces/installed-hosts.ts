@@ -14,6 +14,7 @@ import { LOOK_EVERY_MS, type SystemdHost, skipReasonForSystemd } from './systemd
 const PREPARE = `mkdir -p /srv/page /srv/nyx
 echo "served by $(hostname)" >/srv/page/index.html
 echo 'server { listen 80 default_server; root /srv/nyx; }' >/etc/nginx/sites-available/default
+echo 'server { listen 127.0.0.1:8079; return 200 ok; }' >/etc/nginx/conf.d/monitor.conf
 echo 'add_header X-Nyx-Node $hostname;' >/etc/nginx/conf.d/node.conf`;
 
 /** On a busy test machine, a restart of nyxd can take longer than the 15 s that peers wait by default. */
