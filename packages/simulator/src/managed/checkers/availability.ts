@@ -12,6 +12,7 @@ import type { FenceOrder } from '../world/fence-devices.ts';
 import type { AgentEnding } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { thingOf } from '../world/things.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
 import { essentialMembers, servesOn } from './true-verdict.ts';
 import { hasMostVotes } from './votes.ts';
@@ -99,7 +100,7 @@ export class ServiceIsAvailable implements ManagedChecker {
 
   get #members(): readonly PlacedPrimitive[] {
     const all = this.#configuration ? placedPrimitives(this.#configuration) : [];
-    return all.filter(({ primitive }) => this.#service.resources.includes(primitive.id));
+    return all.filter(({ primitive }) => this.#service.resources.includes(thingOf(primitive.id)));
   }
 
   #serves(host: ManagedHost, placed: PlacedPrimitive): boolean {

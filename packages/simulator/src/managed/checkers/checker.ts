@@ -55,7 +55,7 @@ export interface ManagedChecker {
   readonly needsNoFencingOnFailure?: boolean;
   /** How many times the checker has tested its property in a situation where the property applied. */
   evaluations: number;
-  /** Called when a resource starts or stops running on a host. */
+  /** Called when a thing (see `things.ts`) starts or stops running on a host. */
   onActive?(host: ManagedHost, resource: string, isActive: boolean): void;
   /** Called when an instance becomes promoted on a host, or stops being promoted. */
   onPromoted?(host: ManagedHost, resource: string, isPromoted: boolean): void;

@@ -7,6 +7,7 @@ import { Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor, promotionsAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { thingOf } from '../world/things.ts';
 import type { ManagedChecker } from './checker.ts';
 import { disregardedHosts } from './unfenced-starts.ts';
 import { continuesByWitness } from './votes.ts';
@@ -52,7 +53,10 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
   onOperation(host: ManagedHost, { operation, resource }: OperationInFlight): void {
     // Restarting in place is safe: the other side of a partition fences this host before starting a resource that last
     // ran here.
-    if (operation !== (nodesAllowedFor(resource) > 1 ? 'promote' : 'start') || this.#lastHost.get(resource) === host)
+    if (
+      operation !== (nodesAllowedFor(resource) > 1 ? 'promote' : 'start') ||
+      this.#lastHost.get(thingOf(resource)) === host
+    )
       return;
     // Like a start of a clone, a promotion that is not exclusive is judged by the number of instances alone.
     if (promotionsAllowedFor(resource) > 1) return;

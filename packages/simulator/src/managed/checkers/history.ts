@@ -61,9 +61,10 @@ export class HistoryFollowsConstraints implements ManagedChecker {
     this.#log({ type: 'end', ...place, operation, exitCode: ending.status === 'done' ? ending.exitCode : null });
   }
 
-  onActive({ name }: ManagedHost, resource: string, isActive: boolean): void {
-    if (!isActive && !ENDING.includes(this.#running.get(`${name} ${resource}`)))
-      this.#log({ type: 'crash', node: name, resource });
+  onActive({ name, agents }: ManagedHost, thing: string, isActive: boolean): void {
+    const resources = agents?.namesOf(thing) ?? [];
+    if (isActive || resources.some((resource) => ENDING.includes(this.#running.get(`${name} ${resource}`)))) return;
+    for (const resource of resources) this.#log({ type: 'crash', node: name, resource });
   }
 
   onPowerLoss({ name }: ManagedHost): void {

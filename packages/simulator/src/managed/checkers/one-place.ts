@@ -1,4 +1,7 @@
-/** Checks that an exclusive resource runs on at most one host, and a clone on no more hosts than it has instances. */
+/**
+ * Checks that an exclusive resource runs on at most one host, and a clone on no more hosts than it has instances. It counts
+ * the things on the hosts, so a copy under a former name counts too.
+ */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor, promotionsAllowedFor } from '../world/documents.ts';

@@ -9,6 +9,7 @@ import { nodesAllowedFor, PAGER } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagerProcess } from '../world/manager-process.ts';
+import { Things } from '../world/things.ts';
 import type { ManagedChecker } from './checker.ts';
 
 interface Reading {
@@ -40,7 +41,7 @@ export class AlertsAreTrue implements ManagedChecker {
    * Resources that were really active or promoted on too many nodes, so that a multiple-active alert about them is
    * true. This happens when a test starts extra copies or a fabric-fenced node keeps running.
    */
-  readonly #twice = new Set<string>();
+  readonly #twice = new Things();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;

@@ -6,6 +6,7 @@ import type { StatusView } from '@nyx/crm/core';
 import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { thingOf } from '../world/things.ts';
 import type { ManagedChecker } from './checker.ts';
 import { exclusiveResources } from './unfenced-starts.ts';
 import { hasWitness } from './votes.ts';
@@ -73,7 +74,7 @@ export class ReportedStatusIsTrue implements ManagedChecker {
   #falseResourceReports(host: ManagedHost, id: string, state: string, activeOn: readonly string[]): readonly string[] {
     if (state !== 'stopped' && state !== 'started') return [];
     this.evaluations++;
-    const isOwn = (resource: string): boolean => resource === id || resource.startsWith(`${id}:`);
+    const isOwn = (thing: string): boolean => thing.split(':')[0] === thingOf(id);
     const places = this.#cluster.hosts
       .filter(({ agents }) => [...(agents?.active ?? [])].some(isOwn))
       .map(({ name }) => name);

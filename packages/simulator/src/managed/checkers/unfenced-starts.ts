@@ -6,6 +6,7 @@ import { isMember, type ManagerCore, type OperationInFlight, placedPrimitives } 
 import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { thingOf } from '../world/things.ts';
 import { continuesByWitness, hasMostVotes } from './votes.ts';
 
 /** True if the configuration that the host knows lets it start the resource now, without waiting for fencing. */
@@ -31,7 +32,7 @@ export function exclusiveResources({ agents }: ManagedHost, { configuration }: M
   return [...(agents?.active ?? [])].filter(
     (resource) =>
       agents?.promoted.has(resource) ||
-      (nodesAllowedFor(resource) === 1 && !weak.some(({ primitive }) => primitive.id === resource)),
+      (nodesAllowedFor(resource) === 1 && !weak.some(({ primitive }) => thingOf(primitive.id) === resource)),
   );
 }
 
@@ -58,12 +59,12 @@ export class UnfencedStarts {
   note(host: ManagedHost, { operation, resource, migration }: OperationInFlight): void {
     if (operation !== 'start' && operation !== 'migrate_to') return;
     const target = migration ? this.#cluster.host(migration.target) : host;
-    this.#disregarded.set(`${resource} ${target.name}`, disregardedHosts(this.#cluster, host, resource));
+    this.#disregarded.set(`${thingOf(resource)} ${target.name}`, disregardedHosts(this.#cluster, host, resource));
     // After a merge, a copy from the time of the partition excuses no further start.
     for (const other of this.#cluster.hosts) {
       if (other === target || !host.manager || !isInRing(host.manager.core, other.name)) continue;
       const remaining = this.#of(resource, other).filter((each) => each !== target);
-      this.#disregarded.set(`${resource} ${other.name}`, remaining);
+      this.#disregarded.set(`${thingOf(resource)} ${other.name}`, remaining);
     }
   }
 
@@ -73,6 +74,6 @@ export class UnfencedStarts {
   }
 
   #of(resource: string, host: ManagedHost): readonly ManagedHost[] {
-    return this.#disregarded.get(`${resource} ${host.name}`) ?? [];
+    return this.#disregarded.get(`${thingOf(resource)} ${host.name}`) ?? [];
   }
 }

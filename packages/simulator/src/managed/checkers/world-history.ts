@@ -3,6 +3,7 @@ import type { InputBody, OperationInFlight } from '@nyx/crm/core';
 import { entryOf } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { thingOf } from '../world/things.ts';
 import type { ManagedChecker } from './checker.ts';
 
 /** Covers the detection of a lost node, a new ring, and the synchronization of its managers, at the default timing. */
@@ -25,11 +26,11 @@ export interface InstanceHistory {
   startedMs: number;
 }
 
-const primitiveOf = (resource: string): string => resource.split(':')[0] ?? '';
+const primitiveOf = (resource: string): string => thingOf(resource).split(':')[0] ?? '';
 
 /** True if any instance of the primitive has the role on the host. */
 export const hasRoleOn = ({ agents }: ManagedHost, id: string, role: 'active' | 'promoted'): boolean =>
-  [...(agents?.[role] ?? [])].some((resource) => primitiveOf(resource) === id);
+  [...(agents?.[role] ?? [])].some((resource) => primitiveOf(resource) === thingOf(id));
 
 export class WorldHistory implements ManagedChecker {
   readonly property = 'the true history is recorded';

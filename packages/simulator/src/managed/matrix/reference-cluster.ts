@@ -26,7 +26,7 @@ export type Arbiter = (typeof ARBITERS)[number];
 
 const idsOf = (arbiter: Arbiter): readonly number[] => (arbiter === 'three-nodes' ? [1, 2, 3] : [1, 2]);
 
-function referenceDocument(arbiter: Arbiter): string {
+export function referenceDocument(arbiter: Arbiter): string {
   const ids = idsOf(arbiter);
   const bans = ids
     .slice(2)

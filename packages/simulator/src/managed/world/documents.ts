@@ -4,6 +4,7 @@
  */
 import type { RareSetting, SettingPlace } from './rare-settings.ts';
 import { rackAttributeOf, type Shape, shapeResourceLines } from './shapes.ts';
+import { thingOf } from './things.ts';
 import { type TicketTerms, ticketConstraint } from './tickets.ts';
 
 export interface WitnessTerms {
@@ -96,7 +97,7 @@ const CLONE_PLACES: Readonly<Record<string, number>> = {
   beacon: 2,
 };
 /** The IDs of a generated shape add a suffix to these names, as in `cache-b`. */
-const kindOf = (resource: string): string => resource.replace(/-[a-z]\d?$/, '');
+const kindOf = (resource: string): string => thingOf(resource).replace(/-[a-z]\d?$/, '');
 /**
  * Returns on how many nodes the resource may run at once. Each instance of a unique clone counts as a separate
  * resource.
@@ -122,7 +123,7 @@ const AGENTS: Readonly<Record<string, string>> = {
   [DATA]: 'ocf:linbit:drbd',
 };
 
-export const agentOf = (resource: string): string => AGENTS[resource] ?? 'ocf:heartbeat:Dummy';
+export const agentOf = (resource: string): string => AGENTS[thingOf(resource)] ?? 'ocf:heartbeat:Dummy';
 
 const isUnmanaged = ({ unmanaged }: DocumentTerms, resource: string): boolean =>
   unmanaged !== 'all' && unmanaged.includes(resource);

@@ -5,15 +5,18 @@
  * A primary without its peer is frozen, and a promotion without the peer waits, until the claim is acknowledged. The
  * handler and `drbdsetup` are processes, so a host that cannot launch any neither claims nor releases.
  */
+import { replicatedDisks } from '@nyx/config';
 import { findAttribute, type OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from '../checkers/checker.ts';
-import { DATA, SERVICE_MEMBERS } from './documents.ts';
+import { DATA } from './documents.ts';
 import type { AgentEnding, AgentRun } from './host-agents.ts';
 import type { ManagedCluster } from './managed-cluster.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
+import { thingOf } from './things.ts';
 
+const MOUNT = 'disk';
 const REVIEW_MS = 1000;
 const RESYNC_MS = 2000;
 /** The agent updates the promotion score in each monitor. This is the interval for a secondary. */
@@ -27,6 +30,8 @@ class Replica {
   disk: 'UpToDate' | 'Consistent' | 'Inconsistent' | null = null;
   wasUpToDate = false;
   isPromoting = false;
+  /** The name under which the agent last ran. */
+  resource = DATA;
   scoredMs = 0;
 }
 
@@ -77,9 +82,16 @@ export class DrbdVolume implements ManagedChecker {
     return canConnect || replica.wasUpToDate || this.#ahead === host || this.#promotesConsistent;
   }
 
-  /** Returns how the volume holds up an agent: a promotion needs the claim, and a frozen volume cannot be unmounted. */
+  /**
+   * Returns how the volume holds up an agent. A promotion needs the claim, and a mount needs the promotion. A mounted
+   * volume cannot be demoted or stopped, and a frozen one cannot be unmounted.
+   */
   gateOf(host: ManagedHost, { resource, operation }: OperationInFlight): Pick<AgentRun, 'gate'> {
-    if (resource === DATA && operation === 'promote') {
+    const thing = thingOf(resource);
+    if (thing === DATA && (operation === 'demote' || operation === 'stop'))
+      return { gate: () => (host.agents?.active.has(MOUNT) ? 'closed' : 'open') };
+    if (thing === MOUNT && operation === 'start' && !host.agents?.promoted.has(DATA)) return { gate: () => 'fails' };
+    if (thing === DATA && operation === 'promote') {
       // The agent keeps trying with an up-to-date disk, and gives up with any other once the handler has failed.
       const isRefused = (): boolean =>
         this.#replicas.get(host)?.disk !== 'UpToDate' && !(host.manager && this.#isAsking(host.manager));
@@ -88,7 +100,7 @@ export class DrbdVolume implements ManagedChecker {
           this.#mayWrite(host) ? 'open' : waitedMs >= REFUSAL_MS && isRefused() ? 'fails' : 'closed',
       };
     }
-    const writes = resource === SERVICE_MEMBERS[0] && (operation === 'start' || operation === 'stop');
+    const writes = thing === MOUNT && (operation === 'start' || operation === 'stop');
     return writes ? { gate: () => (this.isFrozen(host) ? 'closed' : 'open') } : {};
   }
 
@@ -105,7 +117,8 @@ export class DrbdVolume implements ManagedChecker {
 
   onAgent(host: ManagedHost, { resource, operation }: OperationInFlight, ending: AgentEnding | null): void {
     const replica = this.#replicas.get(host);
-    if (resource !== DATA || !replica) return;
+    if (thingOf(resource) !== DATA || !replica) return;
+    replica.resource = resource;
     if (operation === 'promote') replica.isPromoting = ending === null;
     if (ending?.status === 'done') this.#score(host, replica);
   }
@@ -158,10 +171,12 @@ export class DrbdVolume implements ManagedChecker {
     const cluster = this.#cluster;
     if (!manager || this.#isAsking(manager)) return;
     if (cluster.queue.nowMs - (this.#requests.get(manager)?.askedMs ?? 0) < REVIEW_MS) return;
+    const resource = configuredName(manager);
+    if (resource === undefined) return;
     if (this.#needsClaim(host))
-      this.#requests.set(manager, cluster.ask(host, { type: 'claim-promotion', resource: DATA, node: name }));
+      this.#requests.set(manager, cluster.ask(host, { type: 'claim-promotion', resource, node: name }));
     else if (this.#isConnected && this.#ahead === null && claimantOn(host) === name)
-      this.#requests.set(manager, cluster.ask(host, { type: 'release-promotion', resource: DATA }));
+      this.#requests.set(manager, cluster.ask(host, { type: 'release-promotion', resource }));
   }
 
   #report(host: ManagedHost, manager: ManagerProcess, { disk }: Replica): void {
@@ -183,11 +198,21 @@ export class DrbdVolume implements ManagedChecker {
       Consistent: this.#promotesConsistent ? '5' : null,
     };
     const value = replica.disk && scores[replica.disk];
-    const change = { scope: 'transient', owner: name, name: `master-${DATA}`, value, delayMs: null } as const;
+    const change = {
+      scope: 'transient',
+      owner: name,
+      name: `master-${replica.resource}`,
+      value,
+      delayMs: null,
+    } as const;
     if (!manager || (findAttribute(manager.core.state.agentAttributes, change)?.value ?? null) === value) return;
     manager.take({ type: 'write-attributes', writeId: `drbd-${++this.#writes}`, changes: [change] });
   }
 }
+
+/** The resource in whose name the manager claims the volume. */
+const configuredName = ({ core }: ManagerProcess): string | undefined =>
+  (core.configuration ? replicatedDisks(core.configuration) : []).find(({ name }) => name === DATA)?.resource;
 
 /** The holder of the committed claim that the host knows of. */
 const claimantOn = ({ manager }: ManagedHost): string | null =>

@@ -7,6 +7,7 @@ import type { Ending, InputBody, OperationInFlight } from '@nyx/crm/core';
 import { DETECTION_SUSPENDED } from '@nyx/crm/core';
 import { t } from '@nyx/foundation';
 import type { EventQueue } from '../../world/event-queue.ts';
+import { Things, thingOf } from './things.ts';
 
 /** The timing and outcome of one resource agent run. */
 export interface AgentRun {
@@ -30,7 +31,7 @@ export interface AgentPorts {
   readonly launchError: (operation: OperationInFlight) => LaunchError | null;
   /** Called when an agent begins, with `null`, and when it ends. */
   readonly onAgent: (operation: OperationInFlight, ending: AgentEnding | null) => void;
-  /** Called when a resource starts or stops running on this host. */
+  /** Called when a thing starts or stops running on this host. */
   readonly onActive: (resource: string, isActive: boolean) => void;
   /** Called when an instance on this host becomes promoted or stops being promoted. */
   readonly onPromoted: (resource: string, isPromoted: boolean) => void;
@@ -83,16 +84,16 @@ const ENDS_MIGRATION: readonly string[] = ['migrate_to', 'migrate_from', 'stop',
 const CHANGES_NOTHING: readonly string[] = ['monitor', 'notify'];
 
 export class HostAgents {
-  readonly active = new Set<string>();
+  readonly active = new Things();
   /** The active resources that are promoted. */
-  readonly promoted = new Set<string>();
+  readonly promoted = new Things();
   /**
    * The agent and parameter combinations with which each resource is running on this host. A manually started resource
    * has an empty list, and an agent finds it with any parameters.
    */
   readonly #ways = new Map<string, readonly string[]>();
   /** Resources whose last stop failed. */
-  readonly stopFailed = new Set<string>();
+  readonly stopFailed = new Things();
   /** Resources that are down while the host restarts them. Their monitors wait instead of failing. */
   readonly #restarting = new Set<string>();
   /** Resources whose live migration has not succeeded. As with the real executor, their monitors fail. */
@@ -118,7 +119,12 @@ export class HostAgents {
    * bug.
    */
   waysOf(resource: string): readonly string[] {
-    return this.#ways.get(resource) ?? [];
+    return this.#ways.get(thingOf(resource)) ?? [];
+  }
+
+  /** Returns the resource names under which agents have run for a thing since the boot. */
+  namesOf(thing: string): readonly string[] {
+    return [...this.#runs.keys()].filter((resource) => thingOf(resource) === thing);
   }
 
   #finds(operation: OperationInFlight): boolean {
@@ -146,7 +152,7 @@ export class HostAgents {
 
   /** Applies the effect of an agent operation. */
   #change(operation: OperationInFlight, target: HostAgents | null): void {
-    const { resource } = operation;
+    const resource = thingOf(operation.resource);
     switch (operation.operation) {
       case 'start':
       case 'stop':
@@ -163,7 +169,7 @@ export class HostAgents {
   }
 
   #startOrStop(operation: OperationInFlight): void {
-    const { resource } = operation;
+    const resource = thingOf(operation.resource);
     const others = this.waysOf(resource).filter((way) => way !== wayOf(operation));
     if (operation.operation === 'start') {
       const isNew = this.#ways.has(resource) && others.length === this.waysOf(resource).length;
@@ -227,7 +233,7 @@ export class HostAgents {
     this.#set(resource, false);
     if (!this.#ports.noticesDeaths) return;
     for (const recurring of this.#recurring.values()) {
-      if (recurring.operation.resource === resource) this.#look(recurring, 'kernel event');
+      if (thingOf(recurring.operation.resource) === resource) this.#look(recurring, 'kernel event');
     }
   }
 
@@ -237,7 +243,7 @@ export class HostAgents {
     else this.#restarting.delete(resource);
     this.#set(resource, !isRestarting);
     for (const recurring of this.#recurring.values()) {
-      if (recurring.operation.resource !== resource) continue;
+      if (thingOf(recurring.operation.resource) !== resource) continue;
       recurring.lastExitCode = null;
       this.#look(recurring, 'kernel event');
     }
