@@ -40,7 +40,11 @@ function explanations(model: ClusterModel): string[] {
     diagnose(lookup, id),
     ...model.nodes.map(({ name }) => diagnoseAbsence(lookup, id, name, lookup.isPromotable(id) ? 'Promoted' : null)),
   ]);
-  const { changes, blocked } = consequences({ ...model, options: { ...model.options, maintenanceMode: true } }, model);
+  const idle = { ...model, options: { ...model.options, maintenanceMode: true } };
+  const { changes, blocked } = consequences(
+    [{ model: idle, plan: schedule(idle) }],
+    [{ model, plan: schedule(model) }],
+  );
   const reasons = diagnoses.flatMap(({ causes }) => causesToReasons(causes));
   return [
     ...[...diagnoses, ...reasons, ...changes, ...blocked, ...ineffectiveConstraints(lookup)].map(

@@ -1,10 +1,10 @@
 /**
- * The dry run of a command. The real apply functions run the command on a copy of the state, and the scheduler's
- * results before and after are compared. So a command that the manager would refuse is refused here with the same
+ * The dry run of a command. The real apply functions run the command on a copy of the state, and the predicted
+ * plans with and without it are compared. So a command that the manager would refuse is refused here with the same
  * message.
  */
 
-import { type ClusterConfiguration, placedPrimitives, serviceLayout } from '@nyx/config';
+import { serviceLayout } from '@nyx/config';
 import type { ClusterCommand, Requester, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
 import {
@@ -12,7 +12,7 @@ import {
   type Consequences,
   consequences,
   type GraphAction,
-  inject,
+  type Schedule,
   schedule,
   whyNot,
 } from '@nyx/scheduler';
@@ -31,6 +31,7 @@ import type { Refusal } from '../reporting/refusals.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
 import { frozenRefusal, isAllowedWhileFrozen } from './freeze.ts';
 import { gateReason } from './held-actions.ts';
+import { predictedPlans } from './predicted-plans.ts';
 import { refusalBeforeSending, type SubmissionView } from './submissions.ts';
 
 /** What a member knows about itself when it decides whether to send a command. */
@@ -114,22 +115,6 @@ export function predictRefusal(basis: DryRunBasis, environment: Environment, com
   return submit(basis, contextOf(structuredClone(basis), environment), command, { by: basis.sender, reason: '' });
 }
 
-/** A cleanup and the end of maintenance mode discard history, to probe again. Assume that the probes find no change. */
-function afterProbes(
-  command: ClusterCommand,
-  before: ClusterModel,
-  after: ClusterModel,
-  configuration: ClusterConfiguration,
-): ClusterModel {
-  if (command.type === 'maintenance') return { ...after, history: before.history };
-  if (command.type !== 'cleanup') return after;
-  const { resource, node } = command;
-  const cleaned = resource === null ? placedPrimitives(configuration) : primitivesNamed(configuration, resource);
-  const where = node === null ? {} : { node };
-  const cleanups = cleaned.map(({ primitive }) => ({ kind: 'cleanup' as const, resource: primitive.id, ...where }));
-  return { ...inject(before, cleanups), constraints: after.constraints };
-}
-
 type DryRunResult =
   | { readonly refusal: Refusal; readonly consequences: null; readonly changed: null }
   | { readonly refusal: null; readonly consequences: Consequences; readonly changed: boolean };
@@ -151,27 +136,28 @@ export function dryRunCommand(
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message });
   }
   const context = contextOf(basis, environment);
-  const before = modelOf(context, quorate);
+  const before = { ...context, state: structuredClone(state) };
   const refusal = submit(basis, context, command, requester);
   if (refusal) return refused(refusal);
   const isUnchanged = context.consequences.some((each) => each.type === 'accepted' && each.acceptance.isUnchanged);
   commitProposals(context);
-  const after = modelOf(context, quorate);
+  const model = modelOf(before, quorate);
   const { configuration, partitionRole } = context;
-  if (!before || !after || !configuration)
+  if (!model || !before.configuration || !configuration)
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message: t`this node has not received the cluster state yet` });
-  const assumed = afterProbes(command, before, after, configuration);
-  const { changes, blocked } = consequences(before, assumed, {
+  const given = { quorate, lastSeen: { state: before.state, model } };
+  const unchanged = predictedPlans({ ...before, ...given, configuration: before.configuration });
+  const changed = predictedPlans({ ...context, ...given, configuration });
+  const { changes, blocked } = consequences(unchanged, changed, {
     unblocks: command.type === 'recover' && state.nodes.every(({ condition }) => condition !== 'lost'),
     services: serviceLayout(configuration).services.map(({ parts }) => parts),
   });
-  const input = { state, configuration, partitionRole, quorate, model: assumed, schedule };
-  const plan = changes.length === 0 ? null : schedule(assumed);
-  const held = plan ? newlyHeld({ ...input, plan }, before) : [];
+  const [first] = changed;
+  const input = { state, configuration, partitionRole, quorate, schedule, ...first };
+  const held = changes.length === 0 ? [] : newlyHeld(input, unchanged[0].plan);
   const hopeful =
-    plan &&
     changes.some(({ interrupts }) => interrupts) &&
-    planWithFutureScores(configuration, assumed, plan, schedule);
+    planWithFutureScores(configuration, first.model, first.plan, schedule);
   const doubt = hopeful && { uncertainty: t`This prediction is uncertain: ${renderPhrase(hopeful.why)}.` };
   const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));
   return {
@@ -182,10 +168,10 @@ export function dryRunCommand(
 }
 
 /** Returns the resources for which the command adds an action that a gate would hold back. */
-function newlyHeld(after: GateInput, before: ClusterModel): Consequences['blocked'] {
+function newlyHeld(after: GateInput, before: Schedule): Consequences['blocked'] {
   const { input, held } = forecastGates(after, []);
   const keyOf = ({ kind, recordedAs, node }: GraphAction): string => [kind, recordedAs, node].join();
-  const known = new Set(held.length === 0 ? [] : schedule(before).graph.actions.map(keyOf));
+  const known = new Set(before.graph.actions.map(keyOf));
   const sentences = new Map<string, string>();
   for (const { action, gate } of held) {
     if (action.recordedAs !== null && !known.has(keyOf(action)))

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { dummy, member, runningOn, serviceOn, stoppedOn, twoNodes } from '../../test/models.ts';
-import { type CloneModel, type ClusterModel, consequences, INFINITY, readCondition, why } from '../index.ts';
+import { type CloneModel, type ClusterModel, consequences, INFINITY, readCondition, schedule, why } from '../index.ts';
 
 const [HERE, THERE] = ['nyx-primary', 'nyx-secondary'];
 const read = readCondition('pingd < 1 or not defined pingd');
@@ -90,13 +90,7 @@ describe("'a node attribute used in a location rule'", () => {
 });
 
 describe('the dry run of a configuration change', () => {
-  it('lists the resources that stop when the resource that sets an attribute is removed', () => {
-    const before = connected(['1', '1'], [HERE, THERE]);
-    const { changes } = consequences(before, { ...before, resources: twoNodes().resources });
-    expect(changes.flatMap(({ actions = [] }) => actions)).toContainEqual(
-      expect.stringMatching(/^stop res_ip on nyx-primary: constraint 1 bans/),
-    );
-  });
+  const plansOf = (model: ClusterModel) => [{ model, plan: schedule(model) }] as const;
 
   it('explains each restart in a group by the earlier member that restarts', () => {
     const { resources } = twoNodes();
@@ -110,7 +104,7 @@ describe('the dry run of a configuration change', () => {
           : each,
       ),
     }));
-    const { changes } = consequences(before, { ...before, resources, history });
+    const { changes } = consequences(plansOf(before), plansOf({ ...before, resources, history }));
     const follows = (id: string): string =>
       `restart ${id} on ${HERE}: ${id} comes after res_filesystem in its group, ` +
       `and res_filesystem will be restarted on ${HERE}`;

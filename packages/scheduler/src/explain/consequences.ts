@@ -1,18 +1,16 @@
-/** Predicts the effect of a change by comparing the plan with the change against the plan without it. */
+/** Predicts the effect of a change by comparing the plans with the change against the plans without it. */
 import { joinClauses, listed, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
-import { schedule } from '../schedule.ts';
 import { stripInstance } from '../state/names.ts';
-import { attributesSet } from './diagnosis/attribute-sources.ts';
 import { causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
 import { changeWords, isMove, reasonWords } from './words.ts';
 
 export interface Consequences {
-  /** The actions that are scheduled only because of the change: one entry for each fenced node, then for each service. */
+  /** The actions that are scheduled only because of the change. Each plan has one entry for each fenced node, then for each service. */
   readonly changes: readonly {
     /** For example `restart web on a: its parameters have changed`. */
     readonly sentence: string;
@@ -26,6 +24,15 @@ export interface Consequences {
   /** Added by the manager: why the real actions may differ. */
   readonly uncertainty?: string;
 }
+
+/** A plan, and the model that it was made from. */
+export interface Planned {
+  readonly model: ClusterModel;
+  readonly plan: Schedule;
+}
+
+/** The plans that follow each other until the cluster is idle. */
+type Plans = readonly [Planned, ...Planned[]];
 
 interface Options {
   /** The actions that were already planned count too, because they were waiting for this change. */
@@ -44,47 +51,44 @@ const INTERRUPTING: ReadonlySet<SummaryVerb> = new Set<SummaryVerb>([
   'Fence',
 ]);
 
-/** Returns the effects of changing the cluster from `before` to `changed`. Throws the same errors as `schedule`. */
-export function consequences(before: ClusterModel, changed: ClusterModel, options: Options = {}): Consequences {
+const interrupts = ({ blocked, verb }: SummaryEntry): boolean => !blocked && INTERRUPTING.has(verb);
+
+/** Returns what the plans `changed` do, and the plans `unchanged` do not. */
+export function consequences(unchanged: Plans, changed: Plans, options: Options = {}): Consequences {
   const { unblocks = false, services = [] } = options;
-  const after = withoutAttributes(changed, attributesSet(before), attributesSet(changed));
-  const without = schedule(before);
-  const planned = schedule(after);
-  const lookup = new PlanIndex(after, planned);
-  const known = new Set(unblocks ? [] : without.summary.map(changeWords));
-  const blocked = new Set(blockedIn(without).map(({ resource }) => resource));
-  const configured = new Set(after.resources.flatMap(configuredTree).map(({ id }) => id));
-  const tops = new Map(planned.assignment.resources.map(({ resource, top }) => [resource, top]));
-  const steps = planned.summary
-    .filter((entry) => !known.has(changeWords(entry)))
-    .map((entry) => ({
-      entry,
-      top: tops.get(entry.resource ?? '') ?? changeWords(entry),
-      cause: causeOf(lookup, entry, configured),
-    }));
-  return {
-    changes: byService(steps, services).map(({ own, all }) => ({
-      sentence: summarize(lookup, own),
-      interrupts: all.some(({ entry }) => !entry.blocked && INTERRUPTING.has(entry.verb)),
-      ...(all.length > 1 && { actions: all.map(({ entry, cause }) => withCause(changeWords(entry), cause)) }),
-    })),
-    blocked: blockedIn(planned).filter(({ resource }) => !blocked.has(resource)),
-  };
+  const known = new Set(unblocks ? [] : unchanged.flatMap(({ plan }) => plan.summary.map(changeWords)));
+  const changes = changed.flatMap((planned) => {
+    const entries = planned.plan.summary.filter((entry) => !known.has(changeWords(entry)));
+    for (const entry of entries) known.add(changeWords(entry));
+    return entries.length === 0 ? [] : changesOf(planned, entries, services);
+  });
+  const blocked = new Set(blockedIn(unchanged).map(({ resource }) => resource));
+  return { changes, blocked: blockedIn(changed).filter(({ resource }) => !blocked.has(resource)) };
 }
 
-const blockedIn = (plan: Schedule): Consequences['blocked'] =>
-  plan.blocked.map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) }));
-
-/**
- * Removes the transient attributes that are in `before` but not in `after`. A resource agent deletes its node attribute
- * when it stops.
- */
-function withoutAttributes(model: ClusterModel, before: ReadonlySet<string>, after: ReadonlySet<string>): ClusterModel {
-  const left = (attributes: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
-    Object.fromEntries(Object.entries(attributes).filter(([name]) => !before.has(name) || after.has(name)));
-  const nodes = model.nodes.map((node) => ({ ...node, transientAttributes: left(node.transientAttributes) }));
-  return { ...model, nodes };
+function changesOf(
+  { model, plan }: Planned,
+  entries: readonly SummaryEntry[],
+  services: NonNullable<Options['services']>,
+): Consequences['changes'] {
+  const lookup = new PlanIndex(model, plan);
+  const configured = new Set(model.resources.flatMap(configuredTree).map(({ id }) => id));
+  const tops = new Map(plan.assignment.resources.map(({ resource, top }) => [resource, top]));
+  const steps = entries.map((entry) => ({
+    entry,
+    top: tops.get(entry.resource ?? '') ?? changeWords(entry),
+    cause: causeOf(lookup, entry, configured),
+  }));
+  return byService(steps, services).map(({ own, all }) => ({
+    sentence: summarize(lookup, own),
+    interrupts: all.some(({ entry }) => interrupts(entry)),
+    ...(all.length > 1 && { actions: all.map(({ entry, cause }) => withCause(changeWords(entry), cause)) }),
+  }));
 }
+
+/** A resource that only an earlier plan blocks has merely waited. */
+const blockedIn = (plans: Plans): Consequences['blocked'] =>
+  (plans.at(-1)?.plan.blocked ?? []).map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) }));
 
 /** Returns the cause of a planned change, if it is worth telling. */
 function causeOf(lookup: PlanIndex, entry: SummaryEntry, configured: ReadonlySet<string>): string | null {

@@ -159,6 +159,94 @@ describe('the dry run of a command', () => {
   });
 });
 
+describe('a dry run lists exactly the instances that are stopped or demoted', () => {
+  function expectInterruptions(cluster: Scene, command: ClusterCommand, expected: string): void {
+    const { changes = [] } = dryRunOf(cluster, command).consequences ?? {};
+    const listed = changes
+      .flatMap(({ interrupts, sentence, actions = [sentence] }) => (interrupts ? actions : []))
+      .flatMap(
+        (action) =>
+          /^(?:stop|move|restart|recover|demote) (\w+)\S* \w+ (node-\d)/.exec(action)?.slice(1).join(' ') ?? [],
+      );
+    const before = cluster.log.length;
+    cluster.ask('node-1', command);
+    cluster.settle();
+    const done = cluster.log.slice(before).flatMap((line) => /^(?:stop|demote) (.*)/.exec(line)?.[1] ?? []);
+    expect(done).toContain(expected);
+    expect(new Set(listed)).toEqual(new Set(done));
+  }
+  const withDisk = { resources: [DATA, ...SERVICE_MEMBERS], stickiness: 100 };
+  const started = (terms: Partial<DocumentTerms>) => Scene.started({ document: documentOf({ ...TERMS, ...terms }) });
+
+  it.each([DATA, 'address', 'web'])('when a parameter of %s is corrected after a failure', (resource) => {
+    const cluster = started(withDisk);
+    cluster.crash(resource);
+    cluster.runFor(15_000);
+    const corrected = change({ ...withDisk, variants: { ...TERMS.variants, [resource]: 2 } });
+    expectInterruptions(cluster, corrected, `web ${cluster.placeOf('web')}`);
+  });
+
+  it('when maintenance mode ends after a change of a parameter', () => {
+    const cluster = started(withDisk);
+    const maintenance = { type: 'maintenance' as const, nodes: [], resources: [] };
+    cluster.ask('node-1', { ...maintenance, begins: true });
+    cluster.ask('node-1', change({ ...withDisk, variants: { address: 2 } }));
+    cluster.settle();
+    expectInterruptions(cluster, { ...maintenance, begins: false }, 'address node-1');
+  });
+
+  it('when a cleanup lets the service return to its preferred node', () => {
+    let isBroken = true;
+    const cluster = Scene.started({
+      document: `${documentOf({ ...TERMS, resources: SERVICE_MEMBERS })}constraints: [{ locate: service, prefer: node-1 }]`,
+      agent: ({ operation, resource }, node) =>
+        isBroken && `${operation} ${resource} ${node}` === 'start web node-1'
+          ? { exitCode: 1, takesEffect: false }
+          : null,
+    });
+    isBroken = false;
+    expectInterruptions(cluster, { type: 'cleanup', resource: null, node: null }, 'web node-2');
+  });
+
+  it.each<ClusterCommand>([
+    { type: 'restart', resource: DATA },
+    { type: 'restart', resource: 'address' },
+    { type: 'stop', resource: DATA },
+    { type: 'move', resource: 'service', node: null },
+    { type: 'standby', nodes: ['node-1'], stopServices: false },
+  ])('for %j', (command) => expectInterruptions(started(withDisk), command, 'web node-1'));
+});
+
+describe('a dry run follows the node attributes of agents', () => {
+  const PING = '  cache: { clone: {}, primitive: { agent: "ocf:pacemaker:ping" } }\n';
+  const document = `${documentOf({ ...TERMS, resources: SERVICE_MEMBERS }).replace('resources:\n', `$&${PING}`)}constraints:
+  - { locate: service, prefer: node-1 }
+  - { locate: service, avoid: "not defined pingd", score: must }`;
+  const connect = (cluster: Scene, owner: string): void => {
+    cluster.write(owner, { scope: 'transient', owner, name: 'pingd', value: '1', delayMs: 0 });
+    cluster.settle();
+  };
+  const interruption = (words: string) =>
+    expect.objectContaining({ interrupts: true, sentence: expect.stringContaining(words) });
+
+  it.each<ClusterCommand>([
+    { type: 'stop', resource: 'cache' },
+    { type: 'configure', document: document.replace(PING, ''), origin: 'new.yaml' },
+  ])('to the stop of a service, after $type has stopped the agent', (command) => {
+    const cluster = Scene.started({ document });
+    connect(cluster, 'node-1');
+    expect(dryRunOf(cluster, command).consequences?.changes).toContainEqual(interruption('stop service on node-1'));
+  });
+
+  it('to the return of a service, after the agent has started on its preferred node', () => {
+    const cluster = Scene.started({ document });
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: true });
+    connect(cluster, 'node-2');
+    const { consequences } = dryRunOf(cluster, { type: 'unstandby', nodes: ['node-1'] });
+    expect(consequences?.changes).toContainEqual(interruption('move service from node-2 to node-1'));
+  });
+});
+
 describe('the predicted refusal of a command', () => {
   const COMMANDS: readonly ClusterCommand[] = [
     { type: 'move', resource: 'service', node: 'node-1' },

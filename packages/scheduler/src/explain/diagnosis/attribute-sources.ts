@@ -83,10 +83,13 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
 
 const setBy = (primitive: PrimitiveModel): readonly Measure[] => MEASURES[primitive.agent.type] ?? [];
 
-/** Returns the names of the node attributes that the configured resources are known to set. */
-export const attributesSet = (model: ClusterModel): ReadonlySet<string> =>
-  new Set(
-    configuredPrimitives(model).flatMap(({ primitive }) => setBy(primitive).map((each) => each.attribute(primitive))),
+/** Returns the names of the node attributes that each primitive is known to set, by its ID. */
+export const attributesSet = (model: ClusterModel): ReadonlyMap<string, readonly string[]> =>
+  new Map(
+    configuredPrimitives(model).map(({ primitive }) => [
+      primitive.id,
+      setBy(primitive).map((each) => each.attribute(primitive)),
+    ]),
   );
 
 /** Explains why a node attribute has its value, or is unset, on the node. Empty if there is nothing to add. */

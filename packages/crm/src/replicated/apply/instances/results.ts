@@ -44,9 +44,13 @@ type Origin = { readonly originSeq?: number | null };
 
 /** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
 export function applyResult(context: ApplyContext, result: Result): void {
+  const operation = operationsInFlight(context.state).find(({ operationId }) => operationId === result.operationId);
+  if (operation) finishOperation(context, operation, result);
+}
+
+/** Applies the result of an operation that is in flight. */
+export function finishOperation(context: ApplyContext, operation: OperationInFlight, result: Result): void {
   const { state } = context;
-  const operation = operationsInFlight(state).find(({ operationId }) => operationId === result.operationId);
-  if (!operation) return;
   const instance = instanceRecord(state, operation);
   instance.pending = instance.pending.filter((other) => other !== operation);
   const { status } = result;
