@@ -25,6 +25,7 @@ export const EVENT_KINDS = {
   'node-joined': kind('info', 'good', [], 'A node joined and has the current cluster state.'),
   'node-lost': kind('error', 'bad', [], 'A node stopped responding; it may be dead, partitioned or frozen.'),
   'node-left': kind('info', 'warn', [], 'A node left the cluster gracefully.'),
+  'shutdown-failed': kind('error', 'bad', [], 'A node is exiting although it may still be running resources.'),
   'node-unfit': kind('error', 'bad', [], 'A node responds, but cannot store the cluster state or launch agents.'),
   'node-fit': kind('info', 'good', [], 'A node that was unfit has passed its tests again.'),
   'link-down': kind('warning', 'warn', [], 'A link to a peer went down.'),

@@ -117,6 +117,8 @@ export type InputBody =
   | { readonly type: 'timer'; readonly id: string }
   /** The core may plan now, as `planWanted` requested. The events that were queued have been handled. */
   | { readonly type: 'plan' }
+  /** `nyxd` has been told to stop. Unlike the `leave` command, this cannot be refused. */
+  | { readonly type: 'shut-down' }
   | {
       readonly type: 'submit';
       readonly commandId: string;
@@ -327,12 +329,16 @@ export interface Effects {
   readonly journal: JournalEntry[];
   /** Bugs in Nyx that the step has survived. The shell logs them, and the simulator fails. */
   readonly bugs: string[];
+  /** Warnings for all users who are logged in on this host. */
+  readonly broadcasts: string[];
   /** The cluster status may have changed. */
   statusChanged: boolean;
   /** Requests a `plan` input after the currently queued events have been handled. */
   planWanted: boolean;
   /** The graceful shutdown is complete: leave the ring and exit. */
   leave: boolean;
+  /** The reason why the shutdown cannot be graceful: exit, and end the ring without a leave message. */
+  uncleanExit: string | null;
   /** The reason why this manager must restart, for example because its node was fenced but is still running. */
   restart: string | null;
   /** This node may continue without having seen all other nodes since its boot, so the ring can end `wait-for-all`. */
@@ -353,9 +359,11 @@ export const noEffects = (): Effects => ({
   alerts: null,
   journal: [],
   bugs: [],
+  broadcasts: [],
   statusChanged: false,
   planWanted: false,
   leave: false,
+  uncleanExit: null,
   restart: null,
   endWaitForAll: false,
 });

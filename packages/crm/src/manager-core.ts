@@ -24,6 +24,7 @@ import { LocalRole } from './member/local-role.ts';
 import { LocalWorkHandler } from './member/local-work-handler.ts';
 import { MemberReports } from './member/member-reports.ts';
 import { RingWatch } from './member/ring-watch.ts';
+import { Shutdown } from './member/shutdown.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './member/submissions.ts';
 import { UnsentMessages } from './member/unsent-messages.ts';
 import { WitnessHandler } from './member/witness/witness-handler.ts';
@@ -62,6 +63,7 @@ export class ManagerCore {
   readonly #witness: WitnessHandler;
   readonly #checkpoint: Checkpoint;
   readonly #writeHold: WriteHold;
+  readonly #shutdown: Shutdown;
   #secretWarnings: readonly SecretWarning[] = [];
   #reportedSeq: number;
   #nowMs = 0;
@@ -76,7 +78,8 @@ export class ManagerCore {
     this.#checkpoint = new Checkpoint(options, this.#replica, this.#ring, this.#localWork);
     this.#writeHold = new WriteHold(this.#replica, this.#ring, options.environment);
     this.#disk = new DiskHandler(options, this.#replica.state, () => this.#isWriteHeld);
-    this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
+    const isLeaving = () => this.#shutdown.isRequested;
+    this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk, isLeaving);
     this.#fitness = new FitnessTests({
       self: options.self.name,
       replica: this.#replica,
@@ -93,6 +96,17 @@ export class ManagerCore {
       isImpaired: () => this.#impairment !== null,
       step: () => ({ nowMs: this.#nowMs, epochMs: this.#epochMs, effects: this.#effects }),
     });
+    this.#shutdown = new Shutdown({
+      self: options.self.name,
+      replica: this.#replica,
+      localRole: this.#localRole,
+      disk: this.#disk,
+      witness: this.#witness,
+      submit: (input) => this.#submit(input),
+      status: () => this.status(),
+      isSwept: () => this.#reports.isSwept,
+      mayExit: () => true,
+    });
     this.#reportedSeq = this.#replica.state.lastSeq;
   }
 
@@ -108,8 +122,13 @@ export class ManagerCore {
         if (this.#witness.take(input, this.#effects)) this.#noteChange();
       });
     });
+    this.#replica.integrity.guard('shutting down', () => this.#shutdown.finishStep(input, this.#effects));
     this.#replica.integrity.guard('preparing for a restart', () => {
-      const conditions = { impairment: this.#impairment, isWriteHeld: this.#isWriteHeld };
+      const conditions = {
+        impairment: this.#impairment,
+        isWriteHeld: this.#isWriteHeld,
+        isLeaving: this.#shutdown.isRequested,
+      };
       this.#checkpoint.finishStep(conditions, this.#nowMs, this.#effects);
     });
     this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
@@ -179,6 +198,8 @@ export class ManagerCore {
         return this.#controller.plan(this.#controllerView(), this.#effects);
       case 'submit':
         return this.#submit(input);
+      case 'shut-down':
+        return this.#shutdown.request(this.#effects);
       case 'links':
         return this.#takeLinks(input);
       case 'alert-delivered':
@@ -222,6 +243,7 @@ export class ManagerCore {
 
   #takeMembership(input: InputOf<'membership'>): void {
     const quorum = this.#ring.takeView(input.view, this.#nowMs);
+    if (this.#checkpoint.wasLeaving) this.#shutdown.request(this.#effects);
     this.#ring.noteSilence(input.silentMs, this.#nowMs);
     this.#localWork.fenceAgents.noteRing(input.view, this.#effects);
     this.#effects.statusChanged = true;
@@ -321,6 +343,9 @@ export class ManagerCore {
         return;
       case 'restart-announced':
         return this.#controller.fencing.noteRestart(consequence, this.#nowMs);
+      case 'leave-begun':
+      case 'shut-down':
+        return this.#shutdown.take(consequence, this.#effects);
       case 'refused':
         this.#bootstrapper.noteRefused(consequence.commandId, this.#effects);
         return this.#submissions.take(consequence, view, this.#effects);

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { silentLog } from '@nyx/foundation';
 import { describe, expect, test } from 'vitest';
-import { leaveOnSignal } from './graceful-shutdown.ts';
+import { awaitShutdown } from './graceful-shutdown.ts';
 import type { ManagerExit } from './supervision/manager-child.ts';
 
 /** Creates a fake ring and a fake manager. The test controls when and how each exits. */
@@ -11,10 +11,10 @@ function bed() {
   const managerExit = Promise.withResolvers<ManagerExit>();
   const calls: string[] = [];
   const errors: string[] = [];
-  const outcome = leaveOnSignal({
+  const outcome = awaitShutdown({
     signals,
     notices: { stopping: () => calls.push('stopping') },
-    manager: { leave: () => managerExit.promise },
+    manager: { leave: () => {}, exited: managerExit.promise },
     ring: {
       ended: ended.promise,
       leave: async () => void calls.push('leave'),
@@ -38,8 +38,8 @@ describe('graceful shutdown of a node', () => {
   test('does not announce the shutdown if the manager dies first', async () => {
     const { signals, managerExit, calls, errors, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
-    managerExit.resolve('died');
-    expect(await outcome).toBe('closed');
+    managerExit.resolve('unclean');
+    expect(await outcome).toBe('unclean');
     expect(calls).toEqual(['stopping', 'close']);
     expect(errors).toHaveLength(1);
   });
@@ -49,7 +49,7 @@ describe('graceful shutdown of a node', () => {
     signals.emit('SIGTERM', 'SIGTERM');
     ended.resolve('left');
     await ended.promise;
-    managerExit.resolve('died');
+    managerExit.resolve('unclean');
     expect(await outcome).toBe('left');
     expect(errors).toEqual([]);
   });
@@ -58,7 +58,7 @@ describe('graceful shutdown of a node', () => {
     const { signals, calls, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
     signals.emit('SIGINT', 'SIGINT');
-    expect(await outcome).toBe('closed');
+    expect(await outcome).toBe('unclean');
     expect(calls).toEqual(['stopping', 'close']);
   });
 });

@@ -25,7 +25,7 @@ import {
 import { agentsBy, GroupSurvey, SharedSecrets } from '@nyx/doctor';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
-import { assert, isNyxError, type Log, toEnglish } from '@nyx/foundation';
+import { assert, isNyxError, type Log, toEnglish, within } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
@@ -42,16 +42,11 @@ import {
   timingProblem,
   unusableConfiguration,
 } from './local-configuration.ts';
-import { leaveOnStop } from './manager-leave.ts';
 import { ClientWatch } from './network/client-watch.ts';
 import { addressesOfHost, namesOfHost } from './network/names-of-host.ts';
 import { NetworkEvidence } from './network/network-evidence.ts';
 import { ResourceLogs } from './resource-logs.ts';
-import {
-  MANAGER_CANNOT_LEAVE_STATUS,
-  MANAGER_LEFT_STATUS,
-  MANAGER_SUPERVISION_NAME,
-} from './supervision/manager-child.ts';
+import { MANAGER_EXIT_STATUS, MANAGER_SUPERVISION_NAME } from './supervision/manager-child.ts';
 
 /**
  * The manager counts as hung after this long without a heartbeat. A large transition or swapping can block the event
@@ -59,6 +54,8 @@ import {
  */
 const BEAT_LIMIT_MS = 30_000;
 const BEAT_EVERY_MS = 2000;
+/** The API cannot close its files on a hung disk. */
+const CLOSE_LIMIT_MS = 10_000;
 const CERTIFICATE_CHECK_INTERVAL_MS = 60_000;
 const KEY_CHECK_INTERVAL_MS = 1000;
 
@@ -104,6 +101,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     resolveSecret: (name) => secrets.read(name),
     alerts: agents.alerts,
     network,
+    broadcast: (text) => broadcast(text, log),
     openWitness: openWitnessPort,
     replication: disks,
     clients: new ClientWatch(),
@@ -120,15 +118,15 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   secrets.onChange(() => manager.refreshSecrets());
   secrets.reportWarnings();
   const programCalls = await listenForPrograms(programs.socket, answeringBy(manager, agents), log);
-  stopped.then(() => leave(manager, Boolean(local.settings.watchdog), log));
+  stopped.then(() => manager.shutDown());
   const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network, secrets });
   const end = await firstEnd(manager, ring);
   log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
   clearInterval(beat);
   secrets.close();
   // Resources keep running. The next manager process discovers them.
-  await Promise.all([api.close(), programCalls.close()]);
-  return end.kind === 'left' ? MANAGER_LEFT_STATUS : 1;
+  await within(Promise.all([api.close(), programCalls.close()]), CLOSE_LIMIT_MS);
+  return end.kind === 'left' || end.kind === 'unclean' ? MANAGER_EXIT_STATUS[end.kind] : 1;
 }
 
 const shareSecrets = async (
@@ -309,18 +307,15 @@ const firstEnd = (manager: RunningManager, ring: RingClient): Promise<ManagerEnd
     ring.closed.then((error): ManagerEnd => ({ kind: 'ring-lost', reason: error.message })),
   ]);
 
-async function leave(manager: RunningManager, hasWatchdog: boolean, log: Log): Promise<void> {
+/** Broadcasts with `wall`. Errors are ignored, because the message is also logged. */
+function broadcast(text: string, log: Log): void {
+  log.log('warn', text);
   try {
-    await leaveOnStop({ manager, log, hasWatchdog, announce: broadcastToTerminals });
-  } catch (error) {
-    const reason = isNyxError(error) ? `${error.message} (${error.code})` : String(error);
-    log.log('error', 'this node cannot shut down gracefully', { reason });
-    process.exit(MANAGER_CANNOT_LEAVE_STATUS);
+    execFile('wall', [toEnglish(text)], () => {});
+  } catch {
+    // An unfit host may be unable to create a process.
   }
 }
-
-/** Broadcasts with `wall`. Errors are ignored, because the message is also logged. */
-const broadcastToTerminals = (text: string): void => void execFile('wall', [toEnglish(text)], () => {});
 
 /** Connects the manager to the witness clients, which are loaded only in a cluster that has a witness. */
 const openWitnessPort: OpenWitnessPort = async (location, credentials) => {

@@ -4,7 +4,7 @@ import { type LocalSettings, pauseAllowanceMs } from '@nyx/config';
 import { type Log, within } from '@nyx/foundation';
 import { type RingOptions, type SupervisionReport, startRing, type WatchdogHost } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
-import { leaveOnSignal, leaveRing } from './graceful-shutdown.ts';
+import { awaitShutdown } from './graceful-shutdown.ts';
 import { keepMappedFilesLocked } from './kernel/memory-lock.ts';
 import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
@@ -51,6 +51,9 @@ const MANAGER_EXIT_GRACE_MS = 2000;
  */
 const FULL_COLLECTION_INTERVAL_MS = 180_000;
 
+/** systemd restarts `nyxd` only after `closed`, which no operator has requested. */
+const EXIT_STATUS = { left: 0, closed: 1, unclean: 3 } as const;
+
 /** Runs the ring until this node leaves, is terminated, or fails. Resolves to the exit status. */
 export async function runRing(parts: RingProcessOptions): Promise<number> {
   const { log, commandLine } = parts;
@@ -84,11 +87,11 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   serveReports(ring.socketPath, commandLine, reports.signal, log).catch((error: unknown) =>
     log.log('warn', 'this node cannot answer nyxctl report', { reason: String(error) }),
   );
-  manager = superviseManager(commandLine, log, () => void leaveRing(ring, log));
+  manager = superviseManager(commandLine, log);
   const notices = new ServiceNotices(service.isAvailable ? service.port : null, ring);
   notices.start(pauseAllowanceMs(parts.settings.timing));
   setInterval(() => globalThis.gc?.(), FULL_COLLECTION_INTERVAL_MS).unref();
-  const how = await Promise.race([ring.ended, leaveOnSignal({ ring, manager, notices, signals: process, log })]);
+  const how = await awaitShutdown({ ring, manager, notices, signals: process, log });
   await manager.end(how === 'left' ? MANAGER_EXIT_GRACE_MS : 0);
   notices.close();
   operator.close();
@@ -97,7 +100,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
     'info',
     how === 'left' ? 'this node has left the cluster' : "this node's ring process stopped without a graceful shutdown",
   );
-  return how === 'left' ? 0 : 1;
+  return EXIT_STATUS[how];
 }
 
 async function realtimeOf(log: Log): Promise<RingOptions['realtime']> {

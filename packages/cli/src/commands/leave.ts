@@ -46,6 +46,22 @@ async function waitForEnd(context: CommandContext, deadlineMs: number): Promise<
   }
 }
 
+/** Resolves to the message of the event with which this node gives up a graceful shutdown, or to `null` without one. */
+async function watchForFailure(
+  { api }: CommandContext,
+  before: StatusView,
+  signal: AbortSignal,
+): Promise<string | null> {
+  try {
+    for await (const event of api().followEvents(before.lastEvent, signal))
+      if (event.type === 'entry' && event.entry.kind === 'shutdown-failed' && event.entry.node === before.seenBy)
+        return event.entry.message;
+  } catch {
+    // The stream breaks when the manager exits.
+  }
+  return null;
+}
+
 /**
  * Prints the resources that moved. This node exits as soon as its resources have stopped and may not see them start
  * elsewhere, so they are reported as stopped here rather than as running nowhere.
@@ -86,8 +102,17 @@ export const leave: Command = {
     // Query the status first, so that the command fails if the manager is not running. After the leave request, an
     // unreachable manager would be mistaken for a successful shutdown.
     const before = await context.api().status();
-    const answer = await askToLeave(context, options.has('yes'), wait);
-    if (wait !== null) await waitForEnd(context, deadlineMs);
+    const watch = new AbortController();
+    const watching = watchForFailure(context, before, watch.signal);
+    let answer: CommandAnswer | null;
+    try {
+      answer = await askToLeave(context, options.has('yes'), wait);
+      if (wait !== null) await waitForEnd(context, deadlineMs);
+    } finally {
+      watch.abort();
+    }
+    const failure = await watching;
+    if (failure !== null) throw new NyxError('NYX_CLUSTER_SHUTDOWN_FAILED', failure);
     context.result(answer ?? { changed: true, acceptance: null, outcome: null });
     if (answer?.outcome) printHandover(context, answer.outcome);
     terminal.print(

@@ -46,8 +46,8 @@ import {
   isExclusive,
   isProbed,
   isWithheld,
+  mayReceiveMigration,
   maySafelyBegin,
-  possibleSenders,
   restartsInPlace,
   startDenialOf,
   unconfirmedInstances,
@@ -94,6 +94,7 @@ import { PlanSpacing } from './planning/plan-spacing.ts';
 import { inOrderOfRemoval } from './planning/removal-order.ts';
 import { awaitsReprobe } from './planning/reprobe-waits.ts';
 import { reviewRetries } from './planning/retries.ts';
+import { withShutdownStops } from './planning/shutdown-stops.ts';
 import { withinStartLimit } from './planning/start-queue.ts';
 
 export interface ControllerView extends FencingView, Pick<IncidentView, 'problems' | 'silenceSince'> {
@@ -287,7 +288,7 @@ export class Controller {
     this.#fence(view, model, plan, effects);
     const mayShutDown = (node: string | null): boolean =>
       node !== null && !this.#shutdownsSent.includes(node) && hasStoppedAll(view, node, []);
-    const ready = readyActions(plan).filter(
+    const ready = withShutdownStops({ ...view, model }, readyActions(plan)).filter(
       ({ kind, node }) => mayRunWhileFrozen(view, kind, node) && (kind !== 'shutdown' || mayShutDown(node)),
     );
     this.#dispatchOnly(view, plan, ready, effects);
@@ -487,7 +488,7 @@ export function runGates(input: GateInput): GateResult {
     ...expiredStops(state, configuration, plan),
   ];
   const held: GateResult['held'][number][] = [];
-  let passed = readyActions(plan, shortcutsOf(input));
+  let passed = withShutdownStops(input, readyActions(plan, shortcutsOf(input)));
   for (const gate of Object.keys(GATES) as GateName[]) {
     const before = passed;
     passed = GATES[gate](before, input, unconfirmed);
@@ -528,7 +529,7 @@ function hasStoppedAll(
   // The plan orders a shutdown after its own stops, but not after an operation in flight that it would not have chosen.
   if (instancesOn(state, node).some((instance) => isBusy(instance.state))) return false;
   // Nothing would stop a resource that a live migration brings to the node after it has left.
-  if (possibleSenders(state, configuration).some(({ target }) => target === null || target === node)) return false;
+  if (mayReceiveMigration(state, configuration, node)) return false;
   return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
 }
 

@@ -48,6 +48,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
   switch (kind) {
     case 'node-lost':
     case 'node-left':
+    case 'shutdown-failed':
     case 'fencing-succeeded':
       return absenceTies(entry);
     case 'node-joined':

@@ -86,12 +86,14 @@ export interface ManagerOptions extends AgentRunnerPorts, WitnessRunnerPorts, Or
   readonly queryWorkerProgram: URL;
   /** Loads the metadata of this host's agents. If absent, validation skips the agent checks. */
   readonly agentsOf?: (names: readonly string[]) => Promise<KnownAgents>;
+  /** Warns all users who are logged in on this host. */
+  readonly broadcast?: (text: string) => void;
 }
 
 /** Why a manager stopped. */
 export interface ManagerEnd {
-  /** `left`: graceful shutdown after stopping the local resources. `restart`: the manager must be restarted. */
-  readonly kind: 'left' | 'ring-lost' | 'restart' | 'stopped';
+  /** `left`: graceful shutdown. `unclean`: shutdown that may have left resources running. `restart`: the manager must be restarted. */
+  readonly kind: 'left' | 'unclean' | 'ring-lost' | 'restart' | 'stopped';
   readonly reason: string;
 }
 
@@ -110,6 +112,8 @@ export interface RunningManager extends ClusterService {
   refreshSecrets(): void;
   /** Replaces the warnings about secrets. They are problems of the verdict, so the DC alerts on those that last. */
   noteSecretWarnings(warnings: readonly SecretWarning[]): void;
+  /** Shuts this node down, even if that causes an outage. `ended` resolves in bounded time. */
+  shutDown(): void;
   /** Stops the manager immediately. Resources on this node keep running. */
   stop(): Promise<void>;
 }
@@ -281,10 +285,12 @@ class Manager implements RunningManager {
     if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
     for (const bug of effects.bugs) this.#options.log.log('error', 'found a bug in Nyx; please report it', { bug });
+    for (const text of effects.broadcasts) this.#options.broadcast?.(text);
     this.#localSync.apply(this.#core.configuration, () => this.#revisions());
     if (effects.planWanted) void this.#queuePlan();
     if (effects.statusChanged) this.#queueStatus();
     if (effects.leave) void this.#leave();
+    if (effects.uncleanExit !== null) this.#finish({ kind: 'unclean', reason: effects.uncleanExit });
     if (effects.restart !== null) this.#finish({ kind: 'restart', reason: effects.restart });
     for (const input of unsent) this.#feed(input);
   }
@@ -347,6 +353,10 @@ class Manager implements RunningManager {
     this.#queryWorker.close();
     this.#commands.close(end.reason);
     this.#end.resolve(end);
+  }
+
+  shutDown(): void {
+    this.#feed({ type: 'shut-down' });
   }
 
   async stop(): Promise<void> {

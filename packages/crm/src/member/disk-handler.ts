@@ -40,7 +40,7 @@ type DiskConsequence = ConsequenceOf<
 type Purpose =
   | { readonly type: 'command'; readonly commandId: string }
   | { readonly type: 'terms'; readonly epoch: string; readonly id: string }
-  | { readonly type: 'generation' }
+  | { readonly type: 'generation' | 'flush' }
   | { readonly type: 'catch-up'; readonly epoch: string; readonly revision: number }
   | { readonly type: 'component'; readonly epoch: string; readonly revision: number; readonly isRetry: boolean }
   | { readonly type: 'snapshot'; readonly epoch: string; readonly parts: readonly Snapshot[] };
@@ -150,6 +150,15 @@ export class DiskHandler {
     this.#write(replica, effects, { type: 'catch-up', epoch: replica.epoch, revision: replica.state.revision });
   }
 
+  /** Writes the state and the event log without the usual delay. */
+  flush(replica: Replica, effects: Effects): void {
+    this.#write(replica, effects, { type: 'flush' });
+  }
+
+  get isFlushing(): boolean {
+    return [...this.#purposes.values()].some(({ type }) => type === 'flush');
+  }
+
   /** Makes the writes that were held, as soon as this member may write again. */
   writeHeld(replica: Replica, effects: Effects): void {
     if (this.#held.length === 0 || !replica.isPrimary || this.#isHeld()) return;
@@ -242,6 +251,7 @@ export class DiskHandler {
     if (diskError === null) this.#noteStored(Number(token), purpose.generation);
     switch (purpose.type) {
       case 'generation':
+      case 'flush':
         return null;
       case 'command': {
         const { commandId } = purpose;

@@ -33,6 +33,11 @@ export class LocalRole {
     return this.#snapshot.value as LocalRoleState;
   }
 
+  /** Whether this member belongs to a partition that has a cluster state. */
+  get isAdmitted(): boolean {
+    return this.state === 'catchingUp' || this.state === 'member' || this.state === 'dc';
+  }
+
   /** The reason for the current state, as text for operators. A member keeps its role during a round, but is not in sync. */
   reason(inSync: boolean): string {
     const isInRound = !inSync && (this.state === 'member' || this.state === 'dc');

@@ -1,6 +1,6 @@
 /**
- * The work that every member does on its own node, whether or not it is the DC. It runs agents, reports their results,
- * metadata and attribute writes, and carries out a graceful shutdown.
+ * The work that every member does on its own node, whether or not it is the DC. It runs agents, and reports their results,
+ * metadata and attribute writes.
  */
 
 import {
@@ -16,11 +16,10 @@ import type { Controller } from '../dc/cycle.ts';
 import type { Effects, Input, InputOf } from '../effects.ts';
 import type { Consequence, ConsequenceOf } from '../replicated/apply/context.ts';
 import { changedMetadata } from '../replicated/apply/instances/agent-metadata.ts';
-import { isLeaving } from '../replicated/machines/node-machine.ts';
 import type { Result, Unfencing } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { type ClusterState, findNode } from '../replicated/state/cluster-state.ts';
-import { instanceHistory, makesRun, operationsInFlight } from '../replicated/state/instance-queries.ts';
+import { instanceHistory, operationsInFlight } from '../replicated/state/instance-queries.ts';
 import { AttributeHandler } from './attribute-handler.ts';
 import { FenceAgentRuns } from './fencing/agent-runs.ts';
 import { HolderWatch } from './fencing/holder-watch.ts';
@@ -45,12 +44,6 @@ const CHECK_TIMER = 'local/check-devices';
 /** The first device check runs under startup load. The second one measures how long a check normally takes. */
 const SECOND_CHECK_MS = 5000;
 const CHECK_EVERY_MS = 60_000;
-const LEAVE_TIMER = 'local/leave';
-/**
- * How long a start in flight may continue on a node that is shutting down. The resource would be stopped right
- * afterward.
- */
-const LEAVE_GRACE_MS = 10_000;
 
 type UnfencingOrder = ConsequenceOf<'unfence'>;
 
@@ -127,12 +120,6 @@ export class LocalWorkHandler {
         effects.send.push({ type: 'power-checked', epoch: replica.epoch, device, target, powerStatus: 'runs' });
         return;
       }
-      case 'leave-begun':
-        effects.timers.push({ type: 'arm', id: LEAVE_TIMER, delayMs: LEAVE_GRACE_MS });
-        return;
-      case 'shut-down':
-        effects.leave = true;
-        return;
     }
   }
 
@@ -280,18 +267,9 @@ export class LocalWorkHandler {
   takeTimer(id: string, replica: Replica, effects: Effects): void {
     for (const part of [this.launchRetries, this.fenceAgents, this.powerChecks, this.#attributes])
       part.takeTimer(id, replica, effects);
-    if (id === LEAVE_TIMER) this.#cancelStarts(replica, effects);
     if (id !== CHECK_TIMER) return;
     if (replica.configuration && replica.inSync) this.#checkDevices(replica.configuration, effects);
     effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: CHECK_EVERY_MS });
-  }
-
-  /** Cancels the operations that would activate a resource on this node, so that the shutdown waits only for stops. */
-  #cancelStarts({ state }: Replica, effects: Effects): void {
-    if (!isLeaving(findNode(state, this.#self))) return;
-    for (const { node, kind, operationId } of operationsInFlight(state)) {
-      if (node === this.#self && makesRun(kind)) effects.agents.push({ type: 'cancel', operationId });
-    }
   }
 }
 

@@ -40,18 +40,24 @@ export class MemberReports {
   readonly #replica: Replica;
   readonly #ring: RingWatch;
   readonly #disk: DiskHandler;
+  readonly #isLeaving: () => boolean;
   /** The agents that a previous manager left running have ended. */
   #isSwept = false;
   #sentLinks = '';
   #sentVotes: { readonly epoch: string; readonly ringVotes: number | null } | null = null;
 
-  constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskHandler) {
+  constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskHandler, isLeaving: () => boolean) {
+    this.#isLeaving = isLeaving;
     this.#self = self;
     this.#replica = replica;
     this.#ring = ring;
     this.#disk = disk;
     this.reach = new ClientReach(self, replica);
     this.probes = new ClientProbes(self, replica);
+  }
+
+  get isSwept(): boolean {
+    return this.#isSwept;
   }
 
   get fitness(): Fitness {
@@ -129,7 +135,13 @@ export class MemberReports {
   #reportCaughtUp(revision: number, diskError: string | null, effects: Effects): void {
     if (!this.#replica.mustCatchUp) return;
     const { conditions } = this;
-    effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, diskError });
+    effects.send.push({
+      type: 'caught-up',
+      epoch: this.#replica.epoch,
+      revision,
+      diskError,
+      ...(this.#isLeaving() && { isLeaving: true }),
+    });
     if (Object.values(conditions).some((value) => (Array.isArray(value) ? value.length > 0 : value !== null)))
       this.observe(conditions, effects);
     const { savedDivergence } = this.#disk;

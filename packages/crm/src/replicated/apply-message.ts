@@ -47,6 +47,7 @@ import {
   decideMove,
   decideRecover,
   decideTicket,
+  resumeLeave,
 } from './apply/commands/requests.ts';
 import { decideRestart, followRestarts } from './apply/commands/restarts.ts';
 import { acceptUnchanged, changesNothing } from './apply/commands/unchanged.ts';
@@ -201,6 +202,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   'secret-unreadable': applySecretUnreadable,
   'caught-up': (context, body) => {
     applyCaughtUp(context.state, context.sender, context.writer);
+    if (body.isLeaving) resumeLeave(context);
     noteStateWritten(context, body.revision, body.diskError);
     if (body.diskError === null && context.partitionRole === 'primary') noteRecorded(context);
     decideProposals(context);

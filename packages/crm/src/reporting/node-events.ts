@@ -18,6 +18,10 @@ export const NODE_EVENTS = {
       ? t`${node} left the cluster gracefully`
       : t`${node} left the cluster gracefully; ${listed(mayRun)} may still be running there`,
   ),
+  'shutdown-failed': event<{ node: string; reason: string }>(
+    'shutdown-failed',
+    ({ node, reason }) => t`${node} is exiting without a graceful shutdown: ${reason}`,
+  ),
   'node-unresponsive': event<OfNode>(
     'node-lost',
     ({ node }) => t`${node} stopped responding; it may be down, unreachable or hung`,

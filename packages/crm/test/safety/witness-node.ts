@@ -37,6 +37,7 @@ export class WitnessNode {
   readonly #answers: Record<string, (WitnessAnswer | null | undefined)[]>;
   readonly #timers = new Map<string, number>();
   #effects = noEffects();
+  #isLeaving = false;
 
   constructor(script: Script) {
     this.context = cluster({ terms: {}, more: witnessWith(), ...script });
@@ -75,6 +76,10 @@ export class WitnessNode {
     for (const [index, next] of inputs.entries()) {
       if (index > 500) throw new Error(`the procedures do not pause: ${this.log.slice(-9)}`);
       this.#effects = { ...noEffects(), ...(index === 0 ? earlier : {}) };
+      if (next.type === 'shut-down') {
+        this.#isLeaving = true;
+        this.handler.handOver(this.#effects);
+      }
       this.handler.take({ ...next, nowMs: this.nowMs, epochMs: this.nowMs }, this.#effects);
       inputs.push(...this.#carryOut(this.#effects));
     }
@@ -99,13 +104,13 @@ export class WitnessNode {
     this.log.push(`${this.nowMs} ${words}`);
   }
 
-  #carryOut({ timers, agents, leave, replies, send, witness }: Effects): readonly InputBody[] {
+  #carryOut({ timers, agents, replies, send, witness }: Effects): readonly InputBody[] {
     for (const timer of timers) {
       if (timer.type === 'arm') this.#timers.set(timer.id, this.nowMs + timer.delayMs);
       else this.#timers.delete(timer.id);
     }
     for (const { type } of agents) this.#note(type);
-    if (leave) this.#note('leave');
+    if (this.#isLeaving && this.handler.hasHandedOver && !this.lines(/leave/)) this.#note('leave');
     for (const reply of replies) this.#note('acceptance' in reply ? 'accept' : 'refuse');
     for (const body of send) {
       if (body.type === 'witness') this.#deliver(body.step);

@@ -473,10 +473,8 @@ describe('an exit', () => {
     ['an idle node has a promise', { ...promisedBy('alpha'), beta: 'left' }, 0],
     ['the watchdog must stay armed', { ...STUCK, beta: 'left' }, null],
   ])('waits for the handover if %s: $2 ms', (_, script, ms) => {
-    const node = new WitnessNode(script).take({ type: 'plan' }, { leave: true }).runUntil(10);
-    expect(node.take({ type: 'plan' }, { leave: true }).runUntil(40_000).lines(/leave/)).toBe(
-      ms === null ? '' : `${ms} leave`,
-    );
+    const node = new WitnessNode(script).take({ type: 'shut-down' }).runUntil(10);
+    expect(node.take({ type: 'shut-down' }).runUntil(40_000).lines(/leave/)).toBe(ms === null ? '' : `${ms} leave`);
   });
 
   it.each<[Script, InputBody, Reply, string]>([

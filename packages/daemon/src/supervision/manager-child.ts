@@ -5,7 +5,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import type { Log } from '@nyx/foundation';
+import { type Log, within } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership';
 import { driveMachine } from './machine-driver.ts';
 import { managerLifecycle } from './manager-lifecycle.ts';
@@ -31,23 +31,21 @@ const POOL_THREADS = 16;
 /** The name under which the manager registers for supervision. */
 export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
 
-/** How the manager exited. `left` means a graceful shutdown: no resources run on this node. */
-export type ManagerExit = 'left' | 'died';
+/** The manager's exit status at the end of a shutdown. After `unclean`, managed resources may still run on this node. */
+export const MANAGER_EXIT_STATUS = { left: 64, unclean: 65 } as const;
+export type ManagerExit = keyof typeof MANAGER_EXIT_STATUS;
 
-/**
- * The manager's exit status after a graceful shutdown: no resources run here and the cluster knows that the node is
- * leaving.
- */
-export const MANAGER_LEFT_STATUS = 64;
-/** The manager's exit status when the cluster does not accept a graceful shutdown. A new manager would not help. */
-export const MANAGER_CANNOT_LEAVE_STATUS = 65;
+/** A manager in uninterruptible sleep does not exit when it is killed. */
+const KILL_WAIT_MS = 5000;
 
 export interface ManagerChild {
   readonly view: RingStatus['manager'];
   /** Kills the manager because it missed its heartbeats. It is then restarted. */
   unresponsive(reason: string): void;
   /** Asks the manager to move all resources away and leave the cluster. A manager that crashes meanwhile is restarted. */
-  leave(): Promise<ManagerExit>;
+  leave(): void;
+  /** Resolves at the end of a shutdown, whether `leave` or `nyxctl leave` has begun it. */
+  readonly exited: Promise<ManagerExit>;
   /**
    * Disables restarts and kills the manager after `graceMs`. The delay lets it reply to the client that requested the
    * shutdown. Resources keep running.
@@ -61,7 +59,7 @@ const managerStateOf = (value: unknown): RingStatus['manager']['state'] => {
 };
 
 /** Starts the manager with this process's arguments and restarts it whenever it fails. */
-export function superviseManager(commandLine: readonly string[], log: Log, onLeft: () => void): ManagerChild {
+export function superviseManager(commandLine: readonly string[], log: Log): ManagerChild {
   let child: ChildProcess | null = null;
   /**
    * Resolves when the manager closes the IPC channel, which signals that its SIGTERM handler is installed. An earlier
@@ -74,20 +72,20 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
     const running = child;
     if (action === 'spawn') spawnManager();
     else if (action === 'kill') running?.kill('SIGKILL');
+    else if (action === 'reportEnd') exit.resolve('unclean');
     else if (action === 'requestLeave') void heedsSignal.then(() => running?.kill('SIGTERM'));
   };
   const driver = driveMachine(managerLifecycle, perform);
 
   const ended = (reason: string, status: number | null) => {
     child = null;
-    const { isLeaving } = driver.snapshot.context;
-    const hasLeft = status === MANAGER_LEFT_STATUS;
-    if (hasLeft || (isLeaving && status === MANAGER_CANNOT_LEAVE_STATUS)) driver.send({ type: 'stop' });
+    if (status === MANAGER_EXIT_STATUS.left) {
+      log.log('info', 'the manager has shut down gracefully');
+      exit.resolve('left');
+    }
+    if (status === MANAGER_EXIT_STATUS.left || status === MANAGER_EXIT_STATUS.unclean) driver.send({ type: 'stop' });
     driver.send({ type: 'exited', reason });
-    if (hasLeft) log.log('info', 'the manager has shut down gracefully');
-    if (hasLeft || driver.snapshot.value === 'stopped') exit.resolve(hasLeft ? 'left' : 'died');
-    else log.log('warn', 'the manager exited and will be restarted', { reason });
-    if (hasLeft && !isLeaving) onLeft();
+    if (driver.snapshot.value !== 'stopped') log.log('warn', 'the manager exited and will be restarted', { reason });
   };
 
   const spawnManager = () => {
@@ -117,16 +115,15 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
     },
     leave() {
       driver.send({ type: 'leave' });
-      if (driver.snapshot.value === 'stopped') exit.resolve('died');
-      return exit.promise;
     },
+    exited: exit.promise,
     async end(graceMs) {
       driver.send({ type: 'stop' });
       driver.stop();
       const running = child;
       if (running === null) return;
       const timer = setTimeout(() => running.kill('SIGKILL'), graceMs);
-      await once(running, 'exit');
+      await within(once(running, 'exit'), graceMs + KILL_WAIT_MS);
       clearTimeout(timer);
     },
   };

@@ -6,7 +6,7 @@
  * ring is still useful and the fault may be temporary.
  *
  * A graceful shutdown needs a manager too: without one, the peers would fence this node. So each new manager is asked to
- * leave again, until one of them reports the result or too many have crashed.
+ * leave again, until one of them reports the result, too many have crashed, or one cannot be killed.
  */
 import { assign, setup } from 'xstate';
 
@@ -31,6 +31,8 @@ const REST_FIRST_MS = 250;
 const REST_MAX_MS = 10_000;
 /** After this many consecutive crashes, a graceful shutdown is given up. */
 const LEAVE_DEATHS_MAX = 4;
+/** How long a shutdown waits for a killed manager. On a hung disk it cannot exit, so no other manager can start. */
+const KILL_LIMIT_MS = 30_000;
 
 /** Returns the restart delay after this many consecutive crashes: 0, 250 ms, 500 ms, and so on up to 10 s. */
 export const restartDelayMs = (deaths: number): number =>
@@ -47,13 +49,15 @@ export const managerLifecycle = setup({
     spawn: () => {},
     kill: () => {},
     requestLeave: () => {},
+    reportEnd: () => {},
     noteLeave: assign({ isLeaving: true }),
     countDeath: assign({
       deaths: ({ context }) => context.deaths + 1,
       restarts: ({ context }) => context.restarts + 1,
       reason: ({ event }) => (event.type === 'exited' ? event.reason : ''),
     }),
-    forgetDeaths: assign({ deaths: 0 }),
+    // A hung manager lives long enough to count as stable.
+    forgetDeaths: assign({ deaths: ({ context }) => (context.isLeaving ? context.deaths : 0) }),
   },
 }).createMachine({
   id: 'manager',
@@ -74,10 +78,12 @@ export const managerLifecycle = setup({
       states: {
         young: { after: { stable: { target: 'stable', actions: 'forgetDeaths' } } },
         stable: {},
+        killed: { after: { [KILL_LIMIT_MS]: 'unkillable' } },
+        unkillable: { always: { guard: 'isLeaving', target: '#manager.stopped' } },
       },
       on: {
         exited: { target: 'resting', actions: 'countDeath' },
-        unresponsive: { actions: 'kill' },
+        unresponsive: { target: '.killed', actions: 'kill' },
         leave: { actions: ['noteLeave', 'requestLeave'] },
         stop: 'stopping',
       },
@@ -90,6 +96,6 @@ export const managerLifecycle = setup({
     stopping: {
       on: { exited: 'stopped', unresponsive: { actions: 'kill' } },
     },
-    stopped: { type: 'final' },
+    stopped: { type: 'final', entry: 'reportEnd' },
   },
 });

@@ -295,6 +295,11 @@ export const CLUSTER_ERRORS = {
     remedy:
       'Check the system disk, the free space in /run and the process limit on that node. Nyx retests it every second.',
   },
+  NYX_CLUSTER_SHUTDOWN_FAILED: {
+    meaning:
+      'nyxd has exited although resources may still run on the node. The other nodes fence it before they take over.',
+    remedy: 'Reboot this host, or fix the cause and run: systemctl start nyxd',
+  },
   NYX_CLUSTER_STATE_UNWRITABLE: {
     meaning: 'A node cannot join the cluster, because it cannot write to its state directory.',
     remedy: 'Free up space on the disk of the state directory, or repair the disk.',

@@ -13,10 +13,18 @@ const CheckpointNote = Type.Object({
   impairment: TextOrNull,
   /** When a manager whose successor may resume was last running, on the monotonic clock, and on which ring process. */
   lastRunning: Nullable(ReadonlyFields({ incarnation: Num, atMs: Num })),
+  /** The incarnation of the ring process that has been told to shut down. */
+  leaving: Nullable(Num),
 });
 export type CheckpointNote = Static<typeof CheckpointNote>;
 
-export const EMPTY_NOTE: CheckpointNote = { orders: [], race: null, impairment: null, lastRunning: null };
+export const EMPTY_NOTE: CheckpointNote = {
+  orders: [],
+  race: null,
+  impairment: null,
+  lastRunning: null,
+  leaving: null,
+};
 
 /** Parses a note. One that this release cannot read counts as empty, so the manager starts from its disk. */
 export function readNote(text: string): CheckpointNote {

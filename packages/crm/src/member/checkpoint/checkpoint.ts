@@ -23,6 +23,7 @@ interface LocalConditions {
   readonly impairment: string | null;
   /** See `write-hold.ts`. */
   readonly isWriteHeld: boolean;
+  readonly isLeaving: boolean;
 }
 
 export class Checkpoint {
@@ -60,6 +61,11 @@ export class Checkpoint {
   get impairment(): string | null {
     const { holder } = this.#localWork;
     return holder.isInherited && holder.basisIn(this.#replica.state) ? this.#inherited.impairment : null;
+  }
+
+  /** Whether an earlier manager of the same ring process was shutting down. */
+  get wasLeaving(): boolean {
+    return this.#inherited.leaving === this.#ring.membership?.self.incarnation;
   }
 
   /**
@@ -115,7 +121,7 @@ export class Checkpoint {
   }
 
   /** Updates the files. Call this at the end of every step, also of one that has failed. */
-  finishStep({ impairment, isWriteHeld }: LocalConditions, nowMs: number, effects: Effects): void {
+  finishStep({ impairment, isWriteHeld, isLeaving }: LocalConditions, nowMs: number, effects: Effects): void {
     const { fenceAgents, holder } = this.#localWork;
     if (!this.#hasBegun) fenceAgents.inherit(this.#inherited.orders, this.#replica, effects);
     this.#hasBegun = true;
@@ -126,6 +132,7 @@ export class Checkpoint {
       race: holder.basis,
       impairment: impairment ?? (holder.isInherited ? this.#inherited.impairment : null),
       lastRunning: this.#lastRunning,
+      leaving: (isLeaving ? this.#ring.membership?.self.incarnation : null) ?? this.#inherited.leaving,
     };
     const text = JSON.stringify(note);
     if (text !== this.#writtenNote) effects.checkpoint.push({ file: 'note', text });

@@ -39,6 +39,7 @@ export class WitnessHandler {
   readonly #heldReplies: Reply[] = [];
   /** The epoch and situation for which the procedures run. */
   #runsFor: string | null = null;
+  #hasHandedOver = false;
   #reported = '';
   #reportedIn = '';
   #shown = '';
@@ -92,7 +93,7 @@ export class WitnessHandler {
     if (!this.#member.replica.state.arbitration) return false;
     const hadLostQuorum = this.hasLostQuorum;
     this.#followSituation(effects);
-    this.#holdExit(input, effects);
+    this.#holdRestart(input, effects);
     for (const procedure of Object.values(this.#procedures)) {
       if (input.type === 'witness-answer') procedure.takeAnswer(input.id, input.answer, effects);
       if (input.type === 'timer') procedure.takeTimer(input.id, effects);
@@ -135,11 +136,17 @@ export class WitnessHandler {
     return inSync && partitionRole === 'non-primary' ? [limitContest(member)] : [contend(member), limitContest(member)];
   }
 
-  /** Delays a shutdown, and the reply that lets a restart begin, until the handover is complete. */
-  #holdExit(input: Input, effects: Effects): void {
-    const beginsToLeave = effects.leave && !this.#watchdog.isLeaving;
-    effects.leave = false;
-    if (beginsToLeave) this.#procedures.leave.run(this.#leave(), effects);
+  /** Begins the handover of a node that has stopped its resources for a shutdown. */
+  handOver(effects: Effects): void {
+    if (!this.hasHandedOver && !this.#watchdog.isLeaving) this.#procedures.leave.run(this.#leave(), effects);
+  }
+
+  get hasHandedOver(): boolean {
+    return this.#hasHandedOver || !this.#member.replica.state.arbitration;
+  }
+
+  /** Delays the reply that lets a restart begin until the handover is complete. */
+  #holdRestart(input: Input, effects: Effects): void {
     if (input.type === 'submit' && input.command.type === 'announce-restart') this.#announcements.add(input.commandId);
     const index = effects.replies.findIndex(
       (reply) => this.#announcements.delete(reply.commandId) && 'acceptance' in reply,
@@ -167,7 +174,7 @@ export class WitnessHandler {
     this.#watchdog.isLeaving = true;
     yield pause(HAND_OVER_TIMEOUT_MS.shutdown, () => this.#isHandedOver());
     yield until(() => this.#watchdog.isDisarmed);
-    this.#member.step().effects.leave = true;
+    this.#hasHandedOver = true;
   }
 
   *#answerRestart(): Steps {

@@ -30,6 +30,7 @@ const ALERT_EVENTS: Readonly<Record<JournalKind, AlertEvent | null>> = {
   'node-joined': 'node',
   'node-lost': 'node',
   'node-left': 'node',
+  'shutdown-failed': null,
   'node-unfit': null,
   'node-fit': null,
   'link-down': null,

@@ -208,7 +208,12 @@ const STATE_WRITE = { epoch: Epoch, revision: Count, diskError: Nullable(Type.St
  * The sender has the state as of `revision`, and the agents that a previous manager left running have ended. In the
  * primary partition the state is also on its disk, unless `diskError` reports a write error.
  */
-export const CaughtUp = Type.Object({ type: Type.Literal('caught-up'), ...STATE_WRITE });
+export const CaughtUp = Type.Object({
+  type: Type.Literal('caught-up'),
+  ...STATE_WRITE,
+  /** The sender is shutting down, so no plan may see it as an ordinary member. */
+  isLeaving: Type.Optional(Type.Literal(true)),
+});
 
 /**
  * The sender has written the record of this epoch's primary partition to disk, with the state as of `revision`. If the
@@ -431,6 +436,8 @@ export const Observed = Type.Object({
   disk: Type.Optional(Nullable(Type.String())),
   /** Why the sender cannot launch agents, or null if it can again. */
   launchError: Type.Optional(Nullable(Type.String())),
+  /** Why the sender is about to exit without a graceful shutdown. */
+  uncleanExit: Type.Optional(Type.String()),
   /** The sender has just recovered from a stall or from being unfit, which lasted at most this long. */
   recoveredAfterMs: Type.Optional(Count),
   /** All resources that the sender cannot monitor, and whose processes have exited. */

@@ -170,6 +170,9 @@ export function possibleSenders(state: ClusterState, configuration: ClusterConfi
   });
 }
 
+export const mayReceiveMigration = (state: ClusterState, configuration: ClusterConfiguration, node: string): boolean =>
+  possibleSenders(state, configuration).some(({ target }) => target === null || target === node);
+
 function maxNodesFor(configuration: ClusterConfiguration, { kind, resource }: Activation): number {
   const { running, promoted } = placesOf(configuration, resource);
   return kind === 'start' ? running : promoted;

@@ -162,7 +162,7 @@ export class Procedures {
 
   /** `systemctl stop nyxd`. */
   #stop(host: ManagedHost): void {
-    this.#send(host, { type: 'leave', stopServices: true }, () => true);
+    this.#cluster.stopDaemon(host);
     this.#await(`${host.name} has shut down`, () => !host.ring.isUp);
   }
 

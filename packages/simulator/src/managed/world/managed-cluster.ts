@@ -169,6 +169,7 @@ export class ManagedCluster implements Checker {
   startRing(host: ManagedHost): void {
     if (!host.isPowered || !host.canStartDaemon || host.ring.isUp || (host.isUnplugged && host.hasLeft)) return;
     host.hasLeft = false;
+    host.hasExitedUncleanly = false;
     host.hasStartedRing = true;
     this.ring.start(host.ring);
     this.watchdogs.onRingStart(host);
@@ -199,6 +200,20 @@ export class ManagedCluster implements Checker {
     host.ring.stall(durationMs);
     host.manager?.stall(durationMs);
     if (!kernelAnswers) host.frozenUntilMs = this.queue.nowMs + durationMs;
+  }
+
+  /** Sends SIGTERM to the ring daemon, as `systemctl stop nyxd` does. The daemon passes it on to each of its managers. */
+  stopDaemon(host: ManagedHost): void {
+    if (!host.ring.isUp) return;
+    host.stopping ??= 'daemon';
+    host.manager?.take({ type: 'shut-down' });
+  }
+
+  /** Stops the ring daemon, and powers the host off once the daemon has exited. */
+  shutDownHost(host: ManagedHost): void {
+    if (!host.ring.isUp) return this.cutPower(host, 'shut down');
+    host.stopping = 'host';
+    this.stopDaemon(host);
   }
 
   /** Crashes the ring daemon, which also ends the manager. The host's resources keep running. */
@@ -247,6 +262,8 @@ export class ManagedCluster implements Checker {
     if (host.hasLeft) for (const checker of this.#checkers) checker.onLeave?.(host);
     if (host.manager) this.#say(`the ring process of ${host.name} ${how === 'left' ? 'has left' : 'ends'}`);
     this.#endManager(host);
+    if (host.stopping === 'host' && host.isPowered) this.queue.after(0, () => this.cutPower(host, 'shut down'));
+    host.stopping = null;
   }
 
   #hostOf(process: SimulatedProcess): ManagedHost {
@@ -303,6 +320,7 @@ export class ManagedCluster implements Checker {
     this.devices.killLeftovers(host);
     agents.serve((report) => manager.take(report));
     manager.join(view, this.terms.detectionSkewMs);
+    if (host.stopping) manager.take({ type: 'shut-down' });
     this.#sweep(agents, manager);
   }
 
@@ -345,6 +363,11 @@ export class ManagedCluster implements Checker {
         for (const reply of replies) this.#onReply(reply);
       },
       leave: () => this.ring.leave(host.ring),
+      exitUncleanly: (reason) => {
+        this.#say(`${host.name} exits without a graceful shutdown: ${reason}`);
+        host.hasExitedUncleanly = true;
+        this.crashRing(host);
+      },
       restart: (reason) => {
         this.#say(`the manager of ${host.name} restarts itself: ${reason}`);
         this.crashManager(host);

@@ -32,6 +32,10 @@ export class ManagedHost {
   frozenUntilMs = 0;
   /** True if the ring daemon shut down gracefully and has not been started since. */
   hasLeft = false;
+  /** True if the ring daemon has given up a graceful shutdown and has not been started since. */
+  hasExitedUncleanly = false;
+  /** What an operator is stopping, until the ring daemon has exited. */
+  stopping: 'daemon' | 'host' | null = null;
   manager: ManagerProcess | null = null;
   connection: RingConnection | null = null;
   /** Since when the host has had no manager that is a cluster member, or `null` if it has one. */

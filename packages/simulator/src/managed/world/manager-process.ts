@@ -44,6 +44,7 @@ export interface ManagerPorts {
   readonly onReplies: (replies: Effects['replies']) => void;
   /** Called to shut the ring daemon down gracefully, after all resources have moved away. */
   readonly leave: () => void;
+  readonly exitUncleanly: (reason: string) => void;
   /** Called when the manager asks to be restarted. */
   readonly restart: (reason: string) => void;
   /** Called after each step of the state machine. */
@@ -233,6 +234,7 @@ export class ManagerProcess {
     if (effects.planWanted) this.#queuePlan();
     if (effects.endWaitForAll) ring.send({ type: 'end-wait-for-all', reason: 'the manager may run without its peers' });
     if (effects.leave) this.#ports.leave();
+    if (effects.uncleanExit !== null) this.#ports.exitUncleanly(effects.uncleanExit);
     if (effects.restart !== null) this.#ports.restart(effects.restart);
     for (const input of unsent) this.take(input);
   }

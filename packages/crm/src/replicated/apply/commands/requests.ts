@@ -215,7 +215,7 @@ const shutdownRefusal = (context: ApplyContext, configuration: ClusterConfigurat
   handoverRefusal(context, configuration);
 
 export function decideLeave(context: CommandContext, command: CommandOf<'leave'>): RequestOutcome {
-  const { state, configuration, sender, consequences } = context;
+  const { state, configuration, sender } = context;
   const refusal = command.stopServices ? null : shutdownRefusal(context, configuration);
   if (refusal) return refusal;
   const node = findNode(state, sender);
@@ -224,11 +224,27 @@ export function decideLeave(context: CommandContext, command: CommandOf<'leave'>
     summary: { code: 'node-leaving', parameters: { node: sender } },
     node: sender,
     durable: false,
-    then() {
-      sendNodeEvent(state, node, 'LEAVE_REQUESTED');
-      consequences.push({ type: 'leave-begun', node: sender });
-    },
+    then: () => beginLeave(context, node),
   };
+}
+
+/** Continues the shutdown of a node that has just caught up. */
+export function resumeLeave(context: ApplyContext): void {
+  const { state, writer, sender } = context;
+  const node = findNode(state, sender);
+  if (node?.condition !== 'online') return;
+  writeTrigger(state, writer, {
+    code: 'node-leaving',
+    parameters: { node: sender },
+    node: sender,
+    data: { command: 'leave' },
+  });
+  beginLeave(context, node);
+}
+
+function beginLeave({ state, consequences }: ApplyContext, node: NodeRecord): void {
+  sendNodeEvent(state, node, 'LEAVE_REQUESTED');
+  consequences.push({ type: 'leave-begun', node: node.name });
 }
 
 const isBeingRestarted = (node: NodeRecord, nowMs: number): boolean =>

@@ -35,6 +35,10 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
       data: { quorate: observed.quorum.quorate },
     });
   }
+  if (observed.uncleanExit !== undefined) {
+    const parameters = { node: sender, reason: observed.uncleanExit };
+    writeEntry(state, writer, { code: 'shutdown-failed', parameters, node: sender });
+  }
   const node = findNode(state, sender);
   if (node) noteFitness(context, node, observed);
   if (observed.recoveredAfterMs !== undefined) repeatFailedStops(context, writer.epochMs - observed.recoveredAfterMs);
