@@ -14,6 +14,7 @@ import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
 import { localNeeds } from './checks/local-node.ts';
 import { checkNodes } from './checks/nodes.ts';
+import { checkProbeDaemons } from './checks/probe-daemons.ts';
 import { checkRequirements } from './checks/requirements.ts';
 import { checkResources } from './checks/resources.ts';
 import { checkTimeZone } from './checks/time-zone.ts';
@@ -63,9 +64,9 @@ export function readConfiguration(
 
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
- * reports unsafe fence devices, unsafe `requires` values, invalid floating addresses, unknown time zones and redacted
- * values. A committed configuration is never read this way, because a cluster must keep a configuration that an
- * earlier release accepted.
+ * reports unsafe fence devices, unsafe `requires` values, invalid floating addresses, probes that would fail, unknown
+ * time zones and redacted values. A committed configuration is never read this way, because a cluster must keep a
+ * configuration that an earlier release accepted.
  */
 export function readNewConfiguration(
   document: string | Uint8Array,
@@ -77,6 +78,7 @@ export function readNewConfiguration(
     checkDeviceDefects,
     ...CHECKS,
     checkFloatingAddresses,
+    checkProbeDaemons,
     checkRequirements,
     checkTimeZone,
     checkOnThisHost,

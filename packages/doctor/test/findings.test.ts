@@ -70,6 +70,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     ring: { links: [0, 1].map((link) => ({ peer, link, isUp: true })), refused: [], watchdogTrouble: '' },
     isVirtualMachine: false,
     canSwap: false,
+    coupledAddresses: [],
     hasWatchdogDevice: false,
     disk: { path: '/var/lib/nyx', freeBytes: 2 ** 34 },
     missed: [],
@@ -281,6 +282,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'watchdog-unused': ({ alpha }) => {
     alpha.hasWatchdogDevice = true;
+  },
+  'addresses-coupled': ({ beta }) => {
+    beta.coupledAddresses = ['203.0.113.2', '203.0.113.3'];
   },
   'ring-can-swap': ({ beta }) => {
     beta.canSwap = true;

@@ -18,6 +18,12 @@ export function agentUses(document: PartialDocument): readonly AgentUse[] {
   );
 }
 
+/** Returns the systemd units that are cluster resources, including those of init scripts. */
+export const managedUnits = (document: PartialDocument): readonly string[] =>
+  agentUses(document)
+    .flatMap(({ agent }) => /^(?:systemd|service|lsb):(.+)/.exec(agent)?.[1] ?? [])
+    .map(systemdUnit);
+
 const onNodes = (use: object): AgentUse['parameters-on'] =>
   'parameters-on' in use ? (use['parameters-on'] as AgentUse['parameters-on']) : undefined;
 
@@ -72,9 +78,7 @@ const installation = (command: string) => ({
 
 function checkUnit(context: CheckContext, { path }: AgentUse, { hazards = [] }: AgentDescription): void {
   if (hazards.length === 0) return;
-  const managed = agentUses(context.document)
-    .flatMap(({ agent }) => /^(?:systemd|service|lsb):(.+)/.exec(agent)?.[1] ?? [])
-    .map(systemdUnit);
+  const managed = managedUnits(context.document);
   // An empty list of monitors says that the operator expects no failure detection, as for a unit without a daemon.
   const monitors = readPrimitives(context.document).find((each) => pathName(each.path) === pathName(path))?.primitive
     .operations?.monitor;

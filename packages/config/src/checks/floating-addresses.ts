@@ -6,7 +6,7 @@ import { t } from '@nyx/foundation';
 import type { Path } from '../document/places.ts';
 import { quoted } from '../document/text-forms.ts';
 import { ADDRESS_AGENTS } from '../model/floating-addresses.ts';
-import { type IpAddress, parseAddress, prefixOfNetmask } from '../model/ip-address.ts';
+import { type IpAddress, parseAddress, prefixLengthOf } from '../model/ip-address.ts';
 import { agentUses } from './agents.ts';
 import { type CheckContext, pathName, readEntriesOf, readItems } from './check-context.ts';
 
@@ -84,7 +84,7 @@ function checkAddress(
 
 function checkPrefix({ places, problems }: CheckContext, { path, text }: Written, { family }: IpAddress): void {
   const bits = family === 'IPv4' ? 32 : 128;
-  const length = /^\d{1,3}$/.test(text) ? Number(text) : family === 'IPv4' ? prefixOfNetmask(text) : null;
+  const length = family === 'IPv6' && text.includes('.') ? null : prefixLengthOf(text);
   const isValid = text === '' || (length !== null && length >= 1 && length <= bits);
   if (isValid || problems.hasProblemAt(places.value(path))) return;
   problems.report(places.value(path), {

@@ -94,3 +94,7 @@ function parseGroups(text: string, last: boolean): readonly number[] | null {
   }
   return groups;
 }
+
+/** Converts an agent's `cidr_netmask`, which is a number or an IPv4 netmask. Returns `null` if it is neither. */
+export const prefixLengthOf = (text: string): number | null =>
+  /^\d{1,3}$/.test(text) ? Number(text) : prefixOfNetmask(text);

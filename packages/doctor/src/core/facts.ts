@@ -91,6 +91,8 @@ export const HostFacts = Type.Object({
   /** The running Nyx version. */
   version: Type.String(),
   addresses: Names,
+  /** The floating addresses that the kernel would remove together with another one. */
+  coupledAddresses: Names,
   /** The addresses that the other nodes' names resolve to on this host. */
   names: Type.Array(Type.Object({ node: Type.String(), addresses: Names })),
   links: Type.Array(Link),

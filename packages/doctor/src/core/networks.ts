@@ -297,12 +297,30 @@ const singleLink: FindingKind = {
   },
 };
 
+const PROMOTE_SECONDARIES =
+  'echo net.ipv4.conf.all.promote_secondaries=1 >/etc/sysctl.d/60-nyx-addresses.conf && sysctl -p /etc/sysctl.d/60-nyx-addresses.conf';
+
+const addressesCoupled: FindingKind = {
+  severity: 'warning',
+  commands: { untriedBecause: 'the test hosts share a kernel, and cannot change its settings' },
+  look: ({ hosts }) =>
+    hosts
+      .filter(({ facts }) => facts.coupledAddresses.length > 0)
+      .map(({ node, facts }) => ({
+        nodes: [node],
+        message: t`promote_secondaries is off on ${node}: stopping one of the floating addresses ${listed(facts.coupledAddresses)} can remove the others in its subnet`,
+        remedy: t`Enable promote_secondaries.`,
+        commands: [{ node, command: PROMOTE_SECONDARIES }],
+      })),
+};
+
 export const NETWORKS = {
   'interface-down': interfaceDown,
   'port-unusable': portUnusable,
   'heartbeats-filtered': heartbeatsFiltered,
   'link-dead': linkDead,
   'address-conflict': fromStatus('NYX_CLUSTER_ADDRESS_CONFLICT'),
+  'addresses-coupled': addressesCoupled,
   'multicast-unused': multicastUnused,
   'long-packets-lost': longPacketsLost,
   'api-unreachable': apiUnreachable,

@@ -12,6 +12,7 @@ import {
   type ClusterConfiguration,
   type DeviceUse,
   deviceDefects,
+  floatingAddresses,
   type HostIdentity,
   nodeOfHost,
   secretsNamed,
@@ -24,6 +25,7 @@ import type { RingStatus } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import type { HostFacts, PeerAddress } from '../core/facts.ts';
 import { EXAMINED_UNITS } from '../core/services.ts';
+import { coupledAddresses } from './coupled-addresses.ts';
 import { misnamedSectionsIn, pacemakerHandlersIn } from './drbd-handlers.ts';
 import {
   addressesHere,
@@ -113,6 +115,7 @@ export async function collectHostFacts(
     hostName: look.host.hostName,
     version: look.version,
     addresses,
+    coupledAddresses: configuration && own ? await coupledAddresses(floatingAddresses(configuration), own) : [],
     names: names.flatMap(({ node, addresses }) => (addresses === null ? [] : [{ node, addresses: [...addresses] }])),
     links,
     peers: [...peers],

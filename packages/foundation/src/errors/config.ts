@@ -194,6 +194,10 @@ export const CONFIG_ERRORS = {
     meaning: 'A service that the cluster manages is also started at boot, so it may run on two nodes.',
     remedy: 'Disable the service on every node with the command that the message names.',
   },
+  NYX_CONFIG_PROBE_NEEDS_DAEMON: {
+    meaning: 'An agent cannot probe its resource without a daemon, and that daemon does not always run on every node.',
+    remedy: 'Enable the daemon on every node, and do not make it a cluster resource.',
+  },
   NYX_CONFIG_STARTED_OUTSIDE_CLUSTER: {
     meaning:
       'A socket, timer, path, D-Bus request, other unit or Restart= setting can start a managed service without the cluster.',
