@@ -27,6 +27,7 @@ const LONGEST = [
   'namespaces/vm-cluster',
   'namespaces/package',
   'namespaces/package-metadata',
+  'namespaces/unit-stops',
   'namespaces/former-node',
   'namespaces/adoption',
   'namespaces/clones',

@@ -106,7 +106,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
 
   it('is started, is ordered to stop after nyxd, and has Restart= disabled', async () => {
     await untilRuns();
-    expect((await property('Before')).split(' ')).toContain('nyxd.service');
+    expect((await property('Before')).split(' ')).toContain('nyx-dependencies.target');
     expect(await property('Restart')).toBe('no');
   });
 

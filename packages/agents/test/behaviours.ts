@@ -72,6 +72,15 @@ const address = (title: string, rest: Omit<Behaviour, 'title' | 'agent' | 'look'
 const ON = { ip: '192.0.2.10', cidr_netmask: '24', nic: 'service0' };
 const sh = (shell: string): Step => ({ shell });
 
+/** Runs a stop during which `instead` runs in place of `ip address delete`. It finds the real program as `/run/ip`. */
+const stopWithDeletion = (instead: string): readonly Step[] => [
+  sh(`real=$(realpath $(command -v ip)); cp $real /run/ip
+    printf '#!/bin/sh\ncase "$*" in *" delete "*) ${instead};; *) exec /run/ip "$@";; esac\n' >$BED/ip
+    chmod +x $BED/ip; mount --bind $BED/ip $real`),
+  'stop',
+  sh('umount --lazy $(realpath $(command -v ip)); rm /run/ip'),
+];
+
 const ADDRESS_ROWS: readonly Behaviour[] = [
   address('an address with netmask and interface', { parameters: ON, ...FULL_LIFECYCLE, isShared: true }),
   address('an address without netmask and interface', { parameters: { ip: '192.0.2.10' }, ...LIFECYCLE }),
@@ -121,6 +130,16 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     parameters: ON,
     steps: ['start', sh('ip address delete 192.0.2.10/24 dev service0'), 'monitor', 'stop'],
     exitCodes: [0, 7, 0],
+  }),
+  address('an address that disappears just before its deletion', {
+    parameters: ON,
+    steps: ['start', ...stopWithDeletion('/run/ip "$@"; /run/ip "$@"'), 'monitor'],
+    exitCodes: [0, 0, 7],
+  }),
+  address('an address that survives its deletion', {
+    parameters: ON,
+    steps: ['start', ...stopWithDeletion('exit 2'), 'stop'],
+    exitCodes: [0, 1, 0],
   }),
   address('an interface that is down', {
     parameters: ON,

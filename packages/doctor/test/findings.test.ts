@@ -70,6 +70,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     ring: { links: [0, 1].map((link) => ({ peer, link, isUp: true })), refused: [], watchdogTrouble: '' },
     isVirtualMachine: false,
     canSwap: false,
+    cyclicUnits: [],
     coupledAddresses: [],
     hasWatchdogDevice: false,
     disk: { path: '/var/lib/nyx', freeBytes: 2 ** 34 },
@@ -285,6 +286,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'addresses-coupled': ({ beta }) => {
     beta.coupledAddresses = ['203.0.113.2', '203.0.113.3'];
+  },
+  'ordering-cycle': ({ beta }) => {
+    beta.cyclicUnits = ['docker.service'];
   },
   'ring-can-swap': ({ beta }) => {
     beta.canSwap = true;

@@ -56,3 +56,16 @@ export function listedAgents(agent: string): readonly string[] {
   const listed = [unit, unit.replace(/@.+(?=\.)/, '@')].map((each) => `systemd:${each.replace(/\.service$/, '')}`);
   return [...new Set(name.class === 'service' ? [...listed, `lsb:${name.type}`] : listed)];
 }
+
+/**
+ * The units that each agent's probe needs, in resource-agents 4.12. VirtualDomain needs them unless the guest's file
+ * names its emulator. docker-compose and iscsi report "not running" without their daemon, and podman has none.
+ */
+const PROBE_DAEMONS: Readonly<Record<string, readonly string[]>> = {
+  'ocf:heartbeat:docker': ['docker.service', 'docker.socket'],
+  'ocf:heartbeat:ovsmonitor': ['openvswitch-switch.service', 'openvswitch.service', 'ovs-vswitchd.service'],
+  'ocf:heartbeat:VirtualDomain': ['libvirtd.service', 'libvirtd.socket', 'virtqemud.service', 'virtqemud.socket'],
+};
+
+/** Returns the systemd units of the daemon without which the agent is known to fail its probe. */
+export const probeDaemons = (agent: string): readonly string[] => PROBE_DAEMONS[agent] ?? [];

@@ -1,4 +1,4 @@
-export { type AgentName, listedAgents, parseAgentName, systemdUnit } from './agent-name.ts';
+export { type AgentName, listedAgents, parseAgentName, probeDaemons, systemdUnit } from './agent-name.ts';
 export { AssertionFailure, assert, assertNever } from './assert.ts';
 export {
   describeDuration,

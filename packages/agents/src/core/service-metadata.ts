@@ -53,12 +53,24 @@ const beyond = (limitMs: number | null): number => (limitMs === null ? WITHOUT_L
 export const restartLimitMs = ({ startLimitMs, stopLimitMs }: UnitState): number =>
   Math.min(WITHOUT_LIMIT_MS, beyond(stopLimitMs) + beyond(startLimitMs));
 
+/** Returns how long the stop of a unit may take. Its parts may stop one after another, and add at most 10 minutes. */
+function stopTimeoutMs(unit: UnitState, parts: readonly UnitState[]): number {
+  const services = parts.filter(({ id }) => id.endsWith('.service'));
+  const partsMs = services.reduce((sum, { stopLimitMs }) => sum + beyond(stopLimitMs), 0);
+  return beyond(unit.stopLimitMs) + Math.min(WITHOUT_LIMIT_MS, partsMs);
+}
+
 /** Returns the metadata for a systemd unit. `isEnabled` is true if the host starts the unit at boot. */
-export const unitMetadata = (unit: string, state: UnitState, isEnabled: boolean): AgentMetadata =>
+export const unitMetadata = (
+  unit: string,
+  state: UnitState,
+  parts: readonly UnitState[],
+  isEnabled: boolean,
+): AgentMetadata =>
   serviceMetadata(
     unit,
     state.description,
-    [beyond(state.startLimitMs), beyond(state.stopLimitMs)],
+    [beyond(state.startLimitMs), stopTimeoutMs(state, parts)],
     isEnabled ? `systemctl disable ${unit}` : null,
   );
 

@@ -1,11 +1,19 @@
 /**
- * Finds the settings of a systemd unit that defeat cluster management: its state does not follow the service, or the
- * host can start it without the cluster. The properties are documented in org.freedesktop.systemd1(5).
+ * Finds the settings of a systemd unit that defeat cluster management: its state does not follow the service, the host
+ * can start it without the cluster, or the cluster cannot stop it properly.
+ *
+ * The properties are documented in org.freedesktop.systemd1(5).
  */
 import { shellWord, t } from '@nyx/foundation';
+import { orderedAfterCluster, partsOf, stoppingWith, type UnitLookup } from './unit-graph.ts';
+import { propertyItems, type UnitState } from './unit-state.ts';
 
 export interface UnitHazard {
-  readonly code: 'NYX_CONFIG_UNIT_STATE_MEANINGLESS' | 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER';
+  readonly code:
+    | 'NYX_CONFIG_UNIT_STATE_MEANINGLESS'
+    | 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER'
+    | 'NYX_CONFIG_UNIT_STOP_UNSAFE'
+    | 'NYX_CONFIG_PROBE_NEEDS_DAEMON';
   readonly message: string;
   readonly remedy: string;
   /** A shell command that removes the hazard on this host. */
@@ -43,10 +51,6 @@ export const HAZARD_PROPERTIES = [
   'ConsistsOf',
   ...STARTED_BY,
 ].join(',');
-
-/** Returns the items of a list property. systemctl quotes an item that contains a backslash. */
-export const propertyItems = (unit: Unit, property: string): readonly string[] =>
-  (unit(property).match(/\S+/g) ?? []).map((item) => item.replace(/^"(.*)"$/, '$1').replaceAll('\\\\', '\\'));
 
 /** Returns the loaded units that start `unit` when they start or trigger. */
 export const startersOf = (unit: Unit): readonly string[] =>
@@ -139,5 +143,50 @@ export function startHazards({ unit, starters, busFiles, restartFiles }: UnitFac
         `sed -i '/^\\s*Restart\\s*=/d' ${shellWord(file)} && systemctl daemon-reload`,
       ),
     ),
+  ];
+}
+
+/** Returns the reasons why the cluster cannot stop the unit completely, or not in order at a reboot. */
+export function stopHazards(unit: UnitState, lookup: UnitLookup): readonly UnitHazard[] {
+  const code = 'NYX_CONFIG_UNIT_STOP_UNSAFE';
+  const whole = [unit, ...partsOf(unit, lookup)];
+  const stopped = new Set(stoppingWith(whole, lookup).map(({ id }) => id));
+  // Packaged units often start daemons that serve the whole host, so only the site's own units are suspected.
+  const abandoned = lookup(unit.neededServices).filter(
+    ({ id, isLocalDaemon, stopsWhenUnneeded, fileState }) =>
+      isLocalDaemon && !stopsWhenUnneeded && !stopped.has(id) && !fileState.startsWith('enabled'),
+  );
+  return [
+    ...whole.filter(orderedAfterCluster(lookup)).map(
+      ({ id }): UnitHazard => ({
+        code,
+        message: t`${id} is ordered after nyxd.service, so at a reboot systemd stops it before Nyx can move the service`,
+        remedy: t`On every node, remove After=nyxd.service from ${id}, or from the unit that it is ordered after.`,
+      }),
+    ),
+    ...abandoned.map(
+      ({ id }): UnitHazard => ({
+        code,
+        message: t`${unit.id} starts ${id} but does not stop it, so that unit runs on two nodes after a move`,
+        remedy: t`On every node, add PartOf=${unit.id} to ${id}. If that unit should run on every node, enable it instead.`,
+        unlessManaged: [id],
+      }),
+    ),
+  ];
+}
+
+/** Returns a hazard if the host has the daemon that the probe of `agent` needs, and enables none of its `units`. */
+export function probeHazards(agent: string, units: readonly UnitState[]): readonly UnitHazard[] {
+  const unit = units.find(({ fileState }) => fileState === 'disabled')?.id;
+  if (unit === undefined || units.some(({ fileState }) => fileState.startsWith('enabled'))) return [];
+  const command = `systemctl enable --now ${unit}`;
+  return [
+    {
+      code: 'NYX_CONFIG_PROBE_NEEDS_DAEMON',
+      message: t`the probe of ${agent} needs ${unit}, which this host does not start at boot, so this node can be fenced`,
+      remedy: t`Run \`${command}\` on every node.`,
+      command,
+      unlessManaged: units.map(({ id }) => id),
+    },
   ];
 }

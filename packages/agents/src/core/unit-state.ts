@@ -8,7 +8,26 @@
 import { t } from '@nyx/foundation';
 import { OCF_EXIT } from './ocf-exit-code.ts';
 
-export interface UnitState {
+/** The relations of a unit to other units, and the properties that list them. systemd lists only loaded units. */
+const RELATIONS = {
+  /** The units that belong to this one, and stop when it stops. */
+  parts: ['ConsistsOf', 'BoundBy', 'PropagatesStopTo'],
+  partOf: ['PartOf', 'StopPropagatedFrom'],
+  /** The other units that stop when this one stops. */
+  dependents: ['RequiredBy', 'RequisiteOf'],
+  neededServices: ['Wants', 'Requires', 'BindsTo', 'Upholds'],
+  neededBy: ['WantedBy', 'RequiredBy', 'RequisiteOf', 'BoundBy', 'UpheldBy'],
+  /** The service that a timer, socket or path activates. */
+  triggers: ['Triggers'],
+  triggeredBy: ['TriggeredBy'],
+  before: ['Before'],
+  after: ['After'],
+} as const;
+
+type UnitRelations = Readonly<Record<keyof typeof RELATIONS, readonly string[]>>;
+
+export interface UnitState extends UnitRelations {
+  readonly id: string;
   /** The systemd unit's load state: `loaded`, `not-found`, `masked`, `bad-setting` or `error`. */
   readonly loadState: string;
   readonly loadError: string;
@@ -36,9 +55,16 @@ export interface UnitState {
   readonly stopLimitMs: number | null;
   /** True if systemd has a queued or running job for the unit. */
   readonly hasJob: boolean;
+  /** For a socket with `Accept=yes`, the pattern of the services that handle one connection each. */
+  readonly connections: readonly string[];
+  readonly stopsWhenUnneeded: boolean;
+  readonly refusesStop: boolean;
+  /** True for a long-running service whose unit file belongs to no package. */
+  readonly isLocalDaemon: boolean;
 }
 
 export const UNIT_PROPERTIES = [
+  'Id',
   'LoadState',
   'LoadError',
   'ActiveState',
@@ -54,13 +80,20 @@ export const UNIT_PROPERTIES = [
   // Socket and mount units have this property instead of separate start and stop timeouts.
   'TimeoutUSec',
   'Job',
+  'Accept',
+  'Type',
+  'FragmentPath',
+  'StopWhenUnneeded',
+  'RefuseManualStop',
+  ...Object.values(RELATIONS).flat(),
 ].join(',');
 
 /**
  * Parses the output of `systemctl show --property=UNIT_PROPERTIES UNIT...`. The units are in the order of the
  * arguments.
  */
-export const readUnitStates = (printed: string): readonly UnitState[] => printed.trim().split(/\n\n+/).map(unitState);
+export const readUnitStates = (printed: string): readonly UnitState[] =>
+  printed.trim().split(/\n\n+/).filter(Boolean).map(unitState);
 
 /** Returns a lookup for the properties of one unit in the output of `systemctl show`. A missing property is empty. */
 export function unitProperties(printed: string): (name: string) => string {
@@ -73,9 +106,17 @@ export function unitProperties(printed: string): (name: string) => string {
   return (name) => properties.get(name) ?? '';
 }
 
+/** Returns the items of a list property. systemctl quotes an item that contains a backslash. */
+export const propertyItems = (unit: (property: string) => string, property: string): readonly string[] =>
+  (unit(property).match(/\S+/g) ?? []).map((item) => item.replace(/^"(.*)"$/, '$1').replaceAll('\\\\', '\\'));
+
 function unitState(printed: string): UnitState {
   const text = unitProperties(printed);
+  const related = (relation: keyof UnitRelations): readonly string[] =>
+    RELATIONS[relation].flatMap((property) => propertyItems(text, property));
+  const accepts = text('Accept') === 'yes';
   return {
+    id: text('Id'),
     loadState: text('LoadState'),
     // Strip the D-Bus error name that precedes the message.
     loadError: text('LoadError').replace(/^[\w.]+ "(.*)"$/, '$1'),
@@ -86,10 +127,24 @@ function unitState(printed: string): UnitState {
     controlGroup: text('ControlGroup'),
     fileState: text('UnitFileState'),
     description: text('Description'),
-    dropIns: text('DropInPaths').split(' '),
+    dropIns: propertyItems(text, 'DropInPaths'),
     startLimitMs: timeSpanMs(text('TimeoutStartUSec') || text('TimeoutUSec')),
     stopLimitMs: timeSpanMs(text('TimeoutStopUSec') || text('TimeoutUSec')),
     hasJob: !['', '0'].includes(text('Job')),
+    // `Triggers` is no reliable list of the connections, because a `daemon-reload` may drop them from it.
+    connections: accepts ? [text('Id').replace(/(?:@.*)?\.socket$/, '@*.service')] : [],
+    stopsWhenUnneeded: text('StopWhenUnneeded') === 'yes',
+    refusesStop: text('RefuseManualStop') === 'yes',
+    isLocalDaemon: text('Type') !== 'oneshot' && /^\/(?:etc|usr\/local)\//.test(text('FragmentPath')),
+    parts: related('parts'),
+    partOf: related('partOf'),
+    dependents: related('dependents'),
+    neededServices: related('neededServices').filter((name) => name.endsWith('.service')),
+    neededBy: related('neededBy'),
+    triggers: accepts ? [] : related('triggers'),
+    triggeredBy: related('triggeredBy'),
+    before: related('before'),
+    after: related('after'),
   };
 }
 
@@ -120,6 +175,9 @@ export function runs({ activeState }: UnitState): boolean | null {
   if (activeState === 'activating' || activeState === 'deactivating') return null;
   return activeState === 'active' || activeState === 'reloading' || activeState === 'refreshing';
 }
+
+/** True unless the unit has stopped and stays so. A start that timed out can leave a queued job behind. */
+export const isBusy = (state: UnitState): boolean => runs(state) !== false || state.hasJob;
 
 /** Returns why this host cannot start the unit at all, or `null` if the unit is loaded. */
 export function unusable(unit: string, { loadState, loadError }: UnitState): string | null {

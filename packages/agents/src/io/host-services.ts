@@ -1,10 +1,11 @@
 /** Lists and describes the systemd units and init scripts on this host that can be used as resources. */
-import { NyxError, parseAgentName, systemdUnit, t } from '@nyx/foundation';
+import { NyxError, parseAgentName, probeDaemons, systemdUnit, t } from '@nyx/foundation';
 import type { HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { hostNeeds } from '../core/host-needs.ts';
 import { scriptMetadata, unitMetadata } from '../core/service-metadata.ts';
-import { startHazards, stateHazards, type UnitHazard } from '../core/unit-hazards.ts';
+import { partsOf } from '../core/unit-graph.ts';
+import { probeHazards, startHazards, stateHazards, stopHazards, type UnitHazard } from '../core/unit-hazards.ts';
 import { runs, type UnitState, unusable } from '../core/unit-state.ts';
 import { findInitScript, isInitScriptEnabled, listInitScripts } from './agent-files.ts';
 import type { AgentProcessContext } from './agent-process.ts';
@@ -48,7 +49,9 @@ export class HostServices {
     const isGenerated = state.fileState === 'generated';
     // `systemctl disable` does not undo `enabled-runtime`. The unit's hazards name the unit that starts it.
     const isEnabled = isGenerated ? await this.#isEnabled(type) : state.fileState === 'enabled';
-    return unitMetadata(unit, state, isEnabled);
+    return this.#systemd()
+      .query((lookup) => unitMetadata(unit, state, partsOf(state, lookup), isEnabled))
+      .catch((cause: Error) => unreadable(agent, cause));
   }
 
   async #scriptMetadata(agent: string, script: string): Promise<AgentMetadata | NyxError> {
@@ -68,12 +71,20 @@ export class HostServices {
     if (name instanceof NyxError || name.class === 'fence' || !(await isSystemdHost())) return [];
     const units = name.class === 'ocf' ? hostNeeds(agent).units : [systemdUnit(name.type)];
     const found = await Promise.all(units.map((unit) => readUnitFacts(this.#systemd(), unit).catch(() => null)));
-    return found.flatMap((facts) => {
+    // An OCF agent or init script has its own monitor and stop, so only a start of the unit matters.
+    const isUnit = name.class !== 'ocf' && name.class !== 'lsb';
+    const own = found.flatMap((facts) => {
       if (facts === null) return [];
-      // An OCF agent or init script has its own monitor, so only a start of the unit matters.
-      if (name.class === 'ocf' || name.class === 'lsb') return startHazards({ ...facts, restartFiles: [] });
-      return [...stateHazards(facts.unit), ...startHazards(facts)];
+      return isUnit
+        ? [...stateHazards(facts.unit), ...startHazards(facts)]
+        : startHazards({ ...facts, restartFiles: [] });
     });
+    const related = this.#systemd().query((lookup) =>
+      isUnit
+        ? lookup(units).flatMap((unit) => stopHazards(unit, lookup))
+        : probeHazards(agent, lookup(probeDaemons(agent))),
+    );
+    return [...own, ...(await related.catch(() => []))];
   }
 
   /** Returns the named units that exist on this host, or `null` if systemd is not running or does not respond. */

@@ -43,7 +43,8 @@ function inodeOf(directory: string): number | null {
   }
 }
 
-function processesBelow(directory: string): readonly GroupProcess[] {
+/** Returns the live processes in the cgroup `directory` and its child cgroups. */
+export function processesBelow(directory: string): readonly GroupProcess[] {
   try {
     const own = readFileSync(join(directory, 'cgroup.procs'), 'latin1').split('\n').map(Number).filter(Boolean);
     const below = readdirSync(directory, { withFileTypes: true }).filter((entry) => entry.isDirectory());

@@ -6,11 +6,10 @@
  * (`unit-drop-in.ts`). The unit's own cgroup serves as the resource's cgroup.
  */
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { errorMessage, parseAgentName, systemdUnit, t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { CLUSTER_UNIT } from '../core/unit-drop-in.ts';
+import { leftoverParts } from '../core/unit-graph.ts';
 import {
   monitorExitCode,
   runs,
@@ -32,16 +31,12 @@ import { controlGroupHierarchy } from './control-group-root.ts';
 import { HostCommands, Interrupted } from './host-commands.ts';
 import { OPERATION_MARKER, type OperationRecords, RecordNotWritten } from './operation-records.ts';
 import { afterEarlierSteps, describeEnd } from './program-class.ts';
+import { processesBelow } from './resource-groups.ts';
 import { isSystemdHost, noSystemdReason, SystemdTimeout, SystemdUnits } from './systemd-units.ts';
+import { stopUnit } from './unit-stop.ts';
 
 /** The timeout for removing a unit's drop-in file, which happens in the background. */
 const RELEASE_TIMEOUT_MS = 60_000;
-/**
- * A managed unit is ordered before nyxd, so systemd stops it after nyxd. While nyxd is shutting down, a stop without this
- * option would deadlock: the unit waits for nyxd, and nyxd waits for the unit.
- */
-const WITHOUT_ORDERING = '--job-mode=ignore-dependencies';
-const SHUTDOWN_POLL_MS = 500;
 
 /** The resources' cgroups. For a unit, systemd creates the cgroup and Nyx adopts it. */
 export interface UnitGroups extends GroupProcesses {
@@ -55,6 +50,8 @@ interface Answer {
   /** Set if the unit is missing or cannot be loaded on this host; gives the reason. */
   readonly missing?: string;
   readonly isPackageStop?: true;
+  /** Further units that must have no processes, or else the resource has not stopped. */
+  readonly parts?: readonly UnitState[];
 }
 
 const SUCCESS: Answer = { exitCode: OCF_EXIT.success, exitReason: '' };
@@ -90,9 +87,9 @@ export class SystemdClass implements ResourceAgentClass {
         const onStarted = (pid: number): void => record.started(pid);
         commands = new HostCommands({ timeoutMs: request.timeoutMs, environment, onStarted }, this.#surroundings);
         if (isCancelled) commands.cancel();
-        const ended = await this.#operate(request, new SystemdUnits(commands, request.onWait));
-        const outcome = { ...ended, durationMs: clock.nowMs() - startedMs };
-        return await verifyWithCgroup(request, outcome, this.#groups, clock);
+        const answer = await this.#answer(request, new SystemdUnits(commands, request.onWait));
+        const outcome = { ...outcomeOf(request, answer), durationMs: clock.nowMs() - startedMs };
+        return await verifyWithCgroup(request, outcome, await this.#groupsWith(answer?.parts ?? []), clock);
       } finally {
         this.#records.end(record);
       }
@@ -110,11 +107,15 @@ export class SystemdClass implements ResourceAgentClass {
     };
   }
 
-  async #operate(request: OperationRequest, units: SystemdUnits): Promise<RunOutcome> {
-    const answer = await this.#answer(request, units);
-    if (answer === null) return unimplemented(request);
-    const { missing, ...ending } = answer;
-    return missing === undefined ? { ...withoutRun('done', ''), ...ending } : withoutRun('not-installed', missing);
+  /** Counts the processes of `parts` among those of the resource. With `KillMode=process`, they outlive their unit. */
+  async #groupsWith(parts: readonly UnitState[]): Promise<GroupProcesses> {
+    const hierarchy = await this.#hierarchy;
+    const directories = parts.flatMap(({ controlGroup }) =>
+      hierarchy && controlGroup ? join(hierarchy, controlGroup) : [],
+    );
+    return {
+      processesOf: (resource) => [...this.#groups.processesOf(resource), ...directories.flatMap(processesBelow)],
+    };
   }
 
   async #answer(request: OperationRequest, units: SystemdUnits): Promise<Answer | null> {
@@ -138,9 +139,13 @@ export class SystemdClass implements ResourceAgentClass {
     await units.take(unit, before);
     // Reset the failed state, or systemd's start rate limit could block the start. The cluster counts failures itself.
     if (before.activeState === 'failed') await units.systemctl('reset-failed', '--', unit);
-    const { state, error } = await units.change('start', unit);
+    const { state, error } = await units.start(unit);
     await this.#adopt(request, state);
-    if (runs(state)) return SUCCESS;
+    if (runs(state)) {
+      // The start may have loaded further units that are parts of this one, or that order it after nyxd.
+      await units.take(unit, state);
+      return SUCCESS;
+    }
     const reasonOf = async (): Promise<string> => {
       if (state.activeState === 'failed') return unitFailure(state, await units.lastErrorLine(state));
       return error ?? startWithoutEffect(await units.systemdLog(unit));
@@ -150,34 +155,14 @@ export class SystemdClass implements ResourceAgentClass {
 
   async #stop(request: OperationRequest, units: SystemdUnits): Promise<Answer> {
     const unit = unitOf(request.agent);
-    const [before, cluster] = await units.show(unit, CLUSTER_UNIT);
-    if (before) await this.#adopt(request, before);
-    // Also stop a unit that has a queued job: a start that timed out while waiting for another unit leaves one behind,
-    // and the stop replaces it.
-    if (before && (runs(before) !== false || before.hasJob)) {
-      const { state, error } = await (cluster?.hasJob
-        ? units.change('stop', unit, WITHOUT_ORDERING)
-        : this.#unblockOnShutdown(request, units.change('stop', unit)));
-      if (runs(state)) return { exitCode: OCF_EXIT.genericError, exitReason: error ?? '' };
-    }
+    const newCommands = (): HostCommands => new HostCommands({ timeoutMs: request.timeoutMs }, this.#surroundings);
+    const before = await units.stateOf(unit);
+    await this.#adopt(request, before);
+    const error = await stopUnit(units, before, newCommands);
+    if (error !== null) return { exitCode: OCF_EXIT.genericError, exitReason: error };
+    const parts = await units.query((lookup) => leftoverParts(before, lookup));
     this.#release(unit);
-    return SUCCESS;
-  }
-
-  /** Waits for a stop job, and lifts its ordering if nyxd begins to shut down meanwhile. */
-  async #unblockOnShutdown<Result>({ agent, timeoutMs }: OperationRequest, job: Promise<Result>): Promise<Result> {
-    const commands = new HostCommands({ timeoutMs }, this.#surroundings);
-    const units = new SystemdUnits(commands);
-    const ended = Promise.allSettled([job]).then(() => commands.cancel());
-    try {
-      while (await Promise.race([ended, delay(SHUTDOWN_POLL_MS, true)])) {
-        const [cluster] = await units.show(CLUSTER_UNIT);
-        if (cluster?.hasJob) await units.systemctl('stop', '--no-block', WITHOUT_ORDERING, '--', unitOf(agent));
-      }
-    } catch {
-      // The job alone decides the result of the operation.
-    }
-    return job;
+    return { ...SUCCESS, parts };
   }
 
   async #monitor(request: OperationRequest, units: SystemdUnits): Promise<Answer> {
@@ -193,12 +178,13 @@ export class SystemdClass implements ResourceAgentClass {
       if (!isProbe) await units.take(unit, state);
       return SUCCESS;
     }
+    const parts = shouldRun ? [] : await units.query((lookup) => leftoverParts(state, lookup));
     if (isProbe) {
       this.#release(unit);
       const missing = unusable(unit, state);
-      return missing === null ? { exitCode, exitReason: '' } : notInstalled(missing);
+      return missing === null ? { exitCode, exitReason: '', parts } : notInstalled(missing);
     }
-    if (request.expectedExitCodes?.includes(exitCode)) return { exitCode, exitReason: '' };
+    if (request.expectedExitCodes?.includes(exitCode)) return { exitCode, exitReason: '', parts };
     if (isPackageStop) return { exitCode, exitReason: t`the unit was stopped during a package upgrade`, isPackageStop };
     return { exitCode, exitReason: unitFailure(state, await units.lastErrorLine(state)) };
   }
@@ -213,6 +199,12 @@ export class SystemdClass implements ResourceAgentClass {
     // Ignore errors: a leftover drop-in file is valid again at the next start, and a reboot removes it.
     new SystemdUnits(commands).release(unit).catch(() => {});
   }
+}
+
+function outcomeOf(request: OperationRequest, answer: Answer | null): RunOutcome {
+  if (answer === null) return unimplemented(request);
+  const { missing, parts: _, ...ending } = answer;
+  return missing === undefined ? { ...withoutRun('done', ''), ...ending } : withoutRun('not-installed', missing);
 }
 
 const notInstalled = (missing: string | null): Answer => ({

@@ -6,7 +6,7 @@
  * until systemd replies or the timeout expires.
  */
 
-import { access, rm, rmdir } from 'node:fs/promises';
+import { access, readFile, rm, rmdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { assert, type MonotonicClock, t } from '@nyx/foundation';
@@ -15,7 +15,8 @@ import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
 import { restartLimitMs } from '../core/service-metadata.ts';
 import { isSystemdAnswer } from '../core/systemctl-answer.ts';
-import { dropInPath, dropInText } from '../core/unit-drop-in.ts';
+import { DEPENDENCIES_TARGET, type DropIn, dropInsFor } from '../core/unit-drop-in.ts';
+import { shutdownOrder, type UnitLookup } from '../core/unit-graph.ts';
 import { readUnitStates, runs, UNIT_PROPERTIES, type UnitState } from '../core/unit-state.ts';
 import { type CommandOutput, type HostCommands, Interrupted } from './host-commands.ts';
 import { isPackageManagerRunning } from './package-manager.ts';
@@ -93,35 +94,65 @@ export class SystemdUnits {
     throw new Error(`systemctl show failed for ${units.join(', ')}: ${errorLine(answer.stderr)}`);
   }
 
+  async stateOf(unit: string): Promise<UnitState> {
+    const [state] = await this.show(unit);
+    assert(state, 'systemctl shows one state for each unit');
+    return state;
+  }
+
   /**
-   * Starts or stops `unit`. Returns its resulting state, and the error that systemd reported or `null`.
+   * Evaluates `question`, a pure function that follows dependencies between units. It is evaluated again until every
+   * unit that it looks up has been read, which costs one request for each level of dependencies.
+   */
+  async query<Answer>(question: (lookup: UnitLookup) => Answer): Promise<Answer> {
+    const known = new Map<string, readonly UnitState[]>();
+    for (;;) {
+      const unread = new Set<string>();
+      const answer = question((names) => {
+        for (const name of names) if (!known.has(name)) unread.add(name);
+        return names.flatMap((name) => known.get(name) ?? []);
+      });
+      if (unread.size === 0) return answer;
+      const { names = [], patterns = [] } = Object.groupBy(unread, (name) =>
+        name.includes('*') ? 'patterns' : 'names',
+      );
+      const states = names.length > 0 ? await this.show(...names) : [];
+      for (const [index, name] of names.entries()) known.set(name, states.slice(index, index + 1));
+      for (const pattern of patterns) known.set(pattern, await this.show(pattern));
+    }
+  }
+
+  /**
+   * Asks systemd once to stop `units`, and waits for their jobs. Returns systemd's error, if any. `null` is no proof of
+   * a stop, because the connection may have been lost or a job replaced.
+   */
+  async stop(units: readonly string[]): Promise<string | null> {
+    const answer = await this.#attempt(['stop', '--', ...units]);
+    return answer === null || answer.exitCode === 0 || isReplaced(answer) ? null : errorLine(answer.stderr);
+  }
+
+  /**
+   * Starts `unit`. Returns its resulting state, and the error that systemd reported or `null`.
    *
    * A job outlives the connection that requested it. After a lost connection, the request is therefore repeated only if
    * the unit does not show the job's result yet; otherwise a start that failed in the meantime would run twice. A
    * repeated request joins a job that is still queued.
    */
-  async change(
-    verb: 'start' | 'stop',
-    unit: string,
-    ...options: readonly string[]
-  ): Promise<{ readonly state: UnitState; readonly error: string | null }> {
+  async start(unit: string): Promise<{ readonly state: UnitState; readonly error: string | null }> {
     for (;;) {
-      const answer = await this.#attempt([verb, ...options, '--', unit]);
+      const answer = await this.#attempt(['start', '--', unit]);
       const state = await this.#settled(unit);
-      // A job from outside the cluster, such as the restart by a package script, has replaced this one.
-      const isReplaced = answer !== null && /^Job for \S+ canceled/m.test(new TextDecoder().decode(answer.stderr));
-      if (answer !== null && !isReplaced)
+      if (answer !== null && !isReplaced(answer))
         return { state, error: answer.exitCode === 0 ? null : errorLine(answer.stderr) };
-      const hasResult = verb === 'start' ? runs(state) || state.activeState === 'failed' : !runs(state);
-      if (hasResult && !state.hasJob) return { state, error: null };
+      if ((runs(state) || state.activeState === 'failed') && !state.hasJob) return { state, error: null };
     }
   }
 
   /** Waits until the unit is neither starting nor stopping, and returns its state. */
   async #settled(unit: string): Promise<UnitState> {
     for (;;) {
-      const [state] = await this.show(unit);
-      if (state !== undefined && runs(state) !== null) return state;
+      const state = await this.stateOf(unit);
+      if (runs(state) !== null) return state;
       await delay(POLL_MS);
     }
   }
@@ -143,8 +174,7 @@ export class SystemdUnits {
     const startedMs = clock.nowMs();
     let wasUpgrading = false;
     for (;;) {
-      const [state] = await this.show(unit);
-      assert(state, 'systemctl shows one state for each unit');
+      const state = await this.stateOf(unit);
       if (runs(state)) return { state, isPackageStop: false };
       const waitedMs = clock.nowMs() - startedMs;
       if (state.hasJob || runs(state) === null) {
@@ -180,33 +210,46 @@ export class SystemdUnits {
     return printableTail(new TextEncoder().encode(stdout), LOG_CHARACTERS_MAX);
   }
 
-  /** Puts `unit` under cluster control by installing the drop-in file. `state` is the unit's current state. */
+  /** Puts `unit` under cluster control by installing or updating its drop-in files. `state` is its current state. */
   async take(unit: string, state: UnitState): Promise<void> {
-    const path = dropInPath(unit);
-    if (state.dropIns.includes(path) && (await exists(path))) return;
-    await ensureOwnDirectory(dirname(path), 0o755);
-    await replaceFile(path, dropInText(unit), { mode: 0o644, isDurable: false });
-    await this.#reread(unit, (dropIns) => dropIns.includes(path));
+    await this.#install(dropInsFor(unit, await this.query((lookup) => shutdownOrder(state, lookup))), state);
   }
 
-  /** Returns control of `unit` to the host by removing the drop-in file. */
-  async release(unit: string): Promise<void> {
-    const path = dropInPath(unit);
-    if (!(await exists(path))) return;
-    await rm(path, { force: true });
-    // Ignore a failure to remove the directory, which may contain other drop-in files.
-    await rmdir(dirname(path)).catch(() => {});
-    await this.#reread(unit, (dropIns) => !dropIns.includes(path));
+  /** Returns control of `unit` to the host by removing its drop-in files. */
+  release(unit: string): Promise<void> {
+    return this.#install(dropInsFor(unit, null));
   }
 
   /**
-   * Runs the slow `daemon-reload` only if systemd has not picked up the change. systemd rereads the files of an
+   * Runs the slow `daemon-reload` only if systemd has not picked up the files. systemd rereads the files of an
    * unreferenced unit on every access.
    */
-  async #reread(unit: string, isRead: (dropIns: readonly string[]) => boolean): Promise<void> {
-    const [state] = await this.show(unit);
-    if (state && !isRead(state.dropIns)) await this.systemctl('daemon-reload');
+  async #install(dropIns: readonly DropIn[], known?: UnitState): Promise<void> {
+    let isStale = false;
+    for (const dropIn of dropIns) {
+      const { unit, path, text } = dropIn;
+      const present = await readFile(path, 'utf8').catch(() => null);
+      if (present !== text) await writeDropIn(dropIn);
+      else if (text === null || known?.dropIns.includes(path)) continue;
+      const isEdited = present !== null && text !== null && present !== text;
+      isStale ||= isEdited || (await this.stateOf(unit)).dropIns.includes(path) !== (text !== null);
+    }
+    if (isStale) await this.systemctl('daemon-reload');
   }
 }
+
+async function writeDropIn({ unit, path, text }: DropIn): Promise<void> {
+  if (text !== null) {
+    await ensureOwnDirectory(dirname(path), 0o755);
+    return replaceFile(path, text, { mode: 0o644, isDurable: false });
+  }
+  await rm(path, { force: true });
+  // The directory may contain other drop-in files, and other resources may be about to write into that of the target.
+  if (unit !== DEPENDENCIES_TARGET) await rmdir(dirname(path)).catch(() => {});
+}
+
+/** True if a job from outside the cluster, such as the restart by a package script, has replaced the requested one. */
+const isReplaced = ({ stderr }: CommandOutput): boolean =>
+  /^Job for \S+ canceled/m.test(new TextDecoder().decode(stderr));
 
 const errorLine = (output: Uint8Array): string => errorSummaryLine(printableTail(output, LOG_CHARACTERS_MAX));

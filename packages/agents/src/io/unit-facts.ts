@@ -1,8 +1,8 @@
 /** Collects the facts about a systemd unit that `core/unit-hazards.ts` judges. */
 import { basename, join } from 'node:path';
-import { dropInPath } from '../core/unit-drop-in.ts';
-import { HAZARD_PROPERTIES, propertyItems, startersOf, type UnitFacts } from '../core/unit-hazards.ts';
-import { unitProperties } from '../core/unit-state.ts';
+import { DROP_IN_NAME } from '../core/unit-drop-in.ts';
+import { HAZARD_PROPERTIES, startersOf, type UnitFacts } from '../core/unit-hazards.ts';
+import { propertyItems, unitProperties } from '../core/unit-state.ts';
 import { listDirectory, readSmallFile } from '../host/host-files.ts';
 import type { SystemdUnits } from './systemd-units.ts';
 
@@ -42,7 +42,7 @@ export async function readUnitFacts(systemd: SystemdUnits, name: string): Promis
   const [unit] = await show([name]);
   if (unit?.('LoadState') !== 'loaded') return null;
   // systemd applies drop-in files in the order of their names, whatever their directories are.
-  const later = propertyItems(unit, 'DropInPaths').filter((file) => basename(file) > basename(dropInPath(name)));
+  const later = propertyItems(unit, 'DropInPaths').filter((file) => basename(file) > DROP_IN_NAME);
   const names = propertyItems(unit, 'Names');
   return {
     unit,

@@ -4,25 +4,15 @@
  * The cluster probes every resource on every node, also where that daemon is stopped. Such an agent fails the probe and
  * the stop that follows, so the node is fenced. No order or clone helps: a node in standby runs no clone instance.
  */
-import { t } from '@nyx/foundation';
+import { probeDaemons, t } from '@nyx/foundation';
 import { quoted } from '../document/text-forms.ts';
 import { agentUses, managedUnits } from './agents.ts';
 import type { CheckContext } from './check-context.ts';
 
-/**
- * The units that each agent's probe needs, in resource-agents 4.12. The agents docker-compose and iscsi report "not
- * running" without their daemon, and podman has none.
- */
-const PROBE_DAEMONS: Readonly<Record<string, readonly string[]>> = {
-  'ocf:heartbeat:docker': ['docker.service', 'docker.socket'],
-  'ocf:heartbeat:ovsmonitor': ['openvswitch-switch.service', 'openvswitch.service', 'ovs-vswitchd.service'],
-  'ocf:heartbeat:VirtualDomain': ['libvirtd.service', 'libvirtd.socket', 'virtqemud.service', 'virtqemud.socket'],
-};
-
 export function checkProbeDaemons({ document, places, problems }: CheckContext): void {
   const managed = new Set(managedUnits(document));
   for (const { path, agent } of agentUses(document)) {
-    const units = PROBE_DAEMONS[agent]?.filter((unit) => managed.has(unit)) ?? [];
+    const units = probeDaemons(agent).filter((unit) => managed.has(unit));
     const [unit] = units;
     if (unit === undefined) continue;
     problems.report(places.value([...path, 'agent']), {

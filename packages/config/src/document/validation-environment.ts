@@ -20,7 +20,11 @@ export interface AgentDescription {
   readonly disableCommand?: string | null;
   /** The settings of the service's systemd unit that defeat cluster management. */
   readonly hazards?: readonly {
-    readonly code: 'NYX_CONFIG_UNIT_STATE_MEANINGLESS' | 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER';
+    readonly code:
+      | 'NYX_CONFIG_UNIT_STATE_MEANINGLESS'
+      | 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER'
+      | 'NYX_CONFIG_UNIT_STOP_UNSAFE'
+      | 'NYX_CONFIG_PROBE_NEEDS_DAEMON';
     readonly message: string;
     readonly remedy: string;
     readonly command?: string;

@@ -25,5 +25,7 @@ export const floatingAddresses = (
     if (!ADDRESS_AGENTS.includes(agent) || typeof ip !== 'string') return [];
     const [interfaceName = ''] = typeof nic === 'string' ? nic.split(':', 1) : [];
     const prefixLength = typeof netmask === 'string' ? prefixLengthOf(netmask) : null;
-    return [{ resource: id, address: ip, interfaceName: interfaceName || null, prefixLength, isCloned: clone !== null }];
+    return [
+      { resource: id, address: ip, interfaceName: interfaceName || null, prefixLength, isCloned: clone !== null },
+    ];
   });

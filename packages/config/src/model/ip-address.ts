@@ -44,7 +44,7 @@ const bitsOf = (numbers: readonly number[], width: number): string =>
   numbers.map((number) => number.toString(2).padStart(width, '0')).join('');
 
 /** Returns the prefix length of an IPv4 netmask such as `255.255.255.0`, or `null` if `text` is no netmask. */
-export function prefixOfNetmask(text: string): number | null {
+function prefixOfNetmask(text: string): number | null {
   return /^(1+)0*$/.exec(bitsOf(parseIpv4(text) ?? [], 8))?.[1]?.length ?? null;
 }
 

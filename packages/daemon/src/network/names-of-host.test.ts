@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { namesOfHost } from './names-of-host.ts';
 
 test('lists the node name first, includes link and floating addresses, and has no duplicates', async () => {
-  const floating = [{ address: '192.168.2.235', interfaceName: null, isCloned: false }];
+  const floating = [{ address: '192.168.2.235', interfaceName: null, prefixLength: 24, isCloned: false }];
   const names = await namesOfHost('alpha', { floating, linkAddresses: ['12.0.1.1', '127.0.0.1'] });
   expect(names[0]).toBe('alpha');
   expect(names).toEqual(

@@ -99,6 +99,8 @@ export const HostFacts = Type.Object({
   peers: Type.Array(PeerAddress),
   /** State of Nyx's systemd unit and of conflicting units, or null if systemd cannot be queried. */
   units: Nullable(Type.Array(Unit)),
+  /** The units that are ordered directly after nyxd, and also before it. */
+  cyclicUnits: Names,
   /** The nftables input chains, as `nft` names them: `inet filter input`. */
   inputChains: Names,
   /** Problems found by validating the configuration on this host. */

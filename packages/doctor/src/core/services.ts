@@ -1,7 +1,7 @@
 import { listed, listedInFull, t } from '@nyx/foundation';
 import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
 
-const NYX_UNIT = 'nyxd.service';
+export const NYX_UNIT = 'nyxd.service';
 
 /** Debian's units of other cluster managers, which also move addresses and services between hosts. */
 const CONFLICTING_UNITS = [
@@ -58,6 +58,18 @@ const nyxNotEnabled: FindingKind = {
         remedy: t`Enable the service.`,
         commands: [{ node, command: `systemctl enable ${NYX_UNIT}` }],
       })),
+};
+
+const orderingCycle: FindingKind = {
+  severity: 'fault',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts }) =>
+      facts.cyclicUnits.map((unit) => ({
+        nodes: [node],
+        message: t`${unit} is ordered both before and after nyxd.service on ${node}: systemd may skip the start of Nyx at boot, or its stop at shutdown`,
+        remedy: t`Remove the setting that orders ${unit} after nyxd.service, and run systemctl daemon-reload.`,
+      })),
+    ),
 };
 
 const versionDiffers: FindingKind = {
@@ -200,5 +212,6 @@ export const SERVICES = {
   'other-manager-runs': conflictingUnitRuns,
   'other-manager-enabled': conflictingUnitEnabled,
   'nyx-not-enabled': nyxNotEnabled,
+  'ordering-cycle': orderingCycle,
   'version-differs': versionDiffers,
 } as const satisfies Readonly<Record<string, FindingKind>>;

@@ -35,6 +35,7 @@ import {
   wayTo,
   withNeighbours,
 } from './host-networks.ts';
+import { cyclicUnits } from './ordering-cycles.ts';
 import { canSwapToDisk } from './swap.ts';
 import { isVirtualMachine } from './this-host.ts';
 import { witnessFacts } from './witness-facts.ts';
@@ -91,6 +92,7 @@ export async function collectHostFacts(
   const node = self?.name ?? look.host.hostName;
   const addresses = [...(own?.keys() ?? [])];
   const misnamed = part(t`DRBD's host names`, misnamedSectionsIn('/etc', look.host.hostName, addresses), []);
+  const cyclic = cyclicUnits();
   const testingWitness = lacksSecrets
     ? null
     : part(t`the witness`, witnessFacts({ ...look, node }, configuration), null);
@@ -120,6 +122,7 @@ export async function collectHostFacts(
     links,
     peers: [...peers],
     units: units?.map((unit) => ({ ...unit })) ?? null,
+    cyclicUnits: await cyclic,
     inputChains: [...chains],
     problems: [...problems],
     secrets: [...secrets],

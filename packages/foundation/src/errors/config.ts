@@ -203,6 +203,10 @@ export const CONFIG_ERRORS = {
       'A socket, timer, path, D-Bus request, other unit or Restart= setting can start a managed service without the cluster.',
     remedy: 'Apply the fix that the message names on every node.',
   },
+  NYX_CONFIG_UNIT_STOP_UNSAFE: {
+    meaning: 'Nyx cannot stop a systemd unit completely, or not in order when the host shuts down.',
+    remedy: 'Apply the fix that the message names on every node.',
+  },
   NYX_CONFIG_UNIT_STATE_MEANINGLESS: {
     meaning: 'The state of a systemd unit does not follow its service, so Nyx cannot monitor the service.',
     remedy: 'Use an OCF agent, or a unit that runs the daemon as its main process.',
