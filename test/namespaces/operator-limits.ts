@@ -119,6 +119,7 @@ export function testOperatorLimits(cluster: () => ClusterSession): void {
     expect((await apply(redacted)).stdout).toContain('NYX_CONFIG_REDACTED');
     for (const route of [
       'POST /api/v1/configuration/plan',
+      'POST /api/v1/configuration/validate-all',
       'POST /api/v1/configuration/draft',
       'PUT /api/v1/secrets/:name',
     ])

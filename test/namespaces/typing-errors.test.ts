@@ -5,6 +5,8 @@ import { outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
 const NODE = 'nyx-primary';
+const AGENT = 'ocf:lab:Recorder';
+const ACTIONS = '/run/recorder-actions';
 
 describe.skipIf(!canMakeNodes)('a change with a typing error', () => {
   const cluster = useCluster({ isWatched: false });
@@ -20,26 +22,43 @@ describe.skipIf(!canMakeNodes)('a change with a typing error', () => {
     expect(await cluster().lab.api(NODE).configuration()).toMatchObject({ version });
   });
 
-  it("has the agent's objection as a warning in the plan", async () => {
-    const command = 'nyxctl config show | sed s/enp2s0/enp2s9/ | nyxctl config plan - --json';
+  it("has the agent's objection as a warning in the plan, on request", async () => {
+    const command = 'nyxctl config show | sed s/enp2s0/enp2s9/ | nyxctl config plan - --validate-all --json';
     const plan: ConfigurationPlan = JSON.parse(await outputOf(cluster(), NODE, 'sh', '-c', command));
     expect(plan.check.problems.filter(({ code }) => code === 'NYX_CONFIG_AGENT_REJECTS')).toMatchObject([
       { severity: 'warning', message: expect.stringContaining('res_ip') },
     ]);
   });
 
-  it("has the agent's objection as a warning in the preview of a form", async () => {
-    const { version } = await cluster().lab.api(NODE).configuration();
-    const change = { noun: 'resource', verb: 'set', id: 'res_nginx', set: { configfile: '/etc/nginx/typo.conf' } };
-    const answer = await outputOf(
-      cluster(),
-      NODE,
-      ...['curl', '-sS', '--unix-socket', '/run/nyx/api.sock', 'http://localhost/api/v1/configuration/draft'],
-      ...['--json', JSON.stringify({ base: version, change })],
-    );
-    expect(JSON.parse(answer)).toMatchObject({
-      problems: [{ severity: 'warning', message: expect.stringContaining('/etc/nginx/typo.conf') }],
-      proposal: { plan: { changed: true } },
-    });
+  it('reaches its agent in no preview, but only in a validation that is audited', async () => {
+    const shell = (script: string) => outputOf(cluster(), NODE, 'sh', '-ec', script);
+    const post = (path: string, body: unknown) =>
+      outputOf(
+        cluster(),
+        NODE,
+        ...['curl', '-fsS', '--unix-socket', '/run/nyx/api.sock', `http://localhost/api/v1/${path}`],
+        ...['--json', JSON.stringify(body)],
+      );
+    const recorded = async () => (await shell(`sort -u ${ACTIONS}`)).trim().split('\n');
+    await shell(`nyxctl config show | sed '/^resources:/a\\  draft: { agent: ${AGENT} }' >/run/draft.yaml`);
+    const document = await shell('cat /run/draft.yaml');
+    const { version: base } = await cluster().lab.api(NODE).configuration();
+    const change = { noun: 'resource', verb: 'add', id: 'draft', agent: AGENT };
+
+    await shell('nyxctl config check /run/draft.yaml');
+    await post('configuration/check', { document });
+    for (const preview of [
+      await shell('nyxctl config plan /run/draft.yaml'),
+      await shell('nyxctl config plan /run/draft.yaml --json'),
+      await shell(`echo n | script -qc 'nyxctl resource add draft ${AGENT}' /dev/null`),
+      await post('configuration/plan', { document }),
+      await post('configuration/draft', { base, change }),
+    ])
+      expect(preview).toContain('start draft');
+    expect(await recorded()).toEqual(['meta-data']);
+
+    expect(await shell('nyxctl config plan /run/draft.yaml --validate-all')).toContain('on this node: draft.');
+    expect(await recorded()).toEqual(['meta-data', 'validate-all']);
+    await expect.poll(() => shell('nyxctl audit --json'), { timeout: 30_000 }).toMatch(/"validated": ?"draft"/);
   });
 });

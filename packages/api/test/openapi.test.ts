@@ -70,6 +70,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'GET', url: '/api/v1/events?format=json' },
   { method: 'GET', url: '/api/v1/configuration' },
   { method: 'GET', url: '/api/v1/configuration', headers: { accept: 'application/yaml' } },
+  { method: 'POST', url: '/api/v1/configuration/validate-all', payload: { document: 'cluster: nyx\n' } },
   { method: 'POST', url: '/api/v1/configuration/plan', payload: { document: 'cluster: nyx\n' } },
   { method: 'GET', url: '/api/v1/configuration/entries' },
   { method: 'GET', url: '/api/v1/configuration/versions/4/changes' },

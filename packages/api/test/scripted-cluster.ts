@@ -197,6 +197,10 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return { changed: null, version, check, refusal: { code, message, remedy }, consequences: null };
   }
 
+  async validateWithAgents(change: ConfigurationChange): Promise<ConfigurationPlan> {
+    return { ...(await this.planConfiguration(change)), validated: ['res_ip'], unvalidated: [] };
+  }
+
   readonly editor: ClusterService['editor'] = {
     entries: async () => editableEntries(this.configurationDocument().document, 4),
     differences: async (version) => entryDifferences('', this.configurationAt(version).document),

@@ -6,7 +6,7 @@
 import type { CommandAnswer } from '@nyx/api/client';
 import { checkDocument } from '@nyx/config';
 import type { ConfigurationChange, ConfigurationPlan } from '@nyx/contract';
-import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
+import { isNyxError, listedInFull, type NyxErrorCode } from '@nyx/foundation';
 import { CHANGE_OPTIONS, combinedOutcome, runChange } from './change.ts';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
@@ -23,9 +23,9 @@ export const DRAFT_OPTIONS: OptionDescriptions = { yes: { help: 'Do not ask for 
 export async function showPlan(
   context: CommandContext,
   change: ConfigurationChange,
+  plan: ConfigurationPlan,
   { showsActions, redacts }: { readonly showsActions: boolean; readonly redacts: boolean },
 ): Promise<ExitCode> {
-  const plan = await context.api().planConfiguration(change);
   if (!redacts) {
     await showDifference(context, change);
     return printPlan(context, plan, showsActions);
@@ -79,8 +79,10 @@ export const exitCodeOfPlan = ({ consequences }: ConfigurationPlan): ExitCode =>
   consequences === null ? EXIT.refused : EXIT.done;
 
 function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan, showsActions = false): ExitCode {
-  const { check, refusal, consequences } = plan;
+  const { check, refusal, consequences, validated, unvalidated = [] } = plan;
   for (const problem of check.problems) terminal.note(`${problem.rendered}\n`);
+  if (validated) terminal.print(`Checked with validate-all on this node: ${listedInFull(validated) || 'no resource'}.`);
+  if (unvalidated.length > 0) terminal.print(`No result from validate-all: ${listedInFull(unvalidated)}.`);
   if (plan.changed === false) terminal.print('Applying this would leave the configuration unchanged.');
   else if (consequences !== null) {
     for (const line of consequenceLines(consequences, terminal, showsActions)) terminal.print(line);

@@ -87,6 +87,11 @@ export interface ClusterQueries {
    */
   planConfiguration(change: ConfigurationChange, caller: string): Promise<ConfigurationPlan>;
   /**
+   * Like `planConfiguration`, but also runs `validate-all` for the new and changed resources on this node. That is no
+   * preview: agents run as root, and some change the host.
+   */
+  validateWithAgents(change: ConfigurationChange, caller: string): Promise<ConfigurationPlan>;
+  /**
    * Returns the actions that the command would cause. Changes nothing, and does not check whether absent nodes respond.
    * Rejects with the error that the real command would get, or with `NYX_CLUSTER_NOT_READY` if this node lacks the
    * state to decide.

@@ -53,6 +53,14 @@ export const ConfigurationPlan = Named('ConfigurationPlan', {
   consequences: Nullable(CommandPlan, {
     description: 'The predicted effects of applying the configuration; null if it is invalid or would be refused.',
   }),
+  validated: Type.Optional(
+    Type.Array(Type.String(), {
+      description: 'Only after a validation by agents: the resources whose agents accepted or rejected the parameters.',
+    }),
+  ),
+  unvalidated: Type.Optional(
+    Type.Array(Type.String(), { description: 'The other new or changed resources that may run on this node.' }),
+  ),
 });
 export interface ConfigurationPlan {
   readonly changed: boolean | null;
@@ -60,4 +68,6 @@ export interface ConfigurationPlan {
   readonly check: ConfigurationCheck;
   readonly refusal: Static<typeof Refused> | null;
   readonly consequences: Consequences | null;
+  readonly validated?: readonly string[];
+  readonly unvalidated?: readonly string[];
 }

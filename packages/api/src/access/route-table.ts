@@ -77,6 +77,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'PUT /api/v1/configuration': 'administrator',
   // A plan without a restart would confirm a guessed password.
   'POST /api/v1/configuration/plan': 'administrator',
+  'POST /api/v1/configuration/validate-all': 'administrator',
   'POST /api/v1/configuration/draft': 'administrator',
   'GET /api/v1/configuration/entries': 'administrator',
   'GET /api/v1/secrets': 'administrator',

@@ -5,8 +5,8 @@ import type { FastifyRequest } from 'fastify';
 /** Fields of the path and the body. No other field is recorded, so a new route cannot leak a secret by default. */
 const REQUEST_FIELDS =
   'name id user role node nodes resources confirm ticket state on stopServices votes version'.split(' ');
-/** The identity of a credential that the request has created. */
-const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expires', 'replaces'];
+/** The identity of a credential that the request has created, and the resources of a validation by agents. */
+const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expires', 'replaces', 'validated', 'unvalidated'];
 const LIST_LENGTH_MAX = 32;
 
 export const fieldOf = (value: unknown, field: string): unknown =>

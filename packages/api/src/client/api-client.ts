@@ -116,6 +116,8 @@ export interface ApiClient {
   configure(change: ConfigurationChange, wait: Wait | null): Promise<CommandAnswer>;
   /** Returns the effects that a configuration change would have, without applying it. */
   planConfiguration(change: ConfigurationChange): Promise<ConfigurationPlan>;
+  /** Also runs the `validate-all` action of the changed resources, which can change the node's host. */
+  validateWithAgents(change: ConfigurationChange): Promise<ConfigurationPlan>;
   standby(nodes: readonly string[] | 'all', stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   unstandby(nodes: readonly string[] | 'all', wait: Wait | null): Promise<CommandAnswer>;
   fence(node: string, confirm: string, wait: Wait | null): Promise<CommandAnswer>;
@@ -458,6 +460,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     setSecret: (name, value) => question('PUT', `/api/v1/secrets/${segment(name)}`, { value }),
     removeSecret: (name) => question('DELETE', `/api/v1/secrets/${segment(name)}`),
     planConfiguration: (change) => question('POST', '/api/v1/configuration/plan', change),
+    validateWithAgents: (change) => question('POST', '/api/v1/configuration/validate-all', change),
     resourceDetails: (id) => question('GET', `/api/v1/resources/${segment(id)}`),
     why: (resource) => question('GET', `/api/v1/resources/${segment(resource)}/why`),
     whyNot: (resource, node, role) => {

@@ -119,7 +119,14 @@ function checkRoute(app: App, service: ClusterService): void {
   );
 }
 
-function planRoute(app: App, service: ClusterService): void {
+const PLAN_SCHEMA = {
+  tags: ['configuration'],
+  querystring: Type.Object({ origin: Origin, base: Base }, { additionalProperties: false }),
+  body: Type.Object({ document: Document, origin: Origin, base: Base }, { additionalProperties: false }),
+  response: { 200: Type.Ref('ConfigurationPlan') },
+};
+
+function planRoutes(app: App, service: ClusterService): void {
   app.post(
     '/configuration/plan',
     {
@@ -127,14 +134,26 @@ function planRoute(app: App, service: ClusterService): void {
       schema: {
         operationId: 'planConfiguration',
         summary: 'Preview which resources a configuration would stop, start and move',
-        tags: ['configuration'],
-        querystring: Type.Object({ origin: Origin, base: Base }, { additionalProperties: false }),
-        body: Type.Object({ document: Document, origin: Origin, base: Base }, { additionalProperties: false }),
-        response: { 200: Type.Ref('ConfigurationPlan') },
+        ...PLAN_SCHEMA,
       },
     },
     async ({ body, query, caller, headers }) =>
       forReader({ headers }, () => service.planConfiguration(changeOf(body, query), caller)),
+  );
+
+  app.post(
+    '/configuration/validate-all',
+    {
+      bodyLimit: CONFIGURATION_BYTES_MAX,
+      schema: {
+        operationId: 'validateWithAgents',
+        summary: 'Plan a configuration, and run the validate-all action of its new and changed resources',
+        description: 'The agents run as root on this node, and some change the host. Audited as a change.',
+        ...PLAN_SCHEMA,
+      },
+    },
+    async ({ body, query, caller, headers }) =>
+      forReader({ headers }, () => service.validateWithAgents(changeOf(body, query), caller)),
   );
 }
 
@@ -175,6 +194,6 @@ export const configurationRoutes: RoutePlugin = async (app, { service }) => {
   showRoute(app, service);
   applyRoute(app, service);
   checkRoute(app, service);
-  planRoute(app, service);
+  planRoutes(app, service);
   historyRoutes(app, service);
 };

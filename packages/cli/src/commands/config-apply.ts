@@ -26,18 +26,21 @@ export const configPlan: Command = {
   options: {
     actions: { help: 'Show the action of each resource, not only of each service' },
     redact: { help: 'Hide passwords and comments, for output that is logged' },
+    'validate-all': { help: 'Also let the agents check new and changed parameters' },
   },
   details: [
-    "Shows which resources would stop, start and move, without changing anything. The scheduler runs twice on the cluster's current " +
-      'state: once with the current configuration and once with FILE. Use - to read from stdin.',
+    'Shows which resources would stop, start and move, without changing anything. Use - to read from stdin.',
+    'With --validate-all, the agents run as root on this node, with the parameters in FILE. Some of them change the host: ' +
+      'pgsql edits postgresql.conf. The audit trail records the request.',
   ],
   examples: ['nyxctl config plan nyx.yaml'],
   async run(context, [path = ''], options) {
     const change = await changeIn(context, path);
     const redacts = options.has('redact');
-    if (!options.has('json')) return showPlan(context, change, { showsActions: options.has('actions'), redacts });
-    if (redacts) throw new UsageError('--redact cannot be used with --json.');
-    const plan = await context.api().planConfiguration(change);
+    if (redacts && options.has('json')) throw new UsageError('--redact cannot be used with --json.');
+    const api = context.api();
+    const plan = await (options.has('validate-all') ? api.validateWithAgents(change) : api.planConfiguration(change));
+    if (!options.has('json')) return showPlan(context, change, plan, { showsActions: options.has('actions'), redacts });
     context.result(plan);
     return exitCodeOfPlan(plan);
   },

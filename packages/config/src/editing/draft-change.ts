@@ -114,11 +114,7 @@ export function draftEntryChange(
   const surroundings = withSecrets(host, Object.values(secrets));
   const check = checkDocument(document, origin, surroundings);
   const known = checkDocument(source.document, origin, surroundings).problems.map(({ message }) => message);
-  // An agent's rejection is about the new parameters, but is reported for every document that has the resource.
-  const relevant = check.problems.filter(
-    ({ severity, code, message }) =>
-      severity === 'error' || code === 'NYX_CONFIG_AGENT_REJECTS' || !known.includes(message),
-  );
+  const relevant = check.problems.filter(({ severity, message }) => severity === 'error' || !known.includes(message));
   const problems = atFields(document, change, relevant);
   if (!check.valid) return { problems };
   const data = { document, origin, base: source.base };

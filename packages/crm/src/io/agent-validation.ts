@@ -1,6 +1,7 @@
 /**
- * Runs the `validate-all` action of resource agents for the preview of a change. The result is only advice: an agent
- * sees this node as it is now, where the resource's disk may not be mounted.
+ * Runs the `validate-all` action of resource agents, only on an administrator's request: the action can change the host.
+ * That of `pgsql`, for example, edits `postgresql.conf`. The result is only advice: an agent sees this node as it is now,
+ * where the resource's disk may not be mounted.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -11,9 +12,9 @@ import { t } from '@nyx/foundation';
 import { clip, type ResourceAgentPorts, resolveSecrets } from './resource-agent-work.ts';
 
 const RESOURCES_MAX = 20;
-/** How long a preview waits for all agents together. */
+/** How long a request waits for all agents together. */
 const LIMIT_MS = 5000;
-/** How many agents run at once, for all previews together. */
+/** How many agents run at once, for all requests together. */
 const QUEUES = 2;
 /** OCF 1.1: at this level, `validate-all` also checks the host. */
 const CHECK_LEVEL = 10;
@@ -56,24 +57,29 @@ async function parametersOf(ports: ValidationPorts, { parameters }: ChangedPrimi
   };
 }
 
-/**
- * Returns the reasons of the agents that reject their parameters, by resource ID, with secrets redacted. Asks about at most
- * 20 resources, resolves within `limitMs`, and never rejects. An agent that lacks the action, hangs or cannot be run has no
- * entry, and neither has a resource whose secret is not stored yet.
- */
-export async function agentRejections(
+interface Verdicts {
+  /** The reasons of the agents that reject their parameters, by resource ID, with secrets redacted. */
+  readonly rejections: ReadonlyMap<string, string>;
+  readonly validated: readonly string[];
+  /** Includes the resources whose agent lacks the action, hangs or cannot be run, or whose secret is not stored yet. */
+  readonly unvalidated: readonly string[];
+}
+
+/** Validates at most 20 resources, resolves within `limitMs`, and never rejects. */
+export async function agentVerdicts(
   ports: ValidationPorts,
   { descriptions }: Pick<KnownAgents, 'descriptions'>,
   { node, nodeCount, primitives }: ValidationWork,
   limitMs = LIMIT_MS,
-): Promise<ReadonlyMap<string, string>> {
+): Promise<Verdicts> {
   const has = (agent: string, action: string): boolean =>
     descriptions.get(agent)?.actions?.some(({ name }) => name === action) ?? false;
   const rejections = new Map<string, string>();
+  const answered = new Set<string>();
   const deadline = AbortSignal.timeout(limitMs);
   const validate = async (primitive: ChangedPrimitive, index: number): Promise<void> => {
     const { id, agent, clone } = primitive;
-    const operationId = `preview-${randomUUID()}`;
+    const operationId = `validation-${randomUUID()}`;
     const parameters = await parametersOf(ports, primitive);
     if (deadline.aborted) return;
     deadline.addEventListener('abort', () => ports.executor.cancel(operationId));
@@ -81,7 +87,7 @@ export async function agentRejections(
       operationId,
       // The executor runs one action at a time for each resource. Under the resource's own name, the validation would
       // interrupt its monitor and delay its stop. No resource ID contains a plus sign.
-      resource: `preview+${index % QUEUES}`,
+      resource: `validation+${index % QUEUES}`,
       agent,
       action: 'validate-all',
       intervalMs: 0,
@@ -91,11 +97,17 @@ export async function agentRejections(
       node,
       ...(clone && { clone: cloneContext(clone, nodeCount, has(agent, 'notify')) }),
     });
-    if (status === 'done' && exitCode !== 0 && exitCode !== OCF_UNIMPLEMENTED)
-      rejections.set(id, clip(exitReason) || t`exit code ${exitCode}`);
+    if (status !== 'done' || exitCode === OCF_UNIMPLEMENTED) return;
+    answered.add(id);
+    if (exitCode !== 0) rejections.set(id, clip(exitReason) || t`exit code ${exitCode}`);
   };
   const asked = primitives.filter(({ agent }) => has(agent, 'validate-all')).slice(0, RESOURCES_MAX);
   const expired = new Promise((resolve) => deadline.addEventListener('abort', resolve));
   await Promise.race([Promise.allSettled(asked.map(validate)), expired]);
-  return new Map(rejections);
+  const ids = primitives.map(({ id }) => id);
+  return {
+    rejections: new Map(rejections),
+    validated: ids.filter((id) => answered.has(id)),
+    unvalidated: ids.filter((id) => !answered.has(id)),
+  };
 }

@@ -1,4 +1,4 @@
-/** Checks, previews and edits configurations in the query worker, with this host's agents. */
+/** Checks, previews and edits configurations in the query worker, with the metadata of this host's agents. */
 import { randomBytes } from 'node:crypto';
 import type { KnownAgents } from '@nyx/config';
 import type { ClusterService } from '@nyx/contract';
@@ -6,7 +6,7 @@ import { selectedLanguage } from '@nyx/foundation';
 import type { DryRunBasis } from '../member/dry-run.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
-import { agentRejections, type ValidationPorts } from './agent-validation.ts';
+import { agentVerdicts, type ValidationPorts } from './agent-validation.ts';
 import { revisionAt } from './configuration-history.ts';
 
 interface QuerySources {
@@ -20,18 +20,11 @@ interface QuerySources {
 
 export function configurationQueries(
   sources: QuerySources,
-): Pick<ClusterService, 'checkConfiguration' | 'planConfiguration' | 'editor'> {
+): Pick<ClusterService, 'checkConfiguration' | 'planConfiguration' | 'validateWithAgents' | 'editor'> {
   const { ask, revisions, basis } = sources;
   const at = (version: number) => revisionAt(revisions(), version, sources.version());
   const agentsIn = async (document: string, caller: string, more: readonly string[] = []) =>
     sources.agentsOf([...new Set([...(await ask(caller, 'agentsNamed', () => [document])), ...more])]) ?? null;
-  /** Returns `agents` with their objections to `document`, or `null` if they have none. */
-  const objecting = async (agents: KnownAgents | null, document: string, caller: string) => {
-    const work = agents && (await ask(caller, 'changedHere', () => [basis(), document]));
-    if (!agents || !work) return null;
-    const rejections = await agentRejections(sources.ports(), agents, work);
-    return rejections.size === 0 ? null : { ...agents, rejections };
-  };
   return {
     async checkConfiguration(document, origin, caller, scope) {
       if (scope === 'document') return ask(caller, 'check', () => [document, origin, null, scope]);
@@ -40,11 +33,17 @@ export function configurationQueries(
     },
     async planConfiguration(change, caller) {
       const [language, agents] = [selectedLanguage(), await agentsIn(change.document, caller)];
+      return ask(caller, 'plan', () => [basis(), change, agents], language);
+    },
+    async validateWithAgents(change, caller) {
+      const [language, agents] = [selectedLanguage(), await agentsIn(change.document, caller)];
       const planWith = (known: KnownAgents | null) => ask(caller, 'plan', () => [basis(), change, known], language);
       const plan = await planWith(agents);
       // Agents run as root, so they get only the parameters of a configuration that would be accepted.
-      const objections = plan.changed ? await objecting(agents, change.document, caller) : null;
-      return objections ? planWith(objections) : plan;
+      const work = plan.changed && (await ask(caller, 'changedHere', () => [basis(), change.document]));
+      if (!agents || !work) return { ...plan, validated: [], unvalidated: [] };
+      const { rejections, ...resources } = await agentVerdicts(sources.ports(), agents, work);
+      return { ...(rejections.size === 0 ? plan : await planWith({ ...agents, rejections })), ...resources };
     },
     editor: {
       entries: (caller) => ask(caller, 'editableEntries', () => [at(sources.version()).document, sources.version()]),
@@ -55,11 +54,7 @@ export function configurationQueries(
         const source = { ...request, document: at(base).document, secretSuffix: randomBytes(3).toString('hex') };
         const added = change.noun === 'constraint' ? undefined : (change.agent ?? change.set?.agent);
         const [language, agents] = [selectedLanguage(), await agentsIn(source.document, caller, added ? [added] : [])];
-        const draftWith = (known: KnownAgents | null) => ask(caller, 'draft', () => [basis(), source, known], language);
-        const draft = await draftWith(agents);
-        const { proposal } = draft;
-        const objections = proposal?.plan.changed ? await objecting(agents, proposal.data.document, caller) : null;
-        return objections ? draftWith(objections) : draft;
+        return ask(caller, 'draft', () => [basis(), source, agents], language);
       },
     },
   };

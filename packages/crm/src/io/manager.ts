@@ -451,6 +451,7 @@ class Manager implements RunningManager {
   });
   readonly checkConfiguration = this.#queries.checkConfiguration;
   readonly planConfiguration = this.#queries.planConfiguration;
+  readonly validateWithAgents = this.#queries.validateWithAgents;
   readonly editor = this.#queries.editor;
 
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan> {

@@ -1,4 +1,4 @@
-/** Runs `validate-all` for previews, with the real executor and agent scripts. */
+/** Runs `validate-all` with the real executor and agent scripts. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { readConfiguration } from '@nyx/config';
 import { changedPrimitives } from '@nyx/config/editing';
 import { silentLog } from '@nyx/foundation';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { agentRejections } from '../../src/io/agent-validation.ts';
+import { agentVerdicts } from '../../src/io/agent-validation.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'nyx-validation-'));
 const calls = join(directory, 'calls');
@@ -58,11 +58,14 @@ constraints: [{ locate: banned, avoid: a, score: must }]`,
   return read.configuration;
 }
 
-async function rejectionsOf(before: readonly string[], after: readonly string[], limitMs = 60_000) {
+function verdictsOf(before: readonly string[], after: readonly string[], limitMs = 60_000) {
   const primitives = changedPrimitives(configurationWith(before), configurationWith(after), 'a');
   const work = { node: { name: 'a', id: 1 }, nodeCount: 2, primitives };
-  return Object.fromEntries(await agentRejections({ executor, resolveSecret }, { descriptions }, work, limitMs));
+  return agentVerdicts({ executor, resolveSecret }, { descriptions }, work, limitMs);
 }
+
+const rejectionsOf = async (...given: Parameters<typeof verdictsOf>) =>
+  Object.fromEntries((await verdictsOf(...given)).rejections);
 
 const app = (id: string, mode: string, more = ''): string =>
   `${id}: { agent: ocf:test:App, parameters: { mode: ${mode} }${more} }`;
@@ -81,9 +84,13 @@ test('only new and changed resources that may run on this node are validated, wi
   expect(called()).toHaveLength(3);
 });
 
-test('an agent without the action, and a resource whose secret is missing, cause no warning', async () => {
+test('an agent without the action, and a resource whose secret is missing, give no verdict', async () => {
   const after = [app('one', 'unimplemented'), app('two', '{ secret: absent }'), 'three: { agent: ocf:test:Silent }'];
-  expect(await rejectionsOf([], after)).toEqual({});
+  expect(await verdictsOf([], after)).toEqual({
+    rejections: new Map(),
+    validated: [],
+    unvalidated: ['one', 'two', 'three'],
+  });
   expect(called()).toEqual(['validate-all unimplemented ']);
 });
 
@@ -104,7 +111,7 @@ test('at most 20 resources are validated', async () => {
   expect(Object.keys(await rejectionsOf([], many('typo')))).toHaveLength(20);
 });
 
-test('agents that hang cause no warning, and are ended before the next preview', async () => {
+test('agents that hang cause no warning, and are ended before the next request', async () => {
   expect(await rejectionsOf([], many('hang'), 300)).toEqual({});
   expect(await rejectionsOf([], [app('one', 'typo')])).toEqual({ one: 'bad mode typo' });
   expect(called().length).toBeLessThanOrEqual(3);
