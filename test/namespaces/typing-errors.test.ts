@@ -40,6 +40,9 @@ describe.skipIf(!canMakeNodes)('a change with a typing error', () => {
         ...['--json', JSON.stringify(body)],
       );
     const recorded = async () => (await shell(`sort -u ${ACTIONS}`)).trim().split('\n');
+    await shell(`cp -a /usr/lib/ocf/resource.d /srv/agents
+      install -D '${import.meta.dirname}/../../tools/lab/agents/Recorder' /srv/agents/lab/Recorder
+      mount -n --bind /srv/agents /usr/lib/ocf/resource.d`);
     await shell(`nyxctl config show | sed '/^resources:/a\\  draft: { agent: ${AGENT} }' >/run/draft.yaml`);
     const document = await shell('cat /run/draft.yaml');
     const { version: base } = await cluster().lab.api(NODE).configuration();

@@ -5,7 +5,7 @@
 
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { CommandOutcome, ResourceStatus } from '@nyx/contract';
-import { describeDuration, listed, printable } from '@nyx/foundation';
+import { describeDuration, isNyxError, listed, NyxError, printable } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { durationOption } from './duration-option.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
@@ -40,8 +40,6 @@ export interface Change {
   readonly about?: string;
   /** The command to suggest after success, or `null` if the caller has more to print. */
   readonly next: string | null;
-  /** True if the command is meant to stop resources, so that a stopped resource is not a failure. */
-  readonly stopsOnPurpose?: boolean;
 }
 
 export function waitOf(options: GivenOptions): Wait | null {
@@ -58,9 +56,11 @@ const newlyBlocked = ({ blocked }: Outcome): Outcome['blocked'] => blocked.filte
 /** Returns the outcome of a command that made two changes in turn. */
 export function combinedOutcome(first: Outcome, last: Outcome): Outcome {
   const blockedFirst = newlyBlocked(first).map(({ resource }) => resource);
+  const errors = [...(first.errors ?? []), ...(last.errors ?? [])];
   return {
     ...first,
     ...last,
+    ...(errors.length > 0 && { errors }),
     moved: [...first.moved, ...last.moved],
     restarted: [...first.restarted, ...last.restarted],
     blocked: last.blocked.map((each) => (blockedFirst.includes(each.resource) ? { ...each, wasBefore: false } : each)),
@@ -86,6 +86,7 @@ function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number
  */
 const NOWHERE = /^it (runs nowhere|is not promoted on any node): /;
 
+/** Prints what happened to the resources, and then the errors of the command. */
 export function printMoves(context: CommandContext, outcome: Outcome): void {
   const { terminal } = context;
   const { bad, dim, warn } = terminal.styles;
@@ -118,12 +119,14 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
   }
   const others = outcome.blocked.filter(({ wasBefore }) => wasBefore).map(({ resource }) => resource);
   if (others.length > 0) terminal.print(dim(`Resources already blocked before this command: ${listed(others)}`));
+  for (const { message } of outcome.errors ?? [])
+    for (const line of hangingText('Failed: ', printable(message), terminal.columns)) terminal.print(bad(line));
 }
 
-function exitCodeOfOutcome(outcome: Outcome | null, stopsOnPurpose: boolean): ExitCode {
-  if (outcome === null) return EXIT.done;
-  if (!outcome.settled) return EXIT.timedOut;
-  return newlyBlocked(outcome).length > 0 && !stopsOnPurpose ? EXIT.failed : EXIT.done;
+/** `outcome` is `null` if the command did not wait. */
+export function exitCodeOfOutcome(outcome: Outcome | null): ExitCode {
+  if (outcome?.errors) return EXIT.failed;
+  return outcome?.settled === false ? EXIT.timedOut : EXIT.done;
 }
 
 function printOutcome(
@@ -141,14 +144,18 @@ function printOutcome(
       terminal.print(dim(`Follow the progress: ${program} events --follow --since ${acceptance.seq - 1}`));
     return;
   }
+  for (const line of state) terminal.print(line);
   printMoves(context, outcome);
+  if (outcome.errors) {
+    const where = outcome.errors.some(({ kind }) => kind === 'fencing') ? ' on a remaining node' : '';
+    return terminal.print(dim(`For the cause and the fix, run${where}: ${program} status`));
+  }
   const took = describeDuration(tookMs);
   if (!outcome.settled) {
     terminal.print(warn(`The cluster has not settled after ${took}. The change is still in progress.`));
     terminal.print(dim(`Watch the progress: ${program} status --watch`));
     return;
   }
-  for (const line of state) terminal.print(line);
   if (!answer.changed) return;
   const nothing = mentionedIn(outcome).size === 0 ? '; no resources moved' : '';
   terminal.print(`Settled after ${took}${nothing}.`);
@@ -176,40 +183,26 @@ function stateWords(resource: ResourceStatus): string {
   return `running ${placeWords(resource)}`;
 }
 
-/**
- * Treats the blocked resources that the command targets (`about`) as newly blocked, even if they were blocked before.
- * The command was meant to start them, so it must be reported as failed.
- */
-async function withOwnBlocked(
-  context: CommandContext,
-  about: string,
-  outcome: Outcome | null,
-): Promise<Outcome | null> {
-  if (!outcome?.blocked.some(({ wasBefore }) => wasBefore)) return outcome;
-  const own = (await resourcesNamed(context, about)).map(({ id }) => id);
-  const blocked = outcome.blocked.map((each) => (own.includes(each.resource) ? { ...each, wasBefore: false } : each));
-  return { ...outcome, blocked };
+/** A connection that breaks after the request was sent does not mean that the change was not made. */
+function rethrowAsUnknown(error: unknown): never {
+  if (!isNyxError(error) || error.code !== 'NYX_API_UNREACHABLE' || error.data.errno !== 'ECONNRESET') throw error;
+  throw new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', 'The node closed the connection before it reported the outcome.', {
+    cause: error,
+    remedy: 'Check nyxctl status and nyxctl events on any node before you repeat the command.',
+  });
 }
 
 /** Sends a change, prints its outcome and returns the exit code. */
 export async function runChange(context: CommandContext, options: GivenOptions, change: Change): Promise<ExitCode> {
   const wait = waitOf(options);
   const startMs = performance.now();
-  const answer = await withProgress(context, () => change.ask(wait), wait !== null && !options.has('json'));
-  const { about, stopsOnPurpose = false } = change;
-  const outcome =
-    about === undefined || stopsOnPurpose ? answer.outcome : await withOwnBlocked(context, about, answer.outcome);
-  const runsOn =
-    about !== undefined &&
-    stopsOnPurpose &&
-    outcome?.settled &&
-    (await resourcesNamed(context, about)).some(isRunningUnmanaged);
-  const code = runsOn ? EXIT.failed : exitCodeOfOutcome(outcome, stopsOnPurpose);
-  const next = code === EXIT.done ? change.next : 'status';
+  const ask = () => change.ask(wait).catch(rethrowAsUnknown);
+  const answer = await withProgress(context, ask, wait !== null && !options.has('json'));
+  const [{ about, next }, { outcome }] = [change, answer];
   if (options.has('json')) context.result(answer);
   else {
     const state = about !== undefined && outcome?.settled ? await stateLines(context, about, outcome) : [];
-    printOutcome(context, { ...answer, outcome }, { next, state }, performance.now() - startMs);
+    printOutcome(context, answer, { next, state }, performance.now() - startMs);
   }
-  return code;
+  return exitCodeOfOutcome(outcome);
 }

@@ -152,7 +152,9 @@ export async function submitDraft(
   return runChange(context, options, {
     async ask(wait) {
       const answer = await context.api().configure(agreed, wait);
-      if (confirm === null) await warnAfterChange(context, change);
+      // A node that is being fenced may not live to answer another query.
+      const isUrgent = answer.outcome?.errors && !answer.outcome.settled;
+      if (confirm === null && !isUrgent) await warnAfterChange(context, change);
       await taken(answer);
       return earlier && answer.outcome ? { ...answer, outcome: combinedOutcome(earlier, answer.outcome) } : answer;
     },

@@ -48,7 +48,7 @@ export async function changeWitness(
   const code = await submitDraft(context, options, change, (answer) => {
     changed = answer.changed;
   });
-  if (changed === null) return code;
+  if (changed === null || code === EXIT.failed) return code;
   const timedOut = (last: StatusView | null) =>
     new NyxError(
       'NYX_API_TIMED_OUT',

@@ -99,11 +99,18 @@ describe('a command that changes the cluster', () => {
       ...NOTHING,
       moved: MOVES,
       blocked: [{ resource: 'res_mattermost', why, wasBefore: false }],
+      errors: [
+        {
+          kind: 'not-running',
+          node: null,
+          resources: ['res_mattermost'],
+          message: 'The command has left res_mattermost stopped or blocked.',
+        },
+      ],
     };
     const { code, stdout } = await bed.ask('standby', 'nyx-primary');
     expect(code).toBe(1);
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-blocked.txt');
-    expect(await bed.ask('standby', 'nyx-primary', '--yes')).toMatchObject({ code: 0 });
   });
 
   it('lists each intentionally stopped resource once and shows how to undo the change', async () => {
@@ -127,22 +134,25 @@ describe('a command that changes the cluster', () => {
     const { code, stdout } = await bed.ask('unstandby', 'nyx-secondary');
     expect(code).toBe(0);
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-blocked-before.txt');
-    bed.service.outcome = { ...NOTHING, blocked: [{ ...blocked, wasBefore: false }] };
-    expect(await bed.ask('cleanup', 'res_ip')).toMatchObject({ code: 1 });
   });
 
-  it('fails if the resource to start is still blocked', async () => {
-    const blocked = { resource: 'res_ip', why: 'It has failed too often.', wasBefore: true };
-    bed.service.outcome = { ...NOTHING, blocked: [blocked] };
-    expect(await bed.ask('start', 'res_ip')).toMatchObject({ code: 1, stdout: expect.stringContaining(blocked.why) });
-    expect(await bed.ask('start', 'res_filesystem')).toMatchObject({ code: 0 });
-    expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 0 });
-  });
+  it.each(['standby nyx-primary --yes', 'move res_ip', 'stop res_ip', 'maintenance off', 'config rollback 2'])(
+    'exits with 1, and suggests no next step, if `%s` has led to a fencing',
+    async (line) => {
+      const errors = [{ kind: 'fencing' as const, node: 'nyx-primary', resources: [], message: 'It was fenced.' }];
+      bed.service.outcome = { ...NOTHING, moved: MOVES, errors };
+      const { code, stdout } = await bed.ask(...line.split(' '));
+      expect([code, stdout]).toEqual([1, expect.stringContaining('Failed: It was fenced.')]);
+      expect(stdout).not.toMatch(/Next|Settled/);
+      const json = await bed.ask(...line.split(' '), '--json');
+      expect([json.code, JSON.parse(json.stdout).outcome.errors]).toEqual([1, errors]);
+    },
+  );
 
-  it('fails if the resource to stop is unmanaged and keeps running', async () => {
+  it('says why an unmanaged resource keeps running', async () => {
     makeUnmanaged('res_ip');
     const stdout = expect.stringContaining('res_ip  running on nyx-primary; the cluster will not start or stop it');
-    expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 1, stdout });
+    expect(await bed.ask('stop', 'res_ip')).toMatchObject({ stdout });
   });
 
   it('reports intermediate failures even if the change succeeds', async () => {

@@ -130,7 +130,7 @@ export interface ClusterCommands {
    */
   submit(command: ClusterCommand, requester?: Requester): Promise<CommandAcceptance>;
   /** Resolves once all actions caused by the command are done or blocked, or after `timeoutMs`. */
-  settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome>;
+  settle(command: ClusterCommand, acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome>;
 }
 
 export interface ClusterMembers {

@@ -255,8 +255,23 @@ export type CommandAcceptance = Static<typeof CommandAcceptance> & {
   readonly isUnchanged?: true;
 };
 
+const CommandError = Type.Object({
+  kind: Type.Enum(['fencing', 'not-stopped', 'not-running', 'not-restarted', 'not-moved']),
+  node: Nullable(Type.String(), { description: 'The target of a fencing that no operator requested.' }),
+  resources: Type.Array(Type.String(), { description: 'The resources that missed the goal of the command.' }),
+  message: Type.String(),
+});
+export type CommandError = Static<typeof CommandError>;
+
 export const CommandOutcome = Named('CommandOutcome', {
-  settled: Type.Boolean({ description: 'False if the timeout expired before the cluster settled.' }),
+  settled: Type.Boolean({
+    description: 'False if the wait ended first: the timeout expired, or this node is stopping or being fenced.',
+  }),
+  errors: Type.Optional(
+    Type.Array(CommandError, {
+      description: 'Why the command has failed. It has succeeded if `settled` is true and this field is absent.',
+    }),
+  ),
   moved: Type.Array(
     Type.Object({
       resource: Type.String(),

@@ -5,7 +5,7 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { CommandOutcome, Recovery, SecretWarning, StatusView, TrendSample } from '@nyx/contract';
+import type { ClusterCommand, CommandOutcome, Recovery, SecretWarning, StatusView, TrendSample } from '@nyx/contract';
 import { forAnyReader } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
@@ -582,9 +582,9 @@ export class ManagerCore {
   }
 
   /** The outcome of the command whose event log entry is `seq`. */
-  outcomeOf(seq: number, isUnchanged = false): CommandOutcome {
+  outcomeOf(seq: number, isUnchanged = false, command?: ClusterCommand): CommandOutcome {
     const isDefeated = this.#witness.view.defeat !== null;
-    return this.#submissions.outcomeOf(seq, { ...this.#memberView(), isDefeated }, isUnchanged);
+    return this.#submissions.outcomeOf(seq, { ...this.#memberView(), isDefeated }, isUnchanged, command);
   }
 
   /** The current configuration, or `null` while this member does not know it. */

@@ -38,7 +38,9 @@ export const optionalBody = <Schema extends Parameters<typeof Type.Union>[0][num
 
 /** The responses of a route that makes a change, for the OpenAPI document. */
 export const COMMAND_RESPONSES = {
-  200: Type.Ref('CommandAnswer', { description: 'Done: the cluster has settled.' }),
+  200: Type.Ref('CommandAnswer', {
+    description: 'The cluster has settled. `outcome.errors` says whether the command has failed.',
+  }),
   202: Type.Ref('CommandAnswer', {
     description:
       'Accepted and stored durably; the resulting actions may still be running. ' +
@@ -66,7 +68,7 @@ export async function executeCommand(
 ): Promise<CommandAnswer> {
   const timeoutMs = waitMs(query);
   const acceptance = await service.submit(command, { by: reply.request.caller, reason: query.reason ?? '' });
-  const outcome = timeoutMs === null ? null : await service.settle(acceptance, timeoutMs);
+  const outcome = timeoutMs === null ? null : await service.settle(command, acceptance, timeoutMs);
   reply.code(outcome?.settled ? 200 : 202);
   const { isUnchanged, ...accepted } = acceptance;
   return { changed: !isUnchanged, acceptance: accepted, outcome };

@@ -6,7 +6,7 @@
 import type { ApiClient, CommandAnswer } from '@nyx/api/client';
 import { resolveHostNames } from '@nyx/doctor/this-host';
 import { NyxError } from '@nyx/foundation';
-import { printMoves, TIMEOUT_DEFAULT_MS } from '../change.ts';
+import { exitCodeOfOutcome, printMoves, TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode, exitCodeOf } from '../exit-code.ts';
@@ -139,13 +139,14 @@ async function takeOver(handOver: HandOver): Promise<ExitCode> {
   context.result({ managedBy: 'Nyx', outcome });
   terminal.print('Nyx has taken over resource management from Pacemaker.');
   if (outcome) printMoves(context, outcome);
+  const code = outcome?.blocked.length ? EXIT.failed : exitCodeOfOutcome(outcome);
+  if (code !== EXIT.done) terminal.print(`Do not continue until the services are healthy: ${program} status`);
   terminal.print('To finish, run these commands on each node, one node at a time:');
   for (const line of LEFT_TO_DO) terminal.print(`  ${line}`);
   terminal.print(
     terminal.styles.dim(`Until you run these commands, you can undo the handover: ${program} adopt --undo`),
   );
-  if (outcome?.settled === false) return EXIT.timedOut;
-  return outcome !== null && outcome.blocked.length > 0 ? EXIT.failed : EXIT.done;
+  return code;
 }
 
 async function giveBack(handOver: HandOver): Promise<ExitCode> {

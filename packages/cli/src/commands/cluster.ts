@@ -4,7 +4,7 @@
  * A stopped cluster is a cluster in maintenance mode in which no resource is active. That mode survives a reboot, fences no
  * lost node and disarms a witness's watchdogs, so hosts and switches may go down and come back in any order.
  */
-import { BY_CONFIGURATION, type ResourceStatus, type StatusView } from '@nyx/contract';
+import { BY_CONFIGURATION, type CommandOutcome, type ResourceStatus, type StatusView } from '@nyx/contract';
 import { listed, NyxError } from '@nyx/foundation';
 import { printMoves, runChange, TIMEOUT_DEFAULT_MS, WAITING_OPTIONS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -56,12 +56,14 @@ function refuseOtherMaintenance({ overrides }: StatusView): void {
   );
 }
 
+type Errors = CommandOutcome['errors'];
+
 /** Puts all nodes in standby at once, so that resources stop in order and none moves. Throws if one may still run. */
-async function stopResources(context: CommandContext, timeoutMs: number): Promise<void> {
+async function stopResources(context: CommandContext, timeoutMs: number): Promise<Errors> {
   const { outcome } = await withProgress(context, () => context.api().standby('all', true, { timeoutMs }));
-  const active = (await context.api().status()).resources.filter(mayBeActive);
   if (outcome) printMoves(context, { ...outcome, blocked: [] });
-  if (outcome?.settled && active.length === 0) return;
+  const active = (await context.api().status()).resources.filter(mayBeActive);
+  if (outcome?.settled && active.length === 0) return outcome.errors;
   const problem = active.length > 0 ? `${namesOf(active)} may still be running` : 'the cluster has not settled';
   throw new NyxError(
     outcome?.settled ? 'NYX_CLI_NOT_STOPPED' : 'NYX_API_TIMED_OUT',
@@ -70,13 +72,15 @@ async function stopResources(context: CommandContext, timeoutMs: number): Promis
   );
 }
 
-async function stopCluster(context: CommandContext, before: StatusView, timeoutMs: number): Promise<void> {
+/** Completes the stop even if it took a fencing, because the hosts may be about to lose power. */
+async function stopCluster(context: CommandContext, before: StatusView, timeoutMs: number): Promise<Errors> {
   const api = context.api();
-  await stopResources(context, timeoutMs);
+  const errors = await stopResources(context, timeoutMs);
   await api.maintenance({ on: true, ...WHOLE_CLUSTER }, { timeoutMs });
   // Maintenance mode now keeps the resources stopped. A node that was in standby before stays in it.
   const serving = before.nodes.filter(({ standby }) => !standby).map(({ name }) => name);
   if (serving.length > 0) await api.unstandby(serving, { timeoutMs });
+  return errors;
 }
 
 export const clusterStop: Command = {
@@ -95,17 +99,18 @@ export const clusterStop: Command = {
     const changed = !isInMaintenance(before);
     if (changed) refuseOtherMaintenance(before);
     if (changed && !(await confirmAction(context, options, 'Stop all services of the cluster?'))) return EXIT.refused;
-    if (changed) await stopCluster(context, before, timeoutMs);
+    const errors = changed ? await stopCluster(context, before, timeoutMs) : undefined;
     await untilStatus(
       context,
       timeoutMs,
       ({ witness }) => witness?.state !== 'changing',
       () => new NyxError('NYX_API_TIMED_OUT', 'All resources are stopped, but the watchdogs are not disarmed yet.'),
     );
-    return showResult(context, { changed }, [
+    showResult(context, { changed, errors }, [
       `${changed ? 'The' : 'unchanged: the'} cluster is stopped. You can shut down the hosts in any order.`,
       context.terminal.styles.dim(`When the hosts are back: ${context.program} cluster start --all`),
     ]);
+    return errors ? EXIT.failed : EXIT.done;
   },
 };
 

@@ -13,6 +13,7 @@ import {
   serviceResponds,
   watchService,
 } from '@nyx/foundation/service';
+import { exitCodeOfOutcome, printMoves } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { confirmAction, YES } from '../confirmation.ts';
 import { durationOption } from '../duration-option.ts';
@@ -376,9 +377,11 @@ async function serveAgain(context: CommandContext, { node, services }: Plan, tim
     // its disk.
     if (servicesOn(await context.api().status(), node).includes(service)) continue;
     const { outcome } = await context.api().move(service, node, { timeoutMs });
-    const isThereAgain = outcome?.moved.some(({ to }) => to === node) ?? false;
-    if (!isThereAgain)
-      throw refusal(`${service} did not move back to ${node}`, `For the reason: ${context.program} why ${service}`);
+    const code = exitCodeOfOutcome(outcome);
+    if (!outcome || code === EXIT.done) continue;
+    printMoves(context, outcome);
+    context.terminal.note(`The move of ${service} back to ${node} has not succeeded. Check: ${context.program} status`);
+    return code;
   }
   context.terminal.print(
     `Moved ${listed(services)} back to ${node}. This was a normal move, not a second failover test.`,

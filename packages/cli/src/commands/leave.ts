@@ -119,6 +119,6 @@ export const leave: Command = {
       wait === null ? 'This node is leaving the cluster.' : 'This node has left the cluster, and nyxd has stopped.',
     );
     printUnmanaged(context, before);
-    return EXIT.done;
+    return answer?.outcome?.errors ? EXIT.failed : EXIT.done;
   },
 };

@@ -1,16 +1,12 @@
 /** `stop`, `start`, `restart` and `maintenance`: operator overrides that stop resources or suspend their management. */
 import { nearestWord } from '@nyx/foundation';
-import { CHANGE_OPTIONS, type Change, runChange } from '../change.ts';
+import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
 
 type Verb = 'stop' | 'start' | 'restart';
 
-const overrideCommand = (
-  verb: Verb,
-  description: Pick<Command, 'details' | 'examples'>,
-  outcome: (resource: string) => Pick<Change, 'next' | 'stopsOnPurpose'>,
-): Command => ({
+const overrideCommand = (verb: Verb, description: Pick<Command, 'details' | 'examples'>): Command => ({
   ...description,
   argumentsUsage: 'RESOURCE',
   options: { yes: { help: 'Has no effect: this command never asks for confirmation' }, ...CHANGE_OPTIONS },
@@ -18,45 +14,33 @@ const overrideCommand = (
     return runChange(context, options, {
       ask: (wait) => context.api().hold(verb, resource, wait),
       about: resource,
-      ...outcome(resource),
+      next: verb === 'stop' ? `start ${resource}` : 'status',
     });
   },
 });
 
-export const stop: Command = overrideCommand(
-  'stop',
-  {
-    details: [
-      'RESOURCE is a resource, a group member, a group or a clone. Resources that depend on it stop too. It stays stopped across ' +
-        'restarts and configuration changes until you start it. The status shows who stopped it.',
-    ],
-    examples: ['nyxctl stop res_nginx --reason "the disk is being copied"'],
-  },
-  (resource) => ({ next: `start ${resource}`, stopsOnPurpose: true }),
-);
+export const stop: Command = overrideCommand('stop', {
+  details: [
+    'RESOURCE is a resource, a group member, a group or a clone. Resources that depend on it stop too. It stays stopped across ' +
+      'restarts and configuration changes until you start it. The status shows who stopped it.',
+  ],
+  examples: ['nyxctl stop res_nginx --reason "the disk is being copied"'],
+});
 
-export const start: Command = overrideCommand(
-  'start',
-  {
-    details: [
-      'Undoes nyxctl stop for RESOURCE and all of its members. To retry a resource that has failed: nyxctl cleanup',
-    ],
-    examples: ['nyxctl start res_nginx'],
-  },
-  () => ({ next: 'status' }),
-);
+export const start: Command = overrideCommand('start', {
+  details: [
+    'Undoes nyxctl stop for RESOURCE and all of its members. To retry a resource that has failed: nyxctl cleanup',
+  ],
+  examples: ['nyxctl start res_nginx'],
+});
 
-export const restart: Command = overrideCommand(
-  'restart',
-  {
-    details: [
-      'Resources that depend on RESOURCE restart too. It starts on the same node if possible. The cluster completes the restart ' +
-        'even if this command is interrupted.',
-    ],
-    examples: ['nyxctl restart res_nginx'],
-  },
-  () => ({ next: 'status' }),
-);
+export const restart: Command = overrideCommand('restart', {
+  details: [
+    'Resources that depend on RESOURCE restart too. It starts on the same node if possible. The cluster completes the restart ' +
+      'even if this command is interrupted.',
+  ],
+  examples: ['nyxctl restart res_nginx'],
+});
 
 /** Sorts `names` into nodes and resources. A name shared by a node and a resource selects both. */
 async function scopeOf(

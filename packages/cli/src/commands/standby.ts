@@ -33,7 +33,6 @@ export const standby: Command = {
     return runChange(context, options, {
       ask: (wait) => context.api().standby(nodes, stopServices, wait),
       next: nodes === 'all' ? 'unstandby --all' : `unstandby ${nodes.join(' ')}`,
-      stopsOnPurpose: stopServices,
     });
   },
 };

@@ -22,7 +22,6 @@ const ticketCommand = (
     return runChange(context, options, {
       ask: (wait) => context.api().ticket(ticket, state, wait),
       next: next === null ? 'status' : `ticket ${next} ${ticket}`,
-      stopsOnPurpose: next !== null,
     });
   },
 });

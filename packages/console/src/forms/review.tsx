@@ -92,6 +92,7 @@ export function ChangeResult({ result: { changed, acceptance, outcome, missingSe
   const t = formTexts().result;
   const { moved = [], restarted = [], blocked = [], incidents = [] } = outcome ?? {};
   const errors = [
+    ...(outcome?.errors ?? []).map(({ message }) => message),
     ...blocked.filter(({ wasBefore }) => !wasBefore).map(({ resource, why }) => t.blocked(resource, why)),
     ...incidents.map(({ message }) => message),
     ...missingSecrets.map((each) => t.missingSecret(...each)),
@@ -106,7 +107,7 @@ export function ChangeResult({ result: { changed, acceptance, outcome, missingSe
   ];
   return (
     <div class="consequences applied" role="status">
-      <b>{changed ? t.applied(acceptance.version) : t.unchanged}</b>
+      <b>{changed ? t[outcome?.errors ? 'failed' : 'applied'](acceptance.version) : t.unchanged}</b>
       {isBrief ? null : <p class="muted">{acceptance.summary}</p>}
       <ul>
         {errors.map((text) => (

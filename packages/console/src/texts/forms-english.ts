@@ -120,6 +120,7 @@ export const englishForms = {
   restoreDetail: 'This undoes all later changes. It creates a new version, so it can be undone too.',
   result: {
     applied: (version: number) => `Applied as version ${version}.`,
+    failed: (version: number) => `Saved as version ${version}, but the change had errors.`,
     unchanged: 'The configuration is unchanged.',
     started: (resource: string, node: string) => `${resource} is running on ${node}.`,
     stopped: (resource: string, node: string) => `${resource} was stopped on ${node}.`,

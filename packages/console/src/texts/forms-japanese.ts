@@ -122,6 +122,7 @@ export const japaneseForms: FormWording = {
   restoreDetail: 'それ以降の変更はすべて元に戻ります。新しいバージョンとして適用するため、復元も取り消せます。',
   result: {
     applied: (version) => `バージョン ${version} として適用しました。`,
+    failed: (version) => `バージョン ${version} として保存しましたが、変更中にエラーが発生しました。`,
     unchanged: '設定に変更はありません。',
     started: (resource, node) => `${resource} は ${node} で稼働中です。`,
     stopped: (resource, node) => `${resource} を ${node} で停止しました。`,

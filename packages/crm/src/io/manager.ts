@@ -536,20 +536,28 @@ class Manager implements RunningManager {
     };
   }
 
-  settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
-    return awaitOutcome(this, () => this.#core.outcomeOf(acceptance.seq, acceptance.isUnchanged), timeoutMs);
+  settle(command: ClusterCommand, { seq, isUnchanged }: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
+    return awaitOutcome(
+      this,
+
+      () => this.#core.outcomeOf(seq, isUnchanged, command),
+      timeoutMs,
+    );
   }
 }
 
-/** Resolves to `now()` once that outcome is settled, the timeout expires, or the manager ends. */
+/** Resolves to `now()` once that outcome is settled, the timeout expires, or this node stops or is being fenced. */
 function awaitOutcome(
-  manager: Pick<ClusterService, 'onEvent'> & { readonly ended: Promise<unknown> },
+  manager: Pick<ClusterService, 'onEvent' | 'status'> & { readonly ended: Promise<unknown> },
   now: () => CommandOutcome,
   timeoutMs: number,
 ): Promise<CommandOutcome> {
   const waiting = Promise.withResolvers<CommandOutcome>();
   const stopListening = manager.onEvent((entry) => {
     if (entry.kind === 'settled' && now().settled) waiting.resolve(now());
+    // This is the last chance to tell the requester why the host loses power.
+    if (entry.kind === 'fencing-started' && now().errors?.some(({ node }) => node === manager.status().seenBy))
+      waiting.resolve(now());
   });
   const timer = setTimeout(() => waiting.resolve(now()), timeoutMs);
   void manager.ended.then(() => waiting.resolve(now()));

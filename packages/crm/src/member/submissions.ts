@@ -15,7 +15,7 @@ import { acknowledgmentRefusal } from '../replicated/apply/commands/acknowledgme
 import { namedNodes } from '../replicated/apply/commands/changes.ts';
 import { locationsIn, withoutRetried } from '../replicated/apply/commands/locations.ts';
 import { decideMove, peerRestartRefusal } from '../replicated/apply/commands/requests.ts';
-import type { Consequence, ConsequenceOf, Environment, ResourceLocations } from '../replicated/apply/context.ts';
+import type { Consequence, ConsequenceOf, Environment } from '../replicated/apply/context.ts';
 import { commandLevel, featureLevelRefusal } from '../replicated/apply/feature-level.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { isMember } from '../replicated/machines/node-machine.ts';
@@ -39,6 +39,7 @@ import { joinWithCommas } from '../reporting/template.ts';
 import { avoidingNodes } from '../scheduling/avoided-nodes.ts';
 import { clusterModel, wallClock } from '../scheduling/cluster-model.ts';
 import { type EndedResources, endedResources } from '../scheduling/ended-resources.ts';
+import { type Baseline, baselineOf, withErrors } from './command-errors.ts';
 import { outcomeSince } from './outcome.ts';
 import { targetRefusal, unfitRefusal } from './unfit-refusals.ts';
 
@@ -63,8 +64,8 @@ interface OutcomeView extends SubmissionView {
 type ConfiguredView = SubmissionView & ConfiguredState;
 
 type Answer = { readonly acceptance: CommandAcceptance } | { readonly refusal: Refusal };
-/** The number of recent commands for which the prior resource locations are kept. */
-const PRIOR_LOCATIONS_MAX = 200;
+/** The number of recent commands whose outcome can still be computed. */
+const BASELINES_MAX = 200;
 const DEADLINE_TIMER = 'submissions/deadline/';
 /**
  * How long a pending command may stay unanswered after a member is lost. A majority decides it well within this time. One
@@ -278,7 +279,7 @@ const keyOf = (seq: number, isUnchanged = false): string => `${seq} ${isUnchange
 export class Submissions {
   readonly #open = new Set<string>();
   readonly #unwritten = new Map<string, Unwritten>();
-  readonly #priorLocations = new Map<string, ResourceLocations>();
+  readonly #baselines = new Map<string, Baseline>();
   /** The commands whose deadline timer is running. */
   readonly #deadlines = new Set<string>();
 
@@ -320,8 +321,10 @@ export class Submissions {
         return;
       case 'accepted': {
         const { acceptance: accepted, priorLocations } = consequence;
-        if (priorLocations)
-          this.#remember(keyOf(accepted.seq, accepted.isUnchanged), withoutRetried(priorLocations, view.state));
+        if (priorLocations) {
+          const baseline = baselineOf(view.state, accepted.seq, withoutRetried(priorLocations, view.state));
+          this.#remember(keyOf(accepted.seq, accepted.isUnchanged), baseline);
+        }
         const acceptance = { ...accepted, summary: messageOf(accepted.summary) };
         return this.#answer(consequence, { acceptance }, view, effects);
       }
@@ -409,14 +412,14 @@ export class Submissions {
     for (const pending of [this.#deadlines, this.#open, this.#unwritten]) pending.delete(commandId);
   }
 
-  #remember(key: string, priorLocations: ResourceLocations): void {
-    this.#priorLocations.set(key, priorLocations);
-    const oldest = this.#priorLocations.keys().next().value;
-    if (this.#priorLocations.size > PRIOR_LOCATIONS_MAX && oldest !== undefined) this.#priorLocations.delete(oldest);
+  #remember(key: string, baseline: Baseline): void {
+    this.#baselines.set(key, baseline);
+    const oldest = this.#baselines.keys().next().value;
+    if (this.#baselines.size > BASELINES_MAX && oldest !== undefined) this.#baselines.delete(oldest);
   }
 
-  /** The outcome of the command whose event log entry is `seq`. */
-  outcomeOf(seq: number, view: OutcomeView, isUnchanged = false): CommandOutcome {
+  /** The outcome of the command whose event log entry is `seq`. It can have errors only if `command` is given. */
+  outcomeOf(seq: number, view: OutcomeView, isUnchanged: boolean, command?: ClusterCommand): CommandOutcome {
     const { state, configuration, epochMs } = view;
     const since = state.journal.findLast((entry) => entry.kind === 'settled');
     // The DC has nothing to do while a watchdog counts down, but the requested fencing is not over.
@@ -428,15 +431,12 @@ export class Submissions {
     const awaitsWin = !view.isDefeated && denialOf(view, { kind: 'commit' }) === 'witness-not-won';
     const isIdle = state.settled && !awaitsReset && !awaitsWin;
     const settled = isIdle && (isUnchanged || (since !== undefined && since.seq > seq));
-    const priorLocations = this.#priorLocations.get(keyOf(seq, isUnchanged));
-    if (!configuration || !priorLocations) return { settled, moved: [], restarted: [], blocked: [] };
-    const outcome = outcomeSince(
-      seq,
-      priorLocations,
-      state,
-      locationsIn(state, configuration, wallClock(configuration, epochMs)),
-    );
-    return { settled, ...outcome, blocked: settled ? outcome.blocked : [] };
+    const before = this.#baselines.get(keyOf(seq, isUnchanged));
+    if (!configuration || !before) return { settled, moved: [], restarted: [], blocked: [] };
+    const now = locationsIn(state, configuration, wallClock(configuration, epochMs));
+    const changes = outcomeSince(seq, before.locations, state, now);
+    const outcome = { settled, ...changes, blocked: settled ? changes.blocked : [] };
+    return command ? withErrors({ command, before, state, now, outcome }) : outcome;
   }
 }
 

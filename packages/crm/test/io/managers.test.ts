@@ -73,9 +73,10 @@ describe('managers on real rings', () => {
 
   it('any member accepts a command and reports which resources moved', async () => {
     const bed = await started();
-    const acceptance = await bed.manager('beta').submit({ type: 'standby', nodes: ['alpha'], stopServices: false });
+    const command = { type: 'standby' as const, nodes: ['alpha'], stopServices: false };
+    const acceptance = await bed.manager('beta').submit(command);
     expect(acceptance.version).toBe(2);
-    const outcome = await bed.manager('beta').settle(acceptance, 20_000);
+    const outcome = await bed.manager('beta').settle(command, acceptance, 20_000);
     expect(outcome.settled).toBe(true);
     expect(outcome.moved.map((move) => `${move.resource} ${move.from} ${move.to}`)).toEqual(
       GROUP.map((resource) => `${resource} alpha beta`),

@@ -218,3 +218,57 @@ describe('a resource left running on two nodes by multiple-active: block', () =>
     expect(outcomeOf(cluster, { type: 'restart', resource: 'web' }).blocked).toMatchObject([{ wasBefore: true }]);
   });
 });
+
+describe('the errors of a command', () => {
+  const STANDBY: ClusterCommand = { type: 'standby', nodes: ['node-1'], stopServices: true };
+  const MOVE: ClusterCommand = { type: 'move', resource: 'service', node: 'node-2' };
+  const on = (type: 'start' | 'stop' | 'restart', resource: string): ClusterCommand => ({ type, resource });
+  const maintenance = (begins: boolean, ...resources: string[]): ClusterCommand => ({
+    type: 'maintenance',
+    begins,
+    nodes: [],
+    resources,
+  });
+  const document = withMore(
+    ['single: { agent: "ocf:heartbeat:Dummy", operations: { stop: { on-fail: block } } }'],
+    ['{ locate: single, prefer: node-1 }'],
+  );
+
+  function errorsOf(cluster: Scene, command: ClusterCommand): readonly string[] {
+    const { acceptance, refusal } = cluster.ask('node-2', command);
+    expect(refusal).toBeUndefined();
+    const outcome = () => cluster.core('node-2').outcomeOf(acceptance?.seq ?? 0, acceptance?.isUnchanged, command);
+    cluster.runUntil(() => cluster.core('node-2').state.settled && outcome().settled);
+    return (outcome().errors ?? []).map(({ kind, node, resources }) => `${kind} ${node ?? resources.join()}`);
+  }
+
+  it.each<[string, string, readonly ClusterCommand[], readonly string[]]>([
+    ['a standby that ends in a fencing', 'stop web node-1', [STANDBY], ['fencing node-1']],
+    ['a move that ends in a fencing', 'stop web node-1', [MOVE], ['fencing node-1']],
+    ['a command after that fencing', 'stop web node-1', [MOVE, on('restart', 'web')], []],
+    ['a requested fencing', '', [{ type: 'fence', node: 'node-1', confirm: 'node-1' }], []],
+    ['a move that comes back', 'start web node-2', [MOVE], ['not-moved service']],
+    ['a move to any node', '', [{ ...MOVE, node: null }], []],
+    ['a forced standby whose service fails to start', 'start web node-2', [STANDBY], ['not-running web']],
+    ['a standby of all nodes', '', [{ ...STANDBY, nodes: 'all' }], []],
+    ['a stop that takes its dependents along', '', [on('stop', DATA)], []],
+    ['a start without its prerequisite', '', [on('stop', DATA), on('start', 'web')], ['not-running web']],
+    ['a stop that fails', 'stop single node-1', [on('stop', 'single')], ['not-stopped single']],
+    ['a standby after that stop', 'stop single node-1', [on('stop', 'single'), STANDBY], ['not-stopped single']],
+    ['an unrelated move after that stop', 'stop single node-1', [on('stop', 'single'), MOVE], []],
+    ['a standby with an unmanaged resource', '', [maintenance(true, 'single'), STANDBY], ['not-stopped single']],
+    [
+      'a restart below an unmanaged resource',
+      '',
+      [maintenance(true, 'web'), on('restart', 'address')],
+      ['not-restarted address'],
+    ],
+  ])('are right for %s', (_, failing, commands, errors) => {
+    const cluster = Scene.started({
+      document,
+      agent: ({ operation, resource }, node) =>
+        `${operation} ${resource} ${node}` === failing ? { exitCode: 1, takesEffect: false } : null,
+    });
+    expect(commands.map((command) => errorsOf(cluster, command)).at(-1)).toEqual(errors);
+  });
+});
