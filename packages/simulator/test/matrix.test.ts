@@ -8,7 +8,7 @@ const DEADLINE_MS = 600_000;
 
 const namesOf = (selection: MatrixSelection): readonly string[] => selectCells(selection).map(({ name }) => name);
 
-test.each(['failures', 'interruptions', 'sick-hosts'] as const)(
+test.each(['failures', 'interruptions', 'sick-hosts', 'procedures'] as const)(
   'the parts of the matrix of %s contain each cell once',
   (name) => {
     const all = namesOf({ name, part: 1, parts: 1, cell: null });

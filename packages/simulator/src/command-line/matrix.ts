@@ -6,11 +6,17 @@ import { Violation } from '../checkers/checker.ts';
 import type { Cell } from '../managed/matrix/cell.ts';
 import { failureCells } from '../managed/matrix/failures.ts';
 import { interruptionCells } from '../managed/matrix/interruptions.ts';
+import { procedureCells } from '../managed/matrix/procedures.ts';
 import { sickHostCells } from '../managed/matrix/sick-hosts.ts';
 import type { CommandOptions, MatrixSelection } from './options.ts';
 
 const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url));
-const MATRICES = { failures: failureCells, interruptions: interruptionCells, 'sick-hosts': sickHostCells };
+const MATRICES = {
+  failures: failureCells,
+  interruptions: interruptionCells,
+  'sick-hosts': sickHostCells,
+  procedures: procedureCells,
+};
 
 interface MatrixResult {
   readonly cells: number;

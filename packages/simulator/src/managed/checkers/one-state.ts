@@ -68,6 +68,9 @@ export class ARingHasOneState implements ManagedChecker {
    */
   #judge(key: string, all: readonly ManagedHost[], marks: ReadonlyMap<string, string>): void {
     if (all.some(({ name }) => this.#before.get(name) !== marks.get(name))) return;
+    // A status is expensive, and not needed if these states have been found equal.
+    const isAgreed = new Set(all.map(({ name }) => marks.get(name))).size === 1;
+    if (isAgreed && !this.#differsSince.has(key) && this.#compared === revisionOf(all[0])) return;
     // Without quorum, compare only the managers that have joined the cluster. A restarted manager may still be waiting
     // with the state from its own disk, even beside active managers if its state is newer.
     const live = all.filter(takesPart);
@@ -92,8 +95,8 @@ export class ARingHasOneState implements ManagedChecker {
    */
   #compare([first, ...others]: readonly ManagedHost[]): void {
     const state = first?.manager?.core.state;
-    if (!state || this.#compared === `${first.manager?.client} ${state.revision}`) return;
-    this.#compared = `${first.manager?.client} ${state.revision}`;
+    if (!state || this.#compared === revisionOf(first)) return;
+    this.#compared = revisionOf(first);
     for (const { name, manager } of others) {
       const other = manager?.core.state;
       // Compare two managers' states only at the same revision. Different revisions just mean that a message is still
@@ -104,6 +107,8 @@ export class ARingHasOneState implements ManagedChecker {
     }
   }
 }
+
+const revisionOf = (host?: ManagedHost): string => `${host?.manager?.client} ${host?.manager?.core.state.revision}`;
 
 const takesPart = ({ manager }: ManagedHost): boolean =>
   ['member', 'dc'].includes(manager?.core.status().manager.state ?? '');

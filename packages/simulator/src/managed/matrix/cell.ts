@@ -37,6 +37,7 @@ type AgentFault = (node: string, operation: OperationInFlight) => Partial<AgentR
 
 class CellBehavior extends ScriptedBehavior {
   fault: AgentFault = () => null;
+  readonly brokenDevices = new Set<string>();
 
   override agent(host: ManagedHost, operation: OperationInFlight): AgentRun {
     return { ...super.agent(host, operation), ...this.fault(host.name, operation) };

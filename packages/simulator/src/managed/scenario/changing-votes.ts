@@ -21,6 +21,11 @@ export class RingReloads implements ManagedChecker {
     this.#cluster = cluster;
   }
 
+  onRecovered(host: ManagedHost): void {
+    // A simulated ring daemon starts with all hosts as its nodes.
+    if (this.#loaded.get(host)?.nodes.length !== this.#cluster.hosts.length) this.#loaded.delete(host);
+  }
+
   onLook(): void {
     for (const host of this.#cluster.hosts) {
       const configuration = host.manager?.core.configuration;

@@ -15,8 +15,10 @@ import type { Operators } from './operators.ts';
 import { disturbStore } from './witness-faults.ts';
 
 /** The defaults of `deploy/nyxd-stop`. */
-const RESTART_WITHIN_MS = 15_000;
-const STEP_TIMEOUT_MS = 120_000;
+export const RESTART_ANNOUNCEMENT = { type: 'announce-restart', withinMs: 15_000 } as const;
+export const PROCEDURES_END = 'each step of a documented procedure ends in time';
+/** The time that `docs/reference/guarantees.md` states. */
+export const STEP_WITHIN_MS = 120_000;
 const LOOK_MS = 20;
 const RETRY_MS = 500;
 
@@ -140,8 +142,7 @@ export class Procedures {
 
   /** `systemctl restart nyxd`, as `deploy/nyxd-stop` performs it. */
   #restart(host: ManagedHost): void {
-    const announcement = { type: 'announce-restart', withinMs: RESTART_WITHIN_MS } as const;
-    const refusal = this.#send(host, announcement, (code) => code === 'NYX_CLUSTER_OTHER_RESTARTS');
+    const refusal = this.#send(host, RESTART_ANNOUNCEMENT, (code) => code === 'NYX_CLUSTER_OTHER_RESTARTS');
     if (refusal === null || host.ring.body?.membership.view().configuration.members.length === 1) {
       this.#run(this.#random.unit() * 500);
       this.#cluster.crashRing(host);
@@ -198,10 +199,9 @@ export class Procedures {
 
   #await(what: string, isDone: () => boolean): void {
     const { queue } = this.#cluster;
-    const endMs = queue.nowMs + STEP_TIMEOUT_MS;
+    const endMs = queue.nowMs + STEP_WITHIN_MS;
     while (!isDone()) {
-      if (queue.nowMs > endMs)
-        throw new Violation('every documented procedure ends', `timed out waiting until ${what}`);
+      if (queue.nowMs > endMs) throw new Violation(PROCEDURES_END, `timed out waiting until ${what}`);
       this.#run(LOOK_MS);
     }
   }

@@ -91,7 +91,7 @@ const checkersOf = (
   behavior: RandomBehavior,
 ): readonly ManagedChecker[] => [
   ...(witness === undefined ? [] : [...witnessCheckers(cluster), new ReplicatedData(cluster, () => behavior.isCalm)]),
-  ...(hasProcedures ? [new ProceduresNeverFence()] : []),
+  ...(hasProcedures ? [new ProceduresNeverFence(cluster)] : []),
   ...(hasAcknowledgments ? verdictCheckers(cluster, SCENARIO_VERDICT_CHECKS) : []),
   ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),
   ...(tickets ? [new TicketsAreEnforced(cluster, tickets)] : []),

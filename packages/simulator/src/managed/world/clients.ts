@@ -1,5 +1,5 @@
 /** A client of the service group, the managers' client probes, and a web server that can hang while its monitor passes. */
-import { SERVICE, SERVICE_ADDRESS, SERVICE_MEMBERS } from './documents.ts';
+import { SERVICE_ADDRESS, SERVICE_MEMBERS } from './documents.ts';
 import type { ManagedCluster } from './managed-cluster.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
@@ -17,7 +17,10 @@ export class SimulatedClients {
   /** The total time for which the client has had no response. */
   unservedMs = 0;
   readonly #cluster: ManagedCluster;
-  readonly #probes = new WeakMap<ManagerProcess, { isAnswered: boolean | null; unanswered: number; lastMs: number }>();
+  readonly #probes = new WeakMap<
+    ManagerProcess,
+    { service: string; isAnswered: boolean | null; unanswered: number; lastMs: number }
+  >();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
@@ -46,9 +49,14 @@ export class SimulatedClients {
 
   #probe(host: ManagedHost): void {
     const { manager } = host;
-    if (!manager?.core.configuration || !host.answers) return;
+    const [target] = manager?.core.configuration?.clients ?? [];
+    if (!manager || !target || !host.answers) return;
     const { nowMs } = this.#cluster.queue;
-    const probe = this.#probes.get(manager) ?? { isAnswered: null, unanswered: 0, lastMs: nowMs };
+    const known = this.#probes.get(manager);
+    const probe =
+      known?.service === target.service
+        ? known
+        : { service: target.service, isAnswered: null, unanswered: 0, lastMs: nowMs };
     this.#probes.set(manager, probe);
     const isAnswered = this.server !== undefined && !this.blind.has(host);
     const silentMs = nowMs - probe.lastMs;
@@ -56,6 +64,6 @@ export class SimulatedClients {
     else if (probe.unanswered++ < UNANSWERED_MAX) return;
     if (isAnswered === probe.isAnswered) return;
     probe.isAnswered = isAnswered;
-    manager.take({ type: 'client-probe', service: SERVICE, address: SERVICE_ADDRESS, isAnswered, silentMs });
+    manager.take({ type: 'client-probe', service: target.service, address: SERVICE_ADDRESS, isAnswered, silentMs });
   }
 }

@@ -73,7 +73,7 @@ type Report = Extract<InputBody, { type: 'recurring-report' }>;
  * Returns an operation's agent and parameters as one string. An agent only finds and stops a resource that was started
  * with the same string.
  */
-export const wayOf = ({ agent, parameters }: Pick<OperationInFlight, 'agent' | 'parameters'>): string =>
+export const wayOf = ({ agent, parameters }: { readonly agent: string; readonly parameters: object }): string =>
   `${agent} ${JSON.stringify(parameters, Object.keys(parameters).toSorted())}`;
 
 /** Operations that fail if the resource is not running. */
