@@ -11,6 +11,7 @@ import type { ClusterModel } from '@nyx/scheduler';
 import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
 import { impairmentOf } from './dc/fencing/delay.ts';
 import type { MissedHeartbeatView } from './dc/fencing/missed-heartbeat-handler.ts';
+import { isGivingUp } from './dc/fencing/ranking.ts';
 import { type Effects, type Input, type InputOf, type ManagerCoreOptions, noEffects } from './effects.ts';
 import { Alerting } from './member/alerts/alerting.ts';
 import { Bootstrapper } from './member/bootstrapper.ts';
@@ -93,6 +94,7 @@ export class ManagerCore {
       replica: this.#replica,
       power: this.#controller.power,
       disk: this.#disk,
+      isGivingUp: () => this.#isGivingUp,
       isImpaired: () => this.#impairment !== null,
       step: () => ({ nowMs: this.#nowMs, epochMs: this.#epochMs, effects: this.#effects }),
     });
@@ -170,6 +172,11 @@ export class ManagerCore {
 
   get #impairment(): string | null {
     return impairmentOf(this.#replica, this.#reports.fitness, this.#reports.conditions.networkFailure);
+  }
+
+  get #isGivingUp(): boolean {
+    const { state, configuration } = this.#replica;
+    return configuration !== null && isGivingUp({ state, configuration }, this.#options.self.name, false);
   }
 
   get #isWriteHeld(): boolean {
@@ -315,7 +322,8 @@ export class ManagerCore {
   #takeNote(sender: number, note: Note): void {
     if (note.type === 'unsent') this.#unsent.takeReport(this.#replica.nameOf(sender), note, this.#effects);
     if (note.type === 'contact') this.#writeHold.takeContact(note.contact, this.#effects);
-    if (note.type === 'holder-seen' && sender !== this.#options.self.id) this.#localWork.holder.take(note);
+    if (note.type === 'holder-seen' && sender !== this.#options.self.id)
+      this.#localWork.holder.take(note, this.#effects);
   }
 
   /** Carries out the consequences of the applied messages, in order. */
@@ -451,6 +459,7 @@ export class ManagerCore {
       mayPeerResume: this.#isWriteHeld,
       lacksStatus: (device, target) => this.#localWork.powerChecks.lacksStatus(device, target),
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
+      isGivingUp: () => this.#isGivingUp,
       ownImpairment: this.#impairment ?? this.#checkpoint.impairment,
       silenceSince: (service, sinceMs) => this.#reports.probes.silenceSince(service, sinceMs),
       isFrozen: this.#freeze.isFrozen,

@@ -34,4 +34,11 @@ export const WITNESS_CHECK_INTERVAL_MS = 2000;
  * How long a node lets its peer try first. Safety does not depend on these delays. After a restart or a boot, the peer is
  * probably about to appear.
  */
-export const CONTEST_DELAY_MS = { holder: 0, standby: 1000, impaired: 1300, restart: 1000, boot: 5000 } as const;
+export const CONTEST_DELAY_MS = {
+  holder: 0,
+  standby: 1000,
+  impaired: 1300,
+  givingUp: 1600,
+  restart: 1000,
+  boot: 5000,
+} as const;

@@ -61,6 +61,8 @@ export const FENCING_PHRASES = {
     t`the peer runs more services, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-by-id': (turn: PeerTurn) =>
     t`the peer has the lower node ID, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
+  'yields-to-successor': (turn: PeerTurn) =>
+    t`only the peer may run the services, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-in-doubt': (turn: PeerTurn) =>
     t`services were moving when contact was lost, so the peer gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'own-network-failure': ({ failure }: With<'failure'>) => t`this node has a network failure (${failure})`,

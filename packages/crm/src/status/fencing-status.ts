@@ -4,11 +4,11 @@ import { deviceDefects, devicesFor, type FenceDevice } from '@nyx/config';
 import type { FencingStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import { fencingDelay, fencingTimesOf, impairmentOf, withDelayOfDevice, withGracePeriod } from '../dc/fencing/delay.ts';
+import { isGivingUp, servingWeights } from '../dc/fencing/ranking.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
-import { fenceRaceWeights } from '../replicated/state/instance-queries.ts';
 import { mayTakeOver } from '../replicated/state/overrides.ts';
 import { usesFenceRace } from '../replicated/state/witness-terms.ts';
 import { phrase, renderPhrase } from '../reporting/phrases.ts';
@@ -71,7 +71,7 @@ function currentDelay(input: StatusInput): FencingStatus['delay'] {
   if (!peer) return { ms: 0, origin: t`there is no peer` };
   // The resource locations on disk may be out of date, so the holder is unknown.
   if (!input.isCurrent) return { ms: 0, origin: t`this node is not an active cluster member` };
-  const held = fenceRaceWeights(state);
+  const held = servingWeights({ state, configuration });
   const inRace = fencingDelay(
     {
       twoNode: configuration.quorum.twoNode,
@@ -79,6 +79,7 @@ function currentDelay(input: StatusInput): FencingStatus['delay'] {
       peerId: peer.id,
       selfHeld: held.get(self.name) ?? 0,
       peerHeld: held.get(peer.name) ?? 0,
+      isGivingUp: isGivingUp({ state, configuration }, self.name, false),
       ownImpairment: impairmentOf(input, input.ownFitness, input.ownNetworkFailure),
     },
     fencingTimesOf(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),

@@ -118,7 +118,9 @@ function describeTakeover(view: ConfiguredState, lost: string, wins: string): st
 
 function fallbackOf({ state, configuration }: ConfiguredState): string {
   if (!configuration.witness?.isDisarmed && canFenceEachOther(configuration)) return phraseText('fencing-decides');
-  return phraseText('only-casting-vote', { node: busiestNode(state, state.arbitration?.terms.castingVote) ?? '' });
+  return phraseText('only-casting-vote', {
+    node: busiestNode({ state, configuration }, state.arbitration?.terms.castingVote) ?? '',
+  });
 }
 
 const describeFallback = (view: ConfiguredState): string =>

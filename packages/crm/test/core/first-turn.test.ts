@@ -29,6 +29,7 @@ it.each([
       agreedHolder: 'alpha',
       together: null,
       ownImpairment: null,
+      isGivingUp: () => false,
     };
     return firstAttempt(view, peer.name, 0).ms;
   };

@@ -23,6 +23,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     detectionSkewMs: 100,
     silentMs: () => 0,
     ownImpairment: null,
+    isGivingUp: () => false,
     lacksStatus: () => false,
     agreedHolder: null,
     together: null,

@@ -41,7 +41,14 @@ function viewOf(
       isFrozen: false,
       idPrefix: 'dc',
     },
-    ...{ detectionSkewMs: 0, silentMs: () => 0, agreedHolder: 'alpha', together: null, ownImpairment: null },
+    ...{
+      detectionSkewMs: 0,
+      silentMs: () => 0,
+      agreedHolder: 'alpha',
+      together: null,
+      ownImpairment: null,
+      isGivingUp: () => false,
+    },
     ...{ mayPeerResume: false, lacksStatus: () => false, problems: () => [], silenceSince: () => null },
     ...changes,
   } as ControllerView;

@@ -236,7 +236,7 @@ it.each([
   [3301, 11_000, 4000, 2800],
   [21_500, 21_500, 24_000, 22_800],
 ])('at %i ms, an attempt begins at %i, its window ends at %i, and its query at %i', (atMs, ...expected) => {
-  const turns = { firstMs: 1000, roundMs: 10_000, windowMs: 3000, responseMs: 700 };
+  const turns = { beginsMs: [1000], roundMs: 10_000, windowMs: 3000, responseMs: 700 };
   expect([nextAttemptMs(turns, atMs), windowEndMs(turns, atMs), queryWaitEndMs(turns, atMs)]).toEqual(expected);
 });
 
@@ -290,8 +290,10 @@ it.each([
   [{ peerHeld: 1 }, 900, 'yields-by-services'],
   [{ selfId: 3 }, 900, 'yields-by-id'],
   [{ ownImpairment: 'down' }, 1300, 'yields-impaired'],
-  [{ isHolderInDoubt: true, peerHeld: 1 }, 1300, 'yields-in-doubt'],
-  [{ isHolderInDoubt: true, selfHeld: 1, selfId: 3 }, 2200, 'yields-in-doubt'],
+  [{ isHolderInDoubt: true, peerHeld: 1 }, 2600, 'yields-in-doubt'],
+  [{ isHolderInDoubt: true, selfHeld: 1, selfId: 3 }, 3500, 'yields-in-doubt'],
+  [{ isGivingUp: true }, 1300, 'yields-to-successor'],
+  [{ isGivingUp: true, peerHeld: 1 }, 900, 'yields-to-successor'],
   [{ twoNode: false, peerHeld: 1 }, 0, 'no-fence-race'],
 ])('a node with %j waits %i ms for its turn', (changes, ms, code) => {
   const tie = { twoNode: true, selfId: 1, peerId: 2, selfHeld: 0, peerHeld: 0, ownImpairment: null, ...changes };
@@ -329,9 +331,9 @@ describe('the first attempt', () => {
       lost(),
       { agreedHolder: null },
       0,
-      1000 + 2 * TURN_MS,
+      1000 + 4 * TURN_MS,
       'with-grace-period',
-      1000 + 2 * TURN_MS,
+      1000 + 4 * TURN_MS,
     ],
     [
       'by the shared records',
@@ -369,10 +371,11 @@ describe('the first attempt', () => {
       agreedHolder: 'alpha',
       together: null,
       ownImpairment: null,
+      isGivingUp: () => false,
     };
     const view = { ...viewOf(situation), ...facts, ...changes };
     const { ms, origin, turns } = firstAttempt(view, target, restartLeftMs);
-    expect([ms, codeOf(origin), turns && turns.firstMs - view.nowMs]).toEqual(expected);
+    expect([ms, codeOf(origin), turns && Math.min(...turns.beginsMs) - view.nowMs]).toEqual(expected);
     if (turns) expect(turns).toMatchObject({ windowMs: 3500, responseMs: 1000, roundMs: 2 * TURN_MS });
   });
 });

@@ -397,6 +397,7 @@ class Dc {
       agreedHolder: 'alpha',
       together: null,
       ownImpairment: null,
+      isGivingUp: () => false,
     };
     const own = { self: { name: 'alpha', id: 1 }, nowMs: 10_000, mayPeerResume: false, lacksStatus: () => false };
     this.view = { ...cluster(situation), ...race, ...own, ...changes };

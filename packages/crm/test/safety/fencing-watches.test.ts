@@ -198,23 +198,24 @@ describe('the holder', () => {
     (situation, acknowledgment, holder) => {
       const [watch, next] = [new HolderWatch(), new HolderWatch()];
       follow(watch, situation);
-      watch.take(acknowledgment);
+      effectsOf((effects) => watch.take(acknowledgment, effects));
       next.inherit(watch.basis);
-      next.take(seen(99));
+      effectsOf((effects) => next.take(seen(99), effects));
       expect([watch.agreedIn(state), next.agreedIn(state)]).toEqual([holder, holder]);
       expect(next.agreedIn(cluster({ beta: { incarnation: 2 } }).state)).toBeNull();
     },
   );
 
-  it('is announced once for each change and epoch', () => {
+  it('is announced once for each change and epoch, and last by the holder', () => {
     const watch = new HolderWatch();
     const counts = [
       follow(watch, {}),
+      effectsOf((effects) => watch.take(seen(10), effects)).send.length,
       follow(watch, {}),
       follow(watch, ON_BETA),
       follow(watch, ON_BETA, { epoch: 'next' }),
     ];
-    expect([counts, watch.basis?.held]).toEqual([[1, 0, 1, 1], { selfHeld: 0, peerHeld: 1 }]);
+    expect([counts, watch.basis?.held]).toEqual([[0, 1, 0, 1, 1], { selfHeld: 0, peerHeld: 1 }]);
     follow(watch, ON_BETA, { selfId: 2 } as Partial<Replica>);
     expect(watch.basis?.held).toEqual({ selfHeld: 1, peerHeld: 0 });
   });

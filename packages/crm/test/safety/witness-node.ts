@@ -14,6 +14,7 @@ export interface Script extends Situation {
   readonly record?: { readonly members?: string[]; readonly generation?: number; readonly cluster?: string } | null;
   /** The first answers to each kind of request. `null` means no answer, and `undefined` the normal one. */
   readonly answers?: Partial<Record<string, readonly (WitnessAnswer | null | undefined)[]>>;
+  readonly isGivingUp?: boolean;
   readonly isImpaired?: boolean;
 }
 
@@ -59,6 +60,7 @@ export class WitnessNode {
         power: this.power,
         disk: this.disk,
       },
+      isGivingUp: () => script.isGivingUp ?? false,
       isImpaired: () => script.isImpaired ?? false,
       step: () => ({ nowMs: this.nowMs, epochMs: this.nowMs, effects: this.#effects }),
     });

@@ -39,6 +39,7 @@ describe('a node that has lost its peer', () => {
   it.each<[string, Script, number, string, string | null]>([
     ['and holds the services', { ...CONTENDER, ...SLOW_RING }, 0, win(0), null],
     ['and is the standby', { ...CONTENDER, ...ON_BETA }, 1000, `0 ask-power, ${win(1000)}`, null],
+    ['while it gives up its services', { ...CONTENDER, isGivingUp: true }, 1600, `0 ask-power, ${win(1600)}`, null],
     ['and its network', { ...CONTENDER, isImpaired: true }, 1300, `0 ask-power, ${win(1300)}`, null],
     ['after the peer has left', { ...CONTENDER, ...ON_BETA, beta: 'left' }, 0, win(0), null],
     ['and has restarted', { ...RESTARTED, beta: 'left' }, 1000, resume(1000), null],

@@ -1,11 +1,15 @@
 /**
  * Computes the fencing delay, which decides the fence race when two nodes lose contact.
  *
- * The holder (the node that runs more services) goes first, so that the services continue without interruption. The
- * lower ID breaks ties. An *impaired* node could not serve clients alone, so it goes after a node that could. That gives
- * four turns, and the two nodes never have the same turn: 0 for the holder, 1 for the other node, 2 for an impaired
- * holder, and 3 for the other node if it is impaired. Each turn begins when the previous one would have fenced this
- * node. The turns then repeat: see `turns.ts`.
+ * Time is divided into rounds, in which each node has one turn. The second turn begins when the first would have fenced
+ * its node. In the first two rounds the holder goes first: the node that can run more services next (`ranking.ts`), or else
+ * the one with the lower ID. In all later rounds the lower ID goes first, which needs no agreement.
+ *
+ * Whatever only one node knows makes it skip turns of its own, and never moves a turn. So the turns cannot overlap.
+ *
+ * - An *impaired* node could not serve clients alone, and skips the first round.
+ * - A node that is not sure that its peer has the same holder skips the first two rounds.
+ * - A node that is giving up its services skips one more round if it would go first in it.
  *
  * The length of a turn depends only on replicated data, and covers the slowest of the target's fencing levels. A node
  * can therefore use any level in its turn, and its peer need not know which devices it can reach.
@@ -51,13 +55,15 @@ export interface TieBreak {
   readonly twoNode: boolean;
   readonly selfId: number;
   readonly peerId: number;
-  /** How many resources were running or promoted only on each node when they lost contact. */
+  /** The weight of each node when they lost contact; see `ranking.ts`. */
   readonly selfHeld: number;
   readonly peerHeld: number;
   /** See {@link impairmentOf}. An impaired node takes a later turn even if it is the holder. */
   readonly ownImpairment: string | null;
-  /** True if the peer may have a different holder: see `member/fencing/holder-watch.ts`. The last two turns then go by node ID. */
+  /** True if the peer may have a different holder: see `member/fencing/holder-watch.ts`. */
   readonly isHolderInDoubt?: boolean;
+  /** See `isGivingUp` in `ranking.ts`. */
+  readonly isGivingUp?: boolean;
 }
 
 export interface FencingDelay {
@@ -109,13 +115,17 @@ export function impairmentOf(
 const holdsMore = (tie: TieBreak): boolean =>
   tie.selfHeld === tie.peerHeld ? tie.selfId < tie.peerId : tie.selfHeld > tie.peerHeld;
 
-/** This node's turn, as numbered at the top of this file. Always 0 without `two-node`. */
-function turnOf(tie: TieBreak): 0 | 1 | 2 | 3 {
-  if (!tie.twoNode) return 0;
-  if (tie.isHolderInDoubt) return tie.selfId < tie.peerId ? 2 : 3;
-  const isHolder = holdsMore(tie);
-  if (tie.ownImpairment === null) return isHolder ? 0 : 1;
-  return isHolder ? 2 : 3;
+/** The number of rounds in which the holder goes first. The second one decides between two impaired nodes. */
+const HOLDER_ROUNDS = 2;
+
+/** When this node's turns begin after the grace period, up to the first that repeats; see {@link Turns}. */
+export function turnBeginsMs(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): readonly number[] {
+  const goesFirst = (round: number): boolean => (round < HOLDER_ROUNDS ? holdsMore(tie) : tie.selfId < tie.peerId);
+  const earliest = tie.isHolderInDoubt ? HOLDER_ROUNDS : tie.ownImpairment === null ? 0 : 1;
+  const first = tie.isGivingUp && goesFirst(earliest) ? earliest + 1 : earliest;
+  const rounds = [first];
+  for (let round = first + 1; round <= HOLDER_ROUNDS; round++) rounds.push(round);
+  return rounds.map((round) => round * (ofSelf.ms + ofPeer.ms) + (goesFirst(round) ? 0 : ofSelf.ms));
 }
 
 /** The longest time needed to fence this node (`ofSelf`) and to fence its peer (`ofPeer`). */
@@ -250,27 +260,18 @@ export function withGracePeriod(
 }
 
 /** The delay before this node fences its peer, with the explanation that the status and the event log show. */
-export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): FencingDelay {
+export function fencingDelay(tie: TieBreak, times: FencingTimes): FencingDelay {
   if (!tie.twoNode) return { ms: 0, origin: phrase('no-fence-race') };
-  const basis = ofSelf.origin;
-  const yielding = (ms: number): FencingDelay => ({
-    ms,
-    origin: tie.isHolderInDoubt
-      ? phrase('yields-in-doubt', { ms, basis })
-      : phrase('yields-impaired', { ms, basis, impairment: tie.ownImpairment }),
-  });
-  switch (turnOf(tie)) {
-    case 0:
-      return { ms: 0, origin: phrase(tie.selfHeld > tie.peerHeld ? 'first-by-services' : 'first-by-id') };
-    case 1: {
-      const code = tie.peerHeld > tie.selfHeld ? 'yields-by-services' : 'yields-by-id';
-      return { ms: ofSelf.ms, origin: phrase(code, { ms: ofSelf.ms, basis }) };
-    }
-    case 2:
-      return yielding(ofPeer.ms + ofSelf.ms);
-    case 3:
-      return yielding(ofSelf.ms + ofPeer.ms + ofSelf.ms);
-  }
+  const ms = Math.min(...turnBeginsMs(tie, times));
+  return { ms, origin: turnOrigin(tie, { ms, basis: times.ofSelf.origin }) };
+}
+
+function turnOrigin(tie: TieBreak, turn: { readonly ms: number; readonly basis: Phrase }): Phrase {
+  if (tie.isHolderInDoubt) return phrase('yields-in-doubt', turn);
+  if (tie.ownImpairment !== null) return phrase('yields-impaired', { ...turn, impairment: tie.ownImpairment });
+  if (tie.isGivingUp) return phrase('yields-to-successor', turn);
+  if (holdsMore(tie)) return phrase(tie.selfHeld > tie.peerHeld ? 'first-by-services' : 'first-by-id');
+  return phrase(tie.peerHeld > tie.selfHeld ? 'yields-by-services' : 'yields-by-id', turn);
 }
 
 /** What the delay of a fencing operation depends on. */
@@ -285,6 +286,8 @@ export interface DelayView extends ConfiguredState {
   /** The records from when both of two nodes were last online, which the peer uses too. `null` if they never were. */
   readonly together: { readonly held: NodeRecord['heldAtLoss']; readonly devices: ClusterState['devices'] } | null;
   readonly ownImpairment: string | null;
+  /** See `ranking.ts`. */
+  readonly isGivingUp: () => boolean;
 }
 
 /**
@@ -303,19 +306,25 @@ export function firstAttempt(
   const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
   // Without a usable device this node cannot race, and the operator should learn that without waiting for a turn.
   const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0 && usesFenceRace(state);
-  const tie = {
+  const ranks = {
     twoNode,
     selfId: self.id,
     peerId: node.id,
     ownImpairment: view.ownImpairment,
+    isGivingUp: view.isGivingUp(),
     ...(together?.held ?? node.heldAtLoss),
   };
-  const isHolderInDoubt = view.agreedHolder !== (holdsMore(tie) ? self.name : target);
-  const ofTurn = withDelayOfDevice(fencingDelay({ ...tie, isHolderInDoubt }, times), configuration, target);
+  const holder = holdsMore(ranks) ? self.name : target;
+  // The peer may have seen this node's standby committed, and then skips two rounds for lack of an acknowledgment.
+  const mayHaveChanged = holder === self.name && ranks.isGivingUp && state.proposals.length > 0;
+  const tie = { ...ranks, isHolderInDoubt: view.agreedHolder !== holder || mayHaveChanged };
+  const inRace = fencingDelay(tie, times);
+  const ofTurn = withDelayOfDevice(inRace, configuration, target);
   const silentMs = view.silentMs(target);
   const window = twoNode ? orderWindow(state, configuration, target) : null;
   const firstMs = nowMs - silentMs + fencingGracePeriodOf(configuration) + ofTurn.ms;
-  const turns = window && { ...window, firstMs, roundMs: times.ofSelf.ms + times.ofPeer.ms };
+  const beginsMs = turnBeginsMs(tie, times).map((ms) => firstMs + (ms - inRace.ms));
+  const turns = window && { ...window, beginsMs, roundMs: times.ofSelf.ms + times.ofPeer.ms };
   const tieBreak = withGracePeriod(ofTurn, configuration, silentMs);
   const ms = turns ? Math.round(nextAttemptMs(turns, nowMs) - nowMs) : tieBreak.ms;
   const { lateFencingMs } = node;
@@ -327,5 +336,5 @@ export function firstAttempt(
   }
   // A node that has rebooted does not race, so the attempt need not wait for a later turn.
   const origin = phrase('may-rejoin-soon', { target });
-  return { ms: lateFencingMs, origin, turns: turns && { ...turns, firstMs: nowMs + lateFencingMs } };
+  return { ms: lateFencingMs, origin, turns: turns && { ...turns, beginsMs: [nowMs + lateFencingMs] } };
 }

@@ -19,6 +19,8 @@ export interface FencingTiming {
   readonly notBeforeMs: number;
   /** This node's turns, or `null` if there is no fence race. */
   readonly turns: Turns | null;
+  /** Whether the turns are those of a node that is giving up its services. */
+  readonly hasYielded: boolean;
   /** How many times the delay has restarted because the target responded. */
   readonly delayRestarts: number;
 }
@@ -56,7 +58,7 @@ export type FencingEvent =
   | ({ readonly type: 'HEARD'; readonly timing: FencingTiming } & Wait)
   | { readonly type: 'POWER_KNOWN' }
   /** A new plan still needs the operation. */
-  | { readonly type: 'PLANNED'; readonly isSettled: boolean }
+  | { readonly type: 'PLANNED'; readonly isPowerOnDue: boolean }
   // The reasons why a due attempt does not begin.
   | { readonly type: 'QUERY_PENDING'; readonly waitMs: number }
   | ({ readonly type: 'TURN_MISSED' } & Wait)
@@ -115,7 +117,7 @@ const machineSetup = setup({
     leadsTo: ({ event }, state: string) =>
       event.type === 'OBSERVED' && STATE_OF_PHASE[event.phase ?? 'ended'] === state,
     isDue: ({ context }) => context.waitMs <= 0,
-    isSettled: ({ event }) => event.type === 'PLANNED' && event.isSettled,
+    isPowerOnDue: ({ event }) => event.type === 'PLANNED' && event.isPowerOnDue,
     hasOrder: ({ event }) => event.type === 'ORDER_OBSERVED' && event.order !== null,
   },
   delays: {
@@ -197,7 +199,7 @@ export const fencingMachine = machineSetup.createMachine({
         awaitingTakeover: {
           description: 'Nyx has powered the target off, and powers it on after the takeover.',
           after: { takeover: 'powerOnDue' },
-          on: { PLANNED: { guard: 'isSettled', target: 'powerOnDue' } },
+          on: { PLANNED: { guard: 'isPowerOnDue', target: 'powerOnDue' } },
         },
         powerOnDue: { description: 'The DC orders the target to be powered on.', entry: 'powerOn' },
       },

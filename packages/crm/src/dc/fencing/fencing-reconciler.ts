@@ -9,10 +9,12 @@ import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../../effects.ts';
 import type { ConsequenceOf } from '../../replicated/apply/context.ts';
 import { advance, begin } from '../../replicated/machines/machine.ts';
+import { isLeaving } from '../../replicated/machines/node-machine.ts';
 import { type Fencing, fencingStep } from '../../replicated/messages/fencing-messages.ts';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { fencingOf, fencingOperations, isPending, pendingFencing } from '../../replicated/state/fencing-operation.ts';
+import { usesFenceRace } from '../../replicated/state/witness-terms.ts';
 import { isPhrase } from '../../reporting/phrases.ts';
 import { type DelayView, firstAttempt, QUERY_WAIT_MAX_MS, settlingMs } from './delay.ts';
 import {
@@ -81,9 +83,11 @@ export class FencingReconciler {
       ({ target, phase }) => phase !== 'running' && !needs.some((need) => need.target === target),
     );
     for (const { target } of needless) this.#send(view, target, { step: 'cancelled' }, effects);
+    // A node that is shutting down waits for the power-on, and the fenced host may be its only successor.
+    const isPowerOnDue = view.state.settled || view.state.nodes.some(isLeaving);
     for (const { target } of fencingOperations(view.state)) {
       this.#observe(view, target, effects);
-      this.#take(view, target, { type: 'PLANNED', isSettled: view.state.settled }, effects);
+      this.#take(view, target, { type: 'PLANNED', isPowerOnDue }, effects);
     }
     for (const need of needs) this.#begin(view, need, effects);
   }
@@ -190,9 +194,9 @@ export class FencingReconciler {
     return { basis, sinceMs: timing?.sinceMs ?? view.nowMs, delayRestarts: 0, ...this.#schedule(view, target) };
   }
 
-  #schedule(view: FencingView, target: string): Pick<FencingTiming, 'notBeforeMs' | 'turns'> {
+  #schedule(view: FencingView, target: string): Pick<FencingTiming, 'notBeforeMs' | 'turns' | 'hasYielded'> {
     const { ms, turns } = firstAttempt(view, target, this.#restartLeftMs(view, target));
-    return { notBeforeMs: view.nowMs + ms, turns };
+    return { notBeforeMs: view.nowMs + ms, turns, hasYielded: view.isGivingUp() };
   }
 
   /** How much longer the restart that the target announced may take. 0 if it announced none. */
@@ -276,6 +280,9 @@ export class FencingReconciler {
     // A manager that resumes would not know of an order outside the turns, and could answer it with its own.
     const mayCross = view.mayPeerResume && findNode(view.state, target)?.condition !== 'lost';
     if (awaitsPlan || mayCross) return this.#take(view, target, { type: 'QUEUED' }, effects);
+    // A shutdown has begun during the wait. The operation begins again, so that its new wait is announced.
+    if (!timing.hasYielded && usesFenceRace(view.state) && isFencedOnlyForLoss(view.state, target) && view.isGivingUp())
+      return this.#send(view, target, { step: 'cancelled' }, effects);
     const attempt = operation.attempt + 1;
     const levels = levelsToTry(view, target);
     if (isPhrase(levels)) return this.#send(view, target, { step: 'no-device', attempt, reason: levels }, effects);

@@ -7,10 +7,10 @@
  * `delay.ts` computes the order and the lengths of the turns.
  */
 
-/** All values are in milliseconds. `firstMs` is on this node's monotonic clock. */
+/** All values are in milliseconds. `beginsMs` is on this node's monotonic clock. */
 export interface Turns {
-  /** When this node's first turn begins. */
-  readonly firstMs: number;
+  /** When this node's first turns begin, in ascending order. The last of them repeats in every later round. */
+  readonly beginsMs: readonly number[];
   /** The length of both nodes' turns together. */
   readonly roundMs: number;
   /** For how long after the beginning of a turn an order may be sent. */
@@ -20,8 +20,11 @@ export interface Turns {
 }
 
 /** The beginning of the latest turn at `atMs`, or of the first turn if that is still ahead. */
-const turnAt = ({ firstMs, roundMs }: Turns, atMs: number): number =>
-  firstMs + Math.max(0, Math.floor((atMs - firstMs) / roundMs)) * roundMs;
+function turnAt({ beginsMs, roundMs }: Turns, atMs: number): number {
+  const repeatedMs = Math.max(...beginsMs);
+  if (atMs >= repeatedMs) return repeatedMs + Math.floor((atMs - repeatedMs) / roundMs) * roundMs;
+  return beginsMs.findLast((ms) => ms <= atMs) ?? Math.min(...beginsMs);
+}
 
 /** The end of the window of the turn at `atMs`. */
 export const windowEndMs = (turns: Turns, atMs: number): number => turnAt(turns, atMs) + turns.windowMs;
@@ -31,7 +34,8 @@ export function nextAttemptMs(turns: Turns | null, atMs: number): number {
   if (turns === null) return atMs;
   const beginMs = turnAt(turns, atMs);
   if (atMs <= beginMs) return beginMs;
-  return atMs <= beginMs + turns.windowMs - turns.responseMs ? atMs : beginMs + turns.roundMs;
+  if (atMs <= beginMs + turns.windowMs - turns.responseMs) return atMs;
+  return turns.beginsMs.find((ms) => ms > beginMs) ?? beginMs + turns.roundMs;
 }
 
 /** Allows for a timer that fires late. */

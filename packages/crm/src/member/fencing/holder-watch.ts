@@ -5,18 +5,19 @@
  * A partition can hide the last messages from one node. If those messages changed the holder, both nodes would take the
  * first turn. So each node acknowledges every change of the holder. Two nodes that have both seen their latest change
  * acknowledged have the same holder. A node without the acknowledgment takes a later turn (`dc/fencing/delay.ts`).
+ * The holder acknowledges last, so it is never in doubt while its peer is sure of the second turn.
  *
  * The turns also depend on records that keep changing while the nodes are apart. So both use the records from when they
  * were last online together, and a restarted manager inherits them.
  */
 
 import type { Static } from 'typebox';
+import { servingWeights } from '../../dc/fencing/ranking.ts';
 import type { Effects } from '../../effects.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { MessageOf } from '../../replicated/messages/messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import { type ClusterState, DeviceRecord } from '../../replicated/state/cluster-state.ts';
-import { fenceRaceWeights } from '../../replicated/state/instance-queries.ts';
 import { Num, ReadonlyFields, Table, Text, TextOrNull } from '../../schema-parts.ts';
 
 /** The inputs of this node's turns, from when both nodes were last online. */
@@ -37,6 +38,8 @@ export class HolderWatch {
   #holder: { readonly name: string; readonly epoch: string; readonly revision: number } | null = null;
   /** The peer's latest acknowledgment. */
   #acknowledged: MessageOf<'holder-seen'> | null = null;
+  /** This node's acknowledgment of the latest change, until it is sent. */
+  #unsent: MessageOf<'holder-seen'> | null = null;
 
   /** The holder, if the peer is known to have seen it become the holder. Otherwise `null`. */
   agreedIn(state: ClusterState): string | null {
@@ -70,13 +73,14 @@ export class HolderWatch {
   follow({ state, configuration, epoch, inSync, selfId }: Replica, effects: Effects): void {
     const [lower, higher] = state.nodes.filter(isOnline);
     if (!inSync || !configuration?.quorum.twoNode || !configuration.fencing.enabled || !lower || !higher) return;
-    const held = fenceRaceWeights(state);
+    const held = servingWeights({ state, configuration });
     const { name } = (held.get(higher.name) ?? 0) > (held.get(lower.name) ?? 0) ? higher : lower;
     if (this.#holder?.name !== name || this.#holder.epoch !== epoch) {
       this.#holder = { name, epoch, revision: state.revision };
-      effects.send.push({ type: 'holder-seen', epoch, revision: state.revision });
+      this.#unsent = { type: 'holder-seen', epoch, revision: state.revision };
     }
     const [self, peer] = lower.id === selfId ? [lower, higher] : [higher, lower];
+    if (name === peer.name || this.#agreed !== null) this.#acknowledge(effects);
     this.#basis = {
       incarnations: incarnationsIn(state),
       agreedHolder: this.#agreed,
@@ -85,9 +89,15 @@ export class HolderWatch {
     };
   }
 
+  #acknowledge(effects: Effects): void {
+    if (this.#unsent) effects.send.push(this.#unsent);
+    this.#unsent = null;
+  }
+
   /** Takes an acknowledgment from the peer. */
-  take(seen: MessageOf<'holder-seen'>): void {
+  take(seen: MessageOf<'holder-seen'>, effects: Effects): void {
     this.#acknowledged = seen;
+    if (this.#agreed !== null) this.#acknowledge(effects);
     if (this.#basis && !this.isInherited) this.#basis = { ...this.#basis, agreedHolder: this.#agreed };
   }
 }

@@ -1,5 +1,6 @@
 /** The procedures of a node whose peer is absent: it contends for the witness, keeps the record, and waits out the peer's watchdog. */
 import { CONTEST_DELAY_MS, detectionExcessMs, type WitnessLocation } from '@nyx/config';
+import { isAboutToExit } from '../../replicated/rules/departure.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
 import {
@@ -39,9 +40,11 @@ function delayMs(member: Member): number {
 
 function defaultDelayMs(member: Member): number {
   const { replica, self } = member;
-  if (!replica.inSync) return hasRebooted(member) ? CONTEST_DELAY_MS.boot : CONTEST_DELAY_MS.restart;
+  if (!replica.inSync && hasRebooted(member)) return CONTEST_DELAY_MS.boot;
+  if (member.isGivingUp()) return CONTEST_DELAY_MS.givingUp;
+  if (!replica.inSync) return CONTEST_DELAY_MS.restart;
   if (member.isImpaired()) return CONTEST_DELAY_MS.impaired;
-  return busiestNode(replica.state) === self.name ? CONTEST_DELAY_MS.holder : CONTEST_DELAY_MS.standby;
+  return busiestNode(replica) === self.name ? CONTEST_DELAY_MS.holder : CONTEST_DELAY_MS.standby;
 }
 
 /** Waits for this node's turn. A peer that is off, has left or has no manager does not contend. */
@@ -98,6 +101,8 @@ export function* contend(member: Member): Steps {
   yield* awaitTurn(member);
   for (;;) {
     const reading = yield* read(member, location);
+    // A win would lock the peer out until this node returns.
+    if (replica.inSync && isAboutToExit(replica.state, self.name)) return;
     if (reading?.members.includes(self.name)) {
       const generation = yield* writeAlone(member, location, reading);
       if (generation !== null) {

@@ -1,11 +1,11 @@
 /** This node, as the witness procedures see it, and the steps that they share. */
 import { WITNESS_CHECK_INTERVAL_MS, type WitnessLocation } from '@nyx/config';
 import type { PowerStatusHandler } from '../../dc/fencing/power-status-handler.ts';
+import { servingWeights } from '../../dc/fencing/ranking.ts';
 import type { Effects, WitnessAnswer } from '../../effects.ts';
 import type { WitnessHealth, WitnessMessage } from '../../replicated/messages/witness-messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
-import type { ClusterState, NodeRecord } from '../../replicated/state/cluster-state.ts';
-import { fenceRaceWeights } from '../../replicated/state/instance-queries.ts';
+import type { NodeRecord } from '../../replicated/state/cluster-state.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { Steps } from './procedure.ts';
 import { type Reading, readRecord, recordKey, recordText } from './record.ts';
@@ -18,6 +18,8 @@ export interface MemberParts {
   readonly power: PowerStatusHandler;
   /** What the state on this node's disk knows: the generation of the record, and perhaps a confirmed casting vote. */
   readonly disk: { readonly storedGeneration: number; readonly mayHoldVote: boolean };
+  /** See `dc/fencing/ranking.ts`. */
+  readonly isGivingUp: () => boolean;
   readonly isImpaired: () => boolean;
   /** The current step of the core. A procedure spans many steps, so it must not keep the result. */
   readonly step: () => { readonly nowMs: number; readonly epochMs: number; readonly effects: Effects };
@@ -41,10 +43,13 @@ export function peerOf({ self, replica }: Member): NodeRecord | undefined {
   return replica.state.nodes.find((node) => node.name === name);
 }
 
-/** The node with the most services. A tie goes to `preferred`, or else to the lowest ID. */
-export function busiestNode(state: ClusterState, preferred: string | null = null): string | null {
-  const held = fenceRaceWeights(state);
-  const rank = ({ name }: NodeRecord): number => 2 * (held.get(name) ?? 0) + Number(name === preferred);
+/** The node that can run the most services next. A tie goes to `preferred`, or else to the lowest ID. */
+export function busiestNode(
+  { state, configuration }: Pick<Replica, 'state' | 'configuration'>,
+  preferred: string | null = null,
+): string | null {
+  const held = configuration && servingWeights({ state, configuration });
+  const rank = ({ name }: NodeRecord): number => 2 * (held?.get(name) ?? 0) + Number(name === preferred);
   return state.nodes.toSorted((left, right) => rank(right) - rank(left))[0]?.name ?? null;
 }
 

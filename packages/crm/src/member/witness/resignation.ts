@@ -26,7 +26,9 @@ export function dueResignation({ replica: { state, configuration } }: Member): R
     isSame(reports[resigning]?.witness, { location: terms.witness, problem: null }) && !reports[resigning]?.mayHoldVote;
   if (!isAble || reports[healthy]?.isDeparting) return null;
   const isCutOff =
-    reports[healthy]?.witness?.problem && busiestNode(state) === healthy && !hasCastingVote(state, healthy);
+    reports[healthy]?.witness?.problem &&
+    busiestNode({ state, configuration }) === healthy &&
+    !hasCastingVote(state, healthy);
   if (couldContinue(state, healthy) && !awaitsWatchdog(state, healthy) && !isCutOff) return null;
   // A restarted manager keeps only the promise on its disk, which may have none.
   return { terms: { ...terms, castingVote: healthy, watchdogs: {}, departing: null }, resigning };

@@ -116,7 +116,7 @@ function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): 
   return {
     ...terms,
     witness: terms.witness ?? location,
-    castingVote: busiestNode(state, terms.castingVote),
+    castingVote: busiestNode({ state, configuration }, terms.castingVote),
     watchdogs,
   };
 }

@@ -8,11 +8,11 @@
  * That second failure counts, and the policy gives way to one that ends the attempts.
  */
 
-import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
+import type { ClusterConfiguration } from '@nyx/config';
 import type { OnFail, OperationModel, OperationRecord } from '@nyx/scheduler';
 import { OCF } from '@nyx/scheduler/replay';
 import { type Instance, isVerifiedByProbe } from '../state/instance.ts';
-import { operationModels } from './operation-settings.ts';
+import { onFailOf } from './operation-settings.ts';
 
 /** The policy that replaces `ignore`. The operator asked for no fencing, so a stop blocks. */
 const FALLBACKS: Readonly<Partial<Record<string, OnFail>>> = { stop: 'block', demote: 'restart' };
@@ -27,11 +27,9 @@ export function isIgnored(
   { resource, failures }: Instance,
   { operation, intervalMs }: Result,
 ): boolean {
-  const placed = configuration && primitiveOf(configuration, resource);
-  const operations = placed ? operationModels(configuration, placed, null) : [];
-  const settings = operations.find((each) => each.name === operation && each.intervalMs === intervalMs);
+  const onFail = configuration && onFailOf(configuration, resource, { operation, intervalMs });
   const isRepeated = failures.some(({ latest, predatesProbe }) => latest.operation === operation && predatesProbe);
-  return settings?.onFail === 'ignore' && !(isRepeated && isVerifiedByProbe(operation));
+  return onFail === 'ignore' && !(isRepeated && isVerifiedByProbe(operation));
 }
 
 /**

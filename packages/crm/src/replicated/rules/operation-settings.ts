@@ -7,6 +7,7 @@ import {
   type OperationSettings,
   type PlacedPrimitive,
   pauseAllowanceMs,
+  primitiveOf,
 } from '@nyx/config';
 import type { OperationModel } from '@nyx/scheduler';
 import type { AgentRecommendations } from '../messages/agent-messages.ts';
@@ -19,6 +20,17 @@ export const MONITOR_TIMING_PARAMETER = '(timing)';
 
 /** The options of a one-time operation are hidden from the scheduler, so changing them restarts nothing. */
 type ResolvedOperation = OperationModel & Pick<OperationSettings, 'options'>;
+
+/** The `on-fail` that the configuration sets for an operation of the resource, if any. */
+export function onFailOf(
+  configuration: ClusterConfiguration,
+  resource: string,
+  { operation, intervalMs }: { readonly operation: string; readonly intervalMs: number },
+): OperationModel['onFail'] {
+  const placed = primitiveOf(configuration, resource);
+  const operations = placed ? operationModels(configuration, placed, null) : [];
+  return operations.find((each) => each.name === operation && each.intervalMs === intervalMs)?.onFail;
+}
 
 /** Returns a primitive's operations. Settings come from the configuration, then agent metadata, then the defaults. */
 export function operationModels(

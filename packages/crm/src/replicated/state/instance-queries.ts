@@ -108,8 +108,12 @@ export function hasMigratedAway(history: readonly OperationRecord[]): boolean {
 /**
  * Returns each node's weight in the fence race: the number of resources that run only there, plus the number that are
  * promoted only there. Operations in flight do not count, because their dispatch may have reached only one side.
+ * A resource for which `successorOf` names a node counts for that node instead.
  */
-export function fenceRaceWeights(state: ClusterState): ReadonlyMap<string, number> {
+export function fenceRaceWeights(
+  state: ClusterState,
+  successorOf?: (resource: string) => string | undefined,
+): ReadonlyMap<string, number> {
   // This runs after every message, so it creates no object for each instance. `null` stands for several nodes.
   const [running, promoted] = [new Map<string, string | null>(), new Map<string, string | null>()];
   for (const instance of state.instances) {
@@ -118,8 +122,11 @@ export function fenceRaceWeights(state: ClusterState): ReadonlyMap<string, numbe
     if (isPromoted(instance.state)) promoted.set(resource, promoted.has(resource) ? null : node);
   }
   const held = new Map<string, number>();
-  for (const node of [...running.values(), ...promoted.values()])
-    if (node !== null) held.set(node, (held.get(node) ?? 0) + 1);
+  for (const [resource, place] of [...running, ...promoted]) {
+    if (place === null) continue;
+    const node = successorOf?.(resource) ?? place;
+    held.set(node, (held.get(node) ?? 0) + 1);
+  }
   return held;
 }
 

@@ -10,7 +10,7 @@ import type { ClusterState } from './cluster-state.ts';
 type OverrideList = readonly Readonly<Override>[];
 
 /** The names by which an override can refer to a primitive. */
-const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string | null | undefined)[] => [
+export const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string | null | undefined)[] => [
   primitive.id,
   group,
   clone?.id,
