@@ -101,9 +101,9 @@ export function* contend(member: Member): Steps {
   yield* awaitTurn(member);
   for (;;) {
     const reading = yield* read(member, location);
-    // A win would lock the peer out until this node returns.
-    if (replica.inSync && isAboutToExit(replica.state, self.name)) return;
     if (reading?.members.includes(self.name)) {
+      // A win would lock the peer out until this node returns.
+      if (replica.inSync && isAboutToExit(replica.state, self.name)) return;
       const generation = yield* writeAlone(member, location, reading);
       if (generation !== null) {
         endWait(member);
