@@ -35,6 +35,7 @@ import { reportingUnexpectedEvents } from './replicated/machines/machine.ts';
 import { type Envelope, isNote, type Note } from './replicated/messages/messages.ts';
 import { Replica } from './replicated/replica.ts';
 import { may } from './replicated/rules/authority.ts';
+import { owesPowerOn } from './replicated/rules/departure.ts';
 import { isMembershipDurableFor } from './replicated/rules/durability.ts';
 import { type ClusterState, isNodeOnline, plannedRevision } from './replicated/state/cluster-state.ts';
 import { mayRunSomething } from './replicated/state/instance-queries.ts';
@@ -107,7 +108,7 @@ export class ManagerCore {
       submit: (input) => this.#submit(input),
       status: () => this.status(),
       isSwept: () => this.#reports.isSwept,
-      mayExit: () => true,
+      mayExit: () => !this.#owesPowerOn,
     });
     this.#reportedSeq = this.#replica.state.lastSeq;
   }
@@ -176,7 +177,15 @@ export class ManagerCore {
 
   get #isGivingUp(): boolean {
     const { state, configuration } = this.#replica;
-    return configuration !== null && isGivingUp({ state, configuration }, this.#options.self.name, false);
+    return (
+      configuration !== null &&
+      isGivingUp({ state, configuration }, this.#options.self.name, this.#shutdown.isRequested)
+    );
+  }
+
+  get #owesPowerOn(): boolean {
+    const view = this.#planningView();
+    return view !== null && owesPowerOn(view, view.self.name);
   }
 
   get #isWriteHeld(): boolean {

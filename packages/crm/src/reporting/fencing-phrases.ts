@@ -31,6 +31,8 @@ export const FENCING_PHRASES = {
   'lost-while-unfencing': ({ device, target }: With<'device' | 'target'>) =>
     t`${device} cannot be used: ${target} was lost while being unfenced, and that unfencing could still restore its access`,
   'no-runner': ({ target }: With<'target'>) => t`no other node is online to fence ${target}`,
+  'successor-spared': ({ target }: With<'target'>) =>
+    t`this node is about to exit, and only ${target} can run the services`,
   'runner-left': ({ node }: With<'node'>) => t`${node} left the cluster while it was running the fence agent`,
   'kept-running': ({ device, target }: With<'device' | 'target'>) =>
     t`${device} reported ${target} as off, but ${target} kept running`,

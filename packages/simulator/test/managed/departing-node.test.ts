@@ -91,6 +91,15 @@ it('a node that has stopped everything leaves the win to a peer that reaches the
   run.expectTakeover();
 });
 
+it('a node that has stopped everything does not fence a successor that has missed its turn', () => {
+  const run = new Run('bmc', 500);
+  DEPARTURES.shutdown(run);
+  run.runFor(200);
+  run.cut(run.active);
+  run.idle.manager?.stall(10_000);
+  run.expectTakeover();
+});
+
 it.each(['bmc', 'three-nodes'] as const)('with %s, a shutdown waits for a reboot in flight', (arbiter) => {
   const run = new Run(arbiter, 30);
   run.behavior.devices.set(PEER, { cutMs: 4000, answerMs: 5000, statusMs: 100, succeeds: true });

@@ -12,10 +12,11 @@ import { advance, begin } from '../../replicated/machines/machine.ts';
 import { isLeaving } from '../../replicated/machines/node-machine.ts';
 import { type Fencing, fencingStep } from '../../replicated/messages/fencing-messages.ts';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
+import { isAboutToExit } from '../../replicated/rules/departure.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { fencingOf, fencingOperations, isPending, pendingFencing } from '../../replicated/state/fencing-operation.ts';
 import { usesFenceRace } from '../../replicated/state/witness-terms.ts';
-import { isPhrase } from '../../reporting/phrases.ts';
+import { isPhrase, phrase } from '../../reporting/phrases.ts';
 import { type DelayView, firstAttempt, QUERY_WAIT_MAX_MS, settlingMs } from './delay.ts';
 import {
   backOffMs,
@@ -280,11 +281,12 @@ export class FencingReconciler {
     // A manager that resumes would not know of an order outside the turns, and could answer it with its own.
     const mayCross = view.mayPeerResume && findNode(view.state, target)?.condition !== 'lost';
     if (awaitsPlan || mayCross) return this.#take(view, target, { type: 'QUEUED' }, effects);
+    const yields = usesFenceRace(view.state) && isFencedOnlyForLoss(view.state, target) && view.isGivingUp();
     // A shutdown has begun during the wait. The operation begins again, so that its new wait is announced.
-    if (!timing.hasYielded && usesFenceRace(view.state) && isFencedOnlyForLoss(view.state, target) && view.isGivingUp())
-      return this.#send(view, target, { step: 'cancelled' }, effects);
+    if (yields && !timing.hasYielded) return this.#send(view, target, { step: 'cancelled' }, effects);
     const attempt = operation.attempt + 1;
-    const levels = levelsToTry(view, target);
+    const sparesSuccessor = yields && isAboutToExit(view.state, view.self.name);
+    const levels = sparesSuccessor ? phrase('successor-spared', { target }) : levelsToTry(view, target);
     if (isPhrase(levels)) return this.#send(view, target, { step: 'no-device', attempt, reason: levels }, effects);
     const { device, waitMs } = this.#chooseLevel(view, target, levels, effects);
     if (waitMs > 0) return this.#take(view, target, { type: 'QUERY_PENDING', waitMs }, effects);

@@ -6,7 +6,6 @@ import { reasonWords, type Schedule } from '@nyx/scheduler';
 import { mayRunExclusive } from '../../health/exclusive.ts';
 import { hasDeadline, isOnline } from '../../replicated/machines/node-machine.ts';
 import { hasAccess, isFabricDevice, mayUnfenceItself } from '../../replicated/rules/access.ts';
-import { isAboutToExit } from '../../replicated/rules/departure.ts';
 import { restartsInPlace } from '../../replicated/rules/safety.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import {
@@ -161,10 +160,7 @@ const otherMembers = ({ self, state }: TargetView, target: string): readonly str
  */
 export function chooseRunner(view: TargetView, device: FenceDevice, target: string, attempt: number): string | null {
   const { state, configuration } = view;
-  const abstains = (name: string): boolean => isFencedOnlyForLoss(state, target) && isAboutToExit(state, name);
-  const runners = [...new Set(otherMembers(view, target))].filter(
-    (name) => mayFenceNow(state, name, target) && !abstains(name),
-  );
+  const runners = [...new Set(otherMembers(view, target))].filter((name) => mayFenceNow(state, name, target));
   const needsAccess = fencingLevelOf(configuration, device).some(({ unfence }) => unfence);
   const able = runners.filter(
     (name) => (!needsAccess || hasAccess(state, name)) && !findNode(state, name)?.launchError,

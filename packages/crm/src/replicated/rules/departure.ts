@@ -6,10 +6,7 @@ import { fencingOperations } from '../state/fencing-operation.ts';
 import { mayRunOn } from '../state/instance-queries.ts';
 import { may, type Partition } from './authority.ts';
 
-/**
- * Whether the node is shutting down and has stopped everything. It gains nothing from fencing a lost node or from a win
- * at the witness, and the lost node may be the only one that can serve.
- */
+/** Whether the node is shutting down and has stopped everything, so that no stop needs its successor fenced. */
 export const isAboutToExit = (state: ClusterState, node: string): boolean =>
   isLeaving(findNode(state, node)) && mayRunOn(state, node).length === 0;
 

@@ -12,7 +12,7 @@ import { describeUnsettled } from './full-recovery.ts';
 import type { Operators } from './operators.ts';
 import { cutLinks } from './witness-faults.ts';
 
-/** The last of the four turns with unmeasured devices, and one more round for a turn that passed without a manager. */
+/** The fourth turn with unmeasured devices, and one more round for a turn that passed without a manager. */
 const FAILOVER_MS = 150_000;
 const REPAIR_MS = 120_000;
 /** How long a failover that may need an operator is watched. It covers the second turn. */
