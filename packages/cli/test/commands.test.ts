@@ -578,6 +578,7 @@ describe('the nyxctl process', () => {
     bed.service.outcome = {
       ...NOTHING,
       blocked: [{ resource: 'res_ip', why: 'It failed too often.', wasBefore: false }],
+      errors: [{ kind: 'not-running', node: null, resources: ['res_ip'], message: 'It is blocked.' }],
     };
     expect(await run(...move)).toMatchObject({ code: 1, stderr: '' });
     expect(await run('mvoe')).toMatchObject({ code: 2, stdout: '' });
