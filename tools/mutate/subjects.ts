@@ -17,7 +17,7 @@ export const SUBJECTS: Readonly<Record<string, readonly string[]>> = {
   ],
   gates: [
     `${CRM}/dc/cycle.ts`,
-    `${CRM}/dc/planning/removal-order.ts`,
+    `${CRM}/replicated/rules/removal.ts`,
     `${CRM}/dc/planning/reprobe-waits.ts`,
     `${CRM}/replicated/rules/access.ts`,
     `${CRM}/replicated/rules/safety.ts`,

@@ -81,6 +81,7 @@ export { forbidsMigration, mayMigrate } from './model/live-migration.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './model/local-differences.ts';
 export { type LocalSettings, settingsOfNode } from './model/local-settings.ts';
 export { isExcludedFrom, isNeverProbedOn, locationsOf } from './model/node-exclusion.ts';
+export { type Replacements, replacementsBetween } from './model/replacements.ts';
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
 export { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './model/replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './model/requirements.ts';

@@ -195,6 +195,8 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   [AB, `${UP}; configure; stop a@1; settled`],
   [AB, `${UP}; remove b; stop b@2; stop a@1; settled`],
   [AB, `${UP}; remove b; stop b@2 (; stop a@1`, 'stop-order'],
+  [CHAIN, `${BESIDE}; remove b; stop b@1`, 'stop-order'],
+  [CHAIN, `${BESIDE}; remove b; stop c@1; stop b@1; start c@1; settled`],
 ];
 
 test.each(CASES.map(([constraints, log, rule]) => ({ constraints, log, rules: rule ? [rule] : [] })))(

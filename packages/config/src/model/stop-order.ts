@@ -1,7 +1,4 @@
-/**
- * Derives the stop order from groups and order constraints. It is needed for resources that have been removed from the
- * configuration, whose constraints the scheduler no longer sees.
- */
+/** Derives the stop order from groups and order constraints. */
 import { memoized } from '@nyx/foundation';
 import type { ClusterConfiguration, OrderedStep } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';

@@ -91,7 +91,6 @@ import { stepNotifications } from './planning/notifications.ts';
 import { OperationWatch } from './planning/operation-watch.ts';
 import { PlanPause } from './planning/plan-pause.ts';
 import { PlanSpacing } from './planning/plan-spacing.ts';
-import { inOrderOfRemoval } from './planning/removal-order.ts';
 import { awaitsReprobe } from './planning/reprobe-waits.ts';
 import { reviewRetries } from './planning/retries.ts';
 import { withShutdownStops } from './planning/shutdown-stops.ts';
@@ -463,8 +462,6 @@ export const GATES = {
     actions.filter(
       ({ kind, node }) => kind !== 'shutdown' || (node !== null && hasStoppedAll(input, node, unconfirmed)),
     ),
-  // Removed resources stop before their former prerequisites.
-  'removal-order': (actions, { state, configuration, model }) => inOrderOfRemoval(state, configuration, model, actions),
   // The node is not already running as many starts as it may. The highest priority goes first.
   'concurrent-starts': (actions, input) => withinStartLimit(input, input.plan, actions),
 } as const satisfies Readonly<Record<string, Gate>>;

@@ -33,6 +33,7 @@ import {
   dependentNames,
   hasLaunchFailure,
   isConfirmedUnpromoted,
+  mayRun,
   operationsOf,
   stateOf,
 } from '../replicated/state/instance-queries.ts';
@@ -137,7 +138,7 @@ function limitedRoleOn(
   return null;
 }
 
-/** Returns the resources that should be running but are not, each with the reason. */
+/** Returns the resources that should be running but are not, and the retired ones that cannot stop, each with the reason. */
 export function blockedResources(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -145,6 +146,7 @@ export function blockedResources(
   plan: Schedule,
 ): ClusterState['blocked'] {
   const present = new Set(onlineNames(state));
+  const retired = new Set(state.removal?.retired);
   return placedPrimitives(configuration).flatMap((placed) => {
     const { primitive, clone, meta } = placed;
     const { id } = primitive;
@@ -159,7 +161,8 @@ export function blockedResources(
       clone?.promotion && meta.targetRole === 'Started'
         ? running.some(({ currentRole }) => currentRole === 'Promoted')
         : running.length > 0;
-    if (isHealthy || isKeptStopped(state, placed)) return [];
+    const mustStop = retired.has(id) && instancesOf(state, namesInState(configuration, placed)).some(mayRun);
+    if (isHealthy || (isKeptStopped(state, placed) && !mustStop)) return [];
     const wait = resourceWait(state, configuration, id) ?? {
       why: describeWaitForMember(state, configuration, id) ?? placementWords(model, plan, id),
     };

@@ -47,8 +47,9 @@ import {
   operationsOf,
 } from '../replicated/state/instance-queries.ts';
 import { entriesAbout, entriesOfKind, findEntry } from '../replicated/state/journal.ts';
-import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../replicated/state/overrides.ts';
+import { effectiveOverrides, maintenanceOf, stopOf } from '../replicated/state/overrides.ts';
 import { probeResultOf } from '../replicated/state/probe-results.ts';
+import { detachedIn } from '../replicated/state/removal.ts';
 import { isInAttempt } from '../replicated/state/retries.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
@@ -88,6 +89,8 @@ interface Stop {
   readonly origin: string;
   /** By its target role, and not by an operator. */
   readonly isConfigured: boolean;
+  /** It has that target role only because it has left the configuration. */
+  readonly isRetired: boolean;
 }
 
 export interface ResourceAssessment {
@@ -297,9 +300,15 @@ function assessMembers(view: ServiceView, activities: ReadonlyMap<string, Primit
 /** Returns the primitives that are kept stopped, and those that are not running because they need one of them. */
 function intendedStops({ state, configuration }: ServiceView, healths: ReadonlyMap<string, ServiceHealth>) {
   const stops = new Map<string, Stop>();
+  const retired = new Set(state.removal?.retired);
+  const detached = detachedIn(state.removal);
   for (const placed of placedPrimitives(configuration)) {
     const { id } = placed.primitive;
-    if (isKeptStopped(state, placed)) stops.set(id, { origin: id, isConfigured: placed.meta.targetRole === 'Stopped' });
+    const isRetired = retired.has(id);
+    // The stops of a rename are an outage like those of a restart, so that one that lasts causes an alert.
+    const isConfigured = isRetired ? detached.has(id) : placed.meta.targetRole === 'Stopped';
+    if (isConfigured || stopOf(state.committed.overrides, placed))
+      stops.set(id, { origin: id, isConfigured, isRetired });
   }
   const { neededBy } = serviceLayout(configuration);
   for (const [id, stop] of stops)

@@ -37,7 +37,7 @@ import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { Effects, InputBody } from '../effects.ts';
-import { cachingEnvironment } from '../environment.ts';
+import { cachingEnvironment, readDocument } from '../environment.ts';
 import { clusterHistory } from '../history/cluster-history.ts';
 import { ManagerCore } from '../manager-core.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
@@ -375,7 +375,9 @@ class Manager implements RunningManager {
 
   secretUses(): readonly SecretUse[] | null {
     const { state, configuration } = this.#core;
-    return configuration && secretUses(state, configuration);
+    // A resource that waits for a removal is not in the effective configuration yet.
+    const committed = state.removal && readDocument(state.committed.document, '');
+    return configuration && secretUses(state, configuration, committed?.ok ? committed.configuration : configuration);
   }
 
   refreshSecrets(): void {

@@ -1,5 +1,5 @@
 /** Finds everything that needs a secret, so that a secret in use is not removed. */
-import { type ClusterConfiguration, type ParameterValue, placedPrimitives } from '@nyx/config';
+import { type ClusterConfiguration, type ParameterValue, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
 import type { SecretUse } from '@nyx/contract';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { mayRun } from '../replicated/state/instance-queries.ts';
@@ -11,13 +11,19 @@ const usesOf = (kind: SecretUse['kind'], id: string, values: readonly ParameterV
     secret,
   }));
 
+const valuesOf = ({ primitive: { parameters, parametersOn } }: PlacedPrimitive): ParameterValue[] =>
+  [parameters, ...Object.values(parametersOn)].flatMap(Object.values);
+
 /** Includes resources that run with an earlier configuration, because they are stopped with its parameters. */
-export function secretUses({ instances }: Pick<ClusterState, 'instances'>, configuration: ClusterConfiguration) {
-  const { fencing, alerts, witness } = configuration;
+export function secretUses(
+  { instances }: Pick<ClusterState, 'instances'>,
+  effective: ClusterConfiguration,
+  committed = effective,
+) {
+  const { fencing, alerts, witness } = effective;
+  const definitions = Map.groupBy([effective, committed].flatMap(placedPrimitives), ({ primitive }) => primitive.id);
   const configured = [
-    ...placedPrimitives(configuration).flatMap(({ primitive: { id, parameters, parametersOn } }) =>
-      usesOf('resource', id, [parameters, ...Object.values(parametersOn)].flatMap(Object.values)),
-    ),
+    ...[...definitions].flatMap(([id, own]) => usesOf('resource', id, own.flatMap(valuesOf))),
     ...fencing.devices.flatMap(({ id, parameters }) => usesOf('fence-device', id, Object.values(parameters))),
     ...alerts.flatMap(({ id, receiver }) => {
       if (receiver.to === 'mail') return [];

@@ -6,6 +6,7 @@ import type { JournalEntry } from '@nyx/contract';
 import { translatedResponse } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { readDocument } from '../environment.ts';
+import { configurationOf } from '../replicated/apply/commands/changes.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
@@ -37,7 +38,7 @@ export async function readStoredCluster(directory: string): Promise<StoredCluste
     model(epochMs, quorate) {
       const reading = readDocument(state.committed.document, path);
       if (!reading.ok) throw unreadable(`${path} contains no valid configuration`);
-      return clusterModel({ state, configuration: reading.configuration, epochMs, quorate });
+      return clusterModel({ state, configuration: configurationOf(state, { readDocument }), epochMs, quorate });
     },
   };
 }

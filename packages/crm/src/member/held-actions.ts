@@ -15,7 +15,6 @@ const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>>
   unfencing: t`the node has not been unfenced`,
   reprobe: t`resources that were running have not been probed again yet`,
   shutdown: t`the node may still be running resources`,
-  'removal-order': t`a resource that was removed from the configuration has to stop first`,
   'concurrent-starts': t`the node is busy with other starts`,
 });
 

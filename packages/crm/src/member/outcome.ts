@@ -8,7 +8,6 @@ import type { CommandOutcome } from '@nyx/contract';
 import { listedInFull } from '@nyx/foundation';
 import { nodesStillRunning } from '../replicated/apply/commands/locations.ts';
 import type { ResourceLocation, ResourceLocations } from '../replicated/apply/context.ts';
-import { removedFrom } from '../replicated/apply/instances/configuration-changes.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
@@ -22,16 +21,21 @@ export function outcomeSince(
   state: ClusterState,
   now: ResourceLocations,
 ): Omit<CommandOutcome, 'settled'> {
+  const retired = new Set(state.removal?.retired);
+  const isRemoved = (id: string): boolean => retired.has(id) || !now.of.has(id);
   const moved = [
     ...[...now.of].flatMap(([resource, place]) => {
+      if (isRemoved(resource)) return [];
       const isPromotable = primitiveOf(now.configuration, resource)?.clone?.promotion != null;
       return moveOf(resource, before.of.get(resource), place, isPromotable) ?? [];
     }),
-    ...removedFrom(before.configuration, now.configuration).flatMap((placed) => {
+    ...placedPrimitives(before.configuration).flatMap((placed) => {
       const { id } = placed.primitive;
+      if (!isRemoved(id)) return [];
       const from = before.of.get(id)?.running ?? [];
       const to = nodesStillRunning(state, before.configuration, placed);
-      return from.length + to.length === 0
+      // A resource that already had to stop, and still has not, is no outcome of this command.
+      return from.length === to.length && (to.length === 0 || placed.meta.targetRole === 'Stopped')
         ? []
         : [{ resource: id, from: nodeListText(from), to: nodeListText(to), isPromotion: false, isRemoved: true }];
     }),

@@ -12,6 +12,7 @@ import { withoutNumber } from '@nyx/config';
 import { attributesSet, type ClusterModel, type GraphAction, type Planned } from '@nyx/scheduler';
 import { OCF } from '@nyx/scheduler/replay';
 import { dispatchOf } from '../dc/planning/dispatch.ts';
+import { followRemoval } from '../replicated/apply/commands/changes.ts';
 import { followRestarts } from '../replicated/apply/commands/restarts.ts';
 import type { ApplyContext } from '../replicated/apply/context.ts';
 import { applyDispatch } from '../replicated/apply/instances/dispatches.ts';
@@ -62,6 +63,7 @@ export function predictedPlans(start: Prediction): readonly [Planned, ...Planned
 
 function planAfterProbes(prediction: Prediction): Planned {
   for (let round = 0; ; round++) {
+    followRemoval(prediction);
     const model = clusterModel({ ...prediction, epochMs: prediction.writer.epochMs });
     const planned = { model, plan: prediction.environment.schedule(model) };
     if (round === PROBE_ROUNDS || !begin(prediction, planned, 'probe')) return planned;

@@ -44,6 +44,7 @@ import { forecastGates } from '../dc/forecast.ts';
 import { cachingEnvironment, readDocument } from '../environment.ts';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
 import { heldActionSentences } from '../member/held-actions.ts';
+import { configurationOf } from '../replicated/apply/commands/changes.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: DryRunBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
@@ -86,10 +87,15 @@ function heldActions(
   { at, assume: assumptions }: SimulationRequest,
   basis: DryRunBasis,
 ): readonly string[] {
-  const reading = readDocument(basis.state.committed.document, '');
-  if (!reading.ok) return [];
+  if (basis.state.committed.version === null) return [];
   const { model, injections } = assume(base, assumptions);
-  const current = { ...basis, configuration: reading.configuration, model, plan: schedule(model), schedule };
+  const current = {
+    ...basis,
+    configuration: configurationOf(basis.state, { readDocument }),
+    model,
+    plan: schedule(model),
+    schedule,
+  };
   const heldNow = at === undefined && assumptions.length === 0 ? runGates(current).held : [];
   const { input, held } = forecastGates({ ...current, state: structuredClone(basis.state) }, injections);
   return [...new Set([...heldActionSentences(current, heldNow), ...heldActionSentences(input, held)])];

@@ -31,6 +31,7 @@ import {
   draftConfiguration,
   draftOverrides,
   draftStandby,
+  followRemoval,
   noteStateWritten,
 } from './apply/commands/changes.ts';
 import {
@@ -84,6 +85,7 @@ export function applyMessage(context: ApplyContext, body: OrderedBody): void {
   determineDc(context.state, context.writer);
   // A node that a live migration may have reached is probed once the source can no longer be sending.
   probeAfterSenders(context, senders);
+  followRemoval(context);
   followRestarts(context);
   queueAlerts(context);
 }

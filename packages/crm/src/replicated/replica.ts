@@ -19,7 +19,7 @@ import {
   takePart,
   takeSummary,
 } from './agreement/round.ts';
-import { adoptConfiguration, proposedVoters } from './apply/commands/changes.ts';
+import { adoptConfiguration, followRemoval, proposedVoters } from './apply/commands/changes.ts';
 import { locationsBeforeCommand } from './apply/commands/locations.ts';
 import { recoveryRefusal } from './apply/commands/requests.ts';
 import {
@@ -408,6 +408,7 @@ export class Replica {
         areOthersOff: this.#continueDecision?.areOthersOff ?? false,
       });
       probeAfterSenders(context, senders);
+      followRemoval(context);
       queueAlerts(context);
     });
     if (!agreement.live || source.hasFault) this.consequences.push({ type: 'adopted' });

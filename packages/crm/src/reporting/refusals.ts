@@ -180,10 +180,15 @@ const REFUSALS = {
     message: t`${listed(present)} would not have a majority of the votes after this change`,
     remedy: t`Start the missing nodes first. Add nodes and votes one at a time.`,
   }),
-  'unmanaged-resource-in-use': ({ resource, node }: With<'resource' | 'node'>) => ({
+  'resource-on-absent-node': ({ resource, node }: With<'resource' | 'node'>) => ({
+    code: 'NYX_CLUSTER_RESOURCE_IN_USE',
+    message: t`cannot remove or rename ${resource}: it may be running on ${node}, which is offline and has not been fenced`,
+    remedy: t`Start nyxd on ${node}, and repeat the change. If that node cannot return, run: nyxctl node fence ${node}`,
+  }),
+  'unmanaged-resource-in-use': ({ resource, node, target }: With<'resource' | 'node' | 'target'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
     message: t`cannot remove ${resource} from the configuration: it is unmanaged and may be running on ${node}, so Nyx would not stop it`,
-    remedy: t`Stop it manually, then run: nyxctl cleanup ${resource}. Or make it managed (is-managed: true, or nyxctl maintenance off ${resource}), so that Nyx stops it on removal.`,
+    remedy: t`Stop it manually, then run: nyxctl cleanup ${resource}. Or make it managed (is-managed: true, or nyxctl maintenance off ${target}), so that Nyx stops it on removal.`,
   }),
   'change-not-written': ({ node, reason }: With<'node' | 'reason'>) => ({
     code: 'NYX_CLUSTER_NOT_DURABLE',
@@ -216,11 +221,6 @@ const REFUSALS = {
     code: 'NYX_HOST_SECRET_MISSING',
     message: t`the change was not applied, because ${node} cannot read the secret ${secret} of ${resource}: ${reason}`,
     remedy: t`Run nyxctl secret set ${secret}, and then repeat the change.`,
-  }),
-  'unique-clone-in-use': ({ id, instance, node }: With<'id' | 'instance' | 'node'>) => ({
-    code: 'NYX_CLUSTER_RESOURCE_IN_USE',
-    message: t`${id} must remain a unique clone while ${instance} may be running on ${node}: Nyx could not stop that instance after the change`,
-    remedy: t`First run: nyxctl stop ${id}. After the change, run: nyxctl start ${id}`,
   }),
   'migration-in-progress': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
@@ -264,6 +264,11 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_START_REFUSED',
     message: t`${resource} is part of ${parent}, which was stopped by ${by}`,
     remedy: t`Start ${parent} instead: nyxctl start ${parent}`,
+  }),
+  'resource-retired': ({ resource }: With<'resource'>) => ({
+    code: 'NYX_CLUSTER_START_REFUSED',
+    message: t`cannot start ${resource}: it was removed from the configuration or replaced`,
+    remedy: t`Wait until it has stopped on every node. To undo the change, run: nyxctl config rollback`,
   }),
   'target-role-stopped': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_START_REFUSED',

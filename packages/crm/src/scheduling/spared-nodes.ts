@@ -103,7 +103,7 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
   // An agent that is broken everywhere fails its probe on every node, so the decision waits for the other nodes' probes.
   const canManage = (other: string, resource: string): boolean => {
     const instance = findInstance(state, resource, other);
-    if (!instance || instance.history.length === 0) return primitiveOf(configuration, resource) === undefined;
+    if (!instance || instance.history.length === 0) return false;
     return !hasFailedStop(instance) && !hasFailedProbe(instance);
   };
   const idOf = (resource: string): string => primitiveOf(configuration, resource)?.primitive.id ?? resource;

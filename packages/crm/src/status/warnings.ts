@@ -1,6 +1,6 @@
 /** The warnings of the status: problems that an operator should fix, each with its remedy. */
 
-import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '@nyx/config';
+import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements, withoutNumber } from '@nyx/config';
 import type { ResourceStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
 import { joinSentences, listed, t, translated } from '@nyx/foundation';
@@ -16,7 +16,7 @@ import { type DeviceRecord, findNode } from '../replicated/state/cluster-state.t
 import { failedStopsOn } from '../replicated/state/failures.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { unfitReason } from '../replicated/state/fitness.ts';
-import { removedInstances } from '../replicated/state/instance-queries.ts';
+import { mayRun } from '../replicated/state/instance-queries.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
@@ -368,11 +368,15 @@ function activityWarnings(resources: readonly ResourceStatus[]): Warning[] {
   );
 }
 
-/** Warns about removed resources that may still be running, because no resource list shows them. */
-const removalWarnings = ({ state, configuration }: StatusInput): Warning[] =>
-  (configuration ? removedInstances(state, configuration) : []).map(({ resource, node }) =>
-    warning(
-      'NYX_CLUSTER_REMOVED_RUNS',
-      t`${resource} was removed from the configuration but may still be running on ${node}`,
-    ),
-  );
+/** Warns about retired resources that may still be running, because the resource list shows them like configured ones. */
+function removalWarnings({ state: { removal, instances } }: StatusInput): Warning[] {
+  const retired = new Set(removal?.retired);
+  return instances
+    .filter((each) => retired.has(withoutNumber(each.resource)) && mayRun(each))
+    .map(({ resource, node }) =>
+      warning(
+        'NYX_CLUSTER_REMOVED_RUNS',
+        t`${resource} was removed from the configuration but may still be running on ${node}`,
+      ),
+    );
+}

@@ -13,6 +13,7 @@ import { type ClusterState, emptyState, type NodeRecord } from '../replicated/st
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, the changes that may have been acknowledged, and tickets, bans and permanent attributes.
   'committed',
+  'removal',
   'proposals',
   'divergences',
   'agentAttributes',

@@ -2,7 +2,6 @@
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { GATES, type GateInput, mayRunWhileFrozen, runGates } from '../../src/dc/cycle.ts';
-import { inOrderOfRemoval } from '../../src/dc/planning/removal-order.ts';
 import { awaitsReprobe } from '../../src/dc/planning/reprobe-waits.ts';
 import { NODE_CONDITIONS } from '../../src/replicated/machines/node-machine.ts';
 import {
@@ -17,7 +16,7 @@ import {
   restartsInPlace,
   unconfirmedInstances,
 } from '../../src/replicated/rules/safety.ts';
-import type { Instance, StartParameters } from '../../src/replicated/state/instance.ts';
+import type { Instance } from '../../src/replicated/state/instance.ts';
 import { clusterModel } from '../../src/scheduling/cluster-model.ts';
 import {
   access,
@@ -32,7 +31,6 @@ import {
   record,
   SHARED_DISK,
   type Situation,
-  STARTED_WITH,
   SUSPECTED,
   UNLAUNCHABLE,
   WEB,
@@ -527,60 +525,6 @@ describe('while instances are probed again', () => {
       'demote web alpha',
       'demote web beta',
     ]);
-  });
-});
-
-describe('after resources were removed', () => {
-  const removed = (
-    state: Instance['state'],
-    order: Partial<StartParameters['removal']> = {},
-    agent = STARTED_WITH.agent,
-  ): Partial<Instance> => ({
-    state,
-    startedWith: {
-      ...STARTED_WITH,
-      agent,
-      removal: { stopTimeoutMs: null, stopsAfter: [], stopsBefore: [], ...order },
-    },
-  });
-  const STACK = {
-    'disk@alpha': removed('started', { stopsAfter: ['other', 'files'] }),
-    'files@alpha': removed('started', { stopsBefore: ['web'] }),
-  };
-  const CLONE = { 'data@alpha': removed('promoted'), 'data@beta': removed('started'), 'disk@beta': removed('started') };
-
-  it.each<[Situation['on'], readonly string[], string, readonly string[]]>([
-    [STACK, ['stop disk alpha', 'stop files alpha', 'monitor disk alpha', 'shutdown - alpha'], '', ['stop disk alpha']],
-    [STACK, ['stop disk alpha', 'monitor files alpha'], '', []],
-    [STACK, ['demote disk alpha'], 'probe files alpha', ['demote disk alpha']],
-    [STACK, ['stop disk alpha'], 'monitor files alpha', []],
-    [{ 'disk@alpha': removed('started', { stopsAfter: ['web'] }) }, ['stop disk alpha'], 'start web alpha', []],
-    [
-      { ...STACK, 'files@alpha': { ...removed('stopping'), pending: [operation('stop')] } },
-      ['stop disk alpha'],
-      '',
-      ['stop disk alpha'],
-    ],
-    [
-      { ...STACK, 'files@alpha': { ...removed('started'), pending: [operation('monitor')] } },
-      ['stop disk alpha'],
-      '',
-      [],
-    ],
-    [STACK, ['stop web alpha', 'stop files alpha', 'start web alpha'], '', ['stop web alpha']],
-    [STACK, ['stop web alpha', 'stop files beta'], '', []],
-    [STACK, ['stop files alpha', 'probe web alpha', 'probe web beta'], '', ['probe web alpha']],
-    [{ ...STACK, 'web@alpha': SUSPECTED }, ['stop files alpha', 'probe web alpha'], '', []],
-    [{ 'files@alpha': removed('started', {}, 'ocf:other:agent') }, ['stop files alpha', 'probe web alpha'], '', []],
-    [CLONE, ['demote data alpha', 'demote data beta', 'demote disk beta', 'stop data beta'], '', ['demote data beta']],
-    [CLONE, ['stop data alpha', 'demote data beta'], '', []],
-    [{ ...CLONE, 'web@alpha': 'promoted' }, ['demote web alpha', 'demote web beta'], '', []],
-  ])('row %#: the actions that wait are as listed', (on = {}, ready, busy, expected) => {
-    const { state, configuration } = cluster({ on });
-    const [kind, resource, node] = busy.split(' ');
-    const model = { inFlight: busy === '' ? [] : [{ kind, resource, node }] } as unknown as ClusterModel;
-    const passed = inOrderOfRemoval(state, configuration, model, planOf(...ready).graph.actions).map(({ id }) => id);
-    expect(ready.filter((id) => !passed.includes(id))).toEqual(expected);
   });
 });
 

@@ -160,7 +160,6 @@ it('a cleanup keeps the state and the successful results, and unreadable digests
 
 describe('what happens to a node', () => {
   const CLONE = { state: 'started', startedWith: { ...STARTED_WITH, clone: {} } } as Partial<Instance>;
-  const REMOVED = { state: 'started', startedWith: { ...STARTED_WITH, removal: {} } } as Partial<Instance>;
   const POLICY = { failures: [failure('start', 1, true)] };
   const fence = (state: ClusterState) => endInstancesOn(state, 'alpha', false);
   const fenceByFabric = (state: ClusterState) => endInstancesOn(state, 'alpha', true);
@@ -183,7 +182,6 @@ describe('what happens to a node', () => {
     [{ state: 'stopped', ...POLICY }, {}, noteNodeLeft, { state: 'unknown', ...lasts(false) }],
     [{ state: 'started', ...POLICY }, {}, noteNodeLeft, { state: 'started', ...lasts(true) }],
     [{ state: 'started' }, {}, noteReboot, { startedWith: { isAssumed: true } }],
-    [REMOVED, {}, noteReboot, { startedWith: { isAssumed: false } }],
     [
       { state: 'stopped', fencingNotifications: ['stop'] },
       {},
@@ -267,15 +265,10 @@ it('the lists of a state contain only the matching instances', () => {
     'old@alpha': { pending },
     'old@beta': { ...SUSPECTED, pending },
   };
-  const { state, configuration } = cluster({ beta: 'lost', on });
-  const lists = [
-    queries.launchFailures(state),
-    queries.removedInstances(state, configuration),
-    queries.operationsOnOnlineNodes(state),
-  ];
+  const { state } = cluster({ beta: 'lost', on });
+  const lists = [queries.launchFailures(state), queries.operationsOnOnlineNodes(state)];
   expect(lists.map((list) => list.map(({ resource, node }) => `${resource}@${node}`))).toEqual([
     ['web@alpha'],
-    ['old@beta'],
     ['old@alpha'],
   ]);
 });

@@ -89,7 +89,7 @@ export interface Situation
 
 export const STARTED_WITH: StartParameters = {
   ...{ agent: 'ocf:heartbeat:Dummy', parameters: {}, secrets: {}, meta: {} },
-  ...{ digest: null, clone: null, isAssumed: false, removal: null },
+  ...{ digest: null, clone: null, isAssumed: false },
 };
 /** An instance that was running and now needs a probe. */
 export const SUSPECTED: Partial<Instance> = { state: 'unknown', startedWith: STARTED_WITH };
@@ -183,7 +183,7 @@ export function operation(
   kind: OperationInFlight['kind'],
   changes: Partial<OperationInFlight> = {},
 ): OperationInFlight {
-  const { isAssumed: _isAssumed, removal: _removal, ...parameters } = STARTED_WITH;
+  const { isAssumed: _isAssumed, ...parameters } = STARTED_WITH;
   return {
     ...parameters,
     ...{ operationId: kind, kind, resource: 'web', node: 'alpha', operation: AGENT_ACTIONS[kind] ?? kind },

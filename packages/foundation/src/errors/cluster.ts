@@ -60,12 +60,13 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_RESOURCE_IN_USE: {
     meaning:
-      'An unmanaged resource that may be running cannot be removed, because it would keep running unmonitored. A running unique clone cannot be changed into another kind of resource.',
+      'A resource cannot be removed or renamed while it may be running where Nyx cannot stop it: it is unmanaged or migrating, or its node is offline and has not been fenced.',
     remedy:
       'Stop the resource manually, then run: nyxctl cleanup. Or make the resource managed, so that the cluster stops it when it is removed.',
   },
   NYX_CLUSTER_REMOVED_RUNS: {
-    meaning: 'A resource that was removed from the configuration has not been stopped yet.',
+    meaning:
+      'A resource that was removed from the configuration, renamed or replaced has not been stopped yet. Its replacement waits for that stop.',
     remedy:
       'The resource is stopped once its node is reachable and maintenance mode is off. If its stop has failed, fix the cause and run: nyxctl cleanup',
   },

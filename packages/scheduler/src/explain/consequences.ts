@@ -1,7 +1,6 @@
 /** Predicts the effect of a change by comparing the plans with the change against the plans without it. */
 import { joinClauses, listed, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import { configuredTree } from '../model/resource-tree.ts';
 import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import { causesToReasons } from './diagnosis/cause.ts';
@@ -72,12 +71,12 @@ function changesOf(
   services: NonNullable<Options['services']>,
 ): Consequences['changes'] {
   const lookup = new PlanIndex(model, plan);
-  const configured = new Set(model.resources.flatMap(configuredTree).map(({ id }) => id));
+  const retired = new Set(model.retired);
   const tops = new Map(plan.assignment.resources.map(({ resource, top }) => [resource, top]));
   const steps = entries.map((entry) => ({
     entry,
     top: tops.get(entry.resource ?? '') ?? changeWords(entry),
-    cause: causeOf(lookup, entry, configured),
+    cause: causeOf(lookup, entry, retired),
   }));
   return byService(steps, services).map(({ own, all }) => ({
     sentence: summarize(lookup, own),
@@ -91,9 +90,9 @@ const blockedIn = (plans: Plans): Consequences['blocked'] =>
   (plans.at(-1)?.plan.blocked ?? []).map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) }));
 
 /** Returns the cause of a planned change, if it is worth telling. */
-function causeOf(lookup: PlanIndex, entry: SummaryEntry, configured: ReadonlySet<string>): string | null {
+function causeOf(lookup: PlanIndex, entry: SummaryEntry, retired: ReadonlySet<string>): string | null {
   const { resource, reason, verb } = entry;
-  const isRemoved = resource !== null && !configured.has(stripInstance(resource));
+  const isRemoved = resource !== null && retired.has(stripInstance(resource));
   if (isRemoved) return t`it is no longer configured`;
   const isPlain = resource === null || !INTERRUPTING.has(verb) || reason === 'resource definition change';
   const [cause] = isPlain ? [] : causesToReasons(whyChanged(lookup, resource));

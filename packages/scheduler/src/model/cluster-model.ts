@@ -98,6 +98,8 @@ export interface ClusterModel {
    * The resources that are stopped as part of a restart and will start again automatically. Used only for explanations.
    */
   readonly restarting?: readonly string[];
+  /** The primitives that are kept stopped because they have left the configuration. Used only for explanations. */
+  readonly retired?: readonly string[];
   /** The primitives whose service is tried again at `atMs`, despite its failures. Used only for explanations. */
   readonly retries?: readonly { readonly resource: string; readonly atMs: number }[];
   readonly tickets: readonly TicketModel[];

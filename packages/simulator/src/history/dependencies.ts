@@ -44,6 +44,8 @@ export class Dependencies {
   readonly #currentAtBegin = new Map<LoggedInstance, readonly Period[]>();
   /** For each instance, the primitives that could not be stopped when its latest start or promotion began. */
   readonly #heldAtBegin = new Map<LoggedInstance, ReadonlySet<string>>();
+  /** The instances that have started since their prerequisite was removed, and so no longer need it. */
+  readonly #independent = new WeakMap<DependencyRule, readonly LoggedInstance[]>();
 
   constructor(instances: Instances) {
     this.#instances = instances;
@@ -68,6 +70,11 @@ export class Dependencies {
   }
 
   #judgeStart(dependency: DependencyRule, instance: LoggedInstance, operation: string): readonly HistoryProblem[] {
+    if (this.#hasRemovedPrerequisite(dependency)) {
+      this.#independent.set(dependency, [...(this.#independent.get(dependency) ?? []), instance]);
+      this.#reliances.get(instance)?.delete(keyOf(dependency));
+      return [];
+    }
     const { role, needs, scope, minimum } = dependency;
     const candidates = this.#candidates(dependency, instance);
     if (!isUpAs(instance, role)) this.#rely(dependency, instance);
@@ -93,7 +100,7 @@ export class Dependencies {
       if (!(isBusy || isUpAs(instance, role)) || instances.isExempt(instance)) return [];
       if (!instances.areConnected(instance, prerequisite) || this.#mayBeLeftUp(instance, prerequisite)) return [];
       const candidates = this.#candidates(dependency, instance);
-      if (!candidates.includes(prerequisite)) return [];
+      if (!candidates.includes(prerequisite) || this.#independent.get(dependency)?.includes(instance)) return [];
       // The cluster does not act on the failure of a blocked instance, so that instance still counts as an alternative.
       if (candidates.some((each) => each !== prerequisite && (seemsUpAs(each, needs) || each.isBlocked))) return [];
       const when = isBusy ? `during the ${instance.operation} of ${nameOf(instance)}` : `under ${nameOf(instance)}`;
@@ -174,7 +181,7 @@ export class Dependencies {
   settle(): readonly HistoryProblem[] {
     const held = this.heldPrimitives();
     return this.#instances.rules.dependencies
-      .filter(({ isSymmetrical }) => isSymmetrical)
+      .filter((dependency) => dependency.isSymmetrical && !this.#hasRemovedPrerequisite(dependency))
       .flatMap((dependency) =>
         this.#instances
           .of(dependency.dependent)
@@ -207,6 +214,10 @@ export class Dependencies {
     this.#reliances.set(instance, reliances);
     if (periods.length > 0) reliances.set(keyOf(dependency), periods);
     else reliances.delete(keyOf(dependency));
+  }
+
+  #hasRemovedPrerequisite({ prerequisites }: DependencyRule): boolean {
+    return prerequisites.some((id) => this.#instances.rules.removed?.has(id));
   }
 
   #hasExemptPrerequisite(dependency: DependencyRule, instance: LoggedInstance): boolean {

@@ -115,7 +115,12 @@ export class HistoryChecker {
     const instances = this.#instances;
     instances.settle();
     const missing = this.#notifications.settle();
-    instances.rules = this.#configured ?? instances.rules;
+    // A change lasts until its removed resources have stopped, which maintenance mode or a blocked resource can postpone.
+    const stuck = this.#dependencies.heldPrimitives();
+    const isPostponed = [...(instances.rules.removed ?? [])].some(
+      (id) => stuck.has(id) && instances.of(id).some((each) => each.isBlocked || isUpAs(each, 'started')),
+    );
+    if (!isPostponed) instances.rules = this.#configured ?? instances.rules;
     const held = this.#dependencies.heldPrimitives();
     const colocations = instances.rules.colocations.filter(
       ({ dependent, primary }) => ![...dependent.members, ...primary.members].some((id) => held.has(id)),

@@ -57,6 +57,8 @@ export interface Rules {
   readonly exclusions: readonly ExclusionRule[];
   readonly colocations: readonly ColocationRule[];
   readonly hasTickets: boolean;
+  /** The primitives that a change in progress has removed. */
+  readonly removed?: ReadonlySet<string>;
 }
 
 interface CloneOptions {
@@ -242,13 +244,16 @@ class RuleReader {
 /**
  * Returns the rules to enforce while the cluster changes from one configuration to the next. An operation that begins
  * now may have been decided under either, so a rule holds if both have it. A rule about a new resource holds at once, and
- * a removed resource stops before its former prerequisites.
+ * a removed resource stops after its former dependents and before its former prerequisites.
  */
 export function rulesDuringChange(before: Rules, after: Rules): Rules {
   const known = new Set([...before.dependencies, ...before.exclusions].map((rule) => JSON.stringify(rule)));
   const isKept = (rule: DependencyRule | ExclusionRule): boolean => known.has(JSON.stringify(rule));
-  const isRemoved = ({ dependent }: DependencyRule): boolean => !after.primitives.has(dependent);
+  const removed = new Set([...before.primitives.keys()].filter((id) => !after.primitives.has(id)));
+  const isRemoved = ({ dependent, prerequisites }: DependencyRule): boolean =>
+    [dependent, ...prerequisites].some((id) => removed.has(id));
   return {
+    removed,
     primitives: new Map([...before.primitives, ...after.primitives]),
     dependencies: [
       ...after.dependencies.filter((rule) => isKept(rule) || !before.primitives.has(rule.dependent)),

@@ -203,6 +203,6 @@ describe('a resource whose stop has failed once', () => {
     cluster.runFor(5000);
     cluster.ask('node-2', { type: 'configure', document: document('', 2), origin: 'new.yaml' });
     cluster.settle();
-    expect([stops, cluster.placeOf('extra'), cluster.fenced]).toEqual([2, null, []]);
+    expect([cluster.core('node-2').state.removal, cluster.placeOf('extra'), cluster.fenced]).toEqual([null, null, []]);
   });
 });

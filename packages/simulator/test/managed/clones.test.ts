@@ -148,12 +148,7 @@ describe('a resource whose kind is changed', () => {
         return refusal?.code;
       };
       const change = { type: 'configure', document: document(`  ${SHAPES[to]}\n`), origin: 'new.yaml' } as const;
-      if (from === 'unique') {
-        expect(after(change)).toBe('NYX_CLUSTER_RESOURCE_IN_USE');
-        after({ type: 'stop', resource: 'cache' });
-      }
       expect(after(change)).toBeUndefined();
-      if (from === 'unique') after({ type: 'start', resource: 'cache' });
       const all = (set: 'active' | 'promoted'): readonly string[] =>
         cluster.cluster.hosts
           .flatMap(({ agents }) => [...(agents?.[set] ?? [])])

@@ -60,6 +60,12 @@ describe('the dry run of a configuration change', () => {
       ['restart address and web on node-1: the parameters of address have changed'],
       ['start address', 'start web', 'stop address', 'stop web'],
     ],
+    [
+      'a renamed resource',
+      { resources: [...SERVICE_MEMBERS, 'queue'] },
+      ['stop mail on node-2: it is no longer configured', 'start queue on node-2'],
+      ['start queue', 'stop mail'],
+    ],
     ['a new resource', { resources: [...TERMS.resources, 'queue'] }, ['start queue on node-2'], ['start queue']],
   ])('predicts the real operations: %s', (_, terms, said, done) => {
     const cluster = Scene.started({ document: documentOf(TERMS) });

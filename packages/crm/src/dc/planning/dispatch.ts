@@ -93,14 +93,13 @@ function operationOf(input: DispatchInput, action: GraphAction): DispatchedOpera
   const { recordedAs: resource, node } = action;
   if (resource === null || node === null) return null;
   const placed = primitiveOf(input.configuration, resource);
+  if (!placed) return null;
   const instance = findInstance(input.state, resource, node);
   const start = startParametersOf(instance) ?? instance?.mayHaveReceived ?? null;
-  const configured = placed ? asConfigured(placed.primitive, action) : null;
-  const isOther =
-    configured !== null && start !== null && !(start.agent === configured.agent && start.digest === configured.digest);
+  const configured = asConfigured(placed.primitive, action);
+  const isOther = start !== null && !(start.agent === configured.agent && start.digest === configured.digest);
   const asStarted = action.kind === 'probe' && isOther;
   const definition = start && (asStarted || KINDS_AS_STARTED.has(action.kind)) ? start : configured;
-  if (!definition) return null;
   return {
     operationId: input.nextOperationId(),
     kind: action.kind as DispatchedOperation['kind'],
@@ -109,24 +108,22 @@ function operationOf(input: DispatchInput, action: GraphAction): DispatchedOpera
     agent: definition.agent,
     operation: action.kind === 'probe' ? 'monitor' : action.operation,
     intervalMs: action.intervalMs,
-    timeoutMs: (placed ? null : start?.removal?.stopTimeoutMs) ?? action.timeoutMs,
+    timeoutMs: action.timeoutMs,
     expectedExitCode: action.expectedExitCode,
     parameters: { ...definition.parameters },
     secrets: { ...definition.secrets },
     meta: { ...definition.meta, ...action.meta },
-    checkLevel: placed ? checkLevelOf(placed.primitive, action) : null,
-    ...(placed && optionsOf(operationModels(input.configuration, placed, null), action.operation, action.intervalMs)),
+    checkLevel: checkLevelOf(placed.primitive, action),
+    ...optionsOf(operationModels(input.configuration, placed, null), action.operation, action.intervalMs),
     // A migrated resource keeps its start digest, so it restarts if its parameters change during or after the
     // migration.
-    digest: (asStarted || action.migrateTarget !== null ? definition : configured)?.digest ?? null,
+    digest: (asStarted || action.migrateTarget !== null ? definition : configured).digest,
     asStarted,
     migration:
       action.migrateSource !== null && action.migrateTarget !== null
         ? { source: action.migrateSource, target: action.migrateTarget }
         : null,
-    ...(placed
-      ? cloneContext(input, placed.clone, { resource: action.resource ?? resource, node }, null)
-      : { clone: start?.clone ?? null, notify: null }),
+    ...cloneContext(input, placed.clone, { resource: action.resource ?? resource, node }, null),
   };
 }
 

@@ -67,6 +67,8 @@ export function featureLevelRefusal({ nodes }: ClusterState, level: number): Ref
 /** The feature level that a node needs in order to read the current and the proposed versions of `state`. */
 export function requiredFeatureLevel(state: ClusterState, environment: Environment): number {
   const documents = state.committed.version === null ? state.proposals : [state.committed, ...state.proposals];
-  const readings = documents.map(({ document }) => environment.readDocument(document, phraseText('current-document')));
+  const readings = [...documents, ...(state.removal?.parts ?? [])].map(({ document }) =>
+    environment.readDocument(document, phraseText('current-document')),
+  );
   return Math.max(1, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

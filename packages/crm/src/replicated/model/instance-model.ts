@@ -47,9 +47,7 @@ function historyModel(
   const earlierFailures = failures.filter(({ predatesProbe }) => predatesProbe).map(({ latest }) => latest);
   // The plan must not wait for an operation on an offline node, but has to know what it may have started there.
   const unfinished = online.has(node) ? [] : pending.filter(({ kind }) => makesRun(kind) || kind === 'migrateTo');
-  // A removed resource cannot be probed.
-  const isAssumed = primitive === undefined && startedWith !== null && instance.state !== 'fabricFenced';
-  if (history.length + earlierFailures.length + unfinished.length === 0 && !isAssumed) return null;
+  if (history.length + earlierFailures.length + unfinished.length === 0) return null;
   const agent = startedWith?.agent ?? primitive?.agent;
   return {
     node,
@@ -58,7 +56,6 @@ function historyModel(
     ...(agent !== undefined && { agent: resourceAgent(agent) }),
     ...(earlierFailures.length > 0 && { earlierFailures }),
     ...(startedWith?.digest && { startDigests: readDigests(startedWith.digest) }),
-    ...(isAssumed && { assumedRole: 'Started' }),
   };
 }
 

@@ -45,6 +45,7 @@ import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
 import { PendingAlert, ServiceIncident, StoredAcknowledgment } from './incidents.ts';
 import { Instance } from './instance.ts';
+import { Removal } from './removal.ts';
 import { Retry } from './retries.ts';
 import { Arbitration } from './witness-terms.ts';
 
@@ -359,6 +360,8 @@ export const ClusterState = Type.Object({
   formerNodes: Type.Array(ReadonlyFields({ name: Text, id: Num, isFabricFenced: Flag })),
   /** One record for each resource instance on each node. See `instance.ts`. */
   instances: Type.Array(Instance),
+  /** The resources that must stop before all of the committed configuration is in effect. */
+  removal: Nullable(Removal),
   retries: ReadonlyList(Retry),
   /** Increases with each recorded result, and orders the history records. */
   callId: Num,
@@ -442,6 +445,7 @@ export function emptyState(): ClusterState {
     nodes: [],
     formerNodes: [],
     instances: [],
+    removal: null,
     retries: [],
     callId: 0,
     lastNode: {},
@@ -494,7 +498,7 @@ export const isInStandby = (state: ClusterState, name: string): boolean =>
 /** The number of the committed configuration version. 0 before bootstrap. */
 export const versionOf = ({ committed }: ClusterState): number => committed.version?.sequence ?? 0;
 
-/** A state together with its parsed configuration. */
+/** A state together with its effective configuration. See `rules/effective-configuration.ts`. */
 export interface ConfiguredState {
   readonly state: ClusterState;
   readonly configuration: ClusterConfiguration;

@@ -92,10 +92,6 @@ export const mayRunOn = (state: ClusterState, node: string): readonly string[] =
     .filter(mayRun)
     .map(({ resource }) => resource);
 
-/** Returns the instances that may be running although their resource was removed from the configuration. */
-export const removedInstances = (state: ClusterState, configuration: ClusterConfiguration): readonly Instance[] =>
-  state.instances.filter((instance) => mayRun(instance) && !primitiveOf(configuration, instance.resource));
-
 /** Whether the latest result says that the instance is promoted. */
 export const isPromoted = (state: InstanceState): boolean => state === 'promoted' || state === 'demoting';
 

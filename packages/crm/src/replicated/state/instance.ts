@@ -11,7 +11,6 @@ import {
   Flag,
   Nullable,
   Num,
-  NumOrNull,
   OneOf,
   ReadonlyFields,
   ReadonlyList,
@@ -86,10 +85,6 @@ export const StartParameters = ReadonlyFields({
    * online again.
    */
   isAssumed: Flag,
-  /** Set when the resource is removed from the configuration, which then no longer says how to stop it. */
-  removal: Nullable(
-    ReadonlyFields({ stopTimeoutMs: NumOrNull, stopsAfter: ReadonlyList(Text), stopsBefore: ReadonlyList(Text) }),
-  ),
 });
 export type StartParameters = Static<typeof StartParameters>;
 
@@ -207,7 +202,7 @@ export function instanceRecord(state: WithInstances, { resource, node }: Instanc
   return instance;
 }
 
-/** Removes the blank records, such as those of resources that were removed from the configuration and have stopped. */
+/** Removes the blank records. */
 export function removeBlankInstances(state: WithInstances): void {
   state.instances = state.instances.filter(
     (instance) =>
@@ -320,7 +315,7 @@ export function setStartParameters(
   isAssumed = false,
 ): void {
   const { agent, parameters, secrets, meta, digest, clone } = source;
-  instance.startedWith = { agent, parameters, secrets, meta, digest, clone, isAssumed, removal: null };
+  instance.startedWith = { agent, parameters, secrets, meta, digest, clone, isAssumed };
 }
 
 /** The exit code in the history record of an operation that has not finished. */

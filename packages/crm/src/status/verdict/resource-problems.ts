@@ -80,8 +80,8 @@ function configuredStopProblems({ assessments, services, servicesWith }: HealthF
   const isStopped = (id: string): boolean => assessments.get(id)?.health.is === 'stopped';
   const isIdle = services.every(({ id }) => isStopped(id));
   const stops = [...assessments].flatMap(([top, { stopped }]) =>
-    [...stopped].flatMap(([id, { origin, isConfigured }]) =>
-      isConfigured && (isIdle || id !== origin) ? [{ name: isStopped(top) ? top : id, origin }] : [],
+    [...stopped].flatMap(([id, { origin, isConfigured, isRetired }]) =>
+      isConfigured && !isRetired && (isIdle || id !== origin) ? [{ name: isStopped(top) ? top : id, origin }] : [],
     ),
   );
   if (stops.length === 0) return [];

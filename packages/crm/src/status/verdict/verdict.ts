@@ -85,7 +85,8 @@ function serviceStatus(
   const lacksRedundancy = ({ state }: HealthProblem): boolean => state !== 'degraded' && state !== 'stopped';
   const whileRunning = open.some(lacksRedundancy) ? 'no-redundancy' : open.length > 0 ? 'degraded' : 'healthy';
   const [first] = isRunning ? open : problems;
-  const isConfiguredStop = availability === 'stopped' && !first && !assessment?.isNew;
+  const isConfiguredStop =
+    availability === 'stopped' && !first && !assessment?.isNew && !assessment?.stopped.get(id)?.isRetired;
   const missing = parts.filter((part) => {
     const needed = assessments.get(part);
     return part !== id && needed && outageCondition(needed) !== null;

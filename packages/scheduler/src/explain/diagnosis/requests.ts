@@ -42,6 +42,13 @@ export function stoppedOnPurpose(lookup: PlanIndex, resource: string): Cause {
       isEverywhere: true,
     });
   }
+  const retired = lookup.model.retired?.find((id) => lookup.refersTo(id, resource));
+  if (retired !== undefined) {
+    return plainCause(t`${retired} was removed from the configuration or replaced`, {
+      remedy: remedy({ command: 'status' }),
+      isEverywhere: true,
+    });
+  }
   const restarted = lookup.model.restarting?.find((id) => lookup.refersTo(id, resource));
   if (restarted !== undefined) {
     return plainCause(t`${restarted} is being restarted and will start again after it has stopped`, {

@@ -16,6 +16,8 @@ import { isMember } from '../../machines/node-machine.ts';
 import type { MessageOf, Summary } from '../../messages/messages.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
+import { effectiveConfiguration } from '../../rules/effective-configuration.ts';
+import { removalRefusal, removalTowards } from '../../rules/removal.ts';
 import { recordChange } from '../../state/access-history.ts';
 import {
   type AttributesByNode,
@@ -26,10 +28,10 @@ import {
   versionOf,
   withCommitted,
 } from '../../state/cluster-state.ts';
-import { mayRunAt, mayRunOn } from '../../state/instance-queries.ts';
+import { mayRunOn } from '../../state/instance-queries.ts';
 import { isoTime, writeTrigger } from '../../state/journal.ts';
 import { commitVersion } from '../../state/lineage.ts';
-import { effectiveOverrides, hasClusterMaintenance, mayTakeOver, unmanagedBy } from '../../state/overrides.ts';
+import { effectiveOverrides, mayTakeOver } from '../../state/overrides.ts';
 import { usesWitness } from '../../state/witness-terms.ts';
 import {
   type ApplyContext,
@@ -40,8 +42,9 @@ import {
   refuseCommand,
 } from '../context.ts';
 import { featureLevelRefusal } from '../feature-level.ts';
-import { applyToInstances, numberRefusal, removedFrom } from '../instances/configuration-changes.ts';
+import { applyToInstances, retryRetired } from '../instances/configuration-changes.ts';
 import { migrationRefusal } from '../instances/migrations.ts';
+import { passOnRecords } from '../instances/retirement.ts';
 import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
 import { lastNodeRefusal } from './last-node.ts';
@@ -136,9 +139,8 @@ export function draftConfiguration(context: CommandContext, command: CommandOf<'
     nodeIdRefusal(configuration, after) ??
     membersRefusal(context, after) ??
     lostClaimRefusal(after, basis.overrides) ??
-    removalRefusal(state, configuration, after) ??
-    migrationRefusal(state, configuration, after) ??
-    numberRefusal(state, after);
+    removalRefusal(context, after) ??
+    migrationRefusal(state, configuration, after);
   if (refusal) return refusal;
   const attributes: AttributesByNode = {};
   for (const node of after.nodes) attributes[node.name] = basis.attributes[node.name] ?? { standby: false };
@@ -219,28 +221,6 @@ function membersRefusal({ state, members }: ApplyContext, after: ClusterConfigur
   const present = members.filter((name) => names.includes(name));
   if (wouldHaveQuorum(after, { voters: present })) return null;
   return refusalFor('no-majority-after-change', { present });
-}
-
-/**
- * Refuses to remove an unmanaged resource that may be running, or returns `null`. Nyx stops removed resources, but must
- * never stop an unmanaged one.
- */
-function removalRefusal(
-  state: ClusterState,
-  before: ClusterConfiguration,
-  after: ClusterConfiguration,
-): Refusal | null {
-  // Cluster-wide maintenance is temporary. Resources that are removed during it are stopped when it ends.
-  const overrides = effectiveOverrides(state, before);
-  if (!before.defaults.isManaged || hasClusterMaintenance(overrides)) return null;
-  for (const placed of removedFrom(before, after)) {
-    const { primitive } = placed;
-    if (unmanagedBy(state, before, placed, null) === null) continue;
-    const node = state.nodes.find(({ name }) => mayRunAt(state, primitive.id, name));
-    if (!node) continue;
-    return refusalFor('unmanaged-resource-in-use', { resource: primitive.id, node: node.name });
-  }
-  return null;
 }
 
 /** Summarizes a configuration change, including the steps for settings that each node reads from its own file. */
@@ -395,7 +375,8 @@ export function decideProposals(context: ApplyContext): void {
 
 /** Commits all pending proposals in order. For proposals that may have been acknowledged and so cannot be refused. */
 export function commitProposals(context: ApplyContext): void {
-  for (const proposal of context.state.proposals.splice(0)) commit(context, proposal);
+  // A commit can rename the overrides of the later proposals, so those stay in the state until their turn.
+  for (let next = context.state.proposals.shift(); next; next = context.state.proposals.shift()) commit(context, next);
 }
 
 /**
@@ -414,7 +395,7 @@ function commit(context: ApplyContext, proposal: Proposal): void {
   const { state } = context;
   const priorLocations = locationsBeforeCommand(context);
   const held = context.configuration ? effectiveOverrides(state, context.configuration) : state.committed.overrides;
-  const { documentDigest } = state.committed;
+  const { document, documentDigest } = state.committed;
   const version = commitVersion(state, proposal, context.environment.digest);
   if (state.committed.documentDigest !== documentDigest) expectFileUpdates(state, documentDigest);
   noteStoredVersion(state, proposal.durableOn);
@@ -422,10 +403,12 @@ function commit(context: ApplyContext, proposal: Proposal): void {
   if (proposal.requester.isSelfService) return acceptSelfService(context, proposal, version.sequence);
   if (proposal.kind === 'configuration') state.divergences = [];
   const before = context.configuration;
+  if (proposal.kind === 'configuration') updateRemoval(context, document);
   const after = adoptConfiguration(context);
   updateNodeRecords(state, after);
   configureArbitration(context, after, proposal);
   if (before && proposal.kind === 'configuration') {
+    passOnRecords(context, before, after);
     dropUnconfiguredAttributes(state, after);
     updateDeviceRecords(state, before, after);
   }
@@ -444,17 +427,49 @@ function expectFileUpdates({ nodes }: ClusterState, previous: string): void {
   for (const node of nodes) if (node.file?.digest === previous) node.file = { ...node.file, isFollowing: true };
 }
 
+/** Puts the deferred part of the committed configuration into effect, as far as the retired resources have stopped. */
+export function followRemoval(context: ApplyContext): void {
+  const { state, configuration: before } = context;
+  if (!before || state.removal === null || !updateRemoval(context, state.committed.document)) return;
+  const after = adoptConfiguration(context);
+  passOnRecords(context, before, after);
+  dropUnconfiguredAttributes(state, after);
+  applyToInstances(state, before, after, effectiveOverrides(state, before));
+}
+
+/** Returns whether the removal has changed. `document` was the committed one when the configuration was last adopted. */
+function updateRemoval({ state, configuration, environment }: ApplyContext, document: string): boolean {
+  const before = state.removal;
+  const committed = readStored(environment, state.committed.document);
+  const removal = configuration && removalTowards({ state, configuration }, document, committed);
+  if (JSON.stringify(removal) === JSON.stringify(before)) return false;
+  state.removal = removal;
+  retryRetired(state, before);
+  return true;
+}
+
 /**
- * Parses the current configuration. Throws if this release cannot read it. It must not change the state: a member that
- * has received a snapshot calls it alone.
+ * Derives the effective configuration. It must not change the state: a member that has received a snapshot calls it
+ * alone.
  */
 export function adoptConfiguration(
   context: Pick<ApplyContext, 'state' | 'environment' | 'consequences' | 'configuration'>,
 ): ClusterConfiguration {
-  const reading = context.environment.readDocument(context.state.committed.document, phraseText('current-document'));
-  if (!reading.ok) throw new Error(`this release cannot read the current configuration: ${reading.refusal.message}`);
-  context.configuration = reading.configuration;
+  const configuration = configurationOf(context.state, context.environment);
+  context.configuration = configuration;
   context.consequences.push({ type: 'configuration-changed' });
+  return configuration;
+}
+
+type Reader = Pick<Environment, 'readDocument'>;
+
+/** Returns the effective configuration of a bootstrapped state. Throws if this release cannot read its documents. */
+export const configurationOf = (state: ClusterState, reader: Reader): ClusterConfiguration =>
+  effectiveConfiguration(state, (document) => readStored(reader, document));
+
+function readStored(reader: Reader, document: string): ClusterConfiguration {
+  const reading = reader.readDocument(document, phraseText('current-document'));
+  if (!reading.ok) throw new Error(`this release cannot read the current configuration: ${reading.refusal.message}`);
   return reading.configuration;
 }
 

@@ -34,6 +34,8 @@ export function overridesAfter(
   }
   const placed = primitivesNamed(configuration, resource);
   if (placed.length === 0) return unknownResource(configuration, resource);
+  const retired = placed.find(({ primitive }) => state.removal?.retired.includes(primitive.id));
+  if (command.type === 'start' && retired) return refusalFor('resource-retired', { resource: retired.primitive.id });
   const refusal = unmanagedRefusal(state, configuration, resource);
   if (command.type === 'start') return start(overrides, resource, placed, refusal === null);
   if (refusal) return refusal;
@@ -139,13 +141,9 @@ function maintenance(
   return { overrides: left, summary: { code: 'maintenance-ended', parameters: { targets, remaining } } };
 }
 
-/** Returns the overrides whose nodes and resources are still configured. */
+/** Returns the overrides whose nodes are still configured. Those of a removed resource last until it has stopped. */
 export const configuredOverrides = (configuration: ClusterConfiguration, overrides: OverrideList): OverrideList =>
-  overrides.filter(
-    ({ node, resource }) =>
-      (node === null || configuration.nodes.some(({ name }) => name === node)) &&
-      (resource === null || primitivesNamed(configuration, resource).length > 0),
-  );
+  overrides.filter(({ node }) => node === null || configuration.nodes.some(({ name }) => name === node));
 
 /**
  * Refuses to remove or rename a node or resource that has a promotion claim, or returns `null`. The claim would be

@@ -21,7 +21,6 @@ import {
   versionOf,
 } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
-import { removedInstances } from '../../state/instance-queries.ts';
 import { type WallClock, writeTrigger } from '../../state/journal.ts';
 import { ticketChanges } from '../../state/tickets.ts';
 import {
@@ -151,14 +150,7 @@ export function decideCleanup(
     ...(node === null ? {} : { node }),
     durable: true,
     then() {
-      if (resource === null) {
-        if (!skipsFenceDevices) trustDevicesAgain(state, configuration);
-        const removed = removedInstances(state, configuration);
-        cleanUpInstances(
-          state,
-          removed.filter((each) => each.state === 'failed' && (node === null || node === each.node)),
-        );
-      }
+      if (resource === null && !skipsFenceDevices) trustDevicesAgain(state, configuration);
       const names = primitives.flatMap((placed) => namesInState(configuration, placed));
       for (const name of node === null ? known : [node]) {
         cleanUpInstances(

@@ -1,29 +1,32 @@
 /** Applies the DC's decisions about a transition: the operations that it dispatches, and its end. */
 
+import { primitiveOf } from '@nyx/config';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { Dispatch, MessageOf, NotificationProgress } from '../../messages/messages.ts';
 import { networkFailureBehind, noteDecided } from '../../state/causes.ts';
 import { type ClusterState, noTransition, plannedRevision, versionOf } from '../../state/cluster-state.ts';
-import { clearFailures, instanceRecord, sendEvent } from '../../state/instance.ts';
+import { clearFailures, instanceRecord, removeBlankInstances, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
 import { writeEntry, writeTrigger } from '../../state/journal.ts';
 import { isRetried } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
-import { dropRemovedResources } from './configuration-changes.ts';
 import { suspectUnprobed } from './launch-failures.ts';
 import { startAgain } from './moves.ts';
 import { beginOperation, cancelMonitor } from './operations.ts';
 
 /** Begins the next actions of a plan. */
 export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
-  const { state } = context;
+  const { state, configuration } = context;
   const cause = announce(context, dispatch);
   for (const key of dispatch.clearFailCounts) clearFailures(instanceRecord(state, key));
   for (const key of dispatch.reprobes) sendEvent(instanceRecord(state, key), 'REPROBE');
   for (const cancel of dispatch.cancels) cancelMonitor(context, cancel);
   state.transition.notifications = dispatch.notifications;
   for (const { round } of dispatch.notifications) if (round) dropFencingNotifications(state, round);
-  for (const operation of dispatch.operations) beginOperation(context, operation, cause);
+  for (const operation of dispatch.operations) {
+    // The removal of a stopped resource can take effect between the DC's plan and this delivery.
+    if (configuration && primitiveOf(configuration, operation.resource)) beginOperation(context, operation, cause);
+  }
   for (const node of dispatch.shutdowns) {
     suspectUnprobed(context, node);
     context.consequences.push({ type: 'shut-down', node });
@@ -76,7 +79,7 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   state.blocked = settled.blocked;
   state.transition = noTransition();
   for (const instance of state.instances) instance.fencingNotifications = [];
-  if (context.configuration) dropRemovedResources(state, context.configuration);
+  removeBlankInstances(state);
   if (isAttempt) return;
   writeEntry(state, context.writer, {
     ...settledEvent(settled.blocked),

@@ -36,8 +36,7 @@ const wasSeenRunning = (instance: Instance): boolean =>
 /** Returns the other nodes on which the resource has the exclusive role that it was just found in, or `null`. */
 export function findMultipleActive({ state, configuration }: ApplyContext, finding: Finding): MultipleActive | null {
   const { resource, node, exitCode } = finding;
-  // A removed resource may have been a clone, and it is being stopped everywhere anyway.
-  if (!configuration || !showsRunning(finding) || !primitiveOf(configuration, resource)) return null;
+  if (!configuration || !showsRunning(finding)) return null;
   const { running, promoted } = placesOf(configuration, resource);
   if (running !== 1 && (promoted !== 1 || exitCode !== OCF.promoted)) return null;
   const hasRole = (name: string): boolean => {

@@ -45,8 +45,7 @@ export function noteNodeLeft(state: ClusterState, node: string): void {
 /** The node's host has rebooted, so the starts from before that are no evidence that its instances run. */
 export function noteReboot(state: ClusterState, node: string): void {
   for (const instance of instancesOn(state, node)) {
-    // A removed resource is never probed, so it keeps the record that gets it stopped.
-    if (instance.startedWith?.removal === null) instance.startedWith = { ...instance.startedWith, isAssumed: true };
+    if (instance.startedWith) instance.startedWith = { ...instance.startedWith, isAssumed: true };
   }
 }
 

@@ -74,7 +74,7 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
   }
   const isRoutine = isInAttempt(state, operation.resource) && isNothingNew(instance, operation, ended);
   recordEnd(context, instance, ended, isCanceled ? 'none' : blameFor(context, instance));
-  updateStartParameters(context, instance, operation, meaning !== 'failed');
+  updateStartParameters(instance, operation, meaning !== 'failed');
   const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
   const hasArrived =
     meaning === 'expected' && (STARTING_KINDS.includes(operation.kind) || operation.kind === 'promote');
@@ -134,7 +134,7 @@ export function applyReport(context: ApplyContext, report: Report): void {
   // A resource that dies in stages reports several different errors, but has failed only once.
   const isNew = !before || judgeResult(before) !== 'failed';
   recordEnd(context, instance, ended, isNew ? blameFor(context, instance) : 'listed');
-  if (inFlight && instance.state !== 'stopped') updateStartParameters(context, instance, inFlight, false);
+  if (inFlight && instance.state !== 'stopped') updateStartParameters(instance, inFlight, false);
   if (judgeResult(ended) !== 'failed') {
     if (inFlight && mayRun(instance)) state.lastNode[resource] ??= node;
     // If probes found two promoted instances, the one that gets a monitor is the one that stays promoted.
@@ -166,17 +166,10 @@ function resumeAfterPackageStop(context: ApplyContext, instance: Instance, { ope
     setMove(state, { resource: top, to: node, from: node, seq: state.lastSeq });
 }
 
-function updateStartParameters(
-  { configuration }: ApplyContext,
-  instance: Instance,
-  operation: OperationInFlight,
-  hasSucceeded: boolean,
-): void {
+function updateStartParameters(instance: Instance, operation: OperationInFlight, hasSucceeded: boolean): void {
   if (instance.state === 'stopped') {
-    // The instance does not run with its old parameters, but it may run with the configured ones. A removed resource
-    // needs no record at all.
-    const isConfigured = configuration !== null && primitiveOf(configuration, instance.resource) !== undefined;
-    if (operation.asStarted || !isConfigured) sendEvent(instance, 'REPROBE');
+    // The instance does not run with its old parameters, but it may run with the configured ones.
+    if (operation.asStarted) sendEvent(instance, 'REPROBE');
   } else if (mayRun(instance)) {
     const isReloaded = operation.kind === 'reload' && hasSucceeded;
     if (instance.startedWith === null || isReloaded) setStartParameters(instance, operation);
