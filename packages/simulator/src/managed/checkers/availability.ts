@@ -186,7 +186,9 @@ export class ServiceIsAvailable implements ManagedChecker {
     const applies: Record<AvailabilityException, () => boolean> = {
       'operator setting': () => this.#isForbidden(host, configuration),
       'no fit node': () => !isPresent(host) || !host.isFit || lacksAgent || (hasBrokenAgent?.(host) ?? false),
-      'no authority': () => !this.#hasAuthority(host, partition, configuration),
+      // A lost node may have committed a pending change, so the votes of both versions count.
+      'no authority': () =>
+        ![configuration, ...this.#proposedOn(host)].every((each) => this.#hasAuthority(host, partition, each)),
       'unfenceable peer': () => hosts.some((peer) => !partition.includes(peer) && !peer.hasLeft && !canFence(peer)),
       'data not provably current': () => volume !== undefined && !volume.isProvablyCurrent(host, partition),
       'failed stop': () =>
@@ -218,6 +220,14 @@ export class ServiceIsAvailable implements ManagedChecker {
         )
       );
     });
+  }
+
+  /** Returns the pending configurations that add a node. */
+  #proposedOn({ manager }: ManagedHost): readonly Configuration[] {
+    return (manager?.core.state.proposals ?? [])
+      .map(({ document }) => this.#cluster.environment.readDocument(document, 'nyx.yaml'))
+      .flatMap((reading) => (reading.ok ? [reading.configuration] : []))
+      .filter(({ nodes }) => nodes.length > (this.#configuration?.nodes.length ?? 0));
   }
 
   #hasAuthority(host: ManagedHost, partition: readonly ManagedHost[], configuration: Configuration): boolean {

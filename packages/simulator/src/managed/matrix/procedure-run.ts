@@ -328,7 +328,13 @@ export class ProcedureRun extends ReferenceCluster implements ManagedChecker {
   }
 
   onPowerCut({ target }: FenceOrder): void {
-    if (this.cluster.host(target).isPowered) this.remarks.add(`${target} fenced`);
+    if (!this.cluster.host(target).isPowered) return;
+    this.remarks.add(`${target} fenced`);
+    const { fault } = this.#disturbance ?? {};
+    const isTested = this.cluster.requests.some(({ command }) => command.type === 'test-failover');
+    // Other checkers accept any failed stop as a reason, even if Nyx has made it fail.
+    if (!isTested && (fault === 'peer-dies' || fault === 'host-dies' || fault === 'manager-restarts'))
+      throw new Violation('a procedure fences no healthy, reachable host', `${target} is fenced`);
   }
 }
 
