@@ -6,6 +6,7 @@
 import { connect } from 'node:net';
 import { requestFor, statusOf } from '../http/index.ts';
 import { t } from '../language/message.ts';
+import { ResponseTracker } from '../response-tracker.ts';
 
 const ANSWER_WITHIN_MS = 2000;
 
@@ -66,25 +67,17 @@ export function watchService(
   everyMs: number,
   onChange: (isAnswered: boolean, silentMs: number) => void = () => {},
 ): ServiceWatch {
-  let lastMs = performance.now();
+  const responses = new ResponseTracker(performance.now(), onChange);
   let longestMs = 0;
-  let isAnswering: boolean | null = null;
-  // Requests are counted instead of time, so that a stall of this process is not blamed on the service.
-  let unanswered = 0;
   let hasEnded = false;
   let waiting: { readonly sinceMs: number; readonly resolve: () => void }[] = [];
   const ask = async (): Promise<void> => {
     const askedMs = performance.now();
-    if (unanswered++ === 2) {
-      isAnswering = false;
-      onChange(false, askedMs - lastMs);
-    }
+    responses.noteRequest(askedMs);
     if (!(await serviceResponds(url)) || hasEnded) return;
     const nowMs = performance.now();
-    if (!isAnswering) onChange(true, nowMs - lastMs);
-    [isAnswering, unanswered] = [true, 0];
-    longestMs = Math.max(longestMs, nowMs - lastMs);
-    lastMs = Math.max(lastMs, nowMs);
+    longestMs = Math.max(longestMs, responses.silentMs(nowMs));
+    responses.noteResponse(nowMs);
     const isAnswered = ({ sinceMs }: { readonly sinceMs: number }): boolean => askedMs >= sinceMs;
     for (const each of waiting.filter(isAnswered)) each.resolve();
     waiting = waiting.filter((each) => !isAnswered(each));
@@ -95,7 +88,7 @@ export function watchService(
     end() {
       clearInterval(timer);
       hasEnded = true;
-      return Math.round(Math.max(longestMs, performance.now() - lastMs));
+      return Math.round(Math.max(longestMs, responses.silentMs(performance.now())));
     },
   };
 }

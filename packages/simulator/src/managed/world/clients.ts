@@ -1,13 +1,12 @@
 /** A client of the service group, the managers' client probes, and a web server that can hang while its monitor passes. */
-import { SERVICE_ADDRESS, SERVICE_MEMBERS } from './documents.ts';
+import { ResponseTracker } from '@nyx/foundation';
+import { SERVICE_MEMBERS } from './documents.ts';
 import type { ManagedCluster } from './managed-cluster.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 
 const CLIENT_EVERY_MS = 50;
 const PROBE_EVERY_MS = 500;
-/** As in the daemon, a probe is silent once this many requests in a row have gone unanswered. */
-const UNANSWERED_MAX = 2;
 
 export class SimulatedClients {
   /** The hosts whose web server answers no request until it is stopped. */
@@ -17,10 +16,7 @@ export class SimulatedClients {
   /** The total time for which the client has had no response. */
   unservedMs = 0;
   readonly #cluster: ManagedCluster;
-  readonly #probes = new WeakMap<
-    ManagerProcess,
-    { service: string; isAnswered: boolean | null; unanswered: number; lastMs: number }
-  >();
+  readonly #probes = new WeakMap<ManagerProcess, { readonly service: string; readonly responses: ResponseTracker }>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
@@ -52,18 +48,13 @@ export class SimulatedClients {
     const [target] = manager?.core.configuration?.clients ?? [];
     if (!manager || !target || !host.answers) return;
     const { nowMs } = this.#cluster.queue;
+    const { service, address } = target;
     const known = this.#probes.get(manager);
-    const probe =
-      known?.service === target.service
-        ? known
-        : { service: target.service, isAnswered: null, unanswered: 0, lastMs: nowMs };
-    this.#probes.set(manager, probe);
-    const isAnswered = this.server !== undefined && !this.blind.has(host);
-    const silentMs = nowMs - probe.lastMs;
-    if (isAnswered) Object.assign(probe, { unanswered: 0, lastMs: nowMs });
-    else if (probe.unanswered++ < UNANSWERED_MAX) return;
-    if (isAnswered === probe.isAnswered) return;
-    probe.isAnswered = isAnswered;
-    manager.take({ type: 'client-probe', service: target.service, address: SERVICE_ADDRESS, isAnswered, silentMs });
+    const report = (isAnswered: boolean, silentMs: number): void =>
+      manager.take({ type: 'client-probe', service, address, isAnswered, silentMs });
+    const responses = known?.service === service ? known.responses : new ResponseTracker(nowMs, report);
+    this.#probes.set(manager, { service, responses });
+    responses.noteRequest(nowMs);
+    if (this.server && !this.blind.has(host)) responses.noteResponse(nowMs);
   }
 }
