@@ -274,6 +274,15 @@ describe('leave', () => {
     );
   });
 
+  it('fails if the node gives up its graceful shutdown', async () => {
+    bed.service.settle = () => {
+      bed.service.append('shutdown-failed', 'res_fs could not be stopped', { node: bed.service.status().seenBy });
+      return new Promise(() => {});
+    };
+    const { code, stderr } = await bed.ask('leave');
+    expect([code, stderr]).toEqual([1, expect.stringContaining('res_fs could not be stopped')]);
+  });
+
   it('lists unmanaged resources that keep running', async () => {
     makeUnmanaged('res_ip');
     expect((await bed.ask('leave')).stdout).toContain('Left running (unmanaged or in maintenance mode): res_ip.');

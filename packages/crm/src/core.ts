@@ -42,7 +42,7 @@ export { documentRevisions } from './replicated/state/document-revisions.ts';
 export { listFailures } from './replicated/state/failures.ts';
 export { fencingOperations, isFencingRequested, pendingFencing } from './replicated/state/fencing-operation.ts';
 export { DETECTION_SUSPENDED, findInstance, type OperationInFlight } from './replicated/state/instance.ts';
-export { instanceHistory, operationsInFlight } from './replicated/state/instance-queries.ts';
+export { instanceHistory, mayRun, operationsInFlight } from './replicated/state/instance-queries.ts';
 export { mayTakeOver, unmanagedBy } from './replicated/state/overrides.ts';
 export { stateDigest } from './replicated/state/state-digest.ts';
 export { ticketChanges } from './replicated/state/tickets.ts';

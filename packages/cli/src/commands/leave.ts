@@ -103,16 +103,15 @@ export const leave: Command = {
     // unreachable manager would be mistaken for a successful shutdown.
     const before = await context.api().status();
     const watch = new AbortController();
-    const watching = watchForFailure(context, before, watch.signal);
-    let answer: CommandAnswer | null;
-    try {
-      answer = await askToLeave(context, options.has('yes'), wait);
+    const leaving = askToLeave(context, options.has('yes'), wait).then(async (reply) => {
       if (wait !== null) await waitForEnd(context, deadlineMs);
-    } finally {
-      watch.abort();
-    }
-    const failure = await watching;
-    if (failure !== null) throw new NyxError('NYX_CLUSTER_SHUTDOWN_FAILED', failure);
+      return reply;
+    });
+    const failing = watchForFailure(context, before, watch.signal).then((failure) => {
+      if (failure !== null) throw new NyxError('NYX_CLUSTER_SHUTDOWN_FAILED', failure);
+      return leaving;
+    });
+    const answer = await Promise.race([leaving, failing]).finally(() => watch.abort());
     context.result(answer ?? { changed: true, acceptance: null, outcome: null });
     if (answer?.outcome) printHandover(context, answer.outcome);
     terminal.print(

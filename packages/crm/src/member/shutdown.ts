@@ -18,7 +18,14 @@ import { findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { failedStopsOn, hasFailedStop } from '../replicated/state/failures.ts';
 import { isUnlaunchable } from '../replicated/state/fitness.ts';
 import { instancesOn } from '../replicated/state/instance.ts';
-import { makesRun, mayRun, mayRunSomething, operationsOnOnlineNodes } from '../replicated/state/instance-queries.ts';
+import {
+  dependentNames,
+  makesRun,
+  mayRun,
+  mayRunOn,
+  mayRunSomething,
+  operationsOnOnlineNodes,
+} from '../replicated/state/instance-queries.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import type { DiskHandler } from './disk-handler.ts';
 import type { LocalRole } from './local-role.ts';
@@ -38,7 +45,7 @@ const LIMITS_MS = {
   'restarting-peer': 120_000,
   /** A stop has failed here, or cannot be launched. */
   'own-stops': 15_000,
-  /** No operation runs, and the DC has not released this node. This outlasts the deadline of a joining peer. */
+  /** No related operation runs, and the DC has not released this node. This outlasts the deadline of a joining peer. */
   release: 150_000,
   /** The handover at the witness, or to a peer whose manager is returning. */
   handover: 45_000,
@@ -137,7 +144,7 @@ export class Shutdown {
       this.#ask();
       if (this.#mayWait('restarting-peer')) return;
     }
-    if (!isSwept() || this.#isOperationRunning()) return;
+    if (!isSwept() || this.#awaitsOperation()) return;
     if (this.#mayWait(this.#unstoppable().length > 0 ? 'own-stops' : 'release')) return;
     if (this.#hasStoppedAll()) this.#release(effects);
     else this.#giveUp(this.#obstacle(), effects);
@@ -167,6 +174,7 @@ export class Shutdown {
     const waitedMs = this.#waitedMs.get('restarting-peer') ?? 0;
     if (code === 'NYX_CLUSTER_OTHER_RESTARTS' && waitedMs < LIMITS_MS['restarting-peer']) return;
     this.#stopServices = true;
+    effects.timers.push({ type: 'arm', id: TICK_TIMER, delayMs: 0 });
     effects.broadcasts.push(
       code === 'NYX_CLUSTER_NODE_UNFIT'
         ? t`Nyx is stopping on this host although a node is unfit: ${message}.`
@@ -180,13 +188,15 @@ export class Shutdown {
       if (node === self && makesRun(kind)) effects.agents.push({ type: 'cancel', operationId });
   }
 
-  /** An operation has a timeout of its own, unless its launch hangs. */
-  #isOperationRunning(): boolean {
-    const { state, inSync } = this.#parts.replica;
-    return (
-      inSync &&
-      operationsOnOnlineNodes(state).some(({ kind, node }) => kind !== 'monitor' && !findNode(state, node)?.launchError)
-    );
+  /** Whether the stops here may be waiting for an operation. It has a timeout of its own, unless its launch hangs. */
+  #awaitsOperation(): boolean {
+    const { self, replica } = this.#parts;
+    const { state, configuration, inSync } = replica;
+    if (!inSync || !configuration) return false;
+    const related = new Set(mayRunOn(state, self).flatMap((name) => [name, ...dependentNames(configuration, name)]));
+    return operationsOnOnlineNodes(state)
+      .filter(({ kind, node }) => kind !== 'monitor' && !findNode(state, node)?.launchError)
+      .some(({ node, resource }) => isLeaving(findNode(state, node)) || related.has(resource));
   }
 
   #unstoppable(): readonly string[] {

@@ -16,7 +16,7 @@ export const NODE_EVENTS = {
   'node-left': event<{ node: string; mayRun: Names }>('node-left', ({ node, mayRun }) =>
     mayRun.length === 0
       ? t`${node} left the cluster gracefully`
-      : t`${node} left the cluster gracefully; ${listed(mayRun)} may still be running there`,
+      : t`${node} left the cluster; ${listed(mayRun)} may still be running there`,
   ),
   'shutdown-failed': event<{ node: string; reason: string }>(
     'shutdown-failed',

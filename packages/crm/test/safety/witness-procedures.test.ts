@@ -164,7 +164,6 @@ describe('a node that has lost its peer', () => {
     ['it has lost without a promise', DEFEATED, false],
     ['it has lost with a promise', { ...DEFEATED, ...promisedBy('alpha') }, true],
     ['its peer only lacks a manager', { ...DEFEATED, ...promisedBy('alpha'), beta: 'manager-gone' }, false],
-    ['it has lost while it shuts down', { ...DEFEATED, alpha: 'leaving' }, true],
     ['the record overrules it', { ...WINNER, record: { members: ['beta'], generation: 6 } }, true],
   ])('stops its resources if %s: $2', (_, script, expected) => {
     expect(new WitnessNode(script).handler.hasLostQuorum).toBe(expected);

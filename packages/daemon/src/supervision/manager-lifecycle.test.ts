@@ -5,7 +5,7 @@ import { type LifecycleEvent, managerLifecycle, restartDelayMs } from './manager
 type Snapshot = SnapshotFrom<typeof managerLifecycle>;
 
 /** Sends events to the machine. Returns the final snapshot, the actions performed and the pending delays. */
-function live(events: readonly (LifecycleEvent | 'rest' | 'stable')[]) {
+function live(events: readonly (LifecycleEvent | 'rest' | 'stable' | 'unkillable')[]) {
   let [snapshot, actions] = initialTransition(managerLifecycle);
   const performed = actions.map(({ type }) => type);
   let delayed = actions.filter(({ type }) => type === 'xstate.raise');
@@ -71,6 +71,19 @@ describe('manager supervision', () => {
     expect(live(crashes).snapshot.value).toBe('resting');
     expect(live([{ type: 'leave' }, ...crashes]).snapshot.value).toBe('stopped');
     expect(live([...crashes, { type: 'leave' }]).snapshot.value).toBe('stopped');
+  });
+
+  test('gives up a shutdown if the manager keeps hanging', () => {
+    const hang = [{ type: 'spawned' }, 'stable', { type: 'unresponsive' }, died] as const;
+    const hangs = [...hang, 'rest', ...hang, 'rest', ...hang, 'rest', ...hang] as const;
+    expect(live([{ type: 'leave' }, ...hangs]).performed).toContain('reportEnd');
+  });
+
+  test('gives up a shutdown if the killed manager cannot exit', () => {
+    const stuck = [{ type: 'spawned' }, { type: 'unresponsive' }, 'unkillable'] as const;
+    expect(live(stuck).performed).not.toContain('reportEnd');
+    expect(live([{ type: 'leave' }, ...stuck]).performed).toContain('reportEnd');
+    expect(live([...stuck, { type: 'leave' }]).performed).toContain('reportEnd');
   });
 
   test('does not restart the manager after a stop', () => {

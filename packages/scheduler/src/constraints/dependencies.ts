@@ -20,6 +20,8 @@ export interface Dependency {
   readonly alternatives: readonly (readonly Resource[])[];
   readonly first: RisingOperation;
   readonly dependents: readonly Resource[];
+  /** The dependents that a failure has made unmanaged. They are not among `dependents`. */
+  readonly blocked: readonly Resource[];
   readonly then: RisingOperation;
   /** True if only an alternative on the dependent's own node counts. */
   readonly isLocal: boolean;
@@ -86,6 +88,7 @@ function withinGroup(group: Resource): readonly Dependency[] {
       alternatives: [members.slice(index, index + 1)],
       first: operation,
       dependents: [member],
+      blocked: [],
       then: operation,
       isLocal: false,
       isSymmetric: true,
@@ -104,7 +107,8 @@ function ofLink({ constraint, firsts, firstAction: first, dependent, thenAction:
   const isLocal = needsEach && first === 'start' && (dependent.clone?.interleave ?? runsBeside(dependent, firsts));
   const follows = !needsEach ? 'none' : dependent.clone?.interleave === false ? 'all' : 'own-node';
   const dependents = primitivesOf(dependent).filter(({ managed }) => managed);
-  return [{ alternatives, first, dependents, then, isLocal, isSymmetric: isSymmetric(constraint), follows }];
+  const blocked = primitivesOf(dependent).filter((each) => each.blocked);
+  return [{ alternatives, first, dependents, blocked, then, isLocal, isSymmetric: isSymmetric(constraint), follows }];
 }
 
 /** True if a mandatory colocation confines a primitive or a group to the nodes of one of the clones. */

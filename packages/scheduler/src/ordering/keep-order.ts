@@ -9,7 +9,7 @@
  * 2. It goes down before the prerequisite changes, even if the change is a start. So every later plan sees the same
  *    reason for the restart, until the dependent has stopped.
  * 3. It comes up after the prerequisite has changed.
- * 4. If it cannot go down, a healthy prerequisite stays up.
+ * 4. If it cannot go down, a healthy prerequisite stays up. On a node that shuts down, a failed one does too.
  *
  * The orderings that these rules add are the last to be dropped if the plan has a cycle.
  */
@@ -41,7 +41,7 @@ export function keepOrder(cluster: Cluster): void {
     propagateOrders(cluster);
   // A rule applies only once the rules before it change nothing. A restart for the sake of a start that turns out to be
   // blocked would be repeated by every plan.
-  const holds = mayHold(cluster) ? [holdPrerequisite] : [];
+  const holds = hasAllTickets(cluster) ? [(each: Dependency) => holdPrerequisite(cluster, each)] : [];
   const rules = [blockDependents, takeDependentsDown, forbidMigrations, ...holds, followInstances];
   // Actions only become required or unrunnable, never the reverse, so this ends.
   while (blockMisplaced(cluster) || rules.some((rule) => dependencies.filter(rule).length > 0))
@@ -207,28 +207,44 @@ function followInstances(dependency: Dependency): boolean {
   return restartDependents(dependency, (_, node) => rising.some((up) => follows === 'all' || up.node === node));
 }
 
-/** Without quorum or a ticket, other nodes may start the resources, so every stop must be attempted. */
-const mayHold = ({ quorate, model }: Cluster): boolean =>
-  quorate && model.tickets.every(({ granted, standby }) => granted && !standby);
+/** Another site may start the resources of a missing ticket, so every stop must be attempted. */
+const hasAllTickets = ({ model }: Cluster): boolean =>
+  model.tickets.every(({ granted, standby }) => granted && !standby);
 
-/** Applies rule 4. Propagation blocks only the stop that directly follows the stop of a blocked resource. */
-function holdPrerequisite(dependency: Dependency): boolean {
-  const { alternatives, first, dependents, then, isSymmetric } = dependency;
-  const stuck = dependents
+/** Returns the reachable nodes on which a dependent cannot go down, or has failed to stop. */
+function stuckNodes({ dependents, blocked, then }: Dependency): readonly (Node | null)[] {
+  const unrunnable = dependents
     .flatMap((dependent) => nodesInRole(dependent, then).flatMap((node) => actionsOn(dependent, invert(then), node)))
-    .filter((down) => isReachable(down.node) && !has(down, ACTION.runnable | ACTION.optional | ACTION.pseudo));
+    .filter((down) => !has(down, ACTION.runnable | ACTION.optional | ACTION.pseudo));
+  const failed = blocked.flatMap((each) =>
+    each.failedOperations.filter(
+      ({ node, record }) => record.operation === 'stop' && nodesInRole(each, then).includes(node),
+    ),
+  );
+  return [...unrunnable, ...failed].map(({ node }) => node).filter(isReachable);
+}
+
+/**
+ * Applies rule 4. Propagation blocks only the stop that directly follows the stop of a blocked resource. Without quorum,
+ * every stop is attempted, except on a node that shuts down.
+ */
+function holdPrerequisite({ quorate }: Cluster, dependency: Dependency): boolean {
+  const { alternatives, first, isSymmetric } = dependency;
+  const stuck = stuckNodes(dependency);
   if (!isSymmetric || stuck.length === 0) return false;
   const prospect = prospectOf(dependency);
-  const healthy = alternatives.filter((members) => !members.some(({ failed }) => failed)).flat();
+  const healthy = new Set(alternatives.filter((members) => !members.some(({ failed }) => failed)).flat());
+  const mayHold = (member: Resource, node: Node | null): boolean =>
+    (quorate && healthy.has(member)) || (node?.shutdown === true && stuck.includes(node));
   const held = stuck
-    .map((down) => seenFrom(dependency, prospect, down.node))
+    .map((node) => seenFrom(dependency, prospect, node))
     .flatMap(({ steady, changes }) => (steady.length === 0 ? changes : []))
     .filter((change) => change.task === invert(first) && isPlanned(change) && isReachable(change.node));
   const withSuccessors = (member: Resource): readonly Action[] =>
     held
-      .filter(({ resource }) => resource === member)
+      .filter(({ resource, node }) => resource === member && mayHold(member, node))
       .flatMap((down) => [down, ...actionsOn(member, 'stop', down.node), ...promotionsInstead(member)]);
-  return block(healthy.flatMap(withSuccessors));
+  return block(alternatives.flat().flatMap(withSuccessors));
 }
 
 /** Returns the promotions that may count on the demotion of a member. A blocked demotion does not block them by itself. */

@@ -97,7 +97,8 @@ export class Dependencies {
     if (!isUpAs(prerequisite, needs) || instances.isExempt(prerequisite)) return [];
     return instances.of(dependent).flatMap((instance): readonly HistoryProblem[] => {
       const isBusy = NEEDS_PREREQUISITE[role].includes(instance.operation);
-      if (!(isBusy || isUpAs(instance, role)) || instances.isExempt(instance)) return [];
+      const isStuck = instance.hasFailedStop && role === 'started' && !instances.isUnmanaged(dependent, instance.node);
+      if (!isStuck && (!(isBusy || isUpAs(instance, role)) || instances.isExempt(instance))) return [];
       if (!instances.areConnected(instance, prerequisite) || this.#mayBeLeftUp(instance, prerequisite)) return [];
       const candidates = this.#candidates(dependency, instance);
       if (!candidates.includes(prerequisite) || this.#independent.get(dependency)?.includes(instance)) return [];

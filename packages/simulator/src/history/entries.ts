@@ -27,8 +27,8 @@ export type HistoryEvent =
   /** A node loses power. */
   | { readonly type: 'node-lost'; readonly node: string }
   /**
-   * A node loses or regains quorum. A node that has lost at the witness or is fabric-fenced counts as inquorate too,
-   * because it also keeps running while the other nodes no longer wait for it.
+   * A node loses or regains quorum. A node that has lost at the witness, is fabric-fenced, or is absent while another
+   * node shuts down counts as inquorate too, because it also keeps running while the other nodes no longer wait for it.
    */
   | { readonly type: 'quorum'; readonly node: string; readonly isQuorate: boolean }
   /** No manager runs on any node. The replicated state is written with a delay, so its latest changes may be lost. */

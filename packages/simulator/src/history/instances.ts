@@ -24,6 +24,8 @@ export interface LoggedInstance {
   operation: string | null;
   /** True from a failure that the cluster does not recover from, until the instance is known to be healthy or stopped. */
   isBlocked: boolean;
+  /** True while its latest result is a failed stop, so it may still use its prerequisites. */
+  hasFailedStop: boolean;
 }
 
 export const ACTIVE_ROLES: readonly ActiveRole[] = ['started', 'promoted'];
@@ -62,7 +64,15 @@ export class Instances {
     const [primitive = name] = name.split(':');
     const known = this.of(primitive).find((each) => each.name === name && each.node === node);
     if (known) return known;
-    const instance: LoggedInstance = { name, primitive, node, periods: noPeriods(), operation: null, isBlocked: false };
+    const instance: LoggedInstance = {
+      name,
+      primitive,
+      node,
+      periods: noPeriods(),
+      operation: null,
+      isBlocked: false,
+      hasFailedStop: false,
+    };
     this.#byPrimitive.set(primitive, [...this.of(primitive), instance]);
     return instance;
   }
@@ -110,6 +120,8 @@ export class Instances {
   /** Records the result of an operation other than a monitor or a notification. */
   end(instance: LoggedInstance, operation: string, isSuccess: boolean): void {
     instance.operation = null;
+    instance.hasFailedStop =
+      operation === 'stop' && !isSuccess && !this.rules.primitives.get(instance.primitive)?.ignoresFailedStop;
     if (!isSuccess) return this.#fail(instance, operation);
     const role = ENTERS[operation];
     if (role !== undefined && !seemsUpAs(instance, role)) instance.periods[role] = { state: 'up' };
@@ -130,6 +142,7 @@ export class Instances {
 
   /** Records the result of a monitor or probe. Returns the roles in which it found the instance unexpectedly. */
   observe(instance: LoggedInstance, exitCode: number | null): readonly ActiveRole[] {
+    instance.hasFailedStop = false;
     if (exitCode !== 0 && exitCode !== RUNNING_PROMOTED) {
       if (exitCode !== NOT_RUNNING || seemsUpAs(instance, 'started')) this.#fail(instance, 'monitor');
       if (exitCode === NOT_RUNNING) this.#degrade(instance, ACTIVE_ROLES, 'gone');
@@ -152,6 +165,7 @@ export class Instances {
       this.#degrade(instance, ACTIVE_ROLES, 'gone');
       instance.operation = null;
       instance.isBlocked = false;
+      instance.hasFailedStop = false;
     }
   }
 

@@ -12,6 +12,8 @@ export interface Primitive {
   readonly clone: CloneOptions | null;
   /** The operations with `on-fail: block` or `ignore`, whose failure the cluster does not recover from. */
   readonly unrecovered: readonly string[];
+  /** True if `on-fail: ignore` makes a failed stop count as a success. */
+  readonly ignoresFailedStop: boolean;
 }
 
 /** `dependent` may enter `role` only while one of the `prerequisites` has the role `needs`. */
@@ -144,10 +146,16 @@ class RuleReader {
     const members = Object.keys(written);
     this.#members.set(parent, members);
     for (const [id, { template = '', operations }] of Object.entries(written)) {
-      const unrecovered = Object.entries({ ...this.#document.templates?.[template]?.operations, ...operations })
-        .filter(([, settings]) => listOf(settings).some((each) => ['block', 'ignore'].includes(each['on-fail'] ?? '')))
-        .map(([operation]) => operation);
-      this.primitives.set(id, { parent, clone, unrecovered });
+      const withPolicy = (...policies: readonly string[]) =>
+        Object.entries({ ...this.#document.templates?.[template]?.operations, ...operations })
+          .filter(([, settings]) => listOf(settings).some((each) => policies.includes(each['on-fail'] ?? '')))
+          .map(([operation]) => operation);
+      this.primitives.set(id, {
+        parent,
+        clone,
+        unrecovered: withPolicy('block', 'ignore'),
+        ignoresFailedStop: withPolicy('ignore').includes('stop'),
+      });
     }
     const roles: readonly ActiveRole[] = resource.promotable ? ['started', 'promoted'] : ['started'];
     const terms = { scope: 'group', minimum: 1, isSymmetrical: true } as const;

@@ -142,6 +142,17 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
       scene.runFor(60_000);
     },
   },
+  'an interrupted shutdown that fails': {
+    options: {
+      agent: ({ kind }) => (kind === 'stop' ? { exitCode: 1, takesEffect: false } : null),
+      deviceWorks: () => false,
+    },
+    play(scene) {
+      accept(scene, 'node-1', { type: 'leave', stopServices: true });
+      scene.restartManager('node-1');
+      scene.runUntil(() => scene.host('node-1').hasExitedUncleanly);
+    },
+  },
   'two histories': {
     options: { deviceWorks: () => false, isUnjudged: true },
     play(scene) {

@@ -4,7 +4,7 @@ import type { FenceDevice } from '@nyx/config';
 import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect, weakRequirementOf } from '@nyx/config';
 import { reasonWords, type Schedule } from '@nyx/scheduler';
 import { mayRunExclusive } from '../../health/exclusive.ts';
-import { hasDeadline, isOnline } from '../../replicated/machines/node-machine.ts';
+import { hasDeadline, isLeaving, isOnline } from '../../replicated/machines/node-machine.ts';
 import { hasAccess, isFabricDevice, mayUnfenceItself } from '../../replicated/rules/access.ts';
 import { restartsInPlace } from '../../replicated/rules/safety.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
@@ -67,9 +67,13 @@ const takesOver = ({ state, configuration }: TargetView, { graph }: Schedule): b
       !restartsInPlace(state, configuration, action),
   );
 
-/** Whether the plan stops a clone here. That waits for the lost node's instance, and without a watchdog only a device ends the wait. */
+/**
+ * Whether the plan stops a clone here. Except in a shutdown, that waits for the lost node's instance, and without a watchdog
+ * only a device ends the wait.
+ */
 const blocksStop = ({ state, self }: TargetView, { graph }: Schedule, target: string): boolean =>
   selfFencingMs(state, target) === null &&
+  !isLeaving(findNode(state, self.name)) &&
   graph.actions.some(
     ({ kind, node, recordedAs }) =>
       kind === 'stop' && node === self.name && recordedAs !== null && mayRunAt(state, recordedAs, target),

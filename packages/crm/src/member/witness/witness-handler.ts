@@ -2,9 +2,8 @@
 
 import type { Effects, Input, Reply } from '../../effects.ts';
 import { stopsWithoutWin } from '../../health/exclusive.ts';
-import { isLeaving, isMember } from '../../replicated/machines/node-machine.ts';
+import { isMember } from '../../replicated/machines/node-machine.ts';
 import type { WitnessHealth } from '../../replicated/messages/witness-messages.ts';
-import { findNode } from '../../replicated/state/cluster-state.ts';
 import { couldContinue, dependsOnWitness, usesWitness } from '../../replicated/state/witness-terms.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
@@ -73,8 +72,6 @@ export class WitnessHandler {
     if (this.#situation !== 'contending') return this.#situation === 'alone';
     // The peer's ring still answers, so the watchdog is fed and the peer takes nothing over.
     if (peerOf(this.#member)?.condition === 'manager-gone') return false;
-    // With quorum, the stops of its clones would wait for a fencing that this node may not do.
-    if (isLeaving(findNode(state, self.name))) return true;
     return stopsWithoutWin({ state, configuration }, self.name);
   }
 

@@ -95,11 +95,27 @@ export class HistoryFollowsConstraints implements ManagedChecker {
   /** A node counts as quorate again only after the operations that it began without quorum have ended. */
   #noteQuorum(host: ManagedHost): void {
     const { name, manager, agents } = host;
-    const isQuorate = this.#cluster.canWrite(host) && (manager?.core.quorate ?? !this.#inquorate.has(name));
+    const isQuorate =
+      this.#cluster.canWrite(host) &&
+      !this.#isMissedByShutdown(host) &&
+      (manager?.core.quorate ?? !this.#inquorate.has(name));
     if (isQuorate !== this.#inquorate.has(name) || (isQuorate && agents?.isBusy)) return;
     if (isQuorate) this.#inquorate.delete(name);
     else this.#inquorate.add(name);
     this.#log({ type: 'quorum', node: name, isQuorate });
+  }
+
+  #isMissedByShutdown({ name, isPowered }: ManagedHost): boolean {
+    return (
+      isPowered &&
+      this.#cluster.hosts.some(({ manager, hasTakenPart }) => {
+        const nodes = hasTakenPart ? (manager?.core.state.nodes ?? []) : [];
+        return (
+          nodes.some(({ condition }) => condition === 'leaving') &&
+          nodes.some((node) => node.name === name && ['lost', 'pending', 'left'].includes(node.condition))
+        );
+      })
+    );
   }
 
   /** Managers learn of a change at different times, so an instance is unmanaged while any of them thinks so. */
