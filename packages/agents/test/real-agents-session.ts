@@ -113,6 +113,11 @@ await lifecycle('IPaddr2', address, async () => {
   await deathOf('IPaddr2', address, () => void run('ip', 'address', 'delete', '192.0.2.10/24', 'dev', 'service0'));
 });
 
+// The script fails to stop a route whose interface has disappeared.
+await lifecycle('Route', { destination: '198.51.100.0/24', device: 'service0' }, async () => {
+  run('ip', 'link', 'delete', 'service0');
+});
+
 const filesystem = {
   device: join(directory, 'source'),
   directory: join(directory, 'target'),

@@ -8,7 +8,7 @@ const namespaces = ownNamespaces();
 if (typeof namespaces === 'string') console.log(`skipping the tests of Debian's agents: ${namespaces}`);
 
 test.skipIf(typeof namespaces === 'string')(
-  'IPaddr2, Filesystem and nginx follow the OCF lifecycle, and kernel events detect their failures',
+  'IPaddr2, Route, Filesystem and nginx follow the OCF lifecycle, and kernel events detect their failures',
   { timeout: DEADLINE_MS },
   async () => {
     const { lines, stderr, status, hasGroups } = await runSession(
@@ -33,6 +33,7 @@ test.skipIf(typeof namespaces === 'string')(
     expect({ lines, stderr, status }).toEqual({
       lines: [
         ...lifecycle('IPaddr2', [['address', true], ...death('IPaddr2')]),
+        ...lifecycle('Route', []),
         ...lifecycle('Filesystem', [['mounted', true], ['Filesystem monitor', 0], ...death('Filesystem')]),
         ...lifecycle('nginx', [['page', 'served\n'], ...death('nginx', hasGroups)]),
         ['agents without metadata', expect.any(Array)],
