@@ -77,7 +77,7 @@ export async function startNyx(guest: Guest, configuration: string, key: Buffer)
   await guest.must('base64 -d | install -D -m 600 /dev/stdin /etc/nyx/cluster.key', key.toString('base64'));
   await guest.write('/etc/nyx/nyx.yaml', configuration);
   await guest.write('/etc/systemd/system/nyxd.service.d/slow.conf', `${SLOW_MACHINE}WatchdogSec=10min\n`);
-  await guest.must(`cp /opt/lib/systemd/system/*.service /lib/systemd/system &&
+  await guest.must(`cp -r /opt/lib/systemd/system/. /lib/systemd/system &&
     systemd-sysusers /opt/usr/lib/sysusers.d/nyx.conf && systemctl enable --now nyxd`);
 }
 
