@@ -61,37 +61,40 @@ interface Scenario {
   readonly mayFailOnTarget?: true;
 }
 
+const moveWithin =
+  (timeout: string) =>
+  async (bed: MigrationCluster, { target, third }: Ends) => {
+    await applyResources(bed.session, DOCUMENT.replace('timeout: 10min', `timeout: ${timeout}`));
+    await bed.api(third).move(GUEST, target, null);
+  };
+
 const SCENARIOS: Readonly<Record<string, Scenario>> = {
   move: {},
   standby: { begin: (bed, { source, third }) => bed.api(third).standby([source], false, null) },
   shutdown: { begin: async (bed, { source }) => void bed.shutDown(source), meanwhile: (bed) => bed.shuttingDown },
-  // A restarted manager waits half a minute for the agents of its predecessor. One rate is well within that, one is not.
-  'source-manager': { meanwhile: (bed, { source }) => bed.killManager(source), speed: 8 },
-  'source-manager-slow': {
-    meanwhile: (bed, { source }) => bed.killManager(source),
-    speed: 1,
-    mayBoot: true,
-    fails: 'monitor',
-  },
+  'source-manager': { meanwhile: (bed, { source }) => bed.killManager(source), speed: 2 },
   // Without its client, libvirt sends all memory and leaves the guest paused on the source.
   'source-manager-switchover': {
+    begin: moveWithin('45s'),
     meanwhile: async (bed, { source }) => {
       await runOn(bed.session, source, 'pkill -STOP -x virsh');
       await bed.killManager(source);
     },
     mayBoot: true,
-    fails: 'monitor',
+    fails: 'migrate_to',
   },
   'all-managers-switchover': {
+    begin: moveWithin('45s'),
     meanwhile: async (bed, ends) => {
       await runOn(bed.session, ends.source, 'pkill -STOP -x virsh');
       await Promise.all(Object.values(ends).map(bed.killManager));
     },
     mayBoot: true,
-    fails: 'monitor',
+    fails: 'migrate_to',
     mayFailOnTarget: true,
   },
   'switchover-in-maintenance': {
+    begin: moveWithin('45s'),
     meanwhile: async (bed, { source, third }) => {
       await runOn(bed.session, source, 'pkill -STOP -x virsh');
       await bed.api(third).maintenance({ on: true, nodes: [], resources: [] }, null);
@@ -100,7 +103,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
       await bed.api(third).maintenance({ on: false, nodes: [], resources: [] }, { timeoutMs: DEADLINE_MS });
     },
     mayBoot: true,
-    fails: 'monitor',
+    fails: 'migrate_to',
   },
   'target-manager': { meanwhile: (bed, { target }) => bed.killManager(target) },
   'dc-manager': { dc: 'third', meanwhile: (bed, { third }) => bed.killManager(third) },
@@ -115,10 +118,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     mayBoot: true,
   },
   timeout: {
-    begin: async (bed, { target, third }) => {
-      await applyResources(bed.session, DOCUMENT.replace('timeout: 10min', 'timeout: 10s'));
-      await bed.api(third).move(GUEST, target, null);
-    },
+    begin: moveWithin('10s'),
     mayBoot: true,
     fails: 'migrate_to',
   },

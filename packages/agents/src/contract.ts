@@ -104,6 +104,12 @@ export interface OperationRequest {
    * Makes a monitor end as `not-launched` whenever a start would, even if the monitor itself needs no external program.
    */
   readonly isLaunchCheck?: boolean;
+  /**
+   * Follows the run that a previous manager began and the sweep has spared, instead of launching the agent. It ends with
+   * the result of its script or its systemd start job, or at its original timeout. Any other run, such as that of a
+   * built-in agent, was cut off: it ends as `cancelled` once its last command has exited. Needs no values of secrets.
+   */
+  readonly isInherited?: boolean;
   /** The local node. */
   readonly node: { readonly name: string; readonly id: number };
   readonly clone?: CloneContext;
@@ -180,22 +186,6 @@ export type DeathDetection =
   | { readonly by: 'kernel event' }
   | { readonly by: 'monitor interval'; readonly reason: string };
 
-/** An agent process left behind by a previous manager process that died, and how that agent process ended. */
-export interface LeftoverOperation {
-  readonly operationId: string;
-  readonly resource: string;
-  readonly agent: string;
-  readonly action: OperationAction;
-  readonly pid: number | null;
-  /**
-   * - `gone`: the process had exited before the startup sweep.
-   * - `finished`: the process exited on its own during the sweep.
-   * - `killed`: the process was a fence agent, or outlasted its timeout or the sweep's limit. Its process group was killed.
-   * - `stuck`: the process survived SIGKILL (uninterruptible sleep); the state of the resource is unknown.
-   */
-  readonly outcome: 'gone' | 'finished' | 'killed' | 'stuck';
-}
-
 /**
  * Runs resource agents on this node.
  *
@@ -253,14 +243,13 @@ export interface AgentExecutor {
   testLaunch(): Promise<string | null>;
 
   /**
-   * Waits for agent processes left behind by a previous manager process, then kills them. Each gets until its own
-   * timeout, but at most `waitMs`. Must finish before the first probe, because the probe's result is meaningless while
-   * an agent is still starting the resource.
+   * Ends the agent processes that a previous manager left behind, except those of the operations with the IDs in `spared`.
+   * Resolves to those of the IDs whose operations were launched. The caller must execute each with `isInherited`.
    *
-   * Fence agents are killed at once, because their target may have returned. Only the `on` and `off` actions of a fabric
-   * device may finish, because a node's unfencing must follow them.
+   * Monitors are killed at once. So are fence agents, because their target may have returned. The `on` and `off` actions of
+   * a fabric device get up to 30 s, because a node's unfencing must follow them, and so does any other operation.
    */
-  sweepLeftovers(waitMs: number): Promise<readonly LeftoverOperation[]>;
+  sweepLeftovers(spared: readonly string[]): Promise<readonly string[]>;
 
   /** Cancels the recurring operations and all running agents. The resources themselves keep running. */
   close(): Promise<void>;

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import type { OperationResult, RecurringReport } from '../src/index.ts';
+import type { OperationRequest, OperationResult, RecurringReport } from '../src/index.ts';
 import { type HostProcesses, type StartProcess, startByNode } from '../src/io/start-process.ts';
 import { AgentBed, isAlive, until } from './agent-bed.ts';
 
@@ -390,7 +390,7 @@ const CRASHING_MANAGER = new URL('./crashing-manager.ts', import.meta.url).pathn
  * manager has exited.
  */
 async function crashWhileRunning(agent: string, timeoutMs: number, action = 'start'): Promise<void> {
-  const request = JSON.stringify(bed.request(agent, action, { timeoutMs }));
+  const request = JSON.stringify(bed.request(agent, action, { timeoutMs, operationId: 'inherited' }));
   const child = spawn(process.execPath, [CRASHING_MANAGER, bed.runDirectory, bed.ocfRoot, bed.controlGroup, request]);
   await until('the agent runs', () => bed.read('pid').trim() !== '');
   const gone = new Promise((resolve) => child.on('exit', resolve));
@@ -398,26 +398,59 @@ async function crashWhileRunning(agent: string, timeoutMs: number, action = 'sta
   await gone;
 }
 
-test('a restarted manager waits for an agent left by its predecessor', async () => {
-  bed.ocfAgent('Slow', `echo $$ > ${bed.path('pid')}; while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done; exit 0`);
-  await crashWhileRunning('Slow', 600_000);
-  expect(isAlive(Number(bed.read('pid')))).toBe(true);
+/** Starts a new manager, which follows the operation of {@link crashWhileRunning}. */
+async function inherit(agent: string, action = 'start', more: Partial<OperationRequest> = {}) {
   const { executor } = bed.agents();
-  bed.ocfAgent('Go', `touch ${bed.path('go')}`);
-  const [leftovers] = await Promise.all([
-    executor.sweepLeftovers(60_000),
-    executor.execute(bed.request('Go', 'start', { resource: 'other' })),
-  ]);
-  expect(leftovers).toMatchObject([{ resource: 'res', agent: 'ocf:test:Slow', action: 'start', outcome: 'finished' }]);
-  expect(await executor.sweepLeftovers(60_000)).toEqual([]);
+  expect(await executor.sweepLeftovers(['inherited', 'never launched'])).toEqual(['inherited']);
+  const request = bed.request(agent, action, {
+    operationId: 'inherited',
+    isInherited: true,
+    timeoutMs: 600_000,
+    ...more,
+  });
+  return { result: executor.execute(request) };
+}
+
+const awaitingGo = (): string => `echo $$ > ${bed.path('pid')}; while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done`;
+
+test.each([
+  ['head -c 200000 /dev/zero', {}, { status: 'done', exitCode: 0 }],
+  ['echo ocf-exit-reason:corrupt >&2; exit 6', {}, { status: 'done', exitCode: 6, exitReason: 'corrupt' }],
+  ['echo opensesame >&2; exit 1', { secretParameters: ['word'] }, { exitCode: 1, exitReason: '', stderrTail: '' }],
+])('after two restarts, a manager reports the result of an agent that ends with: %s', async (end, more, expected) => {
+  bed.ocfAgent('Slow', `${awaitingGo()}; ${end}`);
+  await crashWhileRunning('Slow', 600_000);
+  await bed.agents().executor.sweepLeftovers(['inherited']);
+  const { result } = await inherit('Slow', 'start', more);
+  writeFileSync(bed.path('go'), '');
+  expect(await result).toMatchObject(expected);
+  expect(readdirSync(bed.path('run/operations'))).toEqual([]);
 });
 
-test('a restarted manager kills a leftover agent that does not finish in time', async () => {
-  bed.ocfAgent('Slow', `trap '' TERM; echo $$ > ${bed.path('pid')}; sleep 600 & while :; do wait; done`);
+test.each([
+  ['echo ready; echo ready >&2', { status: 'done', exitCode: 0 }],
+  ['exit 1', { status: 'done', exitCode: 1 }],
+  ['kill -KILL $$', { status: 'error', exitReason: 'the agent was killed by SIGKILL' }],
+  ['kill -KILL 0', { status: 'cancelled' }],
+])('a manager reports the result of an agent that ended without a manager, with: %s', async (end, expected) => {
+  bed.ocfAgent('Slow', `${awaitingGo()}; ${end}`);
   await crashWhileRunning('Slow', 600_000);
-  const { executor } = bed.agents();
-  const leftovers = await executor.sweepLeftovers(50);
-  expect(leftovers).toMatchObject([{ pid: Number(bed.read('pid')), outcome: 'killed' }]);
+  writeFileSync(bed.path('go'), '');
+  await until('the agent has ended', () => !isAlive(Number(bed.read('pid'))));
+  expect(await (await inherit('Slow')).result).toMatchObject(expected);
+});
+
+test('a restarted manager kills an agent at its original timeout, and reports that even if it exits with 0', async () => {
+  bed.ocfAgent('Slow', `trap 'exit 0' TERM; ${awaitingGo()}`);
+  await crashWhileRunning('Slow', 2000);
+  expect(await (await inherit('Slow')).result).toMatchObject({ status: 'timed-out' });
+  await until('the agent has ended', () => !isAlive(Number(bed.read('pid'))));
+});
+
+test('a restarted manager kills a leftover probe', async () => {
+  bed.ocfAgent('Slow', awaitingGo());
+  await crashWhileRunning('Slow', 600_000, 'monitor');
+  expect(await bed.agents().executor.sweepLeftovers([])).toEqual([]);
   expect(isAlive(Number(bed.read('pid')))).toBe(false);
 });
 
@@ -453,13 +486,13 @@ test.each<[string, 'fails' | 'is trusted']>([
   expect(await run('monitor', '0', 'other')).toMatchObject({ exitCode: 0 });
 });
 
-test('a resource does not count as running after a migration whose manager crashed, however often managers restart', async () => {
-  bed.ocfAgent('Guest', `[ $1 != migrate_to ] || { echo $$ > ${bed.path('pid')}; exec sleep 600; }`);
+test.each([0, 1])('a monitor follows the exit code %i of a migration whose manager crashed', async (exitCode) => {
+  bed.ocfAgent('Guest', `[ $1 != migrate_to ] || { ${awaitingGo()}; exit ${exitCode}; }`);
   await crashWhileRunning('Guest', 600_000, 'migrate_to');
-  await bed.agents().executor.sweepLeftovers(50);
-  const { executor } = bed.agents();
-  expect(await executor.sweepLeftovers(50)).toEqual([]);
-  expect(await executor.execute(bed.request('Guest', 'monitor'))).toMatchObject({ status: 'done', exitCode: 1 });
+  const { result } = await inherit('Guest', 'migrate_to');
+  writeFileSync(bed.path('go'), '');
+  await result;
+  expect(await bed.agents().executor.execute(bed.request('Guest', 'monitor'))).toMatchObject({ exitCode });
 });
 
 test('does not launch a migration that it cannot record', async () => {

@@ -126,7 +126,7 @@ async function run(behaviour: Behaviour, isBuiltIn: (index: number) => boolean):
     if (step === 'restart the manager') {
       await agents.close();
       agents = newManager();
-      await agents.executor.sweepLeftovers(0);
+      await agents.executor.sweepLeftovers([]);
     } else if (typeof step === 'object' && 'shell' in step) shell(step.shell);
     else {
       const result = await execute(

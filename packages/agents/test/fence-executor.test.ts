@@ -206,7 +206,7 @@ test.each([
   ['lets a fabric agent finish', 'off', true, 'finished'],
 ] as const)('a restarted manager %s of its predecessor', async (_, action, isFabric, outcome) => {
   const waits = `echo $$ > ${bed.path('pid')}; while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done`;
-  bed.fenceAgent('fence_test', script(waits));
+  bed.fenceAgent('fence_test', script(`${waits}; printf finished > ${bed.path('end')}`));
   const request = bed.fenceRequest('fence_test', action, { isFabric, timeoutMs: 600_000 });
   const program = fileURLToPath(new URL('crashing-manager.ts', import.meta.url));
   const manager = spawn(process.execPath, [
@@ -221,11 +221,9 @@ test.each([
   await once(manager, 'exit');
   const { executor } = bed.agents();
   bed.ocfAgent('Go', `touch ${bed.path('go')}`);
-  const [leftovers] = await Promise.all([
-    executor.sweepLeftovers(60_000),
-    executor.execute(bed.request('Go', 'start')),
-  ]);
-  expect(leftovers).toMatchObject([{ pid: Number(bed.read('pid')), action, outcome }]);
+  await Promise.all([executor.sweepLeftovers([]), executor.execute(bed.request('Go', 'start'))]);
+  expect(bed.read('end') || 'killed').toBe(outcome);
+  expect(isAlive(Number(bed.read('pid')))).toBe(false);
 });
 
 test('times out if the launch of the agent hangs', async () => {

@@ -64,12 +64,15 @@ export type WitnessAnswer =
 
 /** Replaces one of the files that a manager keeps for the next one; see `member/checkpoint/checkpoint.ts`. */
 export interface CheckpointWrite {
-  readonly file: 'note' | 'state';
-  readonly text: string;
+  readonly file: 'note' | 'state' | `operation-${string}`;
+  /** `null` removes the file. */
+  readonly text: string | null;
 }
 
 /** The files that earlier managers have written since the host booted, each `null` if it is missing. */
-export interface InheritedCheckpoint extends Readonly<Record<CheckpointWrite['file'], string | null>> {
+export interface InheritedCheckpoint extends Readonly<Record<'note' | 'state', string | null>> {
+  /** The texts of the `operation-*` files. */
+  readonly operations: readonly string[];
   /** Added to a time in the note, it gives that time on this manager's monotonic clock. */
   readonly clockShiftMs: number;
 }
@@ -198,8 +201,8 @@ export type InputBody =
     }
   /** All current warnings about the secrets, which are replicated outside the cluster state. */
   | { readonly type: 'secret-warnings'; readonly warnings: readonly SecretWarning[] }
-  /** The agent processes that a previous manager left running have ended. */
-  | { readonly type: 'swept' }
+  /** The previous manager's agents have ended, except for the `inheritedOperations` that it had `launched`. */
+  | { readonly type: 'swept'; readonly launched: readonly string[] }
   /**
    * A local agent writes attributes. Answered by {@link Effects.attributesWritten}, unless the cluster is partitioned
    * meanwhile.
@@ -229,6 +232,8 @@ export type Write =
 /** Work for the resource agents of this node. */
 export type ResourceAgentWork =
   | { readonly type: 'execute'; readonly operation: OperationInFlight }
+  /** Follows an operation that a previous manager launched. It ends as `cancelled` if that manager's exit cut it off. */
+  | { readonly type: 'resume'; readonly operation: OperationInFlight }
   | { readonly type: 'schedule'; readonly operation: OperationInFlight }
   /** Cancels the operation. Its result is reported as usual, with the status `cancelled`. */
   | { readonly type: 'cancel'; readonly operationId: string }

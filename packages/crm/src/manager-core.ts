@@ -75,13 +75,16 @@ export class ManagerCore {
   constructor(options: ManagerCoreOptions) {
     this.#options = options;
     this.#replica = new Replica(options.self, options.environment, options.recovered);
-    this.#localWork = new LocalWorkHandler(options.self.name);
+    this.#localWork = new LocalWorkHandler(options.self.name, options.checkpoint);
     this.#alerting = new Alerting(options.self.name);
     this.#checkpoint = new Checkpoint(options, this.#replica, this.#ring, this.#localWork);
     this.#writeHold = new WriteHold(this.#replica, this.#ring, options.environment);
     this.#disk = new DiskHandler(options, this.#replica.state, () => this.#isWriteHeld);
     const isLeaving = () => this.#shutdown.isRequested;
-    this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk, isLeaving);
+    this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk, {
+      isLeaving,
+      operations: this.#localWork.operations,
+    });
     this.#fitness = new FitnessTests({
       self: options.self.name,
       replica: this.#replica,
@@ -236,6 +239,7 @@ export class ManagerCore {
       case 'client-probe':
         return this.#reports.probes.take(input, this.#epochMs);
       case 'swept':
+        this.#localWork.resume(input.launched, this.#effects);
         return this.#reports.noteSwept(this.#effects);
       case 'unreadable-message':
         return this.#ring.noteUnreadable(this.#replica.nameOf(input.node), input.reason, this.#effects);
@@ -616,6 +620,11 @@ export class ManagerCore {
     const { name } = this.#options.self;
     const isCaughtUp = isNodeOnline(state, name);
     return isPrimary && isCaughtUp && configuration !== null && isMembershipDurableFor(state, configuration, name);
+  }
+
+  /** The ids of the previous manager's operations that the sweep must spare. Read this before the first step. */
+  get inheritedOperations(): readonly string[] {
+    return this.#localWork.operations.running.map(({ operationId }) => operationId);
   }
 
   /** Why this member cannot trust its replica, or `null`. */

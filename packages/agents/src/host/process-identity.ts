@@ -3,11 +3,11 @@
  *
  * Reads `/proc` as described in proc(5).
  */
+import { setTimeout as delay } from 'node:timers/promises';
 import { readProcessStrings } from './host-files.ts';
 import { listKernelDirectory, readKernelFile } from './kernel-files.ts';
 
-/** USER_HZ, the unit of process times in `/proc`. It is always 100 on Linux. */
-const TICKS_PER_SECOND = 100;
+const POLL_MS = 20;
 const SCHED_OTHER = 0;
 // Field indexes in `/proc/PID/stat`, counted after the command name. That name is in parentheses and may contain any
 // character.
@@ -58,10 +58,20 @@ export function isSameProcessAlive(pid: number, startTicks: number): boolean {
   return identity !== null && identity.startTicks === startTicks && !identity.isZombie;
 }
 
-/** Milliseconds since the process of `identity` started. */
-export function processAgeMs(identity: ProcessIdentity): number {
-  const uptimeSeconds = Number(readKernelFile('/proc/uptime').split(' ', 1)[0]);
-  return Math.max(0, (uptimeSeconds - identity.startTicks / TICKS_PER_SECOND) * 1000);
+/** Resolves when processes that are not children of this one have all exited, or after `limitMs`. Tells if they have. */
+export async function exitOf(
+  processes: readonly Pick<ProcessIdentity, 'pid' | 'startTicks'>[],
+  limitMs = Number.POSITIVE_INFINITY,
+): Promise<boolean> {
+  for (
+    let waitedMs = 0;
+    processes.some(({ pid, startTicks }) => isSameProcessAlive(pid, startTicks));
+    waitedMs += POLL_MS
+  ) {
+    if (waitedMs >= limitMs) return false;
+    await delay(POLL_MS);
+  }
+  return true;
 }
 
 /** Returns the session leader whose environment contains `variable=value`, or `null`. */

@@ -7,14 +7,15 @@
  * because a daemon that it started may keep the pipes open forever.
  */
 
-import { closeSync, readSync } from 'node:fs';
+import { closeSync, constants, openSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
+import { constants as system } from 'node:os';
 import { errorMessage, type MonotonicClock } from '@nyx/foundation';
-import { readKernelFile } from '../host/kernel-files.ts';
-import { hasOrdinaryScheduling, sendSignal } from '../host/process-identity.ts';
+import { readKernelFile, readKernelLink } from '../host/kernel-files.ts';
+import { exitOf, hasOrdinaryScheduling, type ProcessIdentity, sendSignal } from '../host/process-identity.ts';
 import type { OutputReader } from './agent-log.ts';
 import type { PipePool } from './pipe-pool.ts';
-import type { Pipe, ProcessEnd, StartProcess } from './start-process.ts';
+import type { ProcessEnd, StartProcess } from './start-process.ts';
 
 const GRACE_MAX_MS = 2000;
 /** How long to wait for a process to exit after SIGKILL before reporting it as stuck. */
@@ -25,12 +26,26 @@ const SLOW_READ_MS = 10;
 const DRAIN_BYTES_MAX = 1 << 20;
 const READ_BYTES = 65_536;
 const DEFAULT_OUTPUT_BYTES_MAX = 65_536;
+const NO_OUTPUT = new Uint8Array();
 
 /**
  * The shell gives up the manager's protection from the OOM killer, joins the cgroup and then execs the agent. So neither
  * the agent nor its service ever runs with that protection, or outside the cgroup.
  */
 const PREPARING_SCRIPT = '{ echo 0 >/proc/self/oom_score_adj; echo 0 >"$0"; } 2>/dev/null; exec "$@"';
+
+/**
+ * This shell stays the agent's parent, so that the agent can outlive the manager. It keeps the read ends of the output
+ * pipes open, or the agent's next line would kill it with SIGPIPE. It appends the exit status to a file, because the next
+ * manager cannot wait for a process that is not its child. After SIGTERM, the first status in the file is that signal's.
+ */
+const RECORDING_SCRIPT = `trap 'echo 143 >>"$0"' TERM
+exec 5>&2 2>/dev/null
+command exec 3</proc/self/fd/1 4</proc/self/fd/5
+(exec "$@" 2>&5 3<&- 4<&- 5>&-)
+set -- $?
+echo $1 >>"$0"
+exit $1`;
 
 export interface AgentProcessRequest {
   readonly file: string;
@@ -49,6 +64,8 @@ export interface AgentProcessRequest {
   readonly openReader?: () => OutputReader;
   /** The `cgroup.procs` file of the cgroup for the process and all its descendants. */
   readonly joinGroup?: string;
+  /** Lets the process outlive the manager. Its exit status is appended to this file, as a shell reports it. */
+  readonly statusFile?: string;
 }
 
 /** How the process ended. `stuck` means that it survived SIGKILL. */
@@ -88,8 +105,15 @@ function commandLine(request: AgentProcessRequest): [file: string, args: string[
   const losesProtection = request.file.includes('/') && Number(readKernelFile('/proc/self/oom_score_adj')) !== 0;
   if (losesProtection || request.joinGroup !== undefined)
     command.unshift('/bin/sh', '-c', PREPARING_SCRIPT, request.joinGroup ?? '/dev/null');
+  if (request.statusFile !== undefined) command.unshift('/bin/sh', '-c', RECORDING_SCRIPT, request.statusFile);
   const [file = request.file, ...args] = command;
   return [file, args];
+}
+
+/** Interprets an exit status as a shell reports it: 128 plus the signal's number, if a signal killed the process. */
+export function endOfShellStatus(status: number): AgentProcessEnd {
+  const [signal] = Object.entries(system.signals).find(([, number]) => status === 128 + number) ?? [];
+  return signal === undefined ? { kind: 'exited', exitCode: status } : { kind: 'signalled', signal };
 }
 
 /** The child's stdout or stderr, of which a bounded tail is kept. */
@@ -101,11 +125,11 @@ class CapturedStream {
   #byteCount = 0;
   #slowRead: NodeJS.Timeout | null = null;
 
-  constructor(pipe: Pipe, bytesMax: number, reader?: OutputReader) {
+  constructor(readFd: number, bytesMax: number, reader?: OutputReader) {
     this.#reader = reader;
     this.tail = new OutputTail(bytesMax);
-    this.#fd = pipe.readFd;
-    this.#socket = new Socket({ fd: pipe.readFd, readable: true, writable: false });
+    this.#fd = readFd;
+    this.#socket = new Socket({ fd: readFd, readable: true, writable: false });
     this.#socket.on('error', () => {});
     this.#socket.on('data', (chunk: Buffer) => {
       this.#add(chunk);
@@ -154,7 +178,8 @@ class CapturedStream {
 class RunningProcess implements AgentProcess {
   readonly outcome: Promise<AgentProcessOutcome>;
   readonly #pid: number | undefined;
-  readonly #streams: readonly [CapturedStream, CapturedStream];
+  readonly #streams: readonly CapturedStream[];
+  readonly #isRecorded: boolean;
   readonly #clock: MonotonicClock;
   readonly #startedMs: number;
   readonly #timers = new Set<NodeJS.Timeout>();
@@ -165,11 +190,16 @@ class RunningProcess implements AgentProcess {
     pid: number | undefined,
     ended: Promise<ProcessEnd>,
     startedMs: number,
-    streams: readonly [CapturedStream, CapturedStream],
-    { timeoutMs, knowsTimeout = false }: AgentProcessRequest,
+    streams: readonly CapturedStream[],
+    {
+      timeoutMs,
+      knowsTimeout = false,
+      statusFile,
+    }: Pick<AgentProcessRequest, 'timeoutMs' | 'knowsTimeout' | 'statusFile'>,
     surroundings: AgentProcessContext,
   ) {
     this.#streams = streams;
+    this.#isRecorded = statusFile !== undefined;
     this.#clock = surroundings.clock;
     this.#startedMs = startedMs;
     this.outcome = new Promise((resolve) => {
@@ -212,30 +242,23 @@ class RunningProcess implements AgentProcess {
       // The operation timed out or was canceled, so kill the rest of the process group too.
       if (this.#pid !== undefined) sendSignal(-this.#pid, 'SIGKILL');
       this.#finish({ kind: this.#ending, stuck: false });
-    } else if (end.exitCode !== null) this.#finish({ kind: 'exited', exitCode: end.exitCode });
-    else this.#finish({ kind: 'signalled', signal: end.signal ?? 'unknown' });
+    } else if (end.exitCode === null) this.#finish({ kind: 'signalled', signal: end.signal ?? 'unknown' });
+    else this.#finish(this.#isRecorded ? endOfShellStatus(end.exitCode) : { kind: 'exited', exitCode: end.exitCode });
   }
 
   #finish(end: AgentProcessEnd): void {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers.clear();
-    const [stdout, stderr] = this.#streams;
-    stdout.drainAndClose();
-    stderr.drainAndClose();
-    this.#settle({
-      end,
-      stdout: stdout.tail.bytes(),
-      stderr: stderr.tail.bytes(),
-      durationMs: this.#clock.nowMs() - this.#startedMs,
-    });
+    for (const stream of this.#streams) stream.drainAndClose();
+    const [stdout = NO_OUTPUT, stderr = NO_OUTPUT] = this.#streams.map(({ tail }) => tail.bytes());
+    this.#settle({ end, stdout, stderr, durationMs: this.#clock.nowMs() - this.#startedMs });
   }
 }
 
 const notStarted = (error: unknown): AgentProcessEnd => ({ kind: 'not-started', reason: errorMessage(error) });
 
 function neverRan(end: AgentProcessEnd): AgentProcess {
-  const none = new Uint8Array();
-  return { outcome: Promise.resolve({ end, stdout: none, stderr: none, durationMs: 0 }), cancel() {} };
+  return { outcome: Promise.resolve({ end, stdout: NO_OUTPUT, stderr: NO_OUTPUT, durationMs: 0 }), cancel() {} };
 }
 
 /**
@@ -253,7 +276,7 @@ export async function startAgentProcess(
   try {
     const capture = async (bytesMax: number): Promise<[stream: CapturedStream, writeFd: number]> => {
       const pipe = await pipes.openOutput();
-      const stream = new CapturedStream(pipe, bytesMax, request.openReader?.());
+      const stream = new CapturedStream(pipe.readFd, bytesMax, request.openReader?.());
       childFds.push(pipe.writeFd);
       streams.push(stream);
       return [stream, pipe.writeFd];
@@ -276,6 +299,33 @@ export async function startAgentProcess(
   } finally {
     for (const fd of childFds) closeSync(fd);
   }
+}
+
+/**
+ * Enforces the remaining timeout of a process that a previous manager started. Any exit of its own is reported as code 0;
+ * its `statusFile` has the real one. Its output is read again, and is discarded if `openReader` is `null`.
+ */
+export function adoptAgentProcess(
+  process: ProcessIdentity,
+  remainingMs: number,
+  openReader: (() => OutputReader) | null,
+  surroundings: AgentProcessContext,
+): AgentProcess {
+  const pathOf = (fd: number) => `/proc/${process.pid}/fd/${fd}` as const;
+  // Only the recording shell holds read ends. A command of a built-in agent has other files at these descriptors.
+  const isRecorded = readKernelLink(pathOf(3)) === readKernelLink(pathOf(1));
+  const streams = (isRecorded ? [3, 4] : []).map(pathOf).flatMap((path) => {
+    try {
+      const readFd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+      return [new CapturedStream(readFd, openReader ? DEFAULT_OUTPUT_BYTES_MAX : 0, openReader?.())];
+    } catch {
+      // The process has just exited.
+      return [];
+    }
+  });
+  const ended = exitOf([process]).then(() => ({ error: null, exitCode: 0, signal: null }));
+  const limits = { timeoutMs: Math.max(0, remainingMs), knowsTimeout: true };
+  return new RunningProcess(process.pid, ended, surroundings.clock.nowMs(), streams, limits, surroundings);
 }
 
 /** Keeps only the last bytes of a stream, which bounds the memory that an agent's output can use. */

@@ -5,14 +5,7 @@
  * The guarantees are documented on the `AgentExecutor` interface.
  */
 import { assert, printableMessage, t, type WallClock } from '@nyx/foundation';
-import type {
-  AgentExecutor,
-  DeathDetection,
-  LeftoverOperation,
-  OperationRequest,
-  OperationResult,
-  RecurringReport,
-} from '../contract.ts';
+import type { AgentExecutor, DeathDetection, OperationRequest, OperationResult, RecurringReport } from '../contract.ts';
 import { alignedWaitMs, impliedMonitorCode } from '../core/monitor-timing.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { isRecurringFailure, recurringReportCause } from '../core/recurring-report.ts';
@@ -59,6 +52,8 @@ export interface DeathWatch {
 /** The executor's dependencies. */
 export interface AgentExecutorParts {
   readonly classOf: (agent: string) => ResourceAgentClass;
+  /** Follows the operations that a previous manager began. */
+  readonly inherited: ResourceAgentClass;
   readonly records: OperationRecords;
   readonly testLaunch: AgentExecutor['testLaunch'];
   readonly deathWatch: DeathWatch;
@@ -214,8 +209,8 @@ export class NodeAgentExecutor implements AgentExecutor {
     return this.#parts.testLaunch();
   }
 
-  sweepLeftovers(waitMs: number): Promise<readonly LeftoverOperation[]> {
-    return this.#parts.records.sweep(waitMs);
+  sweepLeftovers(spared: readonly string[]): Promise<readonly string[]> {
+    return this.#parts.records.sweep(spared);
   }
 
   async close(): Promise<void> {
@@ -251,7 +246,7 @@ export class NodeAgentExecutor implements AgentExecutor {
   }
 
   #run(lane: Lane, request: OperationRequest): Promise<OperationResult> {
-    const run = this.#runInTurn(request);
+    const run = request.isInherited ? this.#parts.inherited.run(request) : this.#runInTurn(request);
     lane.run = run;
     return run.outcome.then((outcome) => {
       lane.run = null;

@@ -6,6 +6,8 @@
  * in between, the process is found by a marker in its environment. Records are stored under `/run`, so like the
  * processes they do not survive a reboot.
  *
+ * A record is one line of JSON. The shell around an agent script appends the exit status (`agent-process.ts`).
+ *
  * The record of an interrupted operation lists the killed processes, and is kept until all of them have exited.
  */
 
@@ -14,13 +16,13 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@nyx/foundation';
 import { ensureOwnDirectorySync, replaceFileSync } from '@nyx/foundation/files';
-import type { LeftoverOperation, OperationRequest } from '../contract.ts';
+import type { OperationRequest } from '../contract.ts';
 import {
+  exitOf,
   findSessionLeader,
   isSameProcessAlive,
   livingProcesses,
   type ProcessIdentity,
-  processAgeMs,
   processIdentity,
   sendSignal,
 } from '../host/process-identity.ts';
@@ -30,10 +32,11 @@ export const OPERATION_MARKER = 'NYX_OPERATION';
 
 const FORMAT = 1;
 const SUFFIX = '.json';
-const POLL_MS = 20;
+/** How long the sweep waits for a process that may finish, but whose operation is not resumed. */
+const SWEEP_MS = 30_000;
 const KILL_WAIT_MS = 5000;
 /** Actions without side effects. It does not matter if their processes outlive the operation. */
-const READ_ONLY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'validate-all', 'meta-data']);
+export const READ_ONLY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'validate-all', 'meta-data']);
 
 type KilledProcess = Pick<ProcessIdentity, 'pid' | 'startTicks'>;
 
@@ -49,8 +52,8 @@ interface StoredOperation {
   readonly resource: string;
   readonly agent: string;
   readonly action: string;
-  /** How long after its start the process may keep running without its manager. */
-  readonly timeoutMs: number;
+  /** Until when the process may keep running without its manager, on the host's monotonic clock. */
+  readonly deadlineMs: number;
   readonly pid: number | null;
   readonly startTicks: number | null;
   /** The killed processes; set once the operation has been interrupted. */
@@ -60,7 +63,17 @@ interface StoredOperation {
 /** The fields recorded for an operation of a resource agent or fence agent. */
 export type RecordedOperation = Pick<OperationRequest, 'operationId' | 'resource' | 'agent' | 'action' | 'timeoutMs'>;
 
-const pause = (durationMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, durationMs));
+/** The record of an operation that a previous manager began. */
+export interface InheritedRecord extends Pick<RunRecord, 'marker' | 'stored'> {
+  /** Its process, if that was still running during the sweep. */
+  readonly process: ProcessIdentity | null;
+  /** The time until its timeout; negative once that has expired. */
+  remainingMs(): number;
+  /** The exit status of its agent script, or `null` if none is recorded. */
+  exitStatus(): number | null;
+}
+
+const hostClockMs = (): number => Number(process.hrtime.bigint()) / 1e6;
 
 function isStoredOperation(value: unknown): value is StoredOperation {
   const stored = value as Partial<Record<keyof StoredOperation, unknown>> | null;
@@ -69,7 +82,7 @@ function isStoredOperation(value: unknown): value is StoredOperation {
     typeof stored === 'object' &&
     stored?.format === FORMAT &&
     [stored.operationId, stored.resource, stored.agent, stored.action].every((field) => typeof field === 'string') &&
-    typeof stored.timeoutMs === 'number' &&
+    typeof stored.deadlineMs === 'number' &&
     isNumberOrNull(stored.pid) &&
     isNumberOrNull(stored.startTicks) &&
     (stored.killed === undefined || Array.isArray(stored.killed))
@@ -86,7 +99,8 @@ function killGroup(pid: number): readonly KilledProcess[] {
     .map(({ pid: member, startTicks }) => ({ pid: member, startTicks }));
 }
 
-const writeStored = (path: string, stored: StoredOperation): void => replaceFileSync(path, JSON.stringify(stored));
+const writeStored = (path: string, stored: StoredOperation): void =>
+  replaceFileSync(path, `${JSON.stringify(stored)}\n`);
 
 /** Thrown if an operation's record cannot be written. No process may be started without a record. */
 export class RecordNotWritten extends Error {
@@ -96,16 +110,17 @@ export class RecordNotWritten extends Error {
 /** The on-disk record of one operation. */
 export class RunRecord {
   /** The value of {@link OPERATION_MARKER} in the environment of the process. */
-  readonly marker = randomUUID();
-  readonly #path: string;
+  readonly marker: string = randomUUID();
+  readonly path: string;
   #stored: StoredOperation;
 
   constructor(directory: string, request: RecordedOperation) {
-    this.#path = join(directory, this.marker + SUFFIX);
+    this.path = join(directory, this.marker + SUFFIX);
     const { operationId, resource, agent, action, timeoutMs } = request;
-    this.#stored = { format: FORMAT, operationId, resource, agent, action, timeoutMs, pid: null, startTicks: null };
+    const deadlineMs = hostClockMs() + timeoutMs;
+    this.#stored = { format: FORMAT, operationId, resource, agent, action, deadlineMs, pid: null, startTicks: null };
     try {
-      writeStored(this.#path, this.#stored);
+      writeStored(this.path, this.#stored);
     } catch (cause) {
       const { code = String(cause) } = cause as NodeJS.ErrnoException;
       throw new RecordNotWritten(t`cannot write to ${directory} (${code})`, { cause });
@@ -119,7 +134,7 @@ export class RunRecord {
   started(pid: number): void {
     this.#stored = { ...this.#stored, pid, startTicks: processIdentity(pid)?.startTicks ?? null };
     try {
-      writeStored(this.#path, this.#stored);
+      writeStored(this.path, this.#stored);
     } catch {
       // The process is already running, so the operation must go on. A restarted manager finds it by its marker.
     }
@@ -131,6 +146,8 @@ export class OperationRecords {
   readonly #own = new Set<string>();
   /** The records of interrupted operations, by file name. */
   readonly #interrupted = new Map<string, StoredOperation>();
+  /** By operation ID. */
+  readonly #inherited = new Map<string, InheritedRecord>();
 
   constructor(directory: string) {
     this.#directory = directory;
@@ -148,7 +165,8 @@ export class OperationRecords {
    * Ends the record of an operation. `isInterrupted` means that its process did not exit on its own: the rest of the
    * process group is then killed, and the operation stays {@link unfinished} until all members have exited.
    */
-  end({ marker, stored }: RunRecord, isInterrupted = false): void {
+  end({ marker, stored }: RunRecord | InheritedRecord, isInterrupted = false): void {
+    this.#inherited.delete(stored.operationId);
     this.#retire(marker + SUFFIX, stored, isInterrupted && stored.pid !== null ? killGroup(stored.pid) : []);
   }
 
@@ -188,44 +206,51 @@ export class OperationRecords {
   }
 
   /** See {@link AgentExecutor.sweepLeftovers}. Skips the records of this manager's own operations. */
-  async sweep(waitMs: number): Promise<LeftoverOperation[]> {
+  async sweep(spared: readonly string[]): Promise<readonly string[]> {
     const names = readdirSync(this.#directory).filter((name) => !this.#own.has(name));
-    const swept = names.map((name) => (name.endsWith(SUFFIX) ? this.#sweepOne(name, waitMs) : this.#discard(name)));
-    return (await Promise.all(swept)).filter((leftover) => leftover !== null);
+    for (const name of names) if (name.endsWith('.new')) rmSync(join(this.#directory, name), { force: true });
+    const ids = new Set(spared);
+    await Promise.all(names.filter((name) => name.endsWith(SUFFIX)).map((name) => this.#sweepOne(name, ids)));
+    return [...this.#inherited.keys()];
   }
 
-  async #discard(name: string): Promise<null> {
-    if (name.endsWith('.new')) rmSync(join(this.#directory, name), { force: true });
-    return null;
+  /** Returns the record of an operation that the sweep has spared. It stays on disk until {@link end}. */
+  inherited(operationId: string): InheritedRecord | undefined {
+    return this.#inherited.get(operationId);
   }
 
-  async #sweepOne(name: string, waitMs: number): Promise<LeftoverOperation | null> {
-    const stored = readStored(join(this.#directory, name));
-    const identity = stored && !stored.killed ? await identify(stored, name.slice(0, -SUFFIX.length)) : null;
-    let killed = stored?.killed?.filter(isAlive) ?? [];
-    let outcome: LeftoverOperation['outcome'] = identity ? 'finished' : 'gone';
-    if (
-      stored &&
-      identity &&
-      !(await exitWithin([identity], Math.min(waitMs, stored.timeoutMs - processAgeMs(identity))))
-    ) {
-      killed = [...killGroup(identity.pid)];
-      outcome = 'killed';
+  async #sweepOne(name: string, spared: ReadonlySet<string>): Promise<void> {
+    const path = join(this.#directory, name);
+    const { stored } = readRecord(path);
+    if (!stored || stored.killed) return this.#retire(name, stored, stored?.killed?.filter(isAlive) ?? []);
+    const marker = name.slice(0, -SUFFIX.length);
+    const found = await identify(stored, marker);
+    const remainingMs = (): number => stored.deadlineMs - hostClockMs();
+    if (spared.has(stored.operationId)) {
+      this.#own.add(name);
+      this.#inherited.set(stored.operationId, {
+        marker,
+        stored: { ...stored, pid: found?.pid ?? null },
+        process: found,
+        remainingMs,
+        exitStatus: () => readRecord(path).exitStatus,
+      });
+      return;
     }
-    if (!(await exitWithin(killed, KILL_WAIT_MS))) outcome = 'stuck';
+    const waitMs = READ_ONLY_ACTIONS.has(stored.action) ? 0 : Math.min(SWEEP_MS, remainingMs());
+    const killed = found && !(await exitOf([found], waitMs)) ? killGroup(found.pid) : [];
+    await exitOf(killed, KILL_WAIT_MS);
     this.#retire(name, stored, killed.filter(isAlive));
-    if (!stored) return null;
-    const { operationId, resource, agent, action } = stored;
-    return { operationId, resource, agent, action, pid: (identity ?? killed[0])?.pid ?? null, outcome };
   }
 }
 
-function readStored(path: string): StoredOperation | null {
+function readRecord(path: string): { readonly stored: StoredOperation | null; readonly exitStatus: number | null } {
   try {
-    const value: unknown = JSON.parse(readFileSync(path, 'utf8'));
-    return isStoredOperation(value) ? value : null;
+    const [json = '', status] = readFileSync(path, 'utf8').split('\n');
+    const value: unknown = JSON.parse(json);
+    return { stored: isStoredOperation(value) ? value : null, exitStatus: status ? Number(status) : null };
   } catch {
-    return null;
+    return { stored: null, exitStatus: null };
   }
 }
 
@@ -233,12 +258,4 @@ function readStored(path: string): StoredOperation | null {
 async function identify(stored: StoredOperation, marker: string): Promise<ProcessIdentity | null> {
   if (stored.pid === null || stored.startTicks === null) return findSessionLeader(OPERATION_MARKER, marker);
   return isSameProcessAlive(stored.pid, stored.startTicks) ? processIdentity(stored.pid) : null;
-}
-
-async function exitWithin(processes: readonly KilledProcess[], limitMs: number): Promise<boolean> {
-  for (let waitedMs = 0; processes.some(isAlive); waitedMs += POLL_MS) {
-    if (waitedMs >= limitMs) return false;
-    await pause(POLL_MS);
-  }
-  return true;
 }

@@ -20,7 +20,7 @@ import {
   startAgentProcess,
 } from './agent-process.ts';
 import { type GroupProcesses, verifyWithCgroup } from './cgroup-verification.ts';
-import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
+import { OPERATION_MARKER, type OperationRecords, READ_ONLY_ACTIONS } from './operation-records.ts';
 
 const METADATA_BYTES_MAX = 1 << 20;
 
@@ -75,7 +75,8 @@ export const afterEarlierSteps = <Ending extends Pick<RunOutcome, 'status'>>(
     ? { ...ending, status: 'error' }
     : ending;
 
-function runOutcome(request: OperationRequest, outcome: AgentProcessOutcome): RunOutcome {
+/** Returns the outcome of an operation that consists of one agent process. */
+export function runOutcome(request: OperationRequest, outcome: AgentProcessOutcome): RunOutcome {
   const { end, ...rest } = outcome;
   const described = describeEnd(end, request);
   const secrets = secretValues(request);
@@ -155,6 +156,7 @@ export const programClass = (
             environment: convention.environment(request, agent, base),
             timeoutMs: request.timeoutMs,
             knowsTimeout: true,
+            ...(READ_ONLY_ACTIONS.has(request.action) ? {} : { statusFile: record.path }),
             ...(group === null ? {} : { joinGroup: group }),
             ...(request.action === 'meta-data'
               ? { stdoutBytesMax: METADATA_BYTES_MAX }

@@ -64,7 +64,7 @@ export class UnfinishedMigrations implements ResourceAgentClass {
   async #migrate(steps: OperationSteps, record: string): Promise<RunOutcome> {
     const wasUnfinished = existsSync(record);
     try {
-      replaceFileSync(record, '');
+      if (!wasUnfinished) replaceFileSync(record, '');
     } catch (error) {
       const { code = String(error) } = error as NodeJS.ErrnoException;
       return withoutRun('not-launched', t`cannot write to ${this.#directory} (${code})`);

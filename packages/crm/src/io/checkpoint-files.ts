@@ -3,7 +3,7 @@
  * synchronous, because the directory is in memory and the manager must not act before they are complete.
  */
 
-import { readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage, type Log, type MonotonicClock } from '@nyx/foundation';
 import { replaceFileSync } from '@nyx/foundation/files';
@@ -12,6 +12,8 @@ import type { CheckpointWrite, InheritedCheckpoint } from '../effects.ts';
 const FORMAT = '1';
 /** The format, the origin of the writer's monotonic clock on the host's monotonic clock, and the text. */
 const CONTENT = /^(\S+) (\S+)\n(.*)$/s;
+/** A name that ends in `.new` belongs to an unfinished write. */
+const OPERATION_FILE = /^checkpoint-operation-(.+)(?<!\.new)$/;
 
 export class CheckpointFiles {
   readonly #directory: string;
@@ -30,7 +32,16 @@ export class CheckpointFiles {
   read(): InheritedCheckpoint {
     const note = this.#read('note');
     const clockShiftMs = note ? note.originMs - this.#originMs : 0;
-    return { note: note?.text ?? null, state: this.#read('state')?.text ?? null, clockShiftMs };
+    const operations = this.#operationIds().flatMap((id) => this.#read(`operation-${id}`)?.text ?? []);
+    return { note: note?.text ?? null, state: this.#read('state')?.text ?? null, operations, clockShiftMs };
+  }
+
+  #operationIds(): readonly string[] {
+    try {
+      return readdirSync(this.#directory).flatMap((name) => OPERATION_FILE.exec(name)?.[1] ?? []);
+    } catch {
+      return [];
+    }
   }
 
   #read(file: CheckpointWrite['file']): { readonly originMs: number; readonly text: string } | null {
@@ -44,6 +55,7 @@ export class CheckpointFiles {
 
   /** Replaces a file. If that fails, it removes the file, so that the next manager never resumes from an outdated one. */
   write({ file, text }: CheckpointWrite): void {
+    if (text === null) return this.#remove(file);
     try {
       replaceFileSync(this.#path(file), `${FORMAT} ${this.#originMs}\n${text}`);
       if (file === 'state') this.#isFailing = false;

@@ -118,9 +118,6 @@ export interface RunningManager extends ClusterService {
   stop(): Promise<void>;
 }
 
-/** How long to wait for agent processes left over from a crashed manager. */
-const SWEEP_MS = 30_000;
-
 /** Starts the manager. Throws a `NyxError` if the configuration file or the state directory is unusable. */
 export async function startManager(options: ManagerOptions): Promise<RunningManager> {
   const manager = new Manager(options, await readOrigin(options));
@@ -246,12 +243,11 @@ class Manager implements RunningManager {
   }
 
   async #sweep(): Promise<void> {
-    try {
-      await this.#options.executor.sweepLeftovers(SWEEP_MS);
-    } catch (error) {
+    const launched = await this.#options.executor.sweepLeftovers(this.#core.inheritedOperations).catch((error) => {
       this.#options.log.log('warn', 'could not check for leftover agent processes', { reason: String(error) });
-    }
-    this.#feed({ type: 'swept' });
+      return [];
+    });
+    this.#feed({ type: 'swept', launched });
   }
 
   #feed(input: InputBody): void {

@@ -53,6 +53,11 @@ export class ResourceAgentRunner {
     switch (work.type) {
       case 'execute':
         return void this.#execute(work.operation);
+      case 'resume': {
+        // The agent has its secrets already, so an unreadable one must not end the operation as `not-launched`.
+        const secretParameters = Object.keys(work.operation.secrets);
+        return void this.#execute({ ...work.operation, secrets: {} }, { isInherited: true, secretParameters });
+      }
       case 'schedule':
         return void this.#schedule(work.operation);
       case 'cancel':
@@ -89,9 +94,9 @@ export class ResourceAgentRunner {
     }
   }
 
-  async #execute(operation: OperationInFlight): Promise<void> {
+  async #execute(operation: OperationInFlight, more: Partial<OperationRequest> = {}): Promise<void> {
     const metadataRead = operation.kind === 'probe' ? this.#readMetadataAgain(operation.agent) : null;
-    const ending = await this.#run(operation);
+    const ending = await this.#run(operation, more);
     if (metadataRead) await within(metadataRead, METADATA_WAIT_MS);
     const detection = this.#detection(operation.resource);
     this.#feed({ type: 'operation-ended', operationId: operation.operationId, detection, ...ending });
@@ -108,7 +113,7 @@ export class ResourceAgentRunner {
     return read;
   }
 
-  async #run(operation: OperationInFlight, more: Partial<OperationRequest> = {}): Promise<Ending> {
+  async #run(operation: OperationInFlight, more: Partial<OperationRequest>): Promise<Ending> {
     let request: OperationRequest;
     try {
       request = { ...(await this.#requestOf(operation)), ...more };

@@ -13,18 +13,20 @@ import {
 } from '@nyx/config';
 import { assertNever, t } from '@nyx/foundation';
 import type { Controller } from '../dc/cycle.ts';
-import type { Effects, Input, InputOf } from '../effects.ts';
+import type { Effects, InheritedCheckpoint, Input, InputOf } from '../effects.ts';
 import type { Consequence, ConsequenceOf } from '../replicated/apply/context.ts';
 import { changedMetadata } from '../replicated/apply/instances/agent-metadata.ts';
 import type { Result, Unfencing } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { type ClusterState, findNode } from '../replicated/state/cluster-state.ts';
+import type { OperationInFlight } from '../replicated/state/instance.ts';
 import { instanceHistory, operationsInFlight } from '../replicated/state/instance-queries.ts';
 import { AttributeHandler } from './attribute-handler.ts';
 import { FenceAgentRuns } from './fencing/agent-runs.ts';
 import { HolderWatch } from './fencing/holder-watch.ts';
 import { PowerCheckHandler } from './fencing/power-check-handler.ts';
 import { LaunchRetries } from './launch-retries.ts';
+import { OpenOperations } from './open-operations.ts';
 import { stopRefusal } from './unfit-refusals.ts';
 
 type LocalReport = Input &
@@ -70,9 +72,11 @@ export class LocalWorkHandler {
   readonly #attributes: AttributeHandler;
   readonly powerChecks: PowerCheckHandler;
   readonly launchRetries: LaunchRetries;
+  readonly operations: OpenOperations;
 
-  constructor(self: string) {
+  constructor(self: string, checkpoint: InheritedCheckpoint) {
     this.#self = self;
+    this.operations = new OpenOperations(checkpoint);
     this.#attributes = new AttributeHandler(self);
     this.launchRetries = new LaunchRetries(self);
     this.powerChecks = new PowerCheckHandler(self);
@@ -86,20 +90,16 @@ export class LocalWorkHandler {
     switch (consequence.type) {
       case 'execute': {
         const { operation } = consequence;
-        if (operation.kind === 'migrateTo' && operation.migration !== null)
-          this.#sending.set(operation.operationId, {
-            resource: operation.resource,
-            target: operation.migration.target,
-          });
-        this.launchRetries.noteOperation(operation);
+        this.#noteOperation(operation);
         const exitReason = stopRefusal(replica, operation);
         if (exitReason !== null) {
           const ending = { status: 'not-launched', exitCode: 1, exitReason, durationMs: 0, detection: null } as const;
           effects.send.push({ type: 'result', operationId: operation.operationId, ...ending });
           return;
         }
-        const recurring = operation.kind === 'monitor' && operation.intervalMs > 0;
-        effects.agents.push({ type: recurring ? 'schedule' : 'execute', operation });
+        if (operation.kind === 'monitor' && operation.intervalMs > 0)
+          effects.agents.push({ type: 'schedule', operation });
+        else this.operations.begin(operation, effects);
         return;
       }
       case 'cancel-recurring': {
@@ -121,6 +121,18 @@ export class LocalWorkHandler {
         return;
       }
     }
+  }
+
+  /** Takes over the operations that the previous manager had launched. */
+  resume(launched: readonly string[], effects: Effects): void {
+    this.operations.resume(launched, effects);
+    for (const operation of this.operations.all) this.#noteOperation(operation);
+  }
+
+  #noteOperation(operation: OperationInFlight): void {
+    const { kind, operationId, resource, migration } = operation;
+    if (kind === 'migrateTo' && migration) this.#sending.set(operationId, { resource, target: migration.target });
+    this.launchRetries.noteOperation(operation);
   }
 
   /**
@@ -151,8 +163,7 @@ export class LocalWorkHandler {
         this.#sending.delete(input.operationId);
         const wasCanceled = this.#canceledMigrations.delete(input.operationId) && result.status === 'cancelled';
         const exitReason = sent && wasCanceled ? t`the migration target ${sent.target} was fenced` : result.exitReason;
-        effects.send.push({ type: 'result', ...result, exitReason, ...(sent ? { sent } : {}) });
-        return;
+        return this.operations.end({ type: 'result', ...result, exitReason, ...(sent ? { sent } : {}) }, effects);
       }
       case 'recurring-report': {
         const { type: _, nowMs: _now, epochMs: _epoch, ...report } = input;
@@ -226,6 +237,7 @@ export class LocalWorkHandler {
     const { configuration, state } = replica;
     this.#attributes.follow(replica, effects);
     if (!configuration || !replica.inSync) return;
+    this.operations.follow(replica, effects);
     this.launchRetries.follow(replica, effects);
     this.fenceAgents.follow(replica, effects);
     this.holder.follow(replica, effects);

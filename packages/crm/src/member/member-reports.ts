@@ -11,6 +11,7 @@ import { unrecordedLinks } from '../replicated/state/link-outages.ts';
 import { ClientProbes } from './client-probes.ts';
 import { ClientReach } from './client-reach.ts';
 import type { DiskHandler } from './disk-handler.ts';
+import type { OpenOperations } from './open-operations.ts';
 import type { RingWatch } from './ring-watch.ts';
 
 type Conditions = Required<
@@ -20,6 +21,12 @@ type Conditions = Required<
   >
 > &
   Pick<Observed, 'fileDigest' | 'disk'>;
+
+/** What a member has begun, and reports when it catches up. */
+interface OwnWork {
+  readonly isLeaving: () => boolean;
+  readonly operations: OpenOperations;
+}
 
 export class MemberReports {
   /** This node's own problems and files. `fileDigest` is present once the file was written since the manager started. */
@@ -41,17 +48,19 @@ export class MemberReports {
   readonly #ring: RingWatch;
   readonly #disk: DiskHandler;
   readonly #isLeaving: () => boolean;
-  /** The agents that a previous manager left running have ended. */
+  readonly #operations: OpenOperations;
+  /** The agents that a previous manager left running have ended or are followed. */
   #isSwept = false;
   #sentLinks = '';
   #sentVotes: { readonly epoch: string; readonly ringVotes: number | null } | null = null;
 
-  constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskHandler, isLeaving: () => boolean) {
+  constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskHandler, { isLeaving, operations }: OwnWork) {
     this.#isLeaving = isLeaving;
     this.#self = self;
     this.#replica = replica;
     this.#ring = ring;
     this.#disk = disk;
+    this.#operations = operations;
     this.reach = new ClientReach(self, replica);
     this.probes = new ClientProbes(self, replica);
   }
@@ -124,7 +133,7 @@ export class MemberReports {
     this.catchUp(effects);
   }
 
-  /** Reports that this member has the state, once the state is on disk and this node's old agents have ended. */
+  /** Reports that this member has the state, once the state is on disk and the sweep has ended. */
   catchUp(effects: Effects): void {
     if (!this.#replica.mustCatchUp || !this.#isSwept) return;
     // Only the primary partition writes to disk.
@@ -140,8 +149,10 @@ export class MemberReports {
       epoch: this.#replica.epoch,
       revision,
       diskError,
+      operations: this.#operations.all.map(({ startedSeq: _, ...operation }) => operation),
       ...(this.#isLeaving() && { isLeaving: true }),
     });
+    this.#operations.noteCaughtUp(effects);
     if (Object.values(conditions).some((value) => (Array.isArray(value) ? value.length > 0 : value !== null)))
       this.observe(conditions, effects);
     const { savedDivergence } = this.#disk;

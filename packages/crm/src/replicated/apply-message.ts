@@ -203,7 +203,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   'not-durable': applyNotDurable,
   'secret-unreadable': applySecretUnreadable,
   'caught-up': (context, body) => {
-    applyCaughtUp(context.state, context.sender, context.writer);
+    applyCaughtUp(context, body.operations);
     if (body.isLeaving) resumeLeave(context);
     noteStateWritten(context, body.revision, body.diskError);
     if (body.diskError === null && context.partitionRole === 'primary') noteRecorded(context);

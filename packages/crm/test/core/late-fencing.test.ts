@@ -56,7 +56,10 @@ function setUpAlpha(): { readonly localWork: LocalWorkHandler; readonly replica:
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
-  return { localWork: new LocalWorkHandler('alpha'), replica };
+  return {
+    localWork: new LocalWorkHandler('alpha', { note: null, state: null, operations: [], clockShiftMs: 0 }),
+    replica,
+  };
 }
 
 function begin({ localWork, replica }: ReturnType<typeof setUpAlpha>, incarnation: number, action: string): number {

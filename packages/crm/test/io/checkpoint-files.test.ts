@@ -17,12 +17,14 @@ const HOUR_MS = 3_600_000;
 const manager = (clockAheadMs = 0): CheckpointFiles =>
   new CheckpointFiles(directory, { nowMs: () => performance.now() + clockAheadMs }, silentLog);
 
-test('the next manager reads both files, and can convert times to its own clock', () => {
+test('the next manager reads the remaining files, and can convert times to its own clock', () => {
   const first = manager(HOUR_MS);
   first.write({ file: 'note', text: 'a note' });
   first.write({ file: 'state', text: 'two\nlines' });
+  for (const id of ['a.b-1', 'a.b-2']) first.write({ file: `operation-${id}`, text: id });
+  first.write({ file: 'operation-a.b-1', text: null });
   const { clockShiftMs, ...files } = manager().read();
-  expect(files).toEqual({ note: 'a note', state: 'two\nlines' });
+  expect(files).toEqual({ note: 'a note', state: 'two\nlines', operations: ['a.b-2'] });
   expect(Math.round(clockShiftMs / HOUR_MS)).toBe(-1);
 });
 

@@ -6,7 +6,7 @@ import { decodeMessage, encodeManagerMessage, ManagerFrame, MESSAGE_FORMAT } fro
 import type { MessageBody } from '../../src/replicated/messages/messages.ts';
 
 const messages: readonly MessageBody[] = [
-  { type: 'caught-up', epoch: '7.1/1:2:3', revision: 9, diskError: null },
+  { type: 'caught-up', epoch: '7.1/1:2:3', revision: 9, diskError: null, operations: [] },
   { type: 'durable', commandId: 'ünïcode-1' },
   { type: 'snapshot', epoch: '7.1/1:2:3', part: 0, parts: 2, text: '{"half of a pair":"\ud83d' },
   {

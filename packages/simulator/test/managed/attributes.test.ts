@@ -83,10 +83,10 @@ describe('attributes written by agents', () => {
     cluster.restartManager('node-1');
     cluster.runUntil(() => cluster.host('node-1').manager !== null, 5000, 'a new manager');
     cluster.runFor(2000);
-    expect(cluster.host('node-1').agents?.hasOrphans).toBe(true);
+    expect(cluster.host('node-1').agents?.isBusy).toBe(true);
     const score = attribute('transient', 'master-db', '1');
     cluster.write('node-1', score);
-    expect(cluster.host('node-1').agents?.hasOrphans).toBe(true);
+    expect(cluster.host('node-1').agents?.isBusy).toBe(true);
     expect(cluster.read('node-1', score)).toBe('1');
   });
 

@@ -205,17 +205,6 @@ export type Snapshot = Static<typeof Snapshot>;
 const STATE_WRITE = { epoch: Epoch, revision: Count, diskError: Nullable(Type.String()) };
 
 /**
- * The sender has the state as of `revision`, and the agents that a previous manager left running have ended. In the
- * primary partition the state is also on its disk, unless `diskError` reports a write error.
- */
-export const CaughtUp = Type.Object({
-  type: Type.Literal('caught-up'),
-  ...STATE_WRITE,
-  /** The sender is shutting down, so no plan may see it as an ordinary member. */
-  isLeaving: Type.Optional(Type.Literal(true)),
-});
-
-/**
  * The sender has written the record of this epoch's primary partition to disk, with the state as of `revision`. If the
  * write failed, `diskError` is the error.
  */
@@ -336,6 +325,19 @@ export const Operation = Type.Object({
   ),
 });
 
+/**
+ * The sender has the state as of `revision`, and runs no agent of a previous manager but those of `operations`. In the
+ * primary partition the state is also on its disk, unless `diskError` reports a write error.
+ */
+export const CaughtUp = Type.Object({
+  type: Type.Literal('caught-up'),
+  ...STATE_WRITE,
+  /** The sender is shutting down, so no plan may see it as an ordinary member. */
+  isLeaving: Type.Optional(Type.Literal(true)),
+  /** The sender's operations whose results this state may lack. See `member/open-operations.ts`. */
+  operations: Type.Array(Operation),
+});
+
 /** The DC's next actions. Ignored unless `epoch` is the current epoch and the sender is the DC. */
 export const Dispatch = Type.Object({
   type: Type.Literal('dispatch'),
@@ -374,6 +376,8 @@ export const Result = Type.Object({
   ...ENDING,
   /** The resource and target of a live migration. The state may have dropped them since the migration began. */
   sent: Type.Optional(Type.Object({ resource: Name, target: Name })),
+  /** The operation began before its node last caught up. */
+  isResumed: Type.Optional(Type.Literal(true)),
 });
 export type Result = Static<typeof Result>;
 

@@ -43,7 +43,7 @@ export interface AgentPorts {
 
 interface Running {
   readonly operation: OperationInFlight;
-  readonly answer: (ending: Ending) => void;
+  answer: (ending: Ending) => void;
   /** `orphaned` means that the manager that started the agent has exited. `ended` includes cancellation. */
   state: 'running' | 'orphaned' | 'ended';
   startedMs: number;
@@ -101,6 +101,8 @@ export class HostAgents {
   readonly #ports: AgentPorts;
   /** The queue of agent runs for each resource. Only the first run in each queue is executing. */
   readonly #runs = new Map<string, Running[]>();
+  /** How agents have ended without a manager, by operation id. */
+  readonly #unreported = new Map<string, Ending>();
   readonly #recurring = new Map<string, Recurring>();
   #report: (report: Report) => void = () => {};
   #isPowered = true;
@@ -197,9 +199,20 @@ export class HostAgents {
     return [...this.#runs.values()].some((runs) => runs.length > 0);
   }
 
-  /** True if agents started by a previous manager are still running. */
-  get hasOrphans(): boolean {
-    return [...this.#runs.values()].some((runs) => runs.some((run) => run.state === 'orphaned'));
+  /** Kills the previous manager's agents, except for the `spared` operations. Returns those that it had launched. */
+  sweep(spared: readonly string[]): readonly string[] {
+    const running = [...this.#runs.values()].flat().map(({ operation }) => operation.operationId);
+    for (const operationId of running) if (!spared.includes(operationId)) this.cancel(operationId);
+    return spared.filter((operationId) => running.includes(operationId) || this.#unreported.has(operationId));
+  }
+
+  resume(operation: OperationInFlight, answer: (ending: Ending) => void): void {
+    const ending = this.#unreported.get(operation.operationId);
+    const [run] = this.#runs.get(operation.resource) ?? [];
+    if (ending) {
+      this.#endMigration(operation, ending);
+      this.#ports.queue.after(1, () => answer(ending));
+    } else if (run) Object.assign(run, { answer, state: 'running' });
   }
 
   /** Handles the manager's exit: running agents continue, while queued and recurring operations are dropped. */
@@ -392,7 +405,8 @@ export class HostAgents {
     if (!wasOrphaned) this.#endMigration(run.operation, ending);
     const durationMs = run.startedMs === 0 ? 0 : this.#ports.queue.nowMs - run.startedMs;
     if (wasFirst) this.#ports.onAgent(run.operation, ending);
-    if (!wasOrphaned) run.answer({ ...ending, durationMs });
+    if (wasOrphaned) this.#unreported.set(run.operation.operationId, { ...ending, durationMs });
+    else run.answer({ ...ending, durationMs });
     if (wasFirst) this.#begin(runs);
   }
 

@@ -24,7 +24,7 @@ import { type ManagedChecker, type OperatorRequest, showStatuses } from '../chec
 import { nameOfNode, SHARED_DISK } from './documents.ts';
 import { type DeviceBehavior, FenceDevices, type FenceOrder } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
-import { ManagedHost, NO_CHECKPOINT } from './managed-host.ts';
+import { ManagedHost } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
 import { buildManager } from './production-manager.ts';
 import { runResourceAgent } from './resource-agent-work.ts';
@@ -156,7 +156,7 @@ export class ManagedCluster implements Checker {
     host.hasStartedRing = false;
     host.poweredSinceMs = this.queue.nowMs;
     host.frozenUntilMs = 0;
-    host.checkpoint = NO_CHECKPOINT;
+    host.runFiles.clear();
     this.registered.delete(host.name);
     this.#say(`${host.name} boots`);
     for (const checker of this.#checkers) checker.onBoot?.(host);
@@ -319,16 +319,17 @@ export class ManagedCluster implements Checker {
     this.#say(`the manager of ${host.name} starts`);
     this.devices.killLeftovers(host);
     agents.serve((report) => manager.take(report));
+    const launched = agents.sweep(core.inheritedOperations);
     manager.join(view, this.terms.detectionSkewMs);
     if (host.stopping) manager.take({ type: 'shut-down' });
-    this.#sweep(agents, manager);
+    this.#sweep(agents, manager, launched);
   }
 
-  /** Notifies the manager once all agents left running by the previous manager have finished. */
-  #sweep(agents: HostAgents, manager: ManagerProcess): void {
+  /** Notifies the manager once the previous manager's fabric fence agents have finished. */
+  #sweep(agents: HostAgents, manager: ManagerProcess, launched: readonly string[]): void {
     const isAtDisk = this.#atDisk.some((other) => other.agents === agents && other.manager !== manager);
-    if (agents.hasOrphans || isAtDisk) this.queue.after(SWEEP_POLL_MS, () => this.#sweep(agents, manager));
-    else manager.take({ type: 'swept' });
+    if (isAtDisk) this.queue.after(SWEEP_POLL_MS, () => this.#sweep(agents, manager, launched));
+    else manager.take({ type: 'swept', launched });
   }
 
   #portsOf(
@@ -347,7 +348,8 @@ export class ManagedCluster implements Checker {
       ring,
       disk,
       handOver: ({ file, text }) => {
-        host.checkpoint = { ...host.checkpoint, [file]: host.unlaunchable.has('all') ? null : text };
+        if (text === null || host.unlaunchable.has('all')) host.runFiles.delete(file);
+        else host.runFiles.set(file, text);
       },
       now: () => ({ nowMs: host.ring.clockMs, epochMs: EPOCH_START_MS + this.queue.nowMs + host.clockSkewMs }),
       witnessClockRate: () => host.watchdog.clockRate,

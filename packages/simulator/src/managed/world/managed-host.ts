@@ -8,8 +8,6 @@ import type { ManagerProcess } from './manager-process.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateDisk } from './state-disk.ts';
 
-export const NO_CHECKPOINT: InheritedCheckpoint = { note: null, state: null, clockShiftMs: 0 };
-
 export class ManagedHost {
   readonly name: string;
   readonly ring: SimulatedNode;
@@ -23,7 +21,7 @@ export class ManagedHost {
   /** The host's resources and agents since its last boot, or `null` while it is powered off. */
   agents: HostAgents | null = null;
   /** The files that its managers have left in the run directory since the last boot. */
-  checkpoint = NO_CHECKPOINT;
+  readonly runFiles = new Map<string, string>();
   /** True while an operator is replacing the host. Once it is off or shut down, it stays so. */
   isUnplugged = false;
   /** When the host was last powered on. */
@@ -74,6 +72,11 @@ export class ManagedHost {
     this.disk = disk;
     this.document = document;
     this.clockSkewMs = clockSkewMs;
+  }
+
+  get checkpoint(): InheritedCheckpoint {
+    const { note = null, state = null, ...operations } = Object.fromEntries(this.runFiles);
+    return { note, state, operations: Object.values(operations), clockShiftMs: 0 };
   }
 
   get id(): NodeId {

@@ -19,9 +19,10 @@ export function runResourceAgent(work: ResourceAgentWork, { host, agents, manage
   const answer = (input: Parameters<ManagerProcess['take']>[0]): void =>
     queue.after(READ_MS, () => manager.take(input));
   switch (work.type) {
-    case 'execute': {
+    case 'execute':
+    case 'resume': {
       const { operationId } = work.operation;
-      return agents.execute(work.operation, (ending) =>
+      return agents[work.type](work.operation, (ending) =>
         manager.take({ type: 'operation-ended', operationId, detection: agents.detection, ...ending }),
       );
     }

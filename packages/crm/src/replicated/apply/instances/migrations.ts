@@ -36,7 +36,7 @@ export interface Senders {
   readonly migrations: readonly OperationInFlight[];
   /**
    * The nodes that may run agents without this state knowing, with the resources that they may be running. A node that
-   * catches up has waited for the agents of its previous manager, and reports its own before the result of its probe.
+   * catches up reports the migrations that it is still sending.
    */
   readonly unobserved: ReadonlyMap<string, ReadonlyMap<string, StartParameters | null>>;
 }

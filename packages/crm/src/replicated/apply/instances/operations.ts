@@ -21,6 +21,7 @@ import { expectOutcome, noteOutcome } from '../../rules/post-notifications.ts';
 import { type ClusterState, findNode } from '../../state/cluster-state.ts';
 import {
   endOnFailPolicies,
+  findInstance,
   type Instance,
   instanceRecord,
   isSameOperation,
@@ -86,6 +87,27 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   expectOutcome(instance, dispatched);
   if (kind === 'migrateTo') expectMigration(context, dispatched);
   context.consequences.push({ type: 'execute', node: node.name, operation: inFlight });
+}
+
+/**
+ * Whether the result of a returning node's open operation still matters. It does not if the cluster has applied its
+ * success, or has fabric-fenced the node: another node may have taken the resource over since.
+ */
+export function needsResult(state: ClusterState, { operationId, resource, node }: DispatchedOperation): boolean {
+  const instance = findInstance(state, resource, node);
+  const record = instance?.history.find(({ id }) => id === operationId);
+  return instance?.state !== 'fabricFenced' && (!record || judgeResult(record) === 'failed');
+}
+
+/** Puts an operation in flight again that its node began before it caught up. The instance's probe waits for the result. */
+export function resumeOperation({ state }: ApplyContext, operation: DispatchedOperation, startedSeq: number): void {
+  const instance = instanceRecord(state, operation);
+  if (instance.pending.length > 0) return;
+  const event = BEGIN_EVENTS[operation.kind];
+  instance.pending = [{ ...operation, startedSeq }];
+  if (event !== null) sendEvent(instance, event);
+  // This state may have missed the dispatch.
+  if (event === 'START') setStartParameters(instance, operation);
 }
 
 /** Once a resource or a member of its group starts on a node, its former nodes no longer attract it. */

@@ -63,8 +63,8 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
     if (!isInAttempt(state, operation.resource)) writeEnd(context, operation, ended, result, null);
     return;
   }
-  // A start that is canceled for a shutdown must not keep the resource off the node later.
-  const isCanceled = result.status === 'cancelled' && isLeaving(findNode(state, operation.node));
+  // A start that is canceled for a shutdown, or cut off by a restart, must not keep the resource off the node later.
+  const isCanceled = result.status === 'cancelled' && (result.isResumed || isLeaving(findNode(state, operation.node)));
   const meaning = judgeResult(ended);
   const isFailedPromotion = operation.kind === 'promote' && meaning === 'failed';
   if (isFailedPromotion && context.configuration && claimObstacle(state, context.configuration, instance)) {
@@ -72,8 +72,18 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
     sendEvent(instance, 'REPROBE');
     return trigger(state, writeEnd(context, operation, ended, result, null));
   }
+  // A resumed operation may have ended long ago, so a probe confirms its success. Until then, a stop releases nothing.
+  const needsProbe = result.isResumed && meaning === 'expected' && operation.migration === null;
+  if (needsProbe && operation.kind === 'stop') {
+    sendEvent(instance, 'RESULTS_MISSED');
+    return noteLocation(context, instance, operation, writeEnd(context, operation, ended, result, null), {});
+  }
+  // A reload changes no state, so the instance would stay `unknown`, and its probe would discard the failure.
+  if (result.isResumed && meaning === 'failed' && operation.kind === 'reload') sendEvent(instance, 'FOUND_FAILED');
+  // A node repeats a result if it has not seen it applied.
+  const isCounted = instance.failures.some(({ latest }) => latest.id === ended.id);
   const isRoutine = isInAttempt(state, operation.resource) && isNothingNew(instance, operation, ended);
-  recordEnd(context, instance, ended, isCanceled ? 'none' : blameFor(context, instance));
+  recordEnd(context, instance, ended, isCanceled ? 'none' : isCounted ? 'listed' : blameFor(context, instance));
   updateStartParameters(instance, operation, meaning !== 'failed');
   const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
   const hasArrived =
@@ -90,6 +100,7 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
   else if (multiple === null) noteLocation(context, instance, operation, seq, origin);
   else trigger(state, seq);
   if (meaning !== 'expected') return;
+  if (needsProbe) sendEvent(instance, 'REPROBE');
   const reception = receptionOf(context, operation);
   if (reception && isManaged(context, reception)) {
     beginOperation(context, reception, state.transition.transitionSeq ?? state.transition.triggerSeq);

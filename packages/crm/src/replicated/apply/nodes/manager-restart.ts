@@ -5,6 +5,7 @@
  * after a probe or a stop on that node, or after the node is fenced. The node's absence is not enough.
  */
 
+import type { DispatchedOperation } from '../../messages/messages.ts';
 import { withoutTransientOf } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -16,10 +17,12 @@ import {
 import { endFencing } from '../../state/fencing-operation.ts';
 import { clearFailures, instancesOn } from '../../state/instance.ts';
 import { mayRun } from '../../state/instance-queries.ts';
-import { type Writer, writeTrigger } from '../../state/journal.ts';
+import { writeTrigger } from '../../state/journal.ts';
 import { beginProbation } from '../../state/probation.ts';
 import { noteFencedRetries } from '../../state/retries.ts';
+import type { ApplyContext } from '../context.ts';
 import { noteStateFromDisk } from '../instances/node-events.ts';
+import { needsResult, resumeOperation } from '../instances/operations.ts';
 import { disproveFencing } from './fencing.ts';
 import { determineDc, nodeRecord, type Presence } from './presence.ts';
 import { hasEndedResources, sendNodeEvent } from './transitions.ts';
@@ -47,8 +50,9 @@ export function applyArrival(state: ClusterState, arrival: Presence, boot: strin
   sendNodeEvent(state, node, 'ARRIVED');
 }
 
-/** Marks a node that has the current state as online. Probes then find out which resources it runs. */
-export function applyCaughtUp(state: ClusterState, name: string, writer: Writer): void {
+/** Marks a node that has the current state as online. Its open operations and probes then show what it runs. */
+export function applyCaughtUp(context: ApplyContext, operations: readonly DispatchedOperation[]): void {
+  const { state, sender: name, writer } = context;
   const node = findNode(state, name);
   if (node?.condition !== 'joining') return;
   // Other messages of a fenced node can be delivered after the fencing result. A `caught-up` message for this epoch
@@ -57,6 +61,7 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
     if (isNodeFabricFenced(state, name)) node.lastFenced = null;
     else disproveFencing(state, node, writer);
   }
+  const open = operations.filter((operation) => needsResult(state, operation));
   sendNodeEvent(state, node, 'CAUGHT_UP');
   beginProbation(node, writer.epochMs);
   const cause = node.conditionSeq || null;
@@ -66,6 +71,7 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
     node: name,
     cause,
   });
+  for (const operation of open) resumeOperation(context, operation, node.conditionSeq);
   determineDc(state, writer);
 }
 
