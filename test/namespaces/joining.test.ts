@@ -216,7 +216,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
     await on('nyx-secondary').until('! grep -q nyx-3 /etc/nyx/nyx.yaml');
     const forget = /reset it: (.*)$/m.exec(removed)?.[1] ?? 'false';
-    await gamma.must(forget);
+    await gamma.must(`mkdir -p /etc/nyx/secrets; touch /etc/nyx/secrets/bmc; ${forget}; test ! -e /etc/nyx/secrets`);
     expect((await gamma.run(`echo ${earlier} | nyxctl join 10.77.1.1`)).stderr).toContain('does not recognize');
     await gamma.must(`echo ${await invite('nyx-primary')} | nyxctl join 10.77.1.1`);
     await untilOnline(3);

@@ -1,17 +1,18 @@
 /**
  * Locks a replaced host out of the cluster: `join` and `restore` end by rotating the key that the old host still has.
  * A file on the new host lists the digests of that key, so a command that is run again finishes an interrupted rotation.
+ * The manager reports that file to the cluster, which shows a problem until the key is rotated.
  */
-import { createHash } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { readConfiguration } from '@nyx/config';
 import { isNyxError, NyxError } from '@nyx/foundation';
+import { keyDigest, RETIRED_KEYS_NAME } from '@nyx/membership/key-file';
 import type { CommandContext } from './command.ts';
 import { CONFIGURATION_FILE, type FileToInstall, readOwn, STATE_DIRECTORY } from './node-files.ts';
 
-const RETIRED_KEYS_FILE = join(STATE_DIRECTORY, 'retired-keys');
+const RETIRED_KEYS_FILE = join(STATE_DIRECTORY, RETIRED_KEYS_NAME);
 const RETRY_MS = 500;
 
 /** The first line of a key file names its format, and each further line is a key. */
@@ -20,7 +21,7 @@ const digestsOf = (keyFileText: string): readonly string[] =>
     .trimEnd()
     .split('\n')
     .slice(1)
-    .map((key) => createHash('sha256').update(key).digest('hex'));
+    .map((key) => keyDigest(Buffer.from(key, 'hex')));
 
 /** Returns the file that makes {@link retireKeys} replace the keys of this key file. */
 export const retiredKeysFile = (keyFileText: string): FileToInstall => ({

@@ -13,8 +13,8 @@ export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 export const KEY_FILE = '/etc/nyx/cluster.key';
 export const STATE_DIRECTORY = '/var/lib/nyx';
 
-/** Shell command that removes a host's cluster configuration, key and state. */
-export const RESET_NODE_COMMAND = `systemctl stop nyxd; rm -r ${CONFIGURATION_FILE} ${KEY_FILE} ${STATE_DIRECTORY}`;
+/** Shell command that removes a host's cluster configuration, key, secrets and state. */
+export const RESET_NODE_COMMAND = `systemctl stop nyxd; rm -rf ${CONFIGURATION_FILE} ${KEY_FILE} ${SECRETS_DIRECTORY} ${STATE_DIRECTORY}`;
 
 export interface FileToInstall {
   readonly path: string;

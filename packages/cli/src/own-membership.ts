@@ -46,6 +46,6 @@ export async function refuseMember(context: CommandContext): Promise<void> {
   const start = hasFile ? 'start nyxd' : `copy ${CONFIGURATION_FILE} from another node, and start nyxd`;
   throw memberError(
     `${memberSentence()} nyxd is not running.`,
-    `For that, first ${start}. Only if this host was removed from the cluster, or you are restoring the whole cluster, erase its key and state: ${RESET_NODE_COMMAND}`,
+    `For that, first ${start}. Only if this host was removed from the cluster, or you are restoring the whole cluster, erase its key, secrets and state: ${RESET_NODE_COMMAND}`,
   );
 }

@@ -184,6 +184,8 @@ export type InputBody =
   | { readonly type: 'alert-error'; readonly reason: string | null }
   /** `path` is the state directory while its file system is full. */
   | { readonly type: 'full-disk'; readonly path: string | null }
+  /** The digests of the keys in this node's key file, and of those that the host which it replaces has. */
+  | { readonly type: 'keys'; readonly keys: string[]; readonly retiredKeys: string[] }
   | ({ readonly type: 'client-probe' } & ProbeChange)
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
   /** This node's configuration file was written. The digest is empty if the file is not a valid configuration. */

@@ -234,6 +234,8 @@ export class ManagerCore {
         return this.#reports.noteConditions({ alertError: input.reason }, this.#effects);
       case 'full-disk':
         return this.#reports.noteConditions({ fullDisk: input.path }, this.#effects);
+      case 'keys':
+        return this.#reports.noteConditions({ keys: input.keys, retiredKeys: input.retiredKeys }, this.#effects);
       case 'copies':
         return this.#reports.noteConditions({ copies: [...input.copies] }, this.#effects);
       case 'client-probe':

@@ -27,7 +27,7 @@ import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
 import { assert, isNyxError, type Log, toEnglish, within } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
-import { readKeyFile } from '@nyx/membership/key-file';
+import { keyDigest, RETIRED_KEYS_NAME, readKeyFile } from '@nyx/membership/key-file';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
@@ -178,6 +178,7 @@ async function serveApi({
 }: ApiSources): Promise<StartedApi> {
   const { runDirectory, stateDirectory } = options;
   const examiner = await startDoctor({ ring, manager, agents, options, local, log });
+  const retiredKeys = await retiredKeysIn(stateDirectory);
   const api = await startApi({
     service: manager,
     volumes: () => disks.volumes(),
@@ -187,7 +188,9 @@ async function serveApi({
     askResourceLogs: await logs.share(ring, log),
     equipment: equipmentOf({ manager, agents, examiner, secrets }),
     certificateSource: () => certificateSource(local, network),
-    clusterKey: await currentKeyIn(local.settings.keyFile),
+    clusterKey: await currentKeyIn(local.settings.keyFile, (keys) =>
+      manager.noteKeys(keys.map(keyDigest), retiredKeys),
+    ),
     log,
     clock: monotonicClock,
     wallClock,
@@ -272,14 +275,17 @@ async function certificateSource({ settings }: LocalConfiguration, network: Netw
 /**
  * Returns a function that returns the cluster key from memory, so that a request never blocks the manager on the disk. The
  * ring process may replace the file at any time. While it is unreadable, the ring keeps its key, and so does this function.
+ * `onKeys` gets all keys of the file after each reading.
  */
-async function currentKeyIn(keyFile: string): Promise<() => Uint8Array> {
+async function currentKeyIn(keyFile: string, onKeys: (keys: readonly Uint8Array[]) => void): Promise<() => Uint8Array> {
   let key = cryptographicRandom.bytes(32);
   let reading = Promise.resolve();
   const read = (): Promise<void> => {
     reading = reading.then(async () => {
       // The renewal of the certificate reports the error.
-      key = (await readKeyFile(keyFile).catch(() => []))[0] ?? key;
+      const keys = await readKeyFile(keyFile).catch(() => []);
+      key = keys[0] ?? key;
+      if (keys.length > 0) onKeys(keys);
     });
     return reading;
   };
@@ -293,6 +299,10 @@ async function currentKeyIn(keyFile: string): Promise<() => Uint8Array> {
   await read();
   return () => key;
 }
+
+/** Returns the digests that `nyxctl restore` or `nyxctl join` has left, if this host replaces another. */
+const retiredKeysIn = async (stateDirectory: string): Promise<string[]> =>
+  (await readFile(join(stateDirectory, RETIRED_KEYS_NAME), 'utf8').catch(() => '')).match(/^\w{1,64}$/gm) ?? [];
 
 async function processesOf(log: Log): Promise<Pick<AgentsOptions, 'processes'>> {
   const processes = await lightProcesses();

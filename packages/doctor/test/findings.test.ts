@@ -217,6 +217,16 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     of(alpha.ring?.links ?? null, 1).isUp = false;
     for (const { peers } of [alpha, beta]) Object.assign(of(peers, 1), { answers: false, longestPacket: null });
   },
+  'key-rotation-due': (cluster) => {
+    const message = t`the cluster key must be rotated, because a replaced host still has it`;
+    cluster.warnings = [
+      {
+        code: 'NYX_CLUSTER_KEY_ROTATION_DUE',
+        message,
+        remedy: t`Keep the old host off. When all nodes are online, run: nyxctl key rotate`,
+      },
+    ];
+  },
   'address-conflict': (cluster) => {
     const [mac, address] = ['02:00:c0:a8:02:00', '192.168.2.235'];
     const message = t`another host (${mac}) uses the floating address ${address}, so clients may not reach ${'alpha'}`;

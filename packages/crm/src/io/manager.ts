@@ -114,6 +114,8 @@ export interface RunningManager extends ClusterService {
   noteSecretWarnings(warnings: readonly SecretWarning[]): void;
   /** Shuts this node down, even if that causes an outage. `ended` resolves in bounded time. */
   shutDown(): void;
+  /** Reports the digests of the keys in this node's key file, and of those that a replaced host has. */
+  noteKeys(keys: string[], retiredKeys: string[]): void;
   /** Stops the manager immediately. Resources on this node keep running. */
   stop(): Promise<void>;
 }
@@ -382,6 +384,10 @@ class Manager implements RunningManager {
 
   noteSecretWarnings(warnings: readonly SecretWarning[]): void {
     this.#feed({ type: 'secret-warnings', warnings });
+  }
+
+  noteKeys(keys: string[], retiredKeys: string[]): void {
+    this.#feed({ type: 'keys', keys, retiredKeys });
   }
 
   status(): StatusView {

@@ -20,7 +20,7 @@ type Conditions = Required<
     'launchError' | 'exitedResources' | 'networkFailure' | 'alertError' | 'fullDisk' | 'addressConflicts' | 'copies'
   >
 > &
-  Pick<Observed, 'fileDigest' | 'disk'>;
+  Pick<Observed, 'fileDigest' | 'disk' | 'keys' | 'retiredKeys'>;
 
 /** What a member has begun, and reports when it catches up. */
 interface OwnWork {

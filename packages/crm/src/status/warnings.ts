@@ -17,6 +17,7 @@ import { failedStopsOn } from '../replicated/state/failures.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { unfitReason } from '../replicated/state/fitness.ts';
 import { mayRun } from '../replicated/state/instance-queries.ts';
+import { keysToRotate } from '../replicated/state/retired-keys.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
@@ -54,6 +55,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...standbyWarnings(input),
     ...removalWarnings(input),
     ...secretWarnings(input),
+    ...keyWarnings(input),
     ...(witness ? witnessWarnings(input, witness) : []),
   ];
 }
@@ -154,6 +156,13 @@ const secretWarnings = (input: StatusInput): DetailedWarning[] =>
     ...rest,
     problem: { identity: [secret, version], nodes },
   }));
+
+function keyWarnings({ state }: StatusInput): DetailedWarning[] {
+  const identity = keysToRotate(state);
+  if (identity.length === 0) return [];
+  const message = t`the cluster key must be rotated, because a replaced host still has it`;
+  return [{ ...warning('NYX_CLUSTER_KEY_ROTATION_DUE', message), problem: { identity } }];
+}
 
 function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   if (!configuration) return [];

@@ -324,6 +324,7 @@ export const FAILOVER_READINESS = {
   'not-fenced': notFenced,
   'drbd-calls-pacemaker': drbdCallsPacemaker,
   'secret-differs': secretDiffers,
+  'key-rotation-due': fromStatus('NYX_CLUSTER_KEY_ROTATION_DUE'),
   'watchdog-unusable': watchdogUnusable,
   'node-unfit': fromStatus('NYX_CLUSTER_NODE_UNFIT'),
   'disk-nearly-full': diskNearlyFull,

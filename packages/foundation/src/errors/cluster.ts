@@ -325,6 +325,10 @@ export const CLUSTER_ERRORS = {
     remedy:
       "Reconnect it with drbdadm connect NAME. If DRBD then logs a split brain, decide which node's writes to discard, as described in docs/guides/drbd.md.",
   },
+  NYX_CLUSTER_KEY_ROTATION_DUE: {
+    meaning: 'A host was replaced or restored, and a node still accepts the cluster key of the old host.',
+    remedy: 'Keep the old host off. When all nodes are online, run: nyxctl key rotate',
+  },
   NYX_CLUSTER_DISK_FULL: {
     meaning:
       'The file system of the state directory has no free blocks or inodes. Nyx stores the cluster state in reserved space, but services can fail, and logs and secrets cannot be stored.',

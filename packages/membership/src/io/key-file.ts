@@ -4,7 +4,7 @@
  * The first line is `nyx-key 1`. Each further line is one key in hexadecimal, starting with the key used for
  * encryption. During a key rotation the file has two keys. See docs/internals/membership/protection.md.
  */
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { constants, type Stats } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { NyxError } from '@nyx/foundation';
@@ -24,6 +24,13 @@ export function generateKey(): Uint8Array {
 export function formatKeyFile(keys: readonly Uint8Array[]): string {
   return `${[FORMAT_LINE, ...keys.map((key) => Buffer.from(key).toString('hex'))].join('\n')}\n`;
 }
+
+/** The file in the state directory that lists the digests of the keys which a replaced host has, one per line. */
+export const RETIRED_KEYS_NAME = 'retired-keys';
+
+/** Returns a digest that identifies a key, and reveals nothing about it. */
+export const keyDigest = (key: Uint8Array): string =>
+  createHash('sha256').update('nyx key digest').update(key).digest('hex').slice(0, 16);
 
 /**
  * Replaces the key file atomically and durably, so a power failure leaves either the old or the new file. Does not

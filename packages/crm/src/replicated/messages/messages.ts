@@ -452,6 +452,9 @@ export const Observed = Type.Object({
   alertError: Type.Optional(Nullable(Type.String())),
   /** The sender's state directory if its file system is full, otherwise null. */
   fullDisk: Type.Optional(Nullable(Type.String())),
+  /** The digests of the keys in the sender's key file, and of those that its restore or join has retired. */
+  keys: Type.Optional(Type.Array(Name)),
+  retiredKeys: Type.Optional(Type.Array(Name)),
   /** All conflicts of the floating addresses that the sender has. */
   addressConflicts: Type.Optional(Type.Array(AddressConflict)),
   /** The state of the sender's replicated disks. */

@@ -149,6 +149,8 @@ export const NodeRecord = Type.Object({
   fullDisk: TextOrNull,
   /** The conflicts of its floating addresses, as it reported. Only the status reads them. */
   addressConflicts: ReadonlyList(AddressConflict),
+  /** The digests of the cluster keys in its key file, as it last reported. */
+  keys: ReadonlyList(Text),
   /** The votes that its ring expects, if the configuration has fewer. The ring reads the nodes from the local file. */
   ringVotes: NumOrNull,
   /** The last reported state of its replicated volumes. */
@@ -358,6 +360,8 @@ export const ClusterState = Type.Object({
    * survivor. A node that was fabric-fenced when it was removed is still fabric-fenced if it is added again.
    */
   formerNodes: Type.Array(ReadonlyFields({ name: Text, id: Num, isFabricFenced: Flag })),
+  /** The digests of the cluster keys that replaced hosts have. See `retired-keys.ts`. */
+  retiredKeys: ReadonlyList(Text),
   /** One record for each resource instance on each node. See `instance.ts`. */
   instances: Type.Array(Instance),
   /** The resources that must stop before all of the committed configuration is in effect. */
@@ -444,6 +448,7 @@ export function emptyState(): ClusterState {
     divergences: [],
     nodes: [],
     formerNodes: [],
+    retiredKeys: [],
     instances: [],
     removal: null,
     retries: [],

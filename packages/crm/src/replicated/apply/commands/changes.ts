@@ -32,6 +32,7 @@ import { mayRunOn } from '../../state/instance-queries.ts';
 import { isoTime, writeTrigger } from '../../state/journal.ts';
 import { commitVersion } from '../../state/lineage.ts';
 import { effectiveOverrides, mayTakeOver } from '../../state/overrides.ts';
+import { retireKeysOnReplacement } from '../../state/retired-keys.ts';
 import { usesWitness } from '../../state/witness-terms.ts';
 import {
   type ApplyContext,
@@ -396,6 +397,7 @@ function commit(context: ApplyContext, proposal: Proposal): void {
   const priorLocations = locationsBeforeCommand(context);
   const held = context.configuration ? effectiveOverrides(state, context.configuration) : state.committed.overrides;
   const { document, documentDigest } = state.committed;
+  retireKeysOnReplacement(state, proposal);
   const version = commitVersion(state, proposal, context.environment.digest);
   if (state.committed.documentDigest !== documentDigest) expectFileUpdates(state, documentDigest);
   noteStoredVersion(state, proposal.durableOn);

@@ -13,6 +13,7 @@ import { clearFailures, instanceRecord } from '../../state/instance.ts';
 import { instanceHistory } from '../../state/instance-queries.ts';
 import { isoTime, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { linkDownSince } from '../../state/link-outages.ts';
+import { retireKeys } from '../../state/retired-keys.ts';
 import type { ApplyContext } from '../context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
@@ -48,6 +49,8 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (node && observed.addressConflicts !== undefined) node.addressConflicts = observed.addressConflicts;
   if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
   if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
+  if (node && observed.keys !== undefined) node.keys = observed.keys;
+  if (observed.retiredKeys !== undefined) retireKeys(state, observed.retiredKeys);
   const { fileDigest } = observed;
   if (node?.file && fileDigest !== undefined) node.file = { path: node.file.path, digest: fileDigest };
   if (applyAbsence(state, observed.absent, context.members)) announceConditions(state, writer, observed.silentMs);

@@ -46,6 +46,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     alertError: null,
     fullDisk: null,
     addressConflicts: [],
+    keys: [],
     ringVotes: null,
     replicas: [],
     file: null,
