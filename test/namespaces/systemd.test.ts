@@ -139,6 +139,23 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
     expect(await property('MainPID')).toBe(before);
   });
 
+  it.each([
+    ['stop', 'deactivating'],
+    ['start', 'activating'],
+  ])('has the result of a %s reported that outlasts a restart of nyxd', async (verb, state) => {
+    if (verb === 'stop') await untilStarted();
+    const count = (pattern: string): string => `journalctl -u nyxd | grep -cE '${pattern}'`;
+    const [joins, results] = [count('joined the cluster'), count(`${verb} of worker .*completed`)];
+    const before = [(await host.run(joins)).stdout, (await host.run(results)).stdout].map(Number);
+    await host.run(`touch /run/hold-job; nyxctl ${verb} worker --yes --timeout 1s`);
+    await host.until(`systemctl is-active worker.service | grep -x ${state}`);
+    await host.must('systemctl restart nyxd.service');
+    await host.until(`test $(${joins}) -gt ${before[0]}`);
+    await host.must('rm /run/hold-job');
+    await host.until(`test $(${results}) -gt ${before[1]}`);
+    expect(await failures()).toBe('');
+  });
+
   it('keeps its process when a monitor gets no answer from systemd', async () => {
     const before = await property('MainPID', 'worker.service');
     await withoutAnswer('show', 'true');

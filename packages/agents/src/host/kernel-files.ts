@@ -10,8 +10,8 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 type KernelPath =
   | '/proc'
-  | `/proc/${'filesystems' | 'uptime' | `net/${string}`}`
-  | `/proc/${number | 'self'}/${'stat' | 'status' | 'oom_score_adj' | 'mountinfo' | 'ns/pid'}`
+  | `/proc/${'filesystems' | `net/${string}`}`
+  | `/proc/${number | 'self'}/${'stat' | 'status' | 'oom_score_adj' | 'mountinfo' | 'ns/pid' | `fd/${number}`}`
   | `/sys/${string}`;
 
 function orElse<T>(read: () => T, missing: T): T {

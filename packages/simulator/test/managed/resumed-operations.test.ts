@@ -1,4 +1,4 @@
-/** Tests operations that are in flight while their node loses its manager or its links. */
+/** Tests operations that are in flight while their node loses its manager. */
 import { describe, expect, it } from 'vitest';
 import type { AgentRun } from '../../src/managed/world/host-agents.ts';
 import { document } from './documents.ts';
