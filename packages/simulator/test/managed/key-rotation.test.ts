@@ -1,7 +1,6 @@
 /** Tests the problem that lasts from the replacement or restore of a host until the cluster key is rotated. */
 import { expect, it } from 'vitest';
 import { replacementCommands } from '../../src/managed/scenario/replacements.ts';
-import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
 const isDue = (cluster: Scene): boolean =>
@@ -36,7 +35,7 @@ it('a rotation is due from the admission of a new host, across a power loss, unt
 });
 
 it('a rotation that a restored host reports causes an alert, and stays due without that host', () => {
-  const cluster = Scene.started({ document: document('alerts: { chat: { to: webhook, webhook: "http://127.0.0.1/" } }\n') });
+  const cluster = Scene.started();
   report(cluster, 'node-1', ['old']);
   report(cluster, 'node-2', ['old'], ['old']);
   cluster.runUntil(() => cluster.alerts.some((text) => text.includes('nyxctl key rotate')), 600_000);

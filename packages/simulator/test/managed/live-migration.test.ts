@@ -197,13 +197,15 @@ describe.each(['move', 'constraint'])('a migration that is caused by a %s and ar
   const remove = (cluster: Scene) =>
     cluster.ask('node-3', { type: 'configure', document: document('', 3), origin: 'nyx.yaml' });
 
-  it('is followed by a stop if all managers restart, and the resource is removed during the probe of the target', () => {
-    const [cluster, { target }] = migrating({}, true);
+  it('lets the resource be removed only after the probe of the target, if all managers restart', () => {
+    const [cluster, { source, target }] = migrating({}, true);
     for (const { name } of cluster.cluster.hosts) cluster.restartManager(name, 200);
     cluster.runUntil(() => nodeOf(cluster) === target);
-    cluster.runUntil(() => cluster.core(target).state.nodes.every(({ condition }) => condition === 'online'));
+    cluster.runUntil(() => cluster.host(source).agents?.isBusy === false);
     cluster.runUntil(() => cluster.host(target).agents?.isBusy === true);
     cluster.runFor(200);
+    expect(remove(cluster).refusal?.code).toBe('NYX_CLUSTER_RESOURCE_IN_USE');
+    cluster.settle();
     expect(remove(cluster).refusal).toBeUndefined();
     cluster.runFor(15_000);
     expect(nodeOf(cluster)).toBe('nowhere');

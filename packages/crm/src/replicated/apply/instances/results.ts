@@ -72,9 +72,9 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
     sendEvent(instance, 'REPROBE');
     return trigger(state, writeEnd(context, operation, ended, result, null));
   }
-  // A resumed operation may have ended long ago, so a probe confirms its success. Until then, a stop releases nothing.
-  const needsProbe = result.isResumed && meaning === 'expected' && operation.migration === null;
-  if (needsProbe && operation.kind === 'stop') {
+  // A resumed operation may have ended long ago, so a probe confirms its success. Until then, the node keeps the resource.
+  const needsProbe = result.isResumed && meaning === 'expected';
+  if (needsProbe && (operation.kind === 'stop' || operation.kind === 'migrateTo')) {
     sendEvent(instance, 'RESULTS_MISSED');
     return noteLocation(context, instance, operation, writeEnd(context, operation, ended, result, null), {});
   }
