@@ -12,7 +12,7 @@ export class ResourcesStopBeforeShutdown implements ManagedChecker {
   readonly property = 'a node that shuts down starts nothing, and leaves gracefully only without managed resources';
   evaluations = 0;
   /** The ring process of each host whose shutdown has begun. */
-  readonly #leaving = new Map<ManagedHost, ManagedHost['ring']['incarnation']>();
+  readonly #leaving = new Map<ManagedHost, number | null>();
 
   onStep(host: ManagedHost): void {
     const own = host.manager?.core.state.nodes.find(({ name }) => name === host.name);
