@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/powered-on-into-partition.t
 edits:
   - file: packages/crm/src/dc/fencing/fencing-reconciler.ts
     find: |
-      isSettled: view.state.settled
+      isPowerOnDue = view.state.settled
     replace: |
-      isSettled: false
+      isPowerOnDue = false

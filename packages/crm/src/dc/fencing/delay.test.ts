@@ -36,6 +36,20 @@ describe('the fencing tie-break between two nodes', () => {
     );
   });
 
+  it.each([1, 2])(
+    'lets node %i, the holder, go first if both are impaired, unless it is giving up its services',
+    (id) => {
+      const delayOf = (selfId: number, changes: object): number =>
+        fencingDelay(
+          { ...tie, selfId, peerId: 3 - selfId, ownImpairment: 'no carrier', ...changes },
+          { ofSelf: time(900), ofPeer: time(900) },
+        ).ms;
+      const ofPeer = delayOf(3 - id, { peerHeld: 1 });
+      expect(delayOf(id, { selfHeld: 1 })).toBeLessThan(ofPeer);
+      expect(delayOf(id, { selfHeld: 1, isGivingUp: true })).toBeGreaterThan(ofPeer);
+    },
+  );
+
   it('explains which node waits and why', () => {
     expect(renderPhrase(fencingDelay({ ...tie, peerHeld: 3 }, { ofSelf: time(2250), ofPeer: time(400) }).origin)).toBe(
       'the peer runs more services, so it gets 2.3 s to fence this node first (measured)',
@@ -49,7 +63,7 @@ describe('the fencing tie-break between two nodes', () => {
     ['the higher node ID when both are idle', { selfId: 3 }, 900],
     ['a node of a larger cluster', { twoNode: false, peerHeld: 3, ownImpairment: 'no carrier' }, 0],
     ['the active node with a network failure', { selfHeld: 3, ownImpairment: 'no carrier' }, 1300],
-    ['the idle node with a network failure', { peerHeld: 3, ownImpairment: 'no carrier' }, 2200],
+    ['the idle node with a network failure', { peerHeld: 3, ownImpairment: 'no carrier' }, 2600],
   ])('computes the delay for %s', (_, changes, expected) => {
     const times = { ofSelf: time(900), ofPeer: time(400) };
     expect(fencingDelay({ ...tie, ...changes }, times).ms).toBe(expected);

@@ -2,14 +2,12 @@
  * Computes the fencing delay, which decides the fence race when two nodes lose contact.
  *
  * Time is divided into rounds, in which each node has one turn. The second turn begins when the first would have fenced
- * its node. In the first two rounds the holder goes first: the node that can run more services next (`ranking.ts`), or else
+ * its node. In the first round the holder goes first: the node that can run more services next (`ranking.ts`), or else
  * the one with the lower ID. In all later rounds the lower ID goes first, which needs no agreement.
  *
  * Whatever only one node knows makes it skip turns of its own, and never moves a turn. So the turns cannot overlap.
- *
- * - An *impaired* node could not serve clients alone, and skips the first round.
- * - A node that is not sure that its peer has the same holder skips the first two rounds.
- * - A node that is giving up its services skips one more round if it would go first in it.
+ * A node skips turns if it is *impaired*, so that it could not serve clients alone, if it is giving up its services, or if
+ * it is not sure that its peer has the same holder.
  *
  * The length of a turn depends only on replicated data, and covers the slowest of the target's fencing levels. A node
  * can therefore use any level in its turn, and its peer need not know which devices it can reach.
@@ -115,16 +113,22 @@ export function impairmentOf(
 const holdsMore = (tie: TieBreak): boolean =>
   tie.selfHeld === tie.peerHeld ? tie.selfId < tie.peerId : tie.selfHeld > tie.peerHeld;
 
-/** The number of rounds in which the holder goes first. The second one decides between two impaired nodes. */
-const HOLDER_ROUNDS = 2;
+/** The round of this node's first turn, counted from 0. */
+function firstRoundOf(tie: TieBreak): number {
+  // The first round in which this node's turn follows the peer's turn of round 1.
+  const afterPeer = tie.selfId < tie.peerId ? 2 : 1;
+  if (tie.isHolderInDoubt) return tie.isGivingUp ? afterPeer : 1;
+  const isImpaired = tie.ownImpairment !== null;
+  // A broken direct cable impairs both nodes, and the holder should still win.
+  if (!holdsMore(tie)) return isImpaired ? afterPeer : 0;
+  return (isImpaired ? 1 : 0) + (tie.isGivingUp ? 1 : 0);
+}
 
 /** When this node's turns begin after the grace period, up to the first that repeats; see {@link Turns}. */
-export function turnBeginsMs(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): readonly number[] {
-  const goesFirst = (round: number): boolean => (round < HOLDER_ROUNDS ? holdsMore(tie) : tie.selfId < tie.peerId);
-  const earliest = tie.isHolderInDoubt ? HOLDER_ROUNDS : tie.ownImpairment === null ? 0 : 1;
-  const first = tie.isGivingUp && goesFirst(earliest) ? earliest + 1 : earliest;
-  const rounds = [first];
-  for (let round = first + 1; round <= HOLDER_ROUNDS; round++) rounds.push(round);
+function turnBeginsMs(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): readonly number[] {
+  const goesFirst = (round: number): boolean => (round === 0 ? holdsMore(tie) : tie.selfId < tie.peerId);
+  const first = firstRoundOf(tie);
+  const rounds = first === 0 ? [0, 1] : [first];
   return rounds.map((round) => round * (ofSelf.ms + ofPeer.ms) + (goesFirst(round) ? 0 : ofSelf.ms));
 }
 
@@ -315,7 +319,7 @@ export function firstAttempt(
     ...(together?.held ?? node.heldAtLoss),
   };
   const holder = holdsMore(ranks) ? self.name : target;
-  // The peer may have seen this node's standby committed, and then skips two rounds for lack of an acknowledgment.
+  // The peer may have seen this node's standby committed, and then skips a round for lack of an acknowledgment.
   const mayHaveChanged = holder === self.name && ranks.isGivingUp && state.proposals.length > 0;
   const tie = { ...ranks, isHolderInDoubt: view.agreedHolder !== holder || mayHaveChanged };
   const inRace = fencingDelay(tie, times);
