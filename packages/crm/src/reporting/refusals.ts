@@ -268,7 +268,7 @@ const REFUSALS = {
   'resource-retired': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_START_REFUSED',
     message: t`cannot start ${resource}: it was removed from the configuration or replaced`,
-    remedy: t`Wait until it has stopped on every node. To undo the change, run: nyxctl config rollback`,
+    remedy: t`Wait until it has stopped on every node. To undo the change, run: nyxctl config rollback VERSION`,
   }),
   'target-role-stopped': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_START_REFUSED',

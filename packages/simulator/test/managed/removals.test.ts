@@ -88,6 +88,15 @@ describe('a rename', () => {
     expect(scene.placeOf(DATA)).toBe(idle);
   });
 
+  it('is an outage with an alert if a blocked stop keeps the new name from starting', () => {
+    const text = document('  a: { agent: ocf:heartbeat:Dummy, operations: { stop: { on-fail: block } } }\n');
+    const { scene, idle, apply, finish } = started(text, ({ kind }) => (kind === 'stop' ? { exitCode: 1 } : null));
+    apply(rename(text, 'a'));
+    expect(finish()).toEqual(['stop a']);
+    expect(scene.core(idle).state.blocked).toMatchObject([{ resource: 'a' }]);
+    scene.runUntil(() => scene.alerts.some((alert) => /\ba\b.* down/.test(alert)), 30_000);
+  });
+
   it('does not delay the recovery of an unrelated resource', () => {
     const text = document('  mail: { agent: ocf:heartbeat:Dummy, operations: { monitor: { interval: 1s } } }\n');
     const { scene, begun, apply } = started(text, ({ kind, resource }) =>
@@ -119,7 +128,7 @@ describe('a rename', () => {
   });
 });
 
-describe('a changed definition under the same name', () => {
+describe('a replacing definition', () => {
   const dummy = (variant: number) => `agent: ocf:heartbeat:Dummy, parameters: { variant: ${variant} }`;
   const pair = (first: string, second: string) => `${first}: { ${dummy(1)} }, ${second}: { ${dummy(2)} }`;
 
@@ -136,6 +145,7 @@ describe('a changed definition under the same name', () => {
       `both: { clone: {}, group: { ${pair(renamed('cache'), DATA)} } }`,
       ['stop data', 'stop cache'],
     ],
+    ['another name and agent', `a: { ${dummy(1)} }`, 'b: { agent: ocf:heartbeat:nginx }', ['stop a']],
     ['another agent', `a: { ${dummy(1)} }`, 'a: { agent: ocf:heartbeat:nginx }', ['stop a']],
   ])('is probed after the former one has stopped: %s', (_, before, after, stops) => {
     const { apply, finish } = started(document(`  ${before}\n`));
@@ -214,5 +224,26 @@ describe('a node that leaves in maintenance mode', () => {
     scene.cluster.startRing(scene.host(active));
     scene.runUntil(() => begun.includes('stop web'));
     expect(finish()).toContain(`start ${renamed('web')}`);
+  });
+});
+
+describe('a fabric-fenced node', () => {
+  const fenced = (resources: readonly string[]): string =>
+    document('defaults: { without-quorum: freeze }\n', 3, { resources, fencing: 'disk' });
+
+  it.each([
+    ['removed', fenced(['mail']), GROUP],
+    ['renamed', rename(fenced(GROUP), ...GROUP), GROUP.map((name) => renamed(name))],
+  ])('stops the resources that were %s meanwhile in order when it returns', (_, next, names) => {
+    const scene = Scene.started({ nodeCount: 3, document: fenced(GROUP) });
+    scene.cut('node-1');
+    scene.runUntil(() => scene.log.some((line) => /start web node-[23]/.test(line)));
+    expect(scene.ask('node-2', { type: 'configure', document: next, origin: 'new.yaml' }).refusal).toBeUndefined();
+    scene.runUntil(() => scene.log.some((line) => /start (mail|web-)/.test(line)));
+    const before = scene.log.length;
+    scene.heal();
+    scene.runUntil(() => scene.log.includes('unfenced node-1', before));
+    expect(scene.log.slice(before, before + 3)).toEqual(names.toReversed().map((name) => `stop ${name} node-1`));
+    expect(scene.core('node-2').state.removal).toBeNull();
   });
 });

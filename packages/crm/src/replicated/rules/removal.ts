@@ -50,7 +50,12 @@ export function removalTowards(
   const replacements = replacementsBetween(configuration, committed);
   const { retired, renamed } = replacements;
   if (retired.length === 0) return null;
-  const successions = successionsOf(configuration, committed, replacements);
+  const newNames = new Set(renamed.values());
+  const added = placedPrimitives(committed).filter(
+    (each) => !placedPrimitive(configuration, idOf(each)) && !newNames.has(idOf(each)),
+  );
+  const names = new Set(committed.resources.flatMap(namesIn));
+  const successions = successionsOf(replacements, added, names);
   const succeeded = new Set(successions.flat());
   const wasDetached = detachedIn(state.removal);
   const isAwaited = (placed: PlacedPrimitive): boolean => {
@@ -60,8 +65,10 @@ export function removalTowards(
     return !wasDetached.has(idOf(placed)) && (!active.every(hasFailedStop) || isUnprobed(cluster, placed));
   };
   const links = [...successions, ...linksIn(configuration), ...linksIn(committed)];
-  const waiting = connectedTo(retired.filter(isAwaited).map(idOf), links);
-  const names = new Set(committed.resources.flatMap(namesIn));
+  const awaited = retired.filter(isAwaited).map(idOf);
+  // Even another agent may manage the same thing. That is too unlikely to keep waiting after a failed stop.
+  const unmatched = awaited.some((id) => !succeeded.has(id)) ? added.map(idOf) : [];
+  const waiting = connectedTo([...awaited, ...unmatched], links);
   const isLeftOver = (id: string): boolean =>
     !names.has(id) && !renamed.has(id) && byPrimitive(state.instances, id).some(needsRecord);
   const remaining = retired.map(idOf).filter((id) => waiting.has(id) || isLeftOver(id));
@@ -110,20 +117,16 @@ const linksIn = ({ resources, constraints }: ClusterConfiguration): readonly Lin
  * rename with changed parameters.
  */
 function successionsOf(
-  before: ClusterConfiguration,
-  after: ClusterConfiguration,
   { retired, renamed }: Replacements,
+  added: readonly PlacedPrimitive[],
+  committedNames: ReadonlySet<string>,
 ): readonly Link[] {
-  const [names, newNames] = [new Set(after.resources.flatMap(namesIn)), new Set(renamed.values())];
   const byAgent = (all: readonly PlacedPrimitive[]) => Map.groupBy(all, ({ primitive }) => primitive.agent);
   const removed = byAgent(retired.filter((placed) => !renamed.has(idOf(placed))));
-  const added = byAgent(
-    placedPrimitives(after).filter((placed) => !placedPrimitive(before, idOf(placed)) && !newNames.has(idOf(placed))),
-  );
   return [
     ...renamed,
-    ...retired.map(idOf).flatMap((id) => (names.has(id) ? [[id]] : [])),
-    ...[...added].map(([agent, own]) => removed.get(agent)?.concat(own).map(idOf) ?? []),
+    ...retired.map(idOf).flatMap((id) => (committedNames.has(id) ? [[id]] : [])),
+    ...[...byAgent(added)].map(([agent, own]) => removed.get(agent)?.concat(own).map(idOf) ?? []),
   ];
 }
 
