@@ -61,9 +61,11 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   if (unfenceable !== null && (waiting.length > 0 || usesFenceRace(view.state))) return gap(waiting, unfenceable);
   const without = withoutNode(model, node);
   const then = view.schedule(without);
+  // A removal stops resources whether or not the node fails.
+  const stopping = new Set(view.state.removal && endedResources(plan, plan, new Set([node]), configuration).stopped);
   const endedIn = (later: Schedule): readonly string[] => {
     const { stopped, demoted } = endedResources(plan, later, new Set([node]), configuration);
-    return [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
+    return [...stopped, ...demoted].filter((id) => !stopping.has(id));
   };
   // A node has only one gap, so what is certain to end comes before what is uncertain.
   const hopeful = planWithFutureScores(configuration, without, then, view.schedule);
@@ -182,8 +184,12 @@ export function currentTakeovers(
     if (obstacle) gaps.push({ node, resources: held, ...obstacle });
     if (obstacle || !isChecked) continue;
     const gap = state.alerting.takeoverGaps?.find((each) => each.node === node);
-    const resources = held.filter((id) => gap?.resources.includes(id));
-    const doubtful = gap && isUncertainGap(gap) ? resources : held.filter((id) => gap?.uncertain?.includes(id));
+    const heldAmong = (ids?: readonly string[]): string[] => {
+      const listed = new Set(ids);
+      return held.filter((id) => listed.has(id));
+    };
+    const resources = heldAmong(gap?.resources);
+    const doubtful = gap && isUncertainGap(gap) ? resources : heldAmong(gap?.uncertain);
     if (gap && resources.length > 0 && !isRechecked(gap) && !isUncertainGap(gap)) gaps.push({ ...gap, resources });
     uncertain.push(...doubtful);
     const stranded = new Set([...resources, ...doubtful]);

@@ -77,6 +77,11 @@ lookAfter(40);
 scene.settle();
 scene.ask('node-2', { type: 'unstandby', nodes: ['node-1'] });
 scene.settle();
+// One member of each part is renamed, and the change is undone while the old names stop.
+scene.ask('node-2', { type: 'configure', ...change, document: change.document.replaceAll(/\bhead(?=\d)/g, 'renamed') });
+lookAfter(10);
+scene.ask('node-2', { type: 'configure', ...change });
+scene.settle();
 scene.kill('node-1');
 lookAfter(5000);
 isFailing = true;

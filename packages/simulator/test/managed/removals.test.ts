@@ -88,6 +88,15 @@ describe('a rename', () => {
     expect(scene.placeOf(DATA)).toBe(idle);
   });
 
+  it('is not reported as a loss of redundancy during a slow stop', () => {
+    const { scene, idle, apply } = started(WHOLE, ({ kind }) => (kind === 'stop' ? { durationMs: 4000 } : null));
+    apply(RENAMED);
+    scene.runFor(3000);
+    expect(scene.core(idle).state.alerting.takeoverGaps).toEqual([]);
+    scene.settle();
+    expect(scene.alerts).toEqual([]);
+  });
+
   it('is an outage with an alert if a blocked stop keeps the new name from starting', () => {
     const text = document('  a: { agent: ocf:heartbeat:Dummy, operations: { stop: { on-fail: block } } }\n');
     const { scene, idle, apply, finish } = started(text, ({ kind }) => (kind === 'stop' ? { exitCode: 1 } : null));
