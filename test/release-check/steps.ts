@@ -50,6 +50,7 @@ const CI_MINUTES: Readonly<Record<string, number>> = {
   'simulator-matrix-of-failures-second-half': 6,
   'simulator-matrix-of-sick-hosts': 6,
   'simulator-table-of-procedures': 4,
+  'simulator-another-build': 12,
   'simulator-rings': 10,
   'simulator-every-fault-at-every-message-of-two-nodes': 4,
   'simulator-clusters': 3,

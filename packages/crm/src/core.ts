@@ -34,7 +34,7 @@ export { AlertQueue } from './member/alerts/alert-queue.ts';
 export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
 export type { Environment } from './replicated/apply/context.ts';
 export { isMember, isOnline } from './replicated/machines/node-machine.ts';
-export { type AttributeChange, deliveryOf, MESSAGE_SCHEMAS, type MessageBody } from './replicated/messages/messages.ts';
+export { type AttributeChange, deliveryOf, type MessageBody } from './replicated/messages/messages.ts';
 export { Replica } from './replicated/replica.ts';
 export { findAttribute } from './replicated/state/agent-attributes.ts';
 export type { ClusterState } from './replicated/state/cluster-state.ts';
@@ -44,7 +44,7 @@ export { fencingOperations, isFencingRequested, pendingFencing } from './replica
 export { DETECTION_SUSPENDED, findInstance, type OperationInFlight } from './replicated/state/instance.ts';
 export { instanceHistory, mayRun, operationsInFlight } from './replicated/state/instance-queries.ts';
 export { mayTakeOver, unmanagedBy } from './replicated/state/overrides.ts';
-export { stateDigest } from './replicated/state/state-digest.ts';
+export { safetyData } from './replicated/state/state-digest.ts';
 export { ticketChanges } from './replicated/state/tickets.ts';
 export { messageOf, type StoredEntry } from './reporting/catalog.ts';
 export { renderPhrase } from './reporting/phrases.ts';

@@ -13,7 +13,7 @@
  *
  * The same state and the same message must give the same new state on every member, also while two releases share a
  * cluster. So an edit under `replicated/` that changes the resulting state, or the form of a message, needs a feature
- * level (`docs/internals/crm/feature-levels.md`). The replay test (`packages/simulator/test/replay`) notices most such edits.
+ * level (`docs/internals/crm/feature-levels.md`). `pnpm compare:build` notices such an edit if a simulation reaches it.
  */
 
 import type { ClusterCommand } from '@nyx/contract';

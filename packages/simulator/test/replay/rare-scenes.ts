@@ -1,4 +1,4 @@
-/** Scripted runs for the recordings, with the messages and commands that random clusters seldom or never send. */
+/** Scripted runs with the messages and commands that random clusters seldom or never send. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { replacementCommands } from '../../src/managed/scenario/replacements.ts';

@@ -5,22 +5,25 @@ import type { Digest } from './lineage.ts';
 /** Fields that may hold text instead of a code. Two releases with the same feature level may word it differently. */
 const PROSE_FIELDS: ReadonlySet<string> = new Set(['reason', 'exitReason', 'lastError', 'distrustReason', 'failure']);
 
-/** Like JSON, but independent of the order of keys, which may also differ between releases. */
+/** JSON with sorted keys, because the order of keys may also differ between releases. */
 function canonicalText(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null);
   if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
-  let text = '{';
+  const fields: string[] = [];
   for (const key of Object.keys(value).sort()) {
     const field = (value as Record<string, unknown>)[key];
     if (field === undefined) continue;
-    text += `${key}:${typeof field === 'string' && PROSE_FIELDS.has(key) ? '' : canonicalText(field)},`;
+    const isProse = typeof field === 'string' && PROSE_FIELDS.has(key);
+    fields.push(`${JSON.stringify(key)}:${canonicalText(isProse ? '' : field)}`);
   }
-  return `${text}}`;
+  return `{${fields.join()}}`;
 }
 
 /**
- * Returns a digest of all fields that decisions depend on. The event log and the earlier configurations are large, and
- * are represented by `lastSeq` and `lineage`.
+ * Returns all fields that decisions depend on, as JSON that is the same on all members. The event log and the earlier
+ * configurations are large, and are represented by `lastSeq` and `lineage`.
  */
-export const stateDigest = (state: ClusterState, digest: Digest): string =>
-  digest(canonicalText({ ...state, journal: [], committed: { ...state.committed, earlierRevisions: [] } }));
+export const safetyData = (state: ClusterState): string =>
+  canonicalText({ ...state, journal: [], committed: { ...state.committed, earlierRevisions: [] } });
+
+export const stateDigest = (state: ClusterState, digest: Digest): string => digest(safetyData(state));

@@ -67,8 +67,6 @@ export interface ManagedRunOptions {
    * Disables the checkers whose property description contains one of these words, so that other violations can surface.
    */
   readonly except?: readonly string[];
-  /** Watches the run besides the checkers. Some runs mix two releases; one with an observer never does. */
-  readonly observer?: ManagedChecker;
 }
 
 export interface ManagedRunResult {
@@ -158,8 +156,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
   if (scenario.terms.votes) cluster.addChecker(new RingReloads(cluster));
   const releases = random.stream('releases');
-  if (options.observer) cluster.addChecker(options.observer);
-  else if (!isScripted && !scenario.terms.shape && releases.chance(0.25))
+  if (!isScripted && !scenario.terms.shape && releases.chance(0.25))
     cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
   if (scenario.terms.shape) cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));

@@ -21,6 +21,7 @@ import { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { type ManagedChecker, type OperatorRequest, showStatuses } from '../checkers/checker.ts';
+import { OTHER_BUILD, OtherBuildAgrees } from '../checkers/other-build.ts';
 import { nameOfNode, SHARED_DISK } from './documents.ts';
 import { type DeviceBehavior, FenceDevices, type FenceOrder } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
@@ -107,7 +108,11 @@ export class ManagedCluster implements Checker {
   constructor(terms: ClusterTerms, behavior: ClusterBehavior, random: SeededRandom, say: (words: string) => void) {
     this.terms = terms;
     const { environment = cachingEnvironment() } = terms;
-    this.environment = { ...environment, schedule: (model) => this.#plan(environment.schedule(model)) };
+    const otherBuild = OTHER_BUILD && new OtherBuildAgrees(OTHER_BUILD);
+    if (otherBuild) this.addChecker(otherBuild);
+    // A cluster that has both builds works at the lower level.
+    const featureLevel = Math.min(environment.featureLevel, otherBuild?.environment.featureLevel ?? Infinity);
+    this.environment = { ...environment, featureLevel, schedule: (model) => this.#plan(environment.schedule(model)) };
     this.behavior = behavior;
     this.#random = random;
     this.#say = say;

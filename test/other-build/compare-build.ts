@@ -1,0 +1,108 @@
+/** `pnpm compare:build`: runs simulated histories through the working tree and another commit, and compares their safety data. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { filesOf } from '../suites.ts';
+import { BASELINE_FILE, currentSchemas } from './schema-baseline.ts';
+
+const HELP = `pnpm compare:build [OPTION...] [COMMIT]: check that the working tree can share a cluster with COMMIT
+
+Runs the simulated tests and fresh random clusters. The code of COMMIT gets every message too, and must derive the same
+safety data. The default is the commit in test/other-build/pinned-commit.
+
+  --from SEED   The first random seed (default: the current time)
+  --part N/M    Run the Nth of M parts of the tests, and every test that has changed since COMMIT
+  --accept      Compare nothing, and write the current schemas to the baseline
+  --pin         Compare nothing, and make COMMIT the default (default: HEAD)
+
+Exit status: 0 the builds agree, 1 they differ or a test fails, 2 usage error.
+`;
+
+const ADVICE = `
+If the builds differ, a cluster that has both would freeze.
+- If the difference is not intended, undo it. The cause is in crm/src/replicated, or in code that it calls.
+- Until 1.0 is released, commit the change, and run: pnpm compare:build --pin
+- After 1.0, the change needs a feature level. See docs/internals/crm/feature-levels.md.`;
+
+const REPOSITORY = join(import.meta.dirname, '..', '..');
+const PIN_FILE = join(import.meta.dirname, 'pinned-commit');
+const SCENES = 'packages/simulator/test/replay/replay.test.ts';
+/** Each gets fresh seeds, besides the fully random clusters. */
+const SCENARIOS = ['witness', 'settings', 'shapes', 'recoveries', 'migrations'];
+const SEEDS_PER_SCENARIO = 10;
+
+const git = (...words: string[]): string => execFileSync('git', words, { cwd: REPOSITORY, encoding: 'utf8' }).trim();
+
+function exit(status: number, message: string): never {
+  (status === 0 ? process.stdout : process.stderr).write(`${message}\n`);
+  process.exit(status);
+}
+
+function readOptions() {
+  const flag = { type: 'boolean' } as const;
+  const from = { type: 'string', default: String(Math.floor(Date.now() / 1000)) } as const;
+  const options = { help: flag, accept: flag, pin: flag, from, part: { type: 'string', default: '1/1' } } as const;
+  try {
+    return parseArgs({ options, allowPositionals: true });
+  } catch (error) {
+    return exit(2, `${error}\n\n${HELP}`);
+  }
+}
+
+function commitNamed(name: string): string {
+  try {
+    return git('rev-parse', '--verify', '--quiet', `${name}^{commit}`);
+  } catch {
+    return exit(2, `This repository has no commit ${name}. If the clone is shallow, run: git fetch --unshallow`);
+  }
+}
+
+/** Returns a directory with the sources of `commit`, and with the dependencies of its own lock file. */
+function checkOut(commit: string): string {
+  const cwd = join(REPOSITORY, '.cache', 'builds', commit);
+  const marker = join(cwd, 'installed');
+  if (existsSync(marker)) return cwd;
+  mkdirSync(cwd, { recursive: true });
+  const input = execFileSync('git', ['--git-dir', git('rev-parse', '--absolute-git-dir'), 'archive', commit], {
+    maxBuffer: Infinity,
+  });
+  execFileSync('tar', ['-x'], { cwd, input });
+  const install = ['install', '--frozen-lockfile', '--prefer-offline', '--prod', '--filter', '@nyx/crm...'];
+  execFileSync('pnpm', install, { cwd, stdio: 'inherit' });
+  writeFileSync(marker, '');
+  return cwd;
+}
+
+/** Returns the test files of one part. A mutant differs from every build on purpose, so its test is left out. */
+function testsFor(commit: string, part: number, parts: number): readonly string[] {
+  const changed = [git('diff', '--name-only', commit), git('ls-files', '--others', '--exclude-standard')].join('\n');
+  return filesOf('simulated')
+    .filter((file) => !file.endsWith('/mutants.test.ts'))
+    .filter((file, index) => index % parts === part - 1 || changed.includes(file));
+}
+
+function compareWith(commit: string, options: { readonly from: string; readonly part: string }): never {
+  const [part = 0, parts = 0] = /^(\d+)\/(\d+)$/.exec(options.part)?.slice(1).map(Number) ?? [];
+  if (part < 1 || part > parts) exit(2, `--part ${options.part} is not valid. Write it like 2/5.`);
+  const checkout = checkOut(commit);
+  const seeds = ['sim', '--cluster', '--from', options.from, '--seeds', String(Math.ceil(SEEDS_PER_SCENARIO / parts))];
+  const commands = [
+    ['vitest', 'run', '--project', 'simulator', '--bail', '1', SCENES, ...testsFor(commit, part, parts)],
+    seeds,
+    ...SCENARIOS.map((scenario) => [...seeds, '--scenario', scenario]),
+  ];
+  const env = { ...process.env, NYX_SIM_OTHER_BUILD: checkout };
+  for (const words of commands) {
+    if (spawnSync('pnpm', ['--silent', ...words], { cwd: REPOSITORY, env, stdio: 'inherit' }).status !== 0)
+      exit(1, `${ADVICE}\nTo repeat one test or seed, set NYX_SIM_OTHER_BUILD=${checkout}`);
+  }
+  return exit(0, `The working tree derives the same safety data as ${commit}.`);
+}
+
+const { values, positionals } = readOptions();
+if (values.help) exit(0, HELP);
+if (values.accept) writeFileSync(BASELINE_FILE, currentSchemas());
+if (values.pin) writeFileSync(PIN_FILE, `${commitNamed(positionals[0] ?? 'HEAD')}\n`);
+if (!values.accept && !values.pin)
+  compareWith(commitNamed(positionals[0] ?? readFileSync(PIN_FILE, 'utf8').trim()), values);
