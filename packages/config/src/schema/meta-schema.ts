@@ -139,7 +139,7 @@ const META_OPTIONS = {
     key: 'live-migration',
     schema: Type.Boolean({
       description:
-        'If true, the resource is live-migrated instead of stopped and restarted, if its agent supports that. Has no effect in a clone. Default: false.',
+        'If true, the resource is live-migrated instead of stopped and restarted, if its agent supports that. Has no effect in a clone. Experimental: any release may change or remove it. Default: false.',
     }),
     ...UNCHANGED,
     when: 'allowed',
