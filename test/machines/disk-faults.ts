@@ -25,6 +25,7 @@ import { REPOSITORY } from './image.ts';
 import { until } from './machine.ts';
 import { chat } from './observers.ts';
 import { powerOnByHand } from './power-on.ts';
+import { ROUTINE_WORK } from './routine-work.ts';
 import { failOver } from './time-account.ts';
 import type { Guest } from './user-mode/guest.ts';
 import { runReplicate } from './user-mode/reference-stack.ts';
@@ -380,6 +381,7 @@ async function openDeviceGetsNodeFenced(holder: Guest, other: Guest): Promise<vo
 
 /** The scenarios, by the name that selects them on the command line. */
 export const RARE_FAULTS: Readonly<Record<string, Fault>> = {
+  ...ROUTINE_WORK,
   'failover-test': { inject: failoverTestSucceeds, outage: true },
   'held-open': { inject: openDeviceGetsNodeFenced, outage: null },
   'failed-handler': { inject: failedHandlerIsSurvived, outage: false },
