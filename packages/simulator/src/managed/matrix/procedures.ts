@@ -78,15 +78,22 @@ const reboot: Steps = (run, host) => {
   run.start(host);
 };
 
+/** `systemctl disable --now nyxd`, so that Nyx stays down even if the host is fenced and boots again. */
+const retire: Steps = (run, host) => {
+  host.canStartDaemon = false;
+  run.stopDaemon(host);
+};
+
 const removeNode: Steps = (run, host) => {
   run.cluster.addChecker(new RingReloads(run.cluster));
-  run.powerOff(host);
+  retire(run, host);
   run.perform(configure(REFERENCE));
 };
 
 const joinWithEmptyDisk: Steps = (run, host) => {
   run.cluster.cutPower(host, 'it is being replaced');
   replaceHost(run.cluster, host, new SeededRandom('new host'));
+  host.canStartDaemon = true;
   run.start(host);
 };
 
@@ -202,7 +209,7 @@ const HOST_PROCEDURES: Readonly<Record<string, Procedure>> = {
     node: PEER,
     phases: { bmc: ['create-invitation', 'rejoin'], witness: ['rejoin'] },
     steps(run, host) {
-      run.powerOff(host);
+      retire(run, host);
       run.perform(...replacementCommands('replacement', host.name));
       joinWithEmptyDisk(run, host);
     },
