@@ -47,8 +47,52 @@ test('the promotion of an outdated disk is a violation', () => {
   expect(() => observe(run)).toThrow(/node-2 may write alone, but node-1 has done so/);
 });
 
+function restartDaemon(run: ReferenceCluster): void {
+  run.ask({ type: 'announce-restart', withinMs: 15_000 }, 'node-2');
+  run.runFor(100);
+  run.cluster.crashRing(run.idle);
+  run.cluster.startRing(run.idle);
+}
+
+function setVolume(run: ReferenceCluster, type: 'start' | 'stop'): void {
+  run.ask({ type, resource: 'data' });
+  run.runFor(5000);
+}
+
+test('a restart of nyxd or of the volume excuses no outage once the peers have met again', () => {
+  const run = started();
+  restartDaemon(run);
+  run.runFor(5000);
+  setVolume(run, 'stop');
+  setVolume(run, 'start');
+  kill(run, 'node-1');
+  run.idle.agents?.crashResource('data');
+  run.behavior.agents.set('data start node-2', 'fails');
+  expect(() => observe(run)).toThrow(/the service is down after 120 s/);
+});
+
 /** Each cause returns its repair. */
 const CAUSES: readonly (readonly [AvailabilityException, Arbiter, (run: ReferenceCluster) => () => unknown])[] = [
+  [
+    'no authority',
+    'bmc',
+    (run) => {
+      restartDaemon(run);
+      kill(run, 'node-1');
+      return () => run.ask({ type: 'recover', confirm: ['node-1'] });
+    },
+  ],
+  [
+    'data not provably current',
+    'bmc',
+    (run) => {
+      setVolume(run, 'stop');
+      kill(run, 'node-1');
+      run.runFor(5000);
+      setVolume(run, 'start');
+      return () => run.boot();
+    },
+  ],
   [
     'operator setting',
     'bmc',

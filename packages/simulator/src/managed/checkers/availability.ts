@@ -73,8 +73,10 @@ export class ServiceIsAvailable implements ManagedChecker {
   readonly #service: WatchedService;
   #lookedMs = 0;
   #configuration: Configuration | null = null;
-  /** The hosts that have been in a cluster with all others since their boot. */
+  /** The hosts that have been in a cluster with all others since their boot, or since an operator has restarted `nyxd`. */
   readonly #hasMetAll = new Set<ManagedHost>();
+  /** The ring process of each host that has announced its restart. */
+  readonly #restarting = new Map<ManagedHost, ManagedHost['ring']['incarnation']>();
   /** The unfit members that Nyx has powered off. They count as present: Nyx cannot create its own exception. */
   readonly #sacrificed = new Set<ManagedHost>();
   /** The hosts on which an explicit `on-fail` keeps the service from running, until the operator cleans up. */
@@ -114,6 +116,8 @@ export class ServiceIsAvailable implements ManagedChecker {
     this.#configuration = hosts.find((host) => host.hasTakenPart)?.manager?.core.configuration ?? this.#configuration;
     for (const host of hosts) {
       if (host.ring.isUp) this.#sacrificed.delete(host);
+      if (this.#restarting.get(host) !== host.ring.incarnation && this.#restarting.delete(host))
+        this.#hasMetAll.delete(host);
       if (hosts.every((peer) => peer.hasTakenPart && host.manager?.sees(peer.id))) this.#hasMetAll.add(host);
     }
     const configuration = this.#configuration;
@@ -168,6 +172,8 @@ export class ServiceIsAvailable implements ManagedChecker {
 
   onAnswer(request: OperatorRequest): void {
     const { command } = request;
+    const host = this.#cluster.host(request.host);
+    if (command.type === 'announce-restart') this.#restarting.set(host, host.ring.incarnation);
     if (command.type === 'cleanup' && !command.resource && !command.node && refusalOf(request) === null)
       this.#barredByPolicy.clear();
   }

@@ -17,6 +17,7 @@ import type { ManagerProcess } from './manager-process.ts';
 import { thingOf } from './things.ts';
 
 const MOUNT = 'disk';
+const OUTCOME_UNKNOWN = 'NYX_CLUSTER_OUTCOME_UNKNOWN';
 const REVIEW_MS = 1000;
 const RESYNC_MS = 2000;
 /** The agent updates the promotion score in each monitor. This is the interval for a secondary. */
@@ -70,7 +71,7 @@ export class DrbdVolume implements ManagedChecker {
 
   /**
    * True if the host can know that it has every acknowledged write, or can get them from a peer among `present`.
-   * A disk that was up to date still counts after Nyx has restarted DRBD, because Nyx chose to discard that proof.
+   * A disk that was up to date still counts after Nyx has restarted DRBD unasked, because Nyx chose to discard that proof.
    */
   isProvablyCurrent(host: ManagedHost, present: readonly ManagedHost[]): boolean {
     const replica = this.#replicas.get(host);
@@ -112,6 +113,7 @@ export class DrbdVolume implements ManagedChecker {
     const replica = this.#replicas.get(host);
     if (resource !== DATA || !replica) return;
     replica.disk = isActive ? 'Consistent' : null;
+    if (!isActive && this.#isStopRequested(replica)) replica.wasUpToDate = false;
     this.#updateDisks();
   }
 
@@ -144,6 +146,18 @@ export class DrbdVolume implements ManagedChecker {
       if (this.#cluster.queue.nowMs - replica.scoredMs >= MONITOR_MS) this.#score(host, replica);
       this.#review(host);
     }
+  }
+
+  /** True if an operator's latest commands stop the volume, or remove the name under which it runs. */
+  #isStopRequested({ resource }: Replica): boolean {
+    const commands = this.#cluster.requests
+      .filter((request) => (refusalOf(request) ?? OUTCOME_UNKNOWN) === OUTCOME_UNKNOWN)
+      .map(({ command }) => command);
+    const role = commands.findLast(
+      (each) => (each.type === 'stop' || each.type === 'start') && each.resource === resource,
+    );
+    const change = commands.findLast((each) => each.type === 'configure');
+    return role?.type === 'stop' || change?.document.includes(` ${resource}:`) === false;
   }
 
   #updateDisks(): void {
