@@ -78,10 +78,10 @@ const reboot: Steps = (run, host) => {
   run.start(host);
 };
 
-/** `systemctl disable --now nyxd`, so that Nyx stays down even if the host is fenced and boots again. */
+/** Also disables `nyxd`, so that it stays down even if the host is fenced and boots again. */
 const retire: Steps = (run, host) => {
   host.canStartDaemon = false;
-  run.stopDaemon(host);
+  run.powerOff(host);
 };
 
 const removeNode: Steps = (run, host) => {
