@@ -287,8 +287,11 @@ const CONFIGURATION_PROCEDURES: Readonly<Record<string, Procedure>> = {
       run.perform(maintenance(true));
       run.stopDaemon(host);
       run.attempt(configure(ALL_RENAMED));
-      run.perform(maintenance(false));
+      run.attempt(maintenance(false));
+      run.runFor(5000);
       run.start(host);
+      // A peer that has rebooted meanwhile accepts commands only now.
+      run.perform(maintenance(false));
     },
   },
   'remove-volume': change(EXTENDED, without(EXTENDED, DATA, SERVICE), 'configure', 'stop-disk', 'demote-data'),
