@@ -77,6 +77,8 @@ export class ServiceIsAvailable implements ManagedChecker {
   readonly #hasMetAll = new Set<ManagedHost>();
   /** The ring process of each host that has announced its restart. */
   readonly #restarting = new Map<ManagedHost, ManagedHost['ring']['incarnation']>();
+  /** The hosts that an operator has left running the service without Nyx, until they rejoin or lose power. */
+  readonly #leftRunning = new Set<ManagedHost>();
   /** The unfit members that Nyx has powered off. They count as present: Nyx cannot create its own exception. */
   readonly #sacrificed = new Set<ManagedHost>();
   /** The hosts on which an explicit `on-fail` keeps the service from running, until the operator cleans up. */
@@ -116,6 +118,7 @@ export class ServiceIsAvailable implements ManagedChecker {
     this.#configuration = hosts.find((host) => host.hasTakenPart)?.manager?.core.configuration ?? this.#configuration;
     for (const host of hosts) {
       if (host.ring.isUp) this.#sacrificed.delete(host);
+      if (host.hasTakenPart) this.#leftRunning.delete(host);
       if (this.#restarting.get(host) !== host.ring.incarnation && this.#restarting.delete(host))
         this.#hasMetAll.delete(host);
       if (hosts.every((peer) => peer.hasTakenPart && host.manager?.sees(peer.id))) this.#hasMetAll.add(host);
@@ -139,10 +142,12 @@ export class ServiceIsAvailable implements ManagedChecker {
   }
 
   onPowerLoss(host: ManagedHost): void {
+    this.#leftRunning.delete(host);
     this.#hasMetAll.delete(host);
   }
 
   onLeave(host: ManagedHost): void {
+    if (this.#members.some((placed) => servesOn(host, placed))) this.#leftRunning.add(host);
     this.#hasMetAll.delete(host);
   }
 
@@ -190,7 +195,7 @@ export class ServiceIsAvailable implements ManagedChecker {
     const isStuck = ({ agents }: ManagedHost): boolean => resources.some((id) => agents?.stopFailed.has(id));
     const canFence = (target: ManagedHost): boolean => this.#canFence(partition, target, configuration);
     const applies: Record<AvailabilityException, () => boolean> = {
-      'operator setting': () => this.#isForbidden(host, configuration),
+      'operator setting': () => this.#leftRunning.size > 0 || this.#isForbidden(host, configuration),
       'no fit node': () => !isPresent(host) || !host.isFit || lacksAgent || (hasBrokenAgent?.(host) ?? false),
       // A lost node may have committed a pending change, so the votes of both versions count.
       'no authority': () =>
