@@ -72,6 +72,15 @@ describe('a rename', () => {
     expect(scene.core(idle).state.committed.overrides).toMatchObject([{ resource: renamed('service') }]);
   });
 
+  it('of a group does not end its outage before it runs again', () => {
+    const { scene, idle, apply } = started();
+    const endings = () => scene.core(idle).state.journal.filter(({ code }) => code === 'outage-ended');
+    apply(rename(WHOLE, 'service', 'disk'));
+    scene.runUntil(() => endings().length > 0, 30_000);
+    expect(scene.placeOf('web')).toBeTruthy();
+    expect(endings()).toMatchObject([{ resource: renamed('service') }]);
+  });
+
   it('keeps a stopped resource stopped', () => {
     const { scene, idle, apply, finish } = started();
     scene.ask(idle, { type: 'stop', resource: 'mail' });

@@ -25,6 +25,7 @@ export function passOnRecords(context: ApplyContext, before: ClusterConfiguratio
   endInstances(context, ended, newName);
   passOnOverrides(state, after, newName);
   passOnPlacement(state, newName);
+  passOnIncidents(state, renamed);
 }
 
 function endInstances({ state, consequences }: ApplyContext, ended: ReadonlySet<string>, newName: NewName): void {
@@ -75,4 +76,10 @@ function passOnPlacement(state: ClusterState, newName: NewName): void {
     const entries = Object.entries(state[table]);
     state[table] = Object.fromEntries(entries.flatMap(([old, node]) => passedOn(old, (name) => [name, node])));
   }
+}
+
+/** An outage continues under the service's new name. Services that are merged share one incident. */
+function passOnIncidents({ alerting }: ClusterState, renamed: ReadonlyMap<string, string>): void {
+  const incidents = alerting.incidents.map((each) => ({ ...each, subject: renamed.get(each.subject) ?? each.subject }));
+  alerting.incidents = [...new Map(incidents.map((each) => [each.subject, each])).values()];
 }
