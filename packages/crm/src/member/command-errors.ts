@@ -13,6 +13,7 @@ import { hasFailedStop } from '../replicated/state/failures.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { type Instance, instancesOf } from '../replicated/state/instance.ts';
 import { entriesAfter } from '../replicated/state/journal.ts';
+import { effectiveOverrides, hasClusterMaintenance } from '../replicated/state/overrides.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 
 /** The cluster at the time when it accepted a command. */
@@ -109,7 +110,10 @@ const instancesAfter = (
   );
 
 function notStopped(evidence: Evidence): string[] {
-  const { command, before, now, outcome } = evidence;
+  const { command, before, state, now, outcome } = evidence;
+  // A change in maintenance mode is meant to take effect only when that ends.
+  const isChange = command.type !== 'stop' && command.type !== 'standby';
+  if (isChange && hasClusterMaintenance(effectiveOverrides(state, now.configuration))) return [];
   const named = command.type === 'stop' ? primitivesNamed(now.configuration, command.resource) : [];
   const mustStop = (placed: PlacedPrimitive, node: string): boolean => {
     if (command.type === 'standby') return command.nodes === 'all' || command.nodes.includes(node);
