@@ -8,7 +8,7 @@ import type { ClusterCommand, CommandError, CommandOutcome } from '@nyx/contract
 import { listed, t } from '@nyx/foundation';
 import type { ResourceLocations } from '../replicated/apply/context.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
-import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { awaitsManager, type ClusterState } from '../replicated/state/cluster-state.ts';
 import { hasFailedStop } from '../replicated/state/failures.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { type Instance, instancesOf } from '../replicated/state/instance.ts';
@@ -47,7 +47,11 @@ interface Evidence {
 /** Returns the outcome with its errors, if it has any. Goals are judged only once the cluster has settled. */
 export function withErrors(evidence: Evidence): CommandOutcome {
   const outcome = withOwnBlocked(evidence);
-  const errors = [...unrequestedFencing(evidence), ...(outcome.settled ? missedGoals({ ...evidence, outcome }) : [])];
+  const missed = outcome.settled ? missedGoals({ ...evidence, outcome }) : [];
+  // The work continues when the manager has returned, or its node has been fenced.
+  if (missed.length > 0 && awaitsManager(evidence.state))
+    return withErrors({ ...evidence, outcome: { ...outcome, settled: false, blocked: [] } });
+  const errors = [...unrequestedFencing(evidence), ...missed];
   return errors.length === 0 ? outcome : { ...outcome, errors };
 }
 

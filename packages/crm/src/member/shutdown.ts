@@ -14,7 +14,7 @@ import type { ConsequenceOf } from '../replicated/apply/context.ts';
 import { isLeaving } from '../replicated/machines/node-machine.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { mayReceiveMigration } from '../replicated/rules/safety.ts';
-import { findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { awaitsManager, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { failedStopsOn, hasFailedStop } from '../replicated/state/failures.ts';
 import { isUnlaunchable } from '../replicated/state/fitness.ts';
 import { instancesOn } from '../replicated/state/instance.ts';
@@ -241,7 +241,7 @@ export class Shutdown {
     const { state, configuration, inSync } = replica;
     const isClean = this.#uncleanReason === null;
     const awaitsWitness = isClean && !witness.hasHandedOver;
-    const awaitsPeer = inSync && state.nodes.some(({ condition }) => ['joining', 'manager-gone'].includes(condition));
+    const awaitsPeer = inSync && awaitsManager(state);
     if ((awaitsWitness || awaitsPeer) && this.#mayWait('handover')) return;
     if (awaitsWitness) return this.#giveUp(t`its watchdog is still armed`, effects);
     if (!mayExit()) return;

@@ -278,4 +278,10 @@ describe('the errors of a command', () => {
     });
     expect(commands.map((command) => errorsOf(cluster, command)).at(-1)).toEqual(errors);
   });
+
+  it('are judged only after a crashed manager has returned', () => {
+    const cluster = Scene.started({ document, agent: ({ kind }) => (kind === 'stop' ? { durationMs: 1000 } : null) });
+    cluster.cluster.queue.after(500, () => cluster.restartManager('node-1', 3000));
+    expect(errorsOf(cluster, STANDBY)).toEqual([]);
+  });
 });

@@ -519,3 +519,7 @@ export const isBeingFenced = (state: ClusterState, node: string): boolean =>
 /** The nodes that are unreachable and not fenced. */
 export const lostNames = ({ nodes }: ClusterState): readonly string[] =>
   nodes.filter(({ condition }) => condition === 'lost').map(({ name }) => name);
+
+/** Whether a node responds, but its manager is down or has not caught up yet. */
+export const awaitsManager = ({ nodes }: ClusterState): boolean =>
+  nodes.some(({ condition }) => condition === 'joining' || condition === 'manager-gone');
