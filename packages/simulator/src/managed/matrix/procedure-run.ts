@@ -183,6 +183,10 @@ export class ProcedureRun extends ReferenceCluster implements ManagedChecker {
   outlastFault(): void {
     this.#require('the service runs', () => this.#hasCoped);
     this.#noteException();
+    const { exception } = this.availability;
+    // Unless a host has died, Nyx itself has created the exception, for example by fencing the successor.
+    if (exception && !this.cluster.hosts.some(({ isUnplugged }) => isUnplugged))
+      throw new Violation('a shutdown leaves the service running on a healthy peer', `it is down: ${exception}`);
   }
 
   /** Waits for a condition that may need the repair of the fault. */
