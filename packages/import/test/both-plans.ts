@@ -36,8 +36,7 @@ export function planBoth(cib: string, nowMs: number): BothPlans {
     return { converted, document, outcome: errors.map(({ message }) => message).join('; ') };
   }
   const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
-  // The comparison is about the translation, so both plans use Pacemaker's rules for ordering.
-  const outcome = { before: schedule(before), after: schedule({ ...after, keepsOrder: false }) };
+  const outcome = { before: schedule(before), after: schedule(after) };
   return { converted, document, outcome };
 }
 

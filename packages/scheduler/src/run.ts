@@ -43,6 +43,6 @@ export function run(model: ClusterModel, placementRules?: PlacementRules): Clust
   applyOrderings(cluster);
   orderProbes(cluster);
   propagateOrders(cluster);
-  if (model.keepsOrder) keepOrder(cluster);
+  keepOrder(cluster);
   return cluster;
 }

@@ -114,7 +114,13 @@ describe('the plan does not depend on the order of', () => {
       return { ...model, constraints: { ...model.constraints, orders: reversed(model.constraints.orders) } };
     };
     expect(models.filter(({ model }) => !haveTies(model)).length).toBeGreaterThan(models.length / 2);
-    expect(different(change, decisions)).toEqual([]);
+    // A start with several blocked prerequisites may name any of them.
+    const view = (plan: Schedule): string =>
+      decisions({
+        ...plan,
+        summary: plan.summary.map((entry) => (entry.blocked ? { ...entry, reason: null } : entry)),
+      });
+    expect(different(change, view)).toEqual([]);
   }, 600_000);
 
   it('tickets, fail counts or history records', () => {

@@ -87,9 +87,7 @@ describe.skipIf(!hasCases)('in the conformance cases', () => {
   it(
     'repeated scheduling converges',
     () => {
-      // Allow one known exception: in one conformance case the plans never converge, because a clone that can never
-      // fully start keeps restarting the resources ordered after it.
-      expect(inCases(convergenceViolations).length).toBeLessThanOrEqual(1);
+      expect(inCases(convergenceViolations)).toEqual([]);
     },
     LIMIT_MS,
   );
@@ -124,9 +122,9 @@ describe('starting resources after a node is lost', () => {
     expect(startsBeforeFencing(model)).toBe(true);
   });
 
-  it.each(['quorum', 'nothing'])('follows requires=%s for a resource that was stopped', (requires) => {
+  it.each(['quorum', 'nothing'])('does not wait with requires=%s for a resource that was stopped', (requires) => {
     const model = lost({ history: [], resourceDefaults: { requires } });
-    expect(startsBeforeFencing(model)).toBe(requires === 'nothing');
+    expect(startsBeforeFencing(model)).toBe(true);
   });
 });
 

@@ -3,5 +3,5 @@ caught-by: --cluster --scenario shapes --seeds 200 --from 30
 edits:
   - file: packages/scheduler/src/run.ts
     find: |
-      if (model.keepsOrder) keepOrder(cluster);
+      keepOrder(cluster);
     replace: ''

@@ -179,7 +179,6 @@ constraints:
       ['alpha'],
       /its monitor operation has on-fail=stop$/,
     ],
-    ['its settings are wrong', { operation: 'start', intervalMs: 0, exitCode: 6 }, ['alpha'], /banned from all nodes$/],
     [
       'it is not installed',
       { operation: 'monitor', intervalMs: 0, exitCode: 5, expectedExitCode: 7 },
@@ -192,7 +191,7 @@ constraints:
     const history = well.history.map((entry) =>
       entry.resource === 'one' && nodes.includes(entry.node) ? { ...entry, operations: [failure] } : entry,
     );
-    const model = { ...well, history, options: { ...well.options, notConfiguredIsFatal: true } };
+    const model = { ...well, history };
     expect(placementWords(model, schedule(model), 'one')).toMatch(pattern);
     expect(sentencesOf(model, 'one')).toMatch(pattern);
   });

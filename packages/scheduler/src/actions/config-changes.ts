@@ -172,7 +172,7 @@ function forceRestart(cluster: Cluster, resource: Resource, node: Node, record: 
   // active), schedule a new start.
   const task = record.intervalMs === 0 ? 'start' : record.operation;
   // The start of an unmanaged resource never runs, so its dependents would be stopped and then wait for it.
-  if (task === 'start' && !resource.managed && cluster.model.keepsOrder) return;
+  if (task === 'start' && !resource.managed) return;
   const key = operationKey(resource.id, task, record.intervalMs);
   const required = obtainAction(cluster, resource, key, task, null, false);
   required.reason = 'resource definition change';

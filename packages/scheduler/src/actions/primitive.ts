@@ -73,7 +73,7 @@ export function addPrimitiveActions(cluster: Cluster, resource: Resource): void 
   for (const node of resource.dangling) {
     const cleanup = stopAction(cluster, resource, node, false);
     // This stop completes a live migration, so the dependents that follow the resource may still migrate too.
-    if (cluster.model.keepsOrder) setFlag(cleanup, ACTION.migratable);
+    setFlag(cleanup, ACTION.migratable);
   }
   const active = activeNodes(resource);
   const current = active.chosen;

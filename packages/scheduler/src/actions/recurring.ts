@@ -87,7 +87,7 @@ function addForActive(
     // Cancel a monitor for the wrong role only if it would keep running. A restart ends the monitor anyway, and
     // `config-changes.ts` handles one whose parameters changed.
     // A cancellation also erases the monitor's failure, which the next plan needs to continue the recovery.
-    const isRecovered = cluster.model.keepsOrder && resource.managed && resource.failed && resource.stopIfFailed;
+    const isRecovered = resource.managed && resource.failed && resource.stopIfFailed;
     if (goesOn && !isRecovered) cancelForRole(cluster, resource, node, operation, role);
     return;
   }

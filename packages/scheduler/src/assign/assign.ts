@@ -167,8 +167,8 @@ function assignClone(cluster: Cluster, clone: Resource, stopIfFails: boolean): v
   clone.assigning = true;
   if (clone.clone.promotable) addPromotionScores(clone);
   for (const { primary } of colocationsOf(cluster, clone)) assignResource(cluster, primary, null, stopIfFails);
-  addDependentScores(cluster, clone, attractingDependentsOf(cluster, clone));
-  if (cluster.model.keepsOrder) banUnpaired(cluster, clone);
+  addDependentScores(cluster, clone, attractingDependentsOf(clone));
+  banUnpaired(cluster, clone);
   clone.children = sortInstances(cluster, clone.children);
   assignInstances(cluster, clone, clone.clone);
   if (clone.clone.promotable) setInstanceRoles(cluster, clone);

@@ -103,11 +103,11 @@ function addToPromotion(cluster: Cluster, dependent: Resource, colocation: Coloc
 
 /**
  * True if a dependent instance needs to consider only one instance of the primary. A mandatory anti-colocation must
- * consider all of them. With `keepsOrder`, so must an optional one that chooses a node: it would otherwise count only
+ * consider all of them. So must an optional one that chooses a node: it would otherwise count only
  * against the best node, which is the current one, and move the instance in every plan.
  */
-const isPairwise = ({ model }: Cluster, dependent: Resource, { score }: Colocation): boolean =>
-  model.keepsOrder && dependent.provisional ? score > 0 : score > -INFINITY;
+const isPairwise = (dependent: Resource, { score }: Colocation): boolean =>
+  dependent.provisional ? score > 0 : score > -INFINITY;
 
 function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, colocation: Colocation): void {
   if (clone.provisional) return;
@@ -118,7 +118,7 @@ function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, 
   }
   // With `interleave=true`, an instance (or the first member of a cloned group) is colocated with the primary's
   // instance on the same node.
-  if (colocation.dependent.clone?.interleave && isPairwise(cluster, dependent, colocation)) {
+  if (colocation.dependent.clone?.interleave && isPairwise(dependent, colocation)) {
     const instance = findCompatibleInstance(cluster, dependent, clone, ROLE.unknown, false);
     if (instance) applyColocation(cluster, dependent, instance, colocation);
     else if (colocation.score >= INFINITY) {
@@ -135,7 +135,7 @@ function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, 
     }
     keepOnly(dependent, colocation, new Map(places.map((place) => [place, 0])));
     // The node scores of an instance that is already assigned do not decide its role.
-    const own = isPlacedInstance(dependent) && cluster.model.keepsOrder ? locationOf(dependent, false) : null;
+    const own = isPlacedInstance(dependent) ? locationOf(dependent, false) : null;
     const isApart = own !== null && places.every((place) => placeOf(colocation, place) !== placeOf(colocation, own));
     if (isApart && colocation.dependentRole === ROLE.promoted) dependent.promotionPriority = -INFINITY;
     return;

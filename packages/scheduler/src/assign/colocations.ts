@@ -50,11 +50,11 @@ export const dependentsOf = (resource: Resource): readonly Colocation[] =>
   allDependentsOf(resource).filter((each) => hasInfluence(each, resource));
 
 /**
- * Like {@link dependentsOf}, for scores that can rank promotions. With `keepsOrder`, the dependents of the unpromoted role
+ * Like {@link dependentsOf}, for scores that can rank promotions. The dependents of the unpromoted role
  * are left out. They would draw the promotion to the node that they need unpromoted, move away, and draw it there.
  */
-export const attractingDependentsOf = ({ model }: Cluster, resource: Resource): readonly Colocation[] =>
-  dependentsOf(resource).filter(({ primaryRole }) => !model.keepsOrder || primaryRole !== ROLE.unpromoted);
+export const attractingDependentsOf = (resource: Resource): readonly Colocation[] =>
+  dependentsOf(resource).filter(({ primaryRole }) => primaryRole !== ROLE.unpromoted);
 
 /** Like {@link dependentsOf}, but includes colocations whose dependent has no influence. */
 function allDependentsOf(resource: Resource): readonly Colocation[] {
@@ -99,7 +99,7 @@ export function neighborsOf(
 ): readonly ColocatedNeighbor[] {
   const neighbors = towardsPrimaries
     ? colocationsOf(cluster, resource).map((colocation) => ({ colocation, other: colocation.primary }))
-    : attractingDependentsOf(cluster, resource)
+    : attractingDependentsOf(resource)
         .filter((colocation) => hasInfluence(colocation))
         .map((colocation) => dependentNeighbor(cluster, colocation));
   const { passesOnScores } = cluster.placementRules;

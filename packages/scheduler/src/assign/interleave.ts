@@ -42,7 +42,7 @@ export function findCompatibleInstance(
   const best = sortNodes(cluster, nodes, null)[0];
   if (!best) return null;
   // The load of the nodes depends on which instances run, so a tie that it decides can move an instance back and forth.
-  const running = cluster.model.keepsOrder ? currentNode(resource) : null;
+  const running = currentNode(resource);
   const own = nodes.find(([node, { value }]) => node === running && isAvailable(node) && value === best[1].value);
   return candidates.get((own ?? best)[0]) ?? null;
 }

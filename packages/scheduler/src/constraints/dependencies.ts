@@ -5,9 +5,10 @@
 
 import { indexBy } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { OrderConstraint, OrderedOperation, OrderSetConstraint } from '../model/constraint.ts';
+import type { OrderConstraint, OrderedOperation, OrderSetConstraint, ResourceSet } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
 import { type Cluster, primitivesOf, type Resource, topOf, wholeTree } from '../state/cluster.ts';
+import { metaFlag } from '../state/meta.ts';
 import { namedResource } from './named-resource.ts';
 import { invert, isRising, isSymmetric } from './order.ts';
 
@@ -50,24 +51,42 @@ interface Link {
   readonly firstAction: OrderedOperation;
   readonly dependent: Resource;
   readonly thenAction: OrderedOperation;
+  /** True if any one instance of a clone is enough too. */
+  readonly needsOne: boolean;
 }
 
 function linksOf(cluster: Cluster, constraint: Link['constraint']): readonly Link[] {
   const named = (ids: readonly string[]): readonly Resource[] => ids.flatMap((id) => namedResource(cluster, id) ?? []);
-  if (!('sets' in constraint)) {
-    const { firstAction, thenAction } = constraint;
-    const firsts = named([constraint.first]);
-    return named([constraint.then]).map((dependent) => ({ constraint, firsts, firstAction, dependent, thenAction }));
-  }
-  return constraint.sets.flatMap((set, index) => {
-    const before = constraint.sets[index - 1];
-    if (!before) return [];
-    const actions = { firstAction: before.action ?? 'start', thenAction: set.action ?? 'start' };
+  return stagePairs(constraint).flatMap(([before, after]) => {
+    const actions = { firstAction: before.action ?? 'start', thenAction: after.action ?? 'start' };
+    const needsOne = !before.requireAll;
     const all = named(before.resources);
-    return (before.requireAll ? all.map((each) => [each]) : [all]).flatMap((firsts) =>
-      named(set.resources).map((dependent) => ({ constraint, firsts, dependent, ...actions })),
+    return (needsOne ? [all] : all.map((each) => [each])).flatMap((firsts) =>
+      named(after.resources).map((dependent) => ({ constraint, firsts, dependent, needsOne, ...actions })),
     );
   });
+}
+
+type Stage = Pick<ResourceSet, 'resources' | 'action' | 'requireAll'>;
+type StagePair = readonly [before: Stage, after: Stage];
+
+function stagePairs(constraint: Link['constraint']): readonly StagePair[] {
+  if (!('sets' in constraint)) {
+    const { first, firstAction, then, thenAction, requireAll } = constraint;
+    const before = { resources: [first], action: firstAction, requireAll: requireAll !== false };
+    return [[before, { resources: [then], action: thenAction, requireAll: true }]];
+  }
+  const isSerialized = constraint.kind === 'serialize';
+  const pairsOf = (stages: readonly Stage[], reach: number): readonly StagePair[] =>
+    stages.flatMap((before, index) =>
+      stages.slice(index + 1, index + 1 + reach).map((after): StagePair => [before, after]),
+    );
+  // Serialization is not transitive, because the member in between may have nothing to do.
+  const within = constraint.sets
+    .filter(({ sequential }) => sequential || isSerialized)
+    .map((set) => set.resources.map((id) => ({ ...set, resources: [id], requireAll: true })))
+    .flatMap((members) => pairsOf(members, isSerialized ? members.length : 1));
+  return [...within, ...pairsOf(constraint.sets, 1)];
 }
 
 const allLinks = (cluster: Cluster): readonly Link[] =>
@@ -80,7 +99,7 @@ export const dependenciesOf = (cluster: Cluster): readonly Dependency[] => [
 ];
 
 function withinGroup(group: Resource): readonly Dependency[] {
-  if (group.kind !== 'group') return [];
+  if (group.kind !== 'group' || !metaFlag(group.meta, 'ordered', true)) return [];
   const members = group.children.filter(({ managed }) => managed);
   const operations: readonly RisingOperation[] = topOf(group).clone?.promotable ? ['start', 'promote'] : ['start'];
   return members.slice(1).flatMap((member, index) =>
@@ -97,11 +116,11 @@ function withinGroup(group: Resource): readonly Dependency[] {
   );
 }
 
-function ofLink({ constraint, firsts, firstAction: first, dependent, thenAction: then }: Link): readonly Dependency[] {
+function ofLink(link: Link): readonly Dependency[] {
+  const { constraint, firsts, firstAction: first, dependent, thenAction: then, needsOne } = link;
   if (constraint.kind !== 'mandatory' || !isRising(first) || !isRising(then)) return [];
   const alternatives = firsts.flatMap((each) => (each.clone ? each.children : [each])).map(membersThatCount);
   if (!alternatives.flat().some(({ managed }) => managed)) return [];
-  const needsOne = 'sets' in constraint || constraint.requireAll === false;
   const needsEach = !needsOne && firsts.every(({ clone }) => clone?.min === 0);
   // Only some nodes have a promoted instance, so a promotion is never paired by node.
   const isLocal = needsEach && first === 'start' && (dependent.clone?.interleave ?? runsBeside(dependent, firsts));

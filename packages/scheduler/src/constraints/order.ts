@@ -64,7 +64,6 @@ export function orderOperations(
 /** Returns the ordering flags for a constraint's kind, first action and symmetry. */
 function flagsOf(kind: OrderKind, firstAction: OrderedOperation, symmetry: Symmetry): number {
   let flags: number = ORDER.ordered;
-  if (kind === 'serialize') return flags | ORDER.serialize;
   if (kind === 'optional') return flags;
   if (symmetry === 'asymmetric') flags |= ORDER.asymmetric;
   if (symmetry === 'inverse') {
@@ -94,7 +93,7 @@ export function addOrderConstraints(cluster: Cluster): void {
   for (const constraint of cluster.model.constraints.orders) {
     // `keep-order.ts` serializes the primitives in either direction. The fixed direction here could contradict a
     // mandatory order, and the cycle would then be broken at any of its orderings.
-    if (cluster.model.keepsOrder && constraint.kind === 'serialize') continue;
+    if (constraint.kind === 'serialize') continue;
     if ('sets' in constraint) addSets(cluster, constraint);
     else addSimple(cluster, constraint);
   }
@@ -106,10 +105,9 @@ function addSimple(cluster: Cluster, constraint: OrderConstraint): void {
   const then = namedResource(cluster, constraint.then);
   if (!first || !then) return;
   const symmetric = isSymmetric(constraint);
-  const { keepsOrder } = cluster.model;
   let flags = flagsOf(kind, firstAction, symmetric ? 'symmetric' : 'asymmetric');
   // Propagation restarts `then` even if the first action is blocked, and would do so again in every plan.
-  if (keepsOrder && flags & ORDER.firstImpliesThen) {
+  if (flags & ORDER.firstImpliesThen) {
     // A stop or demotion is not a state that a later plan could see, so such an order only defines a sequence.
     if (!isRising(firstAction) || !isRising(thenAction))
       flags = (flags & ~ORDER.firstImpliesThen) | ORDER.thenImpliesFirst;
@@ -117,7 +115,7 @@ function addSimple(cluster: Cluster, constraint: OrderConstraint): void {
     else if (first.clone) flags &= ~ORDER.firstImpliesThen;
   }
   // A clone without instances has no stop to count, so a minimum would block `then` forever.
-  const minimum = keepsOrder && !isRising(firstAction) ? 0 : minimumInstances(first, constraint);
+  const minimum = isRising(firstAction) ? minimumInstances(first, constraint) : 0;
   if (minimum > 0) orderAfterSome(cluster, id, first, firstAction, then, thenAction, flags, minimum);
   else orderOperations(cluster, first, firstAction, then, thenAction, flags, id);
   if (!symmetric) return;
@@ -173,19 +171,14 @@ function addSets(cluster: Cluster, constraint: OrderSetConstraint): void {
 }
 
 function addWithinSet(cluster: Cluster, { id, kind }: OrderSetConstraint, set: ResourceSet, symmetric: boolean): void {
+  if (!set.sequential) return;
   const action = set.action ?? 'start';
   const flags = flagsOf(kind, action, symmetric ? 'symmetric' : 'asymmetric');
   const resources = resourcesOf(cluster, set);
   resources.forEach((resource, index) => {
-    if (kind === 'serialize') {
-      for (const later of resources.slice(index + 1)) {
-        orderOperations(cluster, resource, action, later, action, flags, id);
-      }
-    } else if (set.sequential && index > 0) {
-      orderOperations(cluster, resources[index - 1] as Resource, action, resource, action, flags, id);
-    }
+    if (index > 0) orderOperations(cluster, resources[index - 1] as Resource, action, resource, action, flags, id);
   });
-  if (!symmetric || !set.sequential) return;
+  if (!symmetric) return;
   const inverse = invert(action);
   const inverseFlags = flagsOf(kind, inverse, 'inverse');
   resources.forEach((resource, index) => {

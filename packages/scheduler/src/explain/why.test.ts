@@ -115,15 +115,14 @@ describe('why', () => {
     expect(reasons(answer).join()).toContain('no quorum');
   });
 
-  it('names the lost node and the missing quorum when a resource that needs no quorum cannot be stopped', () => {
+  it('names only the missing quorum if a resource on a lost node needs no fencing', () => {
     const model = twoNodes({
       nodes: [{ ...member('nyx-primary', '1'), presence: 'lost' }, member('nyx-secondary', '2')],
-      resources: [dummy('web', { requires: 'nothing' })],
+      resources: [dummy('web', { requires: 'quorum' })],
       history: [runningOn('nyx-primary', 'web'), stoppedOn('nyx-secondary', 'web')],
       quorate: false,
     });
     expect(reasons(why(model, 'web'))).toEqual([
-      'nyx-primary must be fenced first (peer is no longer part of the cluster)',
       'this partition has no quorum because nyx-primary is offline (no-quorum-policy is stop)',
     ]);
   });

@@ -110,23 +110,11 @@ export interface ClusterModel {
    */
   readonly suspected?: readonly { readonly resource: string; readonly node: string }[];
   /**
-   * If true, a resource with `requires` set to `quorum` or `nothing` never waits for a lost node. By default, as in
-   * Pacemaker, it waits if the node cannot be fenced from this partition, and with `quorum` also if its state on that
-   * node is unknown. Its history on a joining node does not make it multiple-active.
-   */
-  readonly startsDespiteLostNodes?: boolean;
-  /**
-   * If true, groups and order constraints hold from one plan to the next, whatever is in flight, and a dependent restarts
-   * whenever it loses its prerequisite (`ordering/keep-order.ts`). By default, as in Pacemaker, a plan relies on being
-   * carried out whole.
-   */
-  readonly keepsOrder?: boolean;
-  /**
    * The resources that earlier plans of the current transition have stopped. Each keeps its stickiness to that node, so
    * that a restart does not turn into a move between its stop and its start.
    */
   readonly justStopped?: readonly { readonly resource: string; readonly node: string }[];
-  /** Instances whose node cannot launch their agent, named as in the operation history. `keepsOrder` exempts them. */
+  /** Instances whose node cannot launch their agent, named as in the operation history. No order waits for them. */
   readonly unlaunchable?: readonly { readonly resource: string; readonly node: string }[];
   /** The operations that were running on a node when its manager exited. Their agents may still be running. */
   readonly unfinished?: readonly { readonly resource: string; readonly node: string; readonly operation: string }[];

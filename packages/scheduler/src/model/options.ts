@@ -25,11 +25,6 @@ export interface ClusterOptions {
   /** How long a node may stay `joining` before it is fenced. 0 means no limit. */
   readonly nodePendingTimeoutMs: number;
   readonly startFailureIsFatal: boolean;
-  /**
-   * Whether the OCF exit code "not configured" bans the resource from every node, as in Pacemaker. If false, it bans
-   * the resource only from the node that returned it.
-   */
-  readonly notConfiguredIsFatal: boolean;
   readonly stopRemovedResources: boolean;
   readonly cancelRemovedActions: boolean;
   readonly removeAfterStop: boolean;
@@ -61,7 +56,6 @@ export const DEFAULT_OPTIONS: ClusterOptions = {
   priorityFencingDelayMs: 0,
   nodePendingTimeoutMs: 0,
   startFailureIsFatal: true,
-  notConfiguredIsFatal: true,
   stopRemovedResources: true,
   cancelRemovedActions: true,
   removeAfterStop: false,

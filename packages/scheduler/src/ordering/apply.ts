@@ -10,7 +10,7 @@ export function applyOrderings(cluster: Cluster): void {
   for (const ordering of cluster.orderings) {
     const { first, then } = ordering;
     if (first.resource) applyFirst(cluster, ordering, first.resource);
-    else if (then.resource) applyThen(cluster, ordering, first.action, then.resource);
+    else if (then.resource) applyThen(ordering, first.action, then.resource);
     else orderActions(first.action, then.action, ordering.flags);
   }
 }
@@ -35,17 +35,17 @@ function applyFirst(cluster: Cluster, ordering: Ordering, first: Resource): void
   }
   const then = ordering.then.resource;
   for (const action of actions) {
-    if (then) applyThen(cluster, ordering, action, then);
+    if (then) applyThen(ordering, action, then);
     else orderActions(action, ordering.then.action, ordering.flags);
   }
 }
 
-function applyThen({ model }: Cluster, ordering: Ordering, first: Action | null, then: Resource): void {
+function applyThen(ordering: Ordering, first: Action | null, then: Resource): void {
   // The resource has left the source of a live migration, so the stop there waits for nothing. The next migration and
   // its dependents may in turn wait for that stop.
   const isCleanup = ({ task, node }: Action): boolean =>
     task === 'stop' && node !== null && then.dangling.includes(node);
-  const actions = actionsAt(ordering.then).filter((action) => !(model.keepsOrder && isCleanup(action)));
+  const actions = actionsAt(ordering.then).filter((action) => !isCleanup(action));
   let flags = ordering.flags;
   if (first?.resource === then && first.task === 'stop' && first.node && then.dangling.includes(first.node)) {
     // The stop that cleans up the source of a live migration must not restart the resource on the target.

@@ -28,6 +28,7 @@ import { awaitedProbe } from '../replay/in-flight.ts';
 import { listsInstance } from '../replay/lookups.ts';
 import { actionsOn, clearFlag, has, orderActions } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
+import { isAvailable } from '../state/availability.ts';
 import { type Action, type Cluster, type Node, primitivesOf, type Resource, ROLE, topOf } from '../state/cluster.ts';
 import { blockMisplaced } from './keep-colocation.ts';
 import { probesOf } from './probes.ts';
@@ -259,6 +260,9 @@ function orderChanges(cluster: Cluster, dependency: Dependency): void {
   const prospect = prospectOf(dependency);
   for (const up of changesOf({ primitives: dependents, operation: then })) {
     orderAll(cluster, awaitedBeforeRising(cluster, seenFrom(dependency, prospect, up.node), up.node), [up]);
+    // A probe of the prerequisite may rule out the node to which a dependent moves, and the stop would be needless.
+    const probes = prospect.probes.filter(({ node }) => node === up.node);
+    if (isSymmetric) orderAll(cluster, probes, departuresFor(up), ORDER.ordered);
   }
   if (!isSymmetric || prospect.changes.length === 0) return;
   // If a migration loses its target before it has ended, the plan has a restart, but the next one has another migration.
@@ -282,6 +286,14 @@ function orderChanges(cluster: Cluster, dependency: Dependency): void {
   }
 }
 
+/** Returns the stops of a healthy resource that a start moves away from a node on which it could stay. */
+function departuresFor({ task, resource, node: target }: Action): readonly Action[] {
+  if (task !== 'start' || !resource || resource.failed) return [];
+  return changesOf({ primitives: [resource], operation: 'stop' }).filter(
+    ({ node }) => node !== null && node !== target && isAvailable(node),
+  );
+}
+
 /** Returns the actions of a prerequisite that a start or promotion on `node` waits for. */
 function awaitedBeforeRising(cluster: Cluster, prospect: Prospect, node: Node | null): readonly Action[] {
   const { steady, changes, probes } = prospect;
@@ -292,12 +304,31 @@ function awaitedBeforeRising(cluster: Cluster, prospect: Prospect, node: Node | 
 }
 
 function orderExclusion(cluster: Cluster, { steps: [one, other], isSerialized }: Exclusion): void {
-  const [firsts, thens] = [changesOf(one), changesOf(other)];
+  const actionsOf = (step: Step): readonly Action[] => [
+    ...changesOf(step),
+    ...(isSerialized ? migrationsOf(step) : []),
+  ];
+  const [firsts, thens] = [actionsOf(one), actionsOf(other)];
   const inFlight = (actions: readonly Action[]): readonly Action[] => actions.filter((action) => action.inFlight);
   orderAll(cluster, [...inFlight(firsts), ...unfinished(cluster, one)], thens);
   orderAll(cluster, [...inFlight(thens), ...unfinished(cluster, other)], firsts);
-  if (isSerialized) orderAll(cluster, firsts, thens, ORDER.ordered | ORDER.serialize);
+  if (!isSerialized) return;
+  const [begun, waiting] = [thens.filter(endsMigration), thens.filter((action) => !endsMigration(action))];
+  orderAll(cluster, begun, firsts, ORDER.ordered | ORDER.serialize);
+  orderAll(cluster, firsts, waiting, ORDER.ordered | ORDER.serialize);
 }
+
+/** Returns the operations of the live migrations that replace a start. */
+const migrationsOf = ({ primitives, operation }: Step): readonly Action[] =>
+  (operation === 'start' ? primitives : [])
+    .flatMap((primitive) => ['migrate_to', 'migrate_from'].flatMap((task) => actionsOn(primitive, task, null)))
+    .filter((action) => action.inFlight || (isRequired(action) && has(action, ACTION.runnable)));
+
+/** True for the second half of a live migration whose first half has begun. */
+const endsMigration = ({ task, resource }: Action): boolean =>
+  task === 'migrate_from' &&
+  resource !== null &&
+  actionsOn(resource, 'migrate_to', null).every(({ inFlight }) => inFlight);
 
 /** An agent outlives its manager. Returns the probes that will show that the step has ended on the nodes without one. */
 const unfinished = (cluster: Cluster, { primitives, operation }: Step): readonly Action[] =>

@@ -7,7 +7,7 @@ import { findCompatibleInstance } from '../assign/interleave.ts';
 import { clearFlag, findAction, has, orderActions } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
 import { type Action, type Node, type Resource, ROLE } from '../state/cluster.ts';
-import { currentRoleOf, nextRoleOf, placeResource } from '../state/place.ts';
+import { currentRoleOf, nextRoleOf } from '../state/place.ts';
 import { flagsOf, originalTask } from './collective.ts';
 import { type Propagation, revisitAfter } from './propagation.ts';
 
@@ -96,13 +96,7 @@ function updateInterleaved(propagation: Propagation, step: OrderStep, changes: C
     const firstInstance = findCompatibleInstance(propagation.cluster, thenInstance, firstClone, ROLE.unknown, current);
     // The order with an instance that has no partner in the required role is left to `keep-order.ts`.
     const isPartner = firstInstance && (firstTask !== 'promote' || nextRoleOf(firstInstance) === ROLE.promoted);
-    if (!isPartner && propagation.cluster.model.keepsOrder) continue;
-    if (!firstInstance) {
-      const mandatory = (type & (ORDER.unrunnableFirstBlocks | ORDER.firstImpliesThen)) !== 0;
-      if (!current && mandatory && placeResource(propagation.cluster, thenInstance, null, true, true))
-        changes.then = true;
-      continue;
-    }
+    if (!isPartner) continue;
     const firstAction = findAction(firstInstance.actions, null, firstTask, node);
     const thenAction = findAction(thenInstance.actions, null, then.task, node);
     if (!firstAction || !thenAction) continue;

@@ -141,7 +141,7 @@ function blankState() {
  * node.
  */
 function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boolean) {
-  const { options, startsDespiteLostNodes = false } = cluster.model;
+  const { options } = cluster.model;
   let requires = meta.requires?.toLowerCase();
   const known = ['nothing', 'quorum', 'fencing', 'unfencing'];
   if (requires === undefined || !known.includes(requires)) {
@@ -156,8 +156,7 @@ function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boole
     needsUnfencing: requires === 'unfencing',
     needsFencing: requires === 'fencing' || requires === 'unfencing',
     needsQuorum: requires !== 'nothing',
-    ignoresLostNodes:
-      startsDespiteLostNodes && options.fencingEnabled && (requires === 'quorum' || requires === 'nothing'),
+    ignoresLostNodes: options.fencingEnabled && (requires === 'quorum' || requires === 'nothing'),
   };
 }
 

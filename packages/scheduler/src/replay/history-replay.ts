@@ -112,7 +112,7 @@ function replayPending(cluster: Cluster, { resource, node, lastFailure }: Replay
   if (record.operation === 'start') {
     // A pending start is planned again. If its node is lost and need not be fenced first, that would repeat the start on
     // the node that has taken over.
-    if (!(cluster.model.keepsOrder && node.unclean && !resource.needsFencing)) resource.startPending = true;
+    if (!node.unclean || resource.needsFencing) resource.startPending = true;
     setActive(resource);
   } else if (record.operation === 'promote') {
     resource.role = ROLE.promoted;
@@ -160,7 +160,8 @@ function remap(cluster: Cluster, replay: Replay, entry: Entry, isForgiven: boole
       entry.status = 'error';
       break;
     case OCF.notConfigured:
-      entry.status = cluster.model.options.notConfiguredIsFatal ? 'fatal-error' : 'hard-error';
+      // Agents also return this code for problems of one host, such as a missing network interface, so it is not fatal.
+      entry.status = 'hard-error';
       break;
     case OCF.unimplemented:
       if (record.intervalMs === 0) {
@@ -194,7 +195,7 @@ function blockIfUnrecoverable(cluster: Cluster, { resource, node }: Replay, reco
  * Otherwise the resource would count as running again while its dependents stop, and they would start without it.
  */
 function awaitsRecovery(cluster: Cluster, { resource, node }: Replay, record: OperationRecord): boolean {
-  if (!cluster.model.keepsOrder || record.intervalMs === 0 || !resource.managed || node.maintenance) return false;
+  if (record.intervalMs === 0 || !resource.managed || node.maintenance) return false;
   const { handling } = failureHandling(cluster, resource, record.operation, record.intervalMs);
   if ((handling !== HANDLING.restart && handling !== HANDLING.demote) || exitCodeOf(record) === record.expectedExitCode)
     return false;

@@ -143,7 +143,10 @@ export interface Resource {
   fenceDevice: boolean;
   needsFencing: boolean;
   needsQuorum: boolean;
-  /** See `ClusterModel.startsDespiteLostNodes`. */
+  /**
+   * True if `requires` is `quorum` or `nothing`. Such a resource never waits for a lost node, and its history on a
+   * joining node does not make it multiple-active.
+   */
   ignoresLostNodes: boolean;
   needsUnfencing: boolean;
   /** True until the resource has been assigned in this run. */

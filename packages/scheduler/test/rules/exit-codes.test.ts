@@ -20,7 +20,7 @@ const monitor = (code: number, secondsAgo: number): Done => ({
 
 describe('a failure whose exit code indicates the promoted role', () => {
   it.each([8, 9, 191])('sets the role even after the failure has expired (exit code %i)', (code) => {
-    expect(changesOf(after(monitor(code, 20_000)))).toEqual(['Demote db:0 Promoted n1 Unpromoted']);
+    expect(changesOf(after(monitor(code, 20_000)))).toEqual(['Recover db:0 Promoted n1 Unpromoted']);
   });
 
   it('restarts the resource as unpromoted, even if no monitor is configured', () => {

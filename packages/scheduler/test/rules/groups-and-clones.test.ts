@@ -195,14 +195,14 @@ it('a location constraint on a group with collocated=false applies to each membe
   expect(changesOf(cib)).toEqual(['Start a n2', 'Start b n2']);
 });
 
-it('a group member can migrate live while an earlier member is starting', () => {
+it('a group member does not migrate live while an earlier member is down', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: `<group id="g">${dummy('a')}${dummy('b', metaOf('b', { 'allow-migrate': 'true' }))}</group>`,
     constraints: '<rsc_location id="l" rsc="g" node="n1" score="-INFINITY"/>',
     history: { n1: off('a') + on('b'), n2: off('a', 'b') },
   });
-  expect(changesOf(cib)).toEqual(['Start a n2', 'Migrate b n1 n2']);
+  expect(changesOf(cib)).toEqual(['Start a n2', 'Move b n1 n2']);
 });
 
 it('stops later members of a cloned group whose primary is stopped, even if the first member is unmanaged', () => {

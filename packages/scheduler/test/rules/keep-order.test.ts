@@ -1,4 +1,4 @@
-/** Tests single plans with `keepsOrder`, in states that a simulated cluster reaches only rarely. */
+/** Tests the rules of `keep-order.ts` on single plans, in states that a simulated cluster reaches only rarely. */
 import { describe, expect, it } from 'vitest';
 import {
   type ClusterModel,
@@ -90,7 +90,6 @@ function modelOf({ resources, active, orders, locations = [], colocations = [], 
     .filter(({ node, resource }) => !active.some((each) => each.node === node && each.resource === resource));
   const named = colocations.map((each) => ({ ...each, id: `${each.dependent} with ${each.primary}` }));
   return twoNodes({
-    keepsOrder: true,
     dc: 'n1',
     nodes: NODES.map((name) => ({ ...member(name, name), presence: name === joining ? 'joining' : 'member' })),
     resources,
@@ -287,4 +286,46 @@ it('starts one instance of an ordered clone at a time although its last member i
 it('keeps the failed monitor of an instance that is recovered into the unpromoted role', () => {
   const { all } = planFor({ resources: [promotable('data')], active: [promotedOn('n1', 'data', 1)], orders: [] });
   expect(all.filter((line) => line.endsWith('n1'))).toEqual(['demote data n1', 'start data n1', 'stop data n1']);
+});
+
+describe('before a clone has been probed on a node', () => {
+  const unprobedOn = (node: string, situation: Situation): ClusterModel => {
+    const model = modelOf(situation);
+    return { ...model, history: model.history.filter((each) => each.resource !== 'disk' || each.node !== node) };
+  };
+  const stack = { resources: [clone('disk'), dummy('web')], orders: [order('disk', 'web')] };
+
+  it('its dependent does not stop for a move to that node', () => {
+    const active = [runningOn('n1', 'disk'), runningOn('n1', 'web')];
+    const { edges } = schedule(
+      unprobedOn('n2', { ...stack, active, locations: [locate('web', 'n2', INFINITY)] }),
+    ).graph;
+    expect(edges.map(({ first, then }) => `${first} < ${then}`)).toContain('disk:1_monitor_0@n2 < web_stop_0@n1');
+  });
+
+  it('its dependent there keeps running, and restarts once the probe has found no instance', () => {
+    const situation = { ...stack, active: [runningOn('n1', 'web')], locations: [locate('web', 'n1', INFINITY)] };
+    expect(schedule(unprobedOn('n1', situation)).summary.map(({ resource }) => resource)).not.toContain('web');
+    expect(planFor(situation).first).toContain('stop web n1');
+  });
+});
+
+describe('serialized live migrations', () => {
+  const model = modelOf({
+    resources: ['a', 'b'].map((id) => dummy(id, { 'allow-migrate': 'true' })),
+    active: ['a', 'b'].map((id) => runningOn('n1', id)),
+    locations: ['a', 'b'].map((id) => locate(id, 'n2', INFINITY)),
+    orders: [order('a', 'b', { kind: 'serialize' })],
+  });
+  const edgesOf = (changes: Partial<ClusterModel>): readonly string[] =>
+    schedule({ ...model, ...changes }).graph.edges.map(({ first, then }) => `${first} < ${then}`);
+
+  it('run one after the other', () => {
+    expect(edgesOf({})).toContain('a_migrate_from_0@n2 < b_migrate_to_0@n1');
+  });
+
+  it('wait for the end of one that has begun, even if it is listed later', () => {
+    const begun = { resource: 'b', node: 'n1', kind: 'migrateTo', migrateSource: 'n1', migrateTarget: 'n2' } as const;
+    expect(edgesOf({ inFlight: [begun] })).toContain('b_migrate_from_0@n2 < a_migrate_to_0@n1');
+  });
 });

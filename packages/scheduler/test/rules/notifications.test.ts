@@ -53,7 +53,7 @@ it('sends no post-demote notification if only some group members are demoted', (
   expect(notifications(did('a', [STARTED, failed], agent) + did('b', [STARTED, failed], agent)).length).toBe(2);
 });
 
-it('notifies an instance whose own start is blocked of the starts of other instances', () => {
+it('starts and notifies all instances of an interleaved clone after a promotion on one node', () => {
   const agent = 'class="ocf" provider="pacemaker" type="Stateful"';
   const meta = (id: string, name: string): string =>
     `<meta_attributes id="${id}"><nvpair id="${id}-v" name="${name}" value="true"/></meta_attributes>`;
@@ -64,7 +64,7 @@ it('notifies an instance whose own start is blocked of the starts of other insta
     constraints: `<rsc_location id="l" rsc="c" node="n1" role="Promoted" score="10"/>
       <rsc_order id="o" first="c" first-action="promote" then="d" then-action="start"/>`,
   });
-  expect(changesOf(cib)).toContain('Start b:1 n2 blocked');
+  expect(changesOf(cib)).toContain('Start b:1 n2');
   expect(actionsOf(cib).filter((action) => action.includes('notify'))).toEqual([
     'b:0_post_notify_start_0@n1',
     'b:1_post_notify_start_0@n2',

@@ -134,9 +134,10 @@ describe('a monitor whose failure has expired', () => {
   it.each([
     ['alone', [failed]],
     ['and pending again', [failed, pending]],
-  ])('is rescheduled, or canceled if the role changes (%s)', (_, records) => {
-    expect(plan(records, {})).toEqual(['web:0_monitor_11000@n1']);
-    expect(plan(records, { 'master-web': '10' })).toEqual(['web:0_cancel-monitor_11000@n1', 'web:0_promote_0@n1']);
+  ])('still causes the recovery that has not begun (%s)', (_, records) => {
+    const recovery = ['web:0_start_0@n1', 'web:0_stop_0@n1'];
+    expect(plan(records, {})).toEqual(['web:0_monitor_11000@n1', ...recovery]);
+    expect(plan(records, { 'master-web': '10' })).toEqual(['web:0_promote_0@n1', ...recovery]);
   });
 
   it('is canceled if it is for role Stopped and the resource is starting', () => {
@@ -144,6 +145,7 @@ describe('a monitor whose failure has expired', () => {
     expect(actionsOf(smallCib({ nodes: ['n1'], resources: web('Stopped'), defaults: expiring, history }))).toEqual([
       'web_cancel-monitor_11000@n1',
       'web_start_0@n1',
+      'web_stop_0@n1',
     ]);
   });
 });

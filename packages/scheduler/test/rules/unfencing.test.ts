@@ -1,8 +1,20 @@
 /** Tests when nodes are unfenced and how unfencing is ordered relative to other actions. */
+
 import { describe, expect, it } from 'vitest';
-import { type ClusterModel, schedule, whyNot } from '../../src/index.ts';
+import { type ClusterModel, readCib, schedule, whyNot } from '../../src/index.ts';
+import { applyPlan } from '../../src/simulate/apply-plan.ts';
 import { member, serviceOn, twoNodes } from '../models.ts';
-import { actionsOf, changesOf, did, PROBED, planOf, type SmallCib, STARTED, smallCib } from '../small-cib.ts';
+import {
+  actionsOf,
+  changesOf,
+  did,
+  NOW_SECONDS,
+  PROBED,
+  planOf,
+  type SmallCib,
+  STARTED,
+  smallCib,
+} from '../small-cib.ts';
 
 const DEVICE = 'class="stonith" type="fence_scsi"';
 const resources = `<primitive id="f" ${DEVICE}><meta_attributes id="m"><nvpair id="p" name="provides" value="unfencing"/></meta_attributes></primitive>
@@ -148,7 +160,8 @@ it('repeats an action ordered after a clone when unfencing restarts an instance 
     history: { n1: did('b', [{ operation: 'promote' }]), n2: did('a', [STARTED]) },
     transient: { n1: { 'master-b': '10' } },
   });
-  expect(actionsOf(document)).toEqual(
-    expect.arrayContaining(['a:0_start_0@n2', 'b:0_demote_0@n1', 'b:0_promote_0@n1']),
-  );
+  expect(actionsOf(document)).toEqual(expect.arrayContaining(['a:0_start_0@n2', 'b:0_demote_0@n1']));
+  const model = readCib(document, { nowMs: NOW_SECONDS * 1000 });
+  const next = schedule(applyPlan(model, schedule(model)).model);
+  expect(next.graph.actions).toContainEqual(expect.objectContaining({ kind: 'promote', node: 'n1' }));
 });

@@ -3,14 +3,17 @@
  * `test/recorded`. The same generator, scheduler and Pacemaker version give the same files.
  *
  * Usage: `pnpm record:scheduler`. A cluster on which the schedulers disagree is printed and left out, because Nyx
- * deliberately differs from each Pacemaker version in some rules. Exits with 2 if `crm_simulate` is not installed.
+ * deliberately differs from each Pacemaker version in some rules. The cases in `intended-differences.ts` are kept.
+ * Exits with 2 if `crm_simulate` is not installed.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { type Element, walk, write } from '../fuzz/element.ts';
 import { generateCluster } from '../fuzz/generate.ts';
 import { Pacemaker } from '../fuzz/pacemaker-plan.ts';
 import { THEMES, type Theme } from '../fuzz/themes.ts';
-import { decisionsOf, ownDecisions, type RecordedCase, writeCases } from './case-files.ts';
+import { RECORDED_DIFFERENCES } from '../intended-differences.ts';
+import { decisionsOf, ownDecisions, type RecordedCase, readCases, writeCases } from './case-files.ts';
 import { expandOutline, outlineOf } from './outline.ts';
 
 const SEEDS = 12_000;
@@ -83,8 +86,13 @@ const noveltyOf = ({ traits }: Candidate): number =>
   traits.reduce((sum, trait) => sum + 1 / (1 + (recorded.get(trait) ?? 0)) ** 2, 0);
 
 /** Takes the most novel clusters of the topic out of `unused`, and returns them with Pacemaker's decisions. */
-async function record(pacemaker: Pacemaker, topic: Topic, unused: Set<Candidate>): Promise<readonly RecordedCase[]> {
-  const cases: RecordedCase[] = [];
+async function record(
+  pacemaker: Pacemaker,
+  topic: Topic,
+  kept: readonly RecordedCase[],
+  unused: Set<Candidate>,
+): Promise<readonly RecordedCase[]> {
+  const cases = [...kept];
   const left = [...unused].filter(topic);
   while (cases.length < CASES_PER_TOPIC) {
     const next = left.sort((one, other) => noveltyOf(other) - noveltyOf(one)).shift();
@@ -109,8 +117,13 @@ async function main(pacemaker: Pacemaker): Promise<number> {
     return 2;
   }
   const unused = new Set(Array.from({ length: SEEDS }, (_, seed) => candidateOf(seed)).flat());
+  const listed = readCases().filter(({ name }) => name in RECORDED_DIFFERENCES);
   for (const [name, topic] of Object.entries(TOPICS)) {
-    const cases = await record(pacemaker, topic, unused);
+    const prefix = `${name}.txt: `;
+    const kept = listed
+      .filter((each) => each.name.startsWith(prefix))
+      .map((each) => ({ ...each, name: each.name.slice(prefix.length) }));
+    const cases = await record(pacemaker, topic, kept, unused);
     writeCases(name, version, cases);
     console.log(`${name}: ${cases.length} cases`);
   }

@@ -79,8 +79,6 @@ export function wholeModel(input: ModelInput): ClusterModel {
       fencingEnabled: fencing.enabled,
       fencingAction: 'off',
       startFailureIsFatal: defaults.startFailureIsFatal,
-      // Agents also return "not configured" for problems of one host, such as a missing network interface.
-      notConfiguredIsFatal: false,
       // The node that loses at the witness keeps its replicas, so that they stay current if only the heartbeats failed.
       noQuorumPolicy: usesWitness(state) && defaults.withoutQuorum === 'stop' ? 'demote' : defaults.withoutQuorum,
       symmetricCluster: !placement.optIn,
@@ -111,8 +109,6 @@ export function wholeModel(input: ModelInput): ClusterModel {
     resourceDefaults: metaAttributes(defaults),
     ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
     constraints: constraintModels(state, configuration),
-    startsDespiteLostNodes: true,
-    keepsOrder: true,
     justStopped: state.transition.stopped,
     overrides: state.committed.overrides,
     restarting: state.transition.restarts.map(({ resource }) => resource),

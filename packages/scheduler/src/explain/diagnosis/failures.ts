@@ -118,8 +118,7 @@ export function failuresBehind(lookup: PlanIndex, member: ResourceAssignment, no
   if (stopped.length > 0) return mergeCauses(stopped);
   const own = failureOn(lookup, member.resource, node);
   const all = own ? [own] : lookup.members(member.top).map(({ resource }) => failureOn(lookup, resource, node));
-  const here = all.flatMap((failure) => (failure ? banOfNode(lookup, failure) : []));
-  return mergeCauses(here.length > 0 ? here : bansOfAllNodes(lookup, member));
+  return mergeCauses(all.flatMap((failure) => (failure ? banOfNode(lookup, failure) : [])));
 }
 
 /** Descriptions of the OCF exit codes that ban a resource from the node regardless of its fail count (hard errors). */
@@ -133,7 +132,6 @@ const LACKS: Readonly<Record<number, () => string>> = {
 
 function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   const { resource, node, count, last } = failure;
-  if (last?.exitCode === OCF.notConfigured && lookup.model.options.notConfiguredIsFatal) return [];
   const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
   if (!lack) return count > 0 ? [tooManyFailures(lookup, failure)] : [];
   const how = t`${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${quoted(last)}`;
@@ -142,18 +140,4 @@ function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
     return withNextAttempt(lookup, resource, text) ?? text;
   };
   return [{ ...failureCause(failure), key: say([]), nodes: [node], say }];
-}
-
-/** Returns failures with the OCF exit code "not configured", which bans the resource from every node. */
-function bansOfAllNodes(lookup: PlanIndex, { top }: ResourceAssignment): readonly Cause[] {
-  if (!lookup.model.options.notConfiguredIsFatal) return [];
-  return lookup
-    .members(top)
-    .flatMap(({ resource }) => lookup.model.nodes.flatMap(({ name }) => failureOn(lookup, resource, name) ?? []))
-    .filter(({ last }) => last?.exitCode === OCF.notConfigured)
-    .map((failure) => ({
-      ...failureCause(failure),
-      say: () => t`${failureWords(failure)}: its agent reports a configuration error, so it is banned from all nodes`,
-      isEverywhere: true,
-    }));
 }

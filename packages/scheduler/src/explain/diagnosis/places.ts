@@ -88,18 +88,13 @@ function lowering(
   return [plainCause(t`${contributionWords(part)} lowers the score of ${node} (${formatScore(part.score)})`)];
 }
 
-/**
- * An instance of an interleaved clone needs an instance of the clone ordered before it on the same node. Without
- * `keepsOrder`, the scores do not show this requirement.
- */
+/** An instance of an interleaved clone needs an instance of the clone ordered before it on the same node. */
 function missingInterleavedInstance(
   lookup: PlanIndex,
-  { resource, nextNode }: ResourceAssignment,
+  { resource }: ResourceAssignment,
   { node, contributions }: Candidate,
 ): readonly Cause[] {
-  const isLacking = lookup.model.keepsOrder
-    ? contributions.some(({ kind }) => kind === 'interleave')
-    : nextNode === null;
+  const isLacking = contributions.some(({ kind }) => kind === 'interleave');
   if (!isLacking || lookup.cloneOf(resource)?.meta.interleave !== 'true') return [];
   return lookup.model.constraints.orders.flatMap((order) => {
     if ('sets' in order || !lookup.refersTo(order.then, resource) || !lookup.cloneOf(order.first)) return [];
