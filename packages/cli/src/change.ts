@@ -80,12 +80,6 @@ function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number
   return `${from ?? nowhere} → ${to ?? nowhere}`;
 }
 
-/**
- * Matches the start of a reason that says the resource runs nowhere. It is stripped, because the output already shows
- * "→ nowhere".
- */
-const NOWHERE = /^it (runs nowhere|is not promoted on any node): /;
-
 /** Prints what happened to the resources, and then the errors of the command. */
 export function printMoves(context: CommandContext, outcome: Outcome): void {
   const { terminal } = context;
@@ -103,11 +97,7 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
     const { resource, to, isRemoved } = move;
     const why = to === null ? reasons.get(resource) : undefined;
     const isBad = isRemoved ? to !== null : to === null;
-    printResource(
-      resource,
-      `${moveWords(move)}${why === undefined ? '' : `: ${why.replace(NOWHERE, '')}`}`,
-      isBad ? bad : plain,
-    );
+    printResource(resource, `${moveWords(move)}${why === undefined ? '' : `: ${why}`}`, isBad ? bad : plain);
     if (why !== undefined) reasons.delete(resource);
   }
   for (const { resource, on } of outcome.restarted) printResource(resource, `restarted on ${on}`, plain);

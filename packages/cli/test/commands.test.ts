@@ -119,7 +119,7 @@ describe('a command that changes the cluster', () => {
       moved: MOVES.map((move) => ({ ...move, to: null })),
       blocked: MOVES.map(({ resource }) => ({
         resource,
-        why: 'it runs nowhere: there is no node for it',
+        why: 'there is no node for it',
         wasBefore: false,
       })),
     };

@@ -10,7 +10,7 @@ const FORMAT = 'nyx-state 1';
  * The keys below which a model holds text from operators or agents. All other strings are names and keywords. They
  * must stay intact even if a password equals one of them, as `postgres` often does.
  */
-const FREE_TEXT = /(parameters|attributes|reason|fenceRequested)$/i;
+const FREE_TEXT = /(parameters|attributes|reason|^text)$/i;
 
 export function savedState(model: ClusterModel, redactor: Redactor): string {
   const redacted = mapStrings(withMaskedDigests(model), (text, path) =>

@@ -60,7 +60,7 @@ function describe(cluster: Cluster): Schedule {
     recheckAtMs: recheckAt(cluster),
     blocked: summary.flatMap((entry) =>
       entry.blocked && entry.resource !== null
-        ? [{ resource: entry.resource, reason: entry.reason ?? 'a prerequisite action is blocked' }]
+        ? [{ resource: entry.resource, reason: entry.reason ?? { code: 'prerequisite-blocked' } }]
         : [],
     ),
   };

@@ -56,8 +56,7 @@ export function comparable(plan: Schedule) {
 }
 
 function summaryEntry(entry: SummaryEntry) {
-  if (entry.verb === 'Fence')
-    return { action: 'Fence', op: entry.fenceOperation, node: entry.node, reason: entry.reason };
+  if (entry.verb === 'Fence') return { action: 'Fence', op: entry.fenceOperation, node: entry.node };
   return {
     action: entry.verb,
     rsc: entry.resource,
@@ -66,7 +65,6 @@ function summaryEntry(entry: SummaryEntry) {
     toRole: entry.toRole,
     toNode: entry.toNode,
     blocked: entry.blocked,
-    reason: entry.reason,
   };
 }
 

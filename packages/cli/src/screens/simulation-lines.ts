@@ -4,7 +4,7 @@
  */
 import type { Simulation, SimulationRequest } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
-import type { SimulatedAction, SimulatedTransition, SummaryEntry } from '@nyx/scheduler';
+import type { DescribedEntry, SimulatedAction, SimulatedTransition } from '@nyx/scheduler';
 import type { Styles } from '../terminal.ts';
 import { clusterStatusLines } from './cluster-status-lines.ts';
 import { alignColumns } from './table.ts';
@@ -26,7 +26,7 @@ const place = (role: string | null, node: string | null): string =>
   [role, node].filter((word) => word !== null).join(' ');
 
 /** Describes a change of role and node as briefly as possible. */
-function moveWords({ fromRole, fromNode, toRole, toNode }: SummaryEntry): string {
+function moveWords({ fromRole, fromNode, toRole, toNode }: DescribedEntry): string {
   const from = place(fromRole, fromNode);
   const to = place(toRole, toNode);
   if (from === '' || to === '') return from || to;
@@ -34,14 +34,14 @@ function moveWords({ fromRole, fromNode, toRole, toNode }: SummaryEntry): string
   return fromRole === toRole ? to : `${fromRole} -> ${to}`;
 }
 
-function summaryLines(summary: readonly SummaryEntry[]): readonly string[] {
+function summaryLines(summary: readonly DescribedEntry[]): readonly string[] {
   if (summary.length === 0) return ['  * No changes'];
   return alignColumns(
     summary.map((entry) => [
       `  * ${entry.verb}`,
       printable(entry.resource ?? `(${entry.fenceOperation}) ${entry.node}`),
       entry.resource === null ? '' : `( ${printable(moveWords(entry))} )`,
-      `${entry.blocked ? 'blocked  ' : ''}${entry.reason === null ? '' : `due to ${printable(entry.reason)}`}`,
+      `${entry.blocked ? 'blocked  ' : ''}${entry.reason === null ? '' : `because ${printable(entry.reason)}`}`,
     ]),
   );
 }

@@ -6,7 +6,7 @@
 import { type ClusterConfiguration, namesInState, primitiveOf, serviceLayout } from '@nyx/config';
 import {
   type ClusterModel,
-  GENERATED_IDS,
+  GENERATED,
   INFINITY,
   type LocationConstraint,
   type ResourceAssignment,
@@ -39,7 +39,7 @@ export function avoidingNodes(cluster: ConfiguredState, model: ClusterModel, nod
       .filter((node) => !isHeldOn(cluster, resource, node))
       .map(
         (node): LocationConstraint => ({
-          id: GENERATED_IDS.unfit(node),
+          ...GENERATED.unfit(node),
           resource,
           node,
           score: -INFINITY,

@@ -40,7 +40,7 @@ export function forgetRemovedFailures(cluster: Cluster): void {
     if (!resource.removed) continue;
     for (const node of cluster.nodes) {
       if (!node.online || node.unclean || countFailures(cluster, resource, node, true).count === 0) continue;
-      const clear = clearFailCount(cluster, resource, node, 'it is no longer configured');
+      const clear = clearFailCount(cluster, resource, node, { code: 'removed' });
       order(cluster, { action: clear }, { resource, task: 'stop' }, ORDER.ordered);
     }
   }
@@ -86,7 +86,7 @@ function checkEntry(cluster: Cluster, resource: Resource, node: Node, entry: Res
     return;
   }
   if (changed) {
-    triggerUnfencing(cluster, resource, node, 'Device definition changed');
+    triggerUnfencing(cluster, resource, node, { code: 'device-changed' });
     stopAction(cluster, resource, node, false);
     scheduleCleanup(cluster, resource, node, false);
   }
@@ -136,7 +136,7 @@ function checkRecord(cluster: Cluster, resource: Resource, node: Node, record: O
   }
   if (intervalMs === 0 && !CHECKED.has(operation)) return;
   if (!differs(cluster, resource, node, record) || countFailures(cluster, resource, node, true).count === 0) return;
-  clearFailCount(cluster, resource, node, 'action definition changed');
+  clearFailCount(cluster, resource, node, { code: 'changed-since-failure' });
 }
 
 function scheduleCancel(cluster: Cluster, resource: Resource, task: string, intervalMs: number, node: Node): void {
@@ -157,11 +157,11 @@ function differs(cluster: Cluster, resource: Resource, node: Node, record: Execu
   if (change === 'none') return false;
   if (change === 'restart') forceRestart(cluster, resource, node, record);
   else if (intervalMs > 0) {
-    triggerUnfencing(cluster, resource, node, 'Device parameters changed (reschedule)');
+    triggerUnfencing(cluster, resource, node, { code: 'device-changed' });
     const key = operationKey(resource.id, operation, intervalMs);
     setFlag(obtainAction(cluster, resource, key, operation, node, true), ACTION.reschedule);
   } else if (record.digests?.restart !== undefined) {
-    triggerUnfencing(cluster, resource, node, 'Device parameters changed (reload)');
+    triggerUnfencing(cluster, resource, node, { code: 'device-changed' });
     scheduleReload(cluster, resource, node);
   } else forceRestart(cluster, resource, node, record);
   return true;
@@ -175,8 +175,8 @@ function forceRestart(cluster: Cluster, resource: Resource, node: Node, record: 
   if (task === 'start' && !resource.managed) return;
   const key = operationKey(resource.id, task, record.intervalMs);
   const required = obtainAction(cluster, resource, key, task, null, false);
-  required.reason = 'resource definition change';
-  triggerUnfencing(cluster, resource, node, 'Device parameters changed');
+  required.reason = { code: 'parameters-changed' };
+  triggerUnfencing(cluster, resource, node, { code: 'device-changed' });
 }
 
 function scheduleReload(cluster: Cluster, resource: Resource, node: Node): void {

@@ -17,7 +17,7 @@ export function addFencingAndShutdowns(cluster: Cluster): void {
   let dcDown: Action | null = null;
   for (const node of cluster.nodes) {
     if (managed && node.unclean && canFence(cluster, node)) {
-      const fencing = fenceAction(cluster, node, null, false, 'node is unclean');
+      const fencing = fenceAction(cluster, node, null, false, { code: 'unclean' });
       orderAgainstFencing(cluster, fencing, node);
       if (node.isDc) dcDown = fencing;
       else addFencing(cluster, fencings, fencing);

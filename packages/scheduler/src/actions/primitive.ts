@@ -208,7 +208,7 @@ function stop(cluster: Cluster, resource: Resource, optional: boolean): void {
       isOptional = false;
     }
     const action = stopAction(cluster, resource, node, isOptional);
-    action.reason ??= resource.assignedTo === null ? 'node availability' : null;
+    action.reason ??= resource.assignedTo === null ? { code: 'no-node' } : null;
     if (!resource.managed) clearFlag(action, ACTION.runnable);
     if (cluster.model.options.removeAfterStop) scheduleCleanup(cluster, resource, node, isOptional);
   }

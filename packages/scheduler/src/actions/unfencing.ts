@@ -1,5 +1,7 @@
 /** Decides when a node must be unfenced (the fencing action `on`) and which actions wait for that. */
+
 import { order } from '../constraints/order.ts';
+import type { PlanReason } from '../model/plan-reason.ts';
 import { orderActions } from '../state/action.ts';
 import { ORDER } from '../state/action-flags.ts';
 import type { Action, Cluster, Node, Resource } from '../state/cluster.ts';
@@ -23,14 +25,19 @@ export function orderAfterUnfencing(
   orderActions(unfence, action, flags);
   // A stop does not require the node to be unfenced.
   if (action.task !== 'stop' && (node.model.unfencedAt ?? 0) === 0)
-    triggerUnfencing(cluster, null, node, `required by ${resource.id}`);
+    triggerUnfencing(cluster, null, node, { code: 'needs-unfencing', resource: resource.id });
 }
 
 /**
  * Requires the unfencing of `node`, or of every node where `resource` may run. Does nothing if `resource` is given and
  * is not a fence device.
  */
-export function triggerUnfencing(cluster: Cluster, resource: Resource | null, node: Node | null, reason: string): void {
+export function triggerUnfencing(
+  cluster: Cluster,
+  resource: Resource | null,
+  node: Node | null,
+  reason: PlanReason,
+): void {
   if (!cluster.haveUnfencing || (resource && !resource.fenceDevice)) return;
   const able = (each: Node): boolean => each.online && !each.unclean && !each.shutdown;
   if (node && able(node)) {

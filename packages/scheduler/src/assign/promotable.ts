@@ -131,10 +131,10 @@ function setPromotionPriority(cluster: Cluster, clone: Resource, instance: Resou
     instance.promotionPriority = -INFINITY;
     parts.push({ kind: 'target-role', source: instance.nextRoleReason ?? 'target-role', score: -INFINITY });
   }
-  for (const { id, role, scores } of instance.locations) {
+  for (const { id, origin, role, scores } of instance.locations) {
     const score = role === ROLE.promoted ? (scores.get(place) ?? 0) : 0;
     instance.promotionPriority = addScores(instance.promotionPriority, score);
-    if (score !== 0) parts.push({ kind: 'location', source: id, score });
+    if (score !== 0) parts.push({ kind: 'location', source: id, score, ...(origin && { reason: origin }) });
   }
   for (const colocation of colocationsOf(cluster, instance)) {
     if (colocation.dependentRole <= ROLE.started) continue;

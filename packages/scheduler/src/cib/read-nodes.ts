@@ -1,6 +1,8 @@
 /** Reads nodes from a CIB: their configuration from `<nodes>` and their membership from `<node_state>`. */
+
 import type { NodeModel, NodePresence } from '../model/node.ts';
 import type { ClusterOptions } from '../model/options.ts';
+import type { PlanReason } from '../model/plan-reason.ts';
 import { parseScore } from '../model/score.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
 import { type CibDocument, readBoolean } from './document.ts';
@@ -25,7 +27,7 @@ function readOnlineSince(text: string | undefined): number {
 
 interface Presence {
   readonly presence: NodePresence;
-  readonly fenceRequested?: string;
+  readonly fenceRequested?: PlanReason;
   readonly joiningSinceMs?: number;
 }
 
@@ -49,7 +51,7 @@ function presenceWithFencing(state: XmlElement, shutdown: boolean, terminate: bo
   const inMembership: NodePresence = member > 0 ? 'failed' : 'lost';
   if (terminate) {
     if (member <= 0 && online <= 0 && join === 'down') return { presence: 'left' };
-    return { presence: inMembership, fenceRequested: 'fencing was requested' };
+    return { presence: inMembership, fenceRequested: { code: 'fencing-requested' } };
   }
   if (expected === undefined || expected === 'down') {
     if (member <= 0) return { presence: 'left' };

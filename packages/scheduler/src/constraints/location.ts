@@ -40,7 +40,7 @@ const roleOfRule = ({ placementRules }: Cluster, role: string): RoleRank | null 
   rankOf(role) === ROLE.started ? placementRules.roleOfStartedRule : roleOf(role);
 
 function unfold(cluster: Cluster, constraint: LocationConstraint, resource: Resource): readonly Location[] {
-  const shared = { resource, discovery: constraint.discovery ?? ('always' as const) };
+  const shared = { resource, origin: constraint.origin, discovery: constraint.discovery ?? ('always' as const) };
   if (!constraint.rules) {
     const node = cluster.nodeByName.get(constraint.node ?? '') ?? cluster.nodeById.get(constraint.node ?? '');
     if (!node) return [];
@@ -93,7 +93,7 @@ export function applyLocation(location: Location, resource: Resource = location.
       score = newScore();
       resource.scores.set(node, score);
     }
-    addToScore(score, part * factor, 'location', location.id);
+    addToScore(score, part * factor, 'location', location.id, location.origin);
     if (DISCOVERY_RANK[score.probe] < DISCOVERY_RANK[location.discovery]) {
       score.probe = location.discovery;
       if (location.discovery === 'exclusive') resource.exclusiveDiscovery = true;

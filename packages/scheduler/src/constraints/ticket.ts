@@ -50,7 +50,7 @@ function loseTicket(cluster: Cluster, resource: Resource, need: TicketNeed): voi
     case 'fence':
       if (!matchesRole(resource, need)) return;
       banEverywhere(cluster, resource, need);
-      for (const node of resource.runningOn) fenceNode(cluster, node, 'deadman ticket was lost');
+      for (const node of resource.runningOn) fenceNode(cluster, node, { code: 'ticket-lost' });
       break;
     default:
       if (!matchesRole(resource, need)) return;

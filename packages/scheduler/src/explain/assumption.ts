@@ -3,7 +3,7 @@
 import { NyxError, nearestWord, parseDurationMs, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ConstraintsModel } from '../model/constraint.ts';
-import { GENERATED_IDS } from '../model/generated-ids.ts';
+import { GENERATED } from '../model/generated-constraints.ts';
 import { type ClusterOptions, DEFAULT_OPTIONS } from '../model/options.ts';
 import { changeResource, configuredTree } from '../model/resource-tree.ts';
 import { INFINITY, parseScore } from '../model/score.ts';
@@ -195,7 +195,7 @@ function assumeMove(model: ClusterModel, resource: string, node: string): Assume
   const clone = model.resources.find((each) => configuredTree(each).some(({ id }) => id === resource));
   const isPromotable = clone?.kind === 'clone' && clone.meta.promotable === 'true';
   const role = isPromotable ? { role: 'Promoted' as const } : {};
-  const location = { id: GENERATED_IDS.move(resource), resource, ...role, node, score: INFINITY };
+  const location = { ...GENERATED.move(resource), resource, ...role, node, score: INFINITY };
   const { constraints } = model;
   const others = constraints.locations.filter(({ id }) => id !== location.id);
   return {

@@ -25,7 +25,7 @@ function partsOf(contributions: readonly ScoreContribution[], words = contributi
   for (const part of contributions) {
     const sentence = words(part);
     const score = addScores(parts.get(sentence)?.score ?? 0, part.score);
-    parts.set(sentence, { ...part, score, sentence });
+    parts.set(sentence, { kind: part.kind, source: part.source, score, sentence });
   }
   return [...parts.values()];
 }

@@ -94,7 +94,7 @@ function causeOf(lookup: PlanIndex, entry: SummaryEntry, retired: ReadonlySet<st
   const { resource, reason, verb } = entry;
   const isRemoved = resource !== null && retired.has(stripInstance(resource));
   if (isRemoved) return t`it is no longer configured`;
-  const isPlain = resource === null || !INTERRUPTING.has(verb) || reason === 'resource definition change';
+  const isPlain = resource === null || !INTERRUPTING.has(verb) || reason?.code === 'parameters-changed';
   const [cause] = isPlain ? [] : causesToReasons(whyChanged(lookup, resource));
   return cause?.sentence ?? (reason === null || verb === 'Fence' ? null : reasonWords(reason));
 }
@@ -140,7 +140,7 @@ function summarize(lookup: PlanIndex, steps: readonly Step[]): string {
   });
   const { entry, cause } = steps.find((step) => step.cause !== null) ?? first;
   // The cause of a single action says "its parameters", which is ambiguous next to several names.
-  const isEdited = entry.reason === 'resource definition change';
+  const isEdited = entry.reason?.code === 'parameters-changed';
   const edited = t`the parameters of ${stripInstance(entry.resource ?? '')} have changed`;
   return withCause(joinClauses(clauses), isEdited ? edited : cause);
 }

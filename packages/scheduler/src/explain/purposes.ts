@@ -50,7 +50,7 @@ function fencingWords(plan: Schedule, { node, reason, operation }: GraphAction):
 function changeOf(plan: Schedule, { resource, node, reason }: GraphAction): string {
   const own = plan.summary.filter((entry) => entry.resource === resource);
   const entry = own.find(({ fromNode, toNode }) => fromNode === node || toNode === node) ?? own[0];
-  const words = reason ?? entry?.reason ?? null;
-  if (words === null) return entry ? changeWords(entry) : t`the plan requires this action`;
-  return entry ? t`${changeWords(entry)}, because ${reasonWords(words)}` : reasonWords(words);
+  const recorded = reason ?? entry?.reason ?? null;
+  if (recorded === null) return entry ? changeWords(entry) : t`the plan requires this action`;
+  return entry ? t`${changeWords(entry)}, because ${reasonWords(recorded)}` : reasonWords(recorded);
 }

@@ -5,8 +5,13 @@
 import type { ActionKind, AssignedRole, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import type { PredictedPlacement } from './predicted-placements.ts';
 
+/** An entry of a plan's summary, with its reason in words. */
+export interface DescribedEntry extends Omit<SummaryEntry, 'reason'> {
+  readonly reason: string | null;
+}
+
 /** One contribution to a score, with its description. */
-export interface ScorePart extends ScoreContribution {
+export interface ScorePart extends Omit<ScoreContribution, 'reason'> {
   readonly sentence: string;
 }
 
@@ -125,7 +130,7 @@ export interface WhatIfAnswer {
   readonly isUncertain?: boolean;
   /** Every change in the resulting plan, one sentence each, fencing first. */
   readonly changes: readonly string[];
-  readonly summary: readonly SummaryEntry[];
+  readonly summary: readonly DescribedEntry[];
   /** Added by the manager of a cluster with a witness: which node would continue, and when it would take over. */
   readonly witness?: string;
   /** The resources whose required actions would be blocked, each with the reason. */

@@ -3,6 +3,7 @@
  * reason, and the command that reverts it. Also tests that claims about failover match the plan with the current node
  * down.
  */
+
 import { describe, expect, it } from 'vitest';
 import { dummy, member, runningOn, serviceOn, stoppedOn, twoNodes } from '../../test/models.ts';
 import {
@@ -14,6 +15,7 @@ import {
   why,
   whyNot,
 } from '../index.ts';
+import { GENERATED } from '../model/generated-constraints.ts';
 import { inject } from '../simulate/inject.ts';
 import type { WhyAnswer } from './reasons.ts';
 
@@ -151,7 +153,7 @@ describe('an operator override or request', () => {
 
   it('suggests a cleanup for a ban made with crm_resource', () => {
     const { constraints } = twoNodes();
-    const ban = { id: 'ban of nyx-service', resource: 'nyx-service', node: THERE, score: -INFINITY };
+    const ban = { ...GENERATED.ban('nyx-service'), resource: 'nyx-service', node: THERE, score: -INFINITY };
     const model = withData({}, { constraints: { ...constraints, locations: [ban] } });
     const { reasons, suggestion } = whyNot(model, 'nyx-service', THERE);
     expect(reasons[0]?.sentence).toContain(`nyx-service was banned from ${THERE} with crm_resource --ban`);

@@ -4,7 +4,7 @@
  */
 
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { GraphAction, GraphEdge, Schedule, SummaryEntry } from '../plan/schedule.ts';
+import type { GraphAction, GraphEdge, Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import type { Execution } from '../simulate/apply-plan.ts';
 import { requireNode, requirePrimitive } from '../simulate/model-names.ts';
@@ -15,6 +15,8 @@ import { assume } from './assumption.ts';
 import { ineffectiveConstraints } from './diagnosis/ineffective-constraints.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
 import { readOperationResult } from './operation-result.ts';
+import type { DescribedEntry } from './reasons.ts';
+import { describeEntry, reasonWords } from './words.ts';
 
 export interface SimulationInput {
   /** The assumptions to apply before scheduling, in order and in the syntax of `assumption.ts`. */
@@ -29,7 +31,8 @@ export interface SimulationInput {
 
 /** One action of a plan, without the parameters and meta attributes for its agent. */
 export interface SimulatedAction
-  extends Pick<GraphAction, 'id' | 'kind' | 'operation' | 'resource' | 'node' | 'intervalMs' | 'notify' | 'reason'> {
+  extends Pick<GraphAction, 'id' | 'kind' | 'operation' | 'resource' | 'node' | 'intervalMs' | 'notify'> {
+  readonly reason: string | null;
   /**
    * The action's simulated outcome. It is `planned` if the plan was only computed and not executed, or if the action
    * was already in flight.
@@ -44,7 +47,7 @@ export interface SimulatedScore {
 }
 
 export interface SimulatedTransition {
-  readonly summary: readonly SummaryEntry[];
+  readonly summary: readonly DescribedEntry[];
   /** The plan's actions: in execution order if their execution was simulated, otherwise in graph order. */
   readonly actions: readonly SimulatedAction[];
   readonly edges: readonly GraphEdge[];
@@ -107,7 +110,7 @@ export function simulate(model: ClusterModel, request: SimulationInput): Simulat
 
 function transition(plan: Schedule, executions: readonly Execution[] | null): SimulatedTransition {
   return {
-    summary: plan.summary,
+    summary: plan.summary.map(describeEntry),
     actions: executions
       ? executions.map(({ action, outcome }) => simulated(action, outcome))
       : plan.graph.actions.map((action) => simulated(action, 'planned')),
@@ -121,4 +124,14 @@ function transition(plan: Schedule, executions: readonly Execution[] | null): Si
 const simulated = (
   { id, kind, operation, resource, node, intervalMs, notify, reason }: GraphAction,
   outcome: SimulatedAction['outcome'],
-): SimulatedAction => ({ id, kind, operation, resource, node, intervalMs, notify, reason, outcome });
+): SimulatedAction => ({
+  id,
+  kind,
+  operation,
+  resource,
+  node,
+  intervalMs,
+  notify,
+  reason: reason && reasonWords(reason),
+  outcome,
+});

@@ -7,7 +7,7 @@ import { assume } from './assumption.ts';
 import { membersOf } from './members.ts';
 import { predictPlacements } from './predicted-placements.ts';
 import type { WhatIfAnswer } from './reasons.ts';
-import { changeWords, nextWords, reasonWords, runsAfterPlan } from './words.ts';
+import { changeWords, describeEntry, nextWords, reasonWords, runsAfterPlan } from './words.ts';
 
 /**
  * Returns what the cluster would do under the assumptions. See `assumption.ts` for their syntax and the errors thrown.
@@ -23,7 +23,7 @@ export function whatIf(written: ClusterModel, assumptions: readonly string[]): W
     placements: predictPlacements(model, assumed),
     lostNodes: assumed.nodes.filter(({ presence }) => presence === 'lost').map(({ name }) => name),
     changes: after.summary.map(changeWords),
-    summary: after.summary,
+    summary: after.summary.map(describeEntry),
     blocked: after.blocked.map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) })),
   };
 }

@@ -1,9 +1,12 @@
 /** Formats parts of a plan as text for operators. */
-import { formatDuration, listedInFull, t, toEnglish, translated } from '@nyx/foundation';
+
+import { formatDuration, listedInFull, t, translated } from '@nyx/foundation';
+import type { PlainReasonCode, PlanReason } from '../model/plan-reason.ts';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import { calendarFields } from '../rules/calendar.ts';
 import { isKnownTimeZone, type TimeZone, utcOffsetMs } from '../rules/time-zone.ts';
 import { stripInstance } from '../state/names.ts';
+import type { DescribedEntry } from './reasons.ts';
 
 /**
  * Formats the configured interval of a recurring monitor. Drops the few milliseconds that are added to distinguish two
@@ -61,11 +64,10 @@ const OPERATIONS = new Map(
 export const operationWords = (operation: string): string => OPERATIONS.get(operation)?.() ?? operation;
 
 /** Describes one contribution to a score. */
-export function contributionWords({ kind, source, score }: ScoreContribution): string {
+export function contributionWords({ kind, source, score, reason }: ScoreContribution): string {
   switch (kind) {
     case 'location':
-      // Constraints that the cluster generates have descriptive IDs that contain spaces, such as `move of web`.
-      return source.includes(' ') ? reasonWords(source) : t`constraint ${source}`;
+      return reason ? reasonWords(reason) : t`constraint ${source}`;
     case 'node-score':
       return t`the node score of ${source}`;
     case 'stickiness':
@@ -73,9 +75,9 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
     case 'colocation':
       return source.startsWith('#') ? t`the members of its group` : t`constraint ${source}`;
     case 'failures':
-      return source.startsWith('migration-threshold')
-        ? t`the resource failed on that node too many times (${source})`
-        : t`a failure bans the resource from that node (${reasonWords(source)})`;
+      return reason
+        ? t`a failure bans the resource from that node (${reasonWords(reason)})`
+        : t`the resource failed on that node too many times (${source})`;
     case 'health':
       return t`node health (node-health-strategy ${source})`;
     case 'fabric-fenced':
@@ -93,7 +95,7 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
         ? t`${source} already has its maximum number of instances on that node`
         : t`an instance of ${source}`;
     case 'target-role':
-      return t`the resource is set to be stopped (${reasonWords(source)})`;
+      return t`the resource is set to be stopped (${source})`;
     case 'ticket':
       return t`ticket ${source} is not granted or is in standby`;
     case 'quorum':
@@ -101,7 +103,7 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
     case 'asymmetric':
       return t`no constraint allows the resource on that node`;
     default:
-      return reasonWords(source);
+      return reason ? reasonWords(reason) : source;
   }
 }
 
@@ -201,76 +203,72 @@ function stepWords(operation: string, resource: string | null, node: string | nu
   return resource === null ? `${name} ${node}` : t`${name} ${resource} on ${node}`;
 }
 
-/**
- * A plan is the same in every language: it records reasons and the sources of scores as fixed identifiers, many of them
- * shared with `crm_simulate`. This table has the text for each.
- */
-const REASONS: readonly (readonly [RegExp, (...names: string[]) => string])[] = [
-  [/^required by (\S+)$/, (id) => t`required by ${id}`],
-  [/^required (\S+) (\S+)$/, (id, task) => t`the ${operationWords(task)} of ${id} requires this action`],
-  [
-    /^unrunnable (\S+) (\S+)$/,
-    (id, task) => t`this action depends on the ${operationWords(task)} of ${id}, which is blocked`,
-  ],
-  [/^colocation with (\S+)$/, (what) => t`the resource is colocated with ${what}, which cannot be assigned to a node`],
-  [/^node availability$/, () => t`no node can run the resource`],
-  [/^resource definition change$/, () => t`its parameters have changed`],
-  [/^no quorum$/, () => t`this partition has no quorum`],
-  [
-    /^quorum freeze$/,
-    () =>
-      t`this partition has no quorum, so it keeps its running resources but starts no others (no-quorum-policy is freeze)`,
-  ],
-  [/^a prerequisite action is blocked$/, () => t`a prerequisite action is blocked`],
-  // Fencing
-  [/^cluster does not have quorum$/, () => t`this partition has no quorum`],
-  [/^peer pending timed out/, () => t`peer pending timed out on joining the process group`],
-  [/^peer process is no longer available$/, () => t`peer process is no longer available`],
-  [/^peer is no longer part of the cluster$/, () => t`peer is no longer part of the cluster`],
-  [/^node has not been seen/, () => t`node has not been seen since the cluster started`],
-  [/^node is unclean$/, () => t`node is unclean`],
-  [/^(\S+) is thought to be active there$/, (id) => t`${id} is thought to be active there`],
-  [/^(\S+) failed there$/, (id) => t`${id} failed there`],
-  [/^stop is unrunnable$/, () => t`a resource on the node cannot be stopped`],
-  [/^deadman ticket was lost$/, () => t`a required ticket was lost`],
-  [/^fencing was requested$/, () => t`fencing was requested`],
-  // Failures
-  [/^it failed$/, () => t`it failed`],
-  [/^failure on (\S+)$/, (node) => t`failure on ${node}`],
-  [/^failed stop on (\S+)$/, (node) => t`failed stop on ${node}`],
-  [
-    /^(\S+) of (\S+) on (\S+)(?: failed with a \w+ error)?$/,
-    (task, id, node) => t`${operationWords(task)} of ${id} failed on ${node}`,
-  ],
-  [
-    /^(\S+) of (\S+) failed, so it must stay stopped$/,
-    (task, id) => t`${task} of ${id} failed, so it must stay stopped`,
-  ],
-  [/^the failure expired$/, () => t`the failure expired`],
-  [
-    /^its parameters have changed since the failure$|^action definition changed$/,
-    () => t`its parameters have changed since the failure`,
-  ],
-  // Placement
-  [/^(?:it is )?no longer configured$/, () => t`it is no longer configured`],
-  [/^unmanaged$/, () => t`unmanaged`],
-  // The IDs of constraints that the manager generates
-  [/^move of (\S+)$/, (id) => t`move of ${id}`],
-  [/^ban of (\S+)$/, (id) => t`ban of ${id}`],
-  [/^launch failure of (\S+)$/, (id) => t`launch failure of ${id}`],
-  [/^clients reach (\S+) on (\S+)$/, (id, node) => t`clients reach ${id} on ${node}`],
-];
+const PLAIN_REASONS: Readonly<Record<PlainReasonCode, () => string>> = {
+  'no-node': () => t`no node can run the resource`,
+  'parameters-changed': () => t`its parameters have changed`,
+  'no-quorum': () => t`this partition has no quorum`,
+  'quorum-freeze': () =>
+    t`this partition has no quorum, so it keeps its running resources but starts no others (no-quorum-policy is freeze)`,
+  'prerequisite-blocked': () => t`a prerequisite action is blocked`,
+  'join-timeout': () => t`peer pending timed out on joining the process group`,
+  'manager-lost': () => t`peer process is no longer available`,
+  'node-lost': () => t`peer is no longer part of the cluster`,
+  'never-seen': () => t`node has not been seen since the cluster started`,
+  unclean: () => t`node is unclean`,
+  'cannot-stop': () => t`a resource on the node cannot be stopped`,
+  'ticket-lost': () => t`a required ticket was lost`,
+  'fencing-requested': () => t`fencing was requested`,
+  'device-changed': () => t`a fence device has changed`,
+  'failure-expired': () => t`the failure expired`,
+  'changed-since-failure': () => t`its parameters have changed since the failure`,
+  removed: () => t`it is no longer configured`,
+  unmanaged: () => t`unmanaged`,
+};
 
 /** Converts a reason that the plan records into a clause for operators. */
-export function reasonWords(reason: string): string {
-  // The manager also gives the scheduler messages as reasons, which must not be taken for identifiers.
-  if (toEnglish(reason) !== reason) return translated(reason);
-  for (const [pattern, words] of REASONS) {
-    const match = pattern.exec(reason);
-    if (match) return words(...match.slice(1));
+export function reasonWords(reason: PlanReason): string {
+  switch (reason.code) {
+    case 'needs-unfencing':
+      return t`${reason.resource} requires unfencing`;
+    case 'required':
+      return t`the ${operationWords(reason.task)} of ${reason.resource} requires this action`;
+    case 'unrunnable':
+      return t`this action depends on the ${operationWords(reason.task)} of ${reason.resource}, which is blocked`;
+    case 'primary-blocked':
+      return t`the resource is colocated with ${reason.resource}, which cannot be assigned to a node`;
+    case 'active-there':
+      return t`${reason.resource} is thought to be active there`;
+    case 'failed-there':
+      return t`${reason.resource} failed there`;
+    case 'failure':
+      return t`failure on ${reason.node}`;
+    case 'failed-stop':
+      return t`failed stop on ${reason.node}`;
+    case 'operation-failed':
+      return t`${operationWords(reason.task)} of ${reason.resource} failed on ${reason.node}`;
+    case 'stopped-by-failure':
+      return t`${reason.task} of ${reason.resource} failed, so it must stay stopped`;
+    case 'move':
+      return t`move of ${reason.resource}`;
+    case 'ban':
+      return t`ban of ${reason.resource}`;
+    case 'launch-failure':
+      return t`launch failure of ${reason.resource}`;
+    case 'unfit':
+      return t`${reason.node} is unfit`;
+    case 'clients-reach':
+      return t`clients reach ${reason.resource} on ${reason.node}`;
+    case 'stated':
+      return translated(reason.text);
+    default:
+      return PLAIN_REASONS[reason.code]();
   }
-  return reason;
 }
+
+export const describeEntry = (entry: SummaryEntry): DescribedEntry => ({
+  ...entry,
+  reason: entry.reason && reasonWords(entry.reason),
+});
 
 /** Describes an action, such as `stop web on node1` or `fence node1 (off)`. */
 export const actionWords = ({ kind, operation, resource, node }: GraphAction): string =>

@@ -1,4 +1,5 @@
 /** The configured location, colocation, ordering and ticket constraints. */
+import type { PlanReason } from './plan-reason.ts';
 import type { Condition } from './rule.ts';
 
 export type ConstraintRole = 'Started' | 'Unpromoted' | 'Promoted' | 'Stopped';
@@ -16,6 +17,8 @@ export interface LocationRule {
 /** Makes a resource prefer or avoid certain nodes. Has either `node` and `score`, or `rules`. */
 export interface LocationConstraint {
   readonly id: string;
+  /** Why the manager has generated the constraint. Absent if it is configured. */
+  readonly origin?: PlanReason;
   readonly resource: string;
   readonly role?: ConstraintRole;
   readonly node?: string;

@@ -2,6 +2,7 @@
  * A node as input to the scheduler. The code in `state/` derives whether it may run resources and whether it must be
  * fenced.
  */
+import type { PlanReason } from './plan-reason.ts';
 
 /**
  * The membership state of a node.
@@ -43,7 +44,7 @@ export interface NodeModel {
    * If set, the node must be fenced regardless of its state, for this reason (such as an operator's request or a failed
    * stop).
    */
-  readonly fenceRequested?: string;
+  readonly fenceRequested?: PlanReason;
   /** If true, a failed stop on this node blocks the resource instead of causing fencing. Pacemaker has no equivalent. */
   readonly blocksOnFailedStop?: boolean;
   /** When the node requested its shutdown, in milliseconds since the Unix epoch. Used by `shutdownLock`. */

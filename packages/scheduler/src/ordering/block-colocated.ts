@@ -37,7 +37,7 @@ function markBlocked(propagation: Propagation, resource: Resource, task: string,
   for (const action of [...resource.actions]) {
     if (action.task !== task || !has(action, ACTION.runnable)) continue;
     clearFlag(action, ACTION.runnable);
-    action.reason = `colocation with ${cause.id}`;
+    action.reason = { code: 'primary-blocked', resource: cause.id };
     blockColocated(propagation, action);
     propagation.revisit(action);
     revisitAfter(propagation, action);

@@ -65,7 +65,7 @@ function blockDependents(colocation: Colocation): boolean {
     for (const action of actionsOn(member, up, node)) {
       if (!isRunnable(action) || action.inFlight || (!isKnown && has(action, ACTION.optional))) continue;
       clearFlag(action, ACTION.runnable | ACTION.migratable);
-      action.reason = `colocation with ${primary.id}`;
+      action.reason = { code: 'primary-blocked', resource: primary.id };
       for (const each of actionsOn(member, down, node)) clearFlag(each, ACTION.optional);
       isChanged = true;
     }

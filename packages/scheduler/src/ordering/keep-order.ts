@@ -152,7 +152,11 @@ function restartDependents(dependency: Dependency, isDue: (dependent: Resource, 
       isChanged = true;
       for (const up of actionsOn(dependent, then, null)) {
         orderActions(down, up, ORDER.ordered | ORDER.firstImpliesThen);
-        up.reason ??= `required ${dependency.alternatives[0]?.[0]?.baseId} ${dependency.first}`;
+        up.reason ??= {
+          code: 'required',
+          resource: dependency.alternatives[0]?.[0]?.baseId ?? '',
+          task: dependency.first,
+        };
       }
     }
   }

@@ -160,7 +160,7 @@ function applyDown(step: OrderStep): void {
     !(flags & ACTION.runnable)
   ) {
     clearFlag(then, ACTION.runnable | ACTION.migratable);
-    then.reason ??= whyBlocked(first);
+    then.reason ??= { code: 'unrunnable', resource: first.resource?.id ?? first.key, task: first.task };
   }
   if (
     type & ORDER.firstImpliesThen &&
@@ -170,12 +170,10 @@ function applyDown(step: OrderStep): void {
     !has(first, ACTION.migratable)
   ) {
     clearFlag(then, ACTION.optional);
-    then.reason ??= `required ${first.resource?.id ?? first.task} ${first.task}`;
+    then.reason ??= { code: 'required', resource: first.resource?.id ?? first.task, task: first.task };
   }
   if (type & ORDER.intermediateStop) applyRestart(first, then, filter);
 }
-
-const whyBlocked = (first: Action): string => `unrunnable ${first.resource?.id ?? first.key} ${first.task}`;
 
 /**
  * Applies an asymmetric ordering. Groups are skipped because their members are handled individually: those already

@@ -2,7 +2,9 @@
  * The scheduler's output: the node assignments, the transition graph, a summary of the changes, and the reasons for
  * them.
  */
+
 import type { InFlightAction, ParameterDigests } from '../model/history.ts';
+import type { PlanReason } from '../model/plan-reason.ts';
 
 export type AssignedRole = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
 
@@ -28,6 +30,8 @@ export interface ScoreContribution {
     | 'other';
   /** The origin of the contribution under its configured name: a constraint ID, a resource ID or an option. */
   readonly source: string;
+  /** Present if the source is not a setting that an operator would recognize. */
+  readonly reason?: PlanReason;
   readonly score: number;
 }
 
@@ -130,7 +134,7 @@ export interface GraphAction {
   readonly inFlight: boolean;
   /** If true, the transition continues after a failure of this action as if it had succeeded. */
   readonly failureIgnored: boolean;
-  readonly reason: string | null;
+  readonly reason: PlanReason | null;
 }
 
 /** A dependency between two action IDs: `first` must have finished, or become unnecessary, before `then` starts. */
@@ -174,7 +178,7 @@ export interface SummaryEntry {
   readonly toNode: string | null;
   /** True if the action is required but not runnable. */
   readonly blocked: boolean;
-  readonly reason: string | null;
+  readonly reason: PlanReason | null;
 }
 
 /** The state of a node as determined by the scheduler. */
@@ -186,7 +190,7 @@ export interface NodeVerdict {
   readonly pending: boolean;
   readonly maintenance: boolean;
   /** The reason why the node is unclean. */
-  readonly reason: string | null;
+  readonly reason: PlanReason | null;
 }
 
 /** The complete result of a scheduler run (the plan). */
@@ -201,5 +205,5 @@ export interface Schedule {
    */
   readonly recheckAtMs: number | null;
   /** The resources that have a required but unrunnable action, each with the reason. */
-  readonly blocked: readonly { readonly resource: string; readonly reason: string }[];
+  readonly blocked: readonly { readonly resource: string; readonly reason: PlanReason }[];
 }

@@ -61,7 +61,7 @@ export function judgeNodes(cluster: Cluster): void {
   }
   if (!cluster.quorate && options.noQuorumPolicy === 'fence') {
     for (const node of cluster.nodes) {
-      if (node.online && !node.unclean) fenceNode(cluster, node, 'cluster does not have quorum');
+      if (node.online && !node.unclean) fenceNode(cluster, node, { code: 'no-quorum' });
     }
   }
 }
@@ -77,16 +77,14 @@ function judgePresence(cluster: Cluster, node: Node): void {
       node.online = true;
       node.pending = true;
       node.standby = true;
-      if (joinedTooLong(cluster, model))
-        fenceNode(cluster, node, 'peer pending timed out on joining the process group');
+      if (joinedTooLong(cluster, model)) fenceNode(cluster, node, { code: 'join-timeout' });
       break;
     case 'failed':
       node.online = true;
-      fenceNode(cluster, node, model.fenceRequested ?? 'peer process is no longer available');
+      fenceNode(cluster, node, model.fenceRequested ?? { code: 'manager-lost' });
       break;
     case 'lost':
-      if (options.fencingEnabled)
-        fenceNode(cluster, node, model.fenceRequested ?? 'peer is no longer part of the cluster');
+      if (options.fencingEnabled) fenceNode(cluster, node, model.fenceRequested ?? { code: 'node-lost' });
       break;
     case 'neverSeen':
       neverSeen(cluster, node);
@@ -105,7 +103,7 @@ function neverSeen(cluster: Cluster, node: Node): void {
   const { fencingEnabled, startupFencing } = cluster.model.options;
   if (!fencingEnabled || !startupFencing) return;
   node.unclean = true;
-  node.uncleanReason = 'node has not been seen since the cluster started';
+  node.uncleanReason = { code: 'never-seen' };
 }
 
 function joinedTooLong(cluster: Cluster, model: NodeModel): boolean {

@@ -125,7 +125,7 @@ function applyState(cluster: Cluster, resource: Resource, node: Node, replay: Re
   markKnown(resource, node);
   const isLost = resource.role > ROLE.stopped && !node.online && !node.maintenance && resource.managed;
   if (isLost && cluster.model.options.fencingEnabled) {
-    fenceNode(cluster, node, `${resource.id} is thought to be active there`);
+    fenceNode(cluster, node, { code: 'active-there', resource: resource.id });
   }
   const handling = node.unclean ? HANDLING.ignore : replay.handling;
   applyHandling(cluster, resource, node, handling);
@@ -160,7 +160,7 @@ function applyHandling(cluster: Cluster, resource: Resource, node: Node, handlin
       demoteAction(cluster, resource, node, false);
       break;
     case HANDLING.fence:
-      fenceNode(cluster, node, `${resource.id} failed there`);
+      fenceNode(cluster, node, { code: 'failed-there', resource: resource.id });
       break;
     case HANDLING.standby:
       node.standby = true;
@@ -171,7 +171,7 @@ function applyHandling(cluster: Cluster, resource: Resource, node: Node, handlin
       resource.blocked = true;
       break;
     case HANDLING.ban:
-      ban(resource, node, 'failures', `failure on ${node.name}`);
+      ban(resource, node, 'failures', resource.id, { code: 'failure', node: node.name });
       break;
     case HANDLING.stop:
       setNextRole(resource, ROLE.stopped, 'on-fail=stop');

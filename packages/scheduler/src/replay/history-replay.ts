@@ -6,6 +6,7 @@
 
 import { compareRecords, hasExpired, isProbe, OCF, plainExitCode } from '../history/result.ts';
 import type { OperationRecord } from '../model/history.ts';
+import type { PlanReason } from '../model/plan-reason.ts';
 import { setNextRole } from '../state/action.ts';
 import { type Cluster, isAnonymousClone, type Node, type Resource, ROLE, topOf } from '../state/cluster.ts';
 import { hasOtherParameters } from '../state/digests.ts';
@@ -66,7 +67,7 @@ export function replayRecord(cluster: Cluster, replay: Replay, record: Operation
   if (expired && !asExpected) return;
   if (!asExpected && saysCannotRunHere(record)) {
     const banned = resource.unique ? resource : outermostClone(resource);
-    ban(banned, node, 'failures', `probe of ${resource.id} on ${node.name}`);
+    ban(banned, node, 'failures', resource.id, failureOf('probe', resource, node));
     resource.role = ROLE.stopped;
     return;
   }
@@ -220,7 +221,7 @@ function checkExpiry(cluster: Cluster, { resource, node }: Replay, record: Opera
       recheckAfter(cluster, record.lastChangeMs + resource.failureTimeoutMs);
   }
   if (expired && countFailures(cluster, resource, node, false).count > 0) {
-    if (unexpired === 0) clearFailCount(cluster, resource, node, 'the failure expired');
+    if (unexpired === 0) clearFailCount(cluster, resource, node, { code: 'failure-expired' });
     else expired = false;
   }
   if (!expired && isLastFailure) cluster.lastFailures.push({ resource, node, record });
@@ -247,7 +248,7 @@ function ranWithOtherParameters(cluster: Cluster, resource: Resource, node: Node
 export function forgetChangedFailures(cluster: Cluster): void {
   for (const { resource, node, record } of cluster.lastFailures) {
     if (!node.unclean && ranWithOtherParameters(cluster, resource, node, record)) {
-      clearFailCount(cluster, resource, node, 'its parameters have changed since the failure');
+      clearFailCount(cluster, resource, node, { code: 'changed-since-failure' });
     }
   }
 }
@@ -316,7 +317,7 @@ function replayFailure(cluster: Cluster, replay: Replay, entry: Entry): void {
   const banned = resource.unique ? resource : topOf(resource);
   if (entry.status === 'not-installed') {
     if (failure.handling === HANDLING.ignore) replay.handling = HANDLING.ban;
-    ban(banned, node, 'failures', `${record.operation} of ${resource.id} on ${node.name}`);
+    ban(banned, node, 'failures', resource.id, failureOf(record.operation, resource, node));
     applyFailure(cluster, replay, entry, failure);
     return;
   }
@@ -334,11 +335,11 @@ function replayFailure(cluster: Cluster, replay: Replay, entry: Entry): void {
   }
   applyFailure(cluster, replay, entry, failure);
   if (entry.status === 'hard-error') {
-    ban(banned, node, 'failures', `${record.operation} of ${resource.id} on ${node.name} failed with a hard error`);
+    ban(banned, node, 'failures', resource.id, failureOf(record.operation, resource, node));
   } else if (entry.status === 'fatal-error') {
     // A fatal error bans the resource from every node, including nodes for which it has no score entry yet.
     for (const each of cluster.nodes) {
-      ban(banned, each, 'failures', `${record.operation} of ${resource.id} on ${node.name} failed with a fatal error`);
+      ban(banned, each, 'failures', resource.id, failureOf(record.operation, resource, node));
     }
   }
 }
@@ -353,7 +354,7 @@ function applyFailure(cluster: Cluster, replay: Replay, entry: Entry, failure: F
   if (isProbe(record) && entry.exitCode === OCF.notInstalled) resource.role = ROLE.stopped;
   else if (resource.role < ROLE.started) setActive(resource);
   if (failure.roleAfter !== ROLE.started && resource.nextRole < failure.roleAfter) {
-    setNextRole(resource, failure.roleAfter, 'it failed');
+    setNextRole(resource, failure.roleAfter, 'on-fail');
   }
   if (failure.roleAfter === ROLE.stopped) banEverywhere(cluster, resource, record);
 }
@@ -362,7 +363,7 @@ function applyFailureToRole(cluster: Cluster, replay: Replay, entry: Entry, fail
   const { resource, node } = replay;
   switch (entry.record.operation) {
     case 'stop':
-      ban(resource, node, 'failures', `failed stop on ${node.name}`);
+      ban(resource, node, 'failures', resource.id, { code: 'failed-stop', node: node.name });
       break;
     case 'migrate_to':
       replayMigrateToFailure(cluster, replay, entry.record);
@@ -386,6 +387,17 @@ function applyFailureToRole(cluster: Cluster, replay: Replay, entry: Entry, fail
 function banEverywhere(cluster: Cluster, resource: Resource, record: OperationRecord): void {
   const banned = resource.parent && isAnonymousClone(topOf(resource)) ? topOf(resource) : resource;
   for (const node of cluster.nodes) {
-    ban(banned, node, 'failures', `${record.operation} of ${resource.id} failed, so it must stay stopped`);
+    ban(banned, node, 'failures', resource.id, {
+      code: 'stopped-by-failure',
+      resource: resource.id,
+      task: record.operation,
+    });
   }
 }
+
+const failureOf = (task: string, resource: Resource, node: Node): PlanReason => ({
+  code: 'operation-failed',
+  task,
+  resource: resource.id,
+  node: node.name,
+});

@@ -123,7 +123,7 @@ function removedResource(cluster: Cluster, node: Node, entry: ResourceHistory): 
     if (cluster.model.options.symmetricCluster) resource.scores.set(each, firstScore(each));
   }
   if (cluster.model.options.stopRemovedResources) {
-    for (const each of resource.scores.keys()) ban(resource, each, 'other', 'no longer configured');
+    for (const each of resource.scores.keys()) ban(resource, each, 'other', resource.id, { code: 'removed' });
     resource.scores.set(node, resource.scores.get(node) ?? newScore(-1_000_000));
   } else resource.managed = false;
   return resource;

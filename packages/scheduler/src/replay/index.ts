@@ -7,7 +7,7 @@ export { forgetFailures, isRepeated, recordResult } from '../history/record-resu
 export { changesResource, judgeResult, OCF, plainExitCode } from '../history/result.ts';
 export { resultWords } from '../history/result-words.ts';
 export { hasSurelyStopped } from '../history/surely-stopped.ts';
-export { GENERATED_IDS } from '../model/generated-ids.ts';
+export { GENERATED } from '../model/generated-constraints.ts';
 export { ON_FAIL_POLICIES } from '../model/on-fail.ts';
 export { DEFAULT_OPTIONS } from '../model/options.ts';
 export { INFINITY } from '../model/score.ts';

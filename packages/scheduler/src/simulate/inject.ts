@@ -77,7 +77,7 @@ function injectNode(model: ClusterModel, name: string, state: InjectedNodeState)
     case 'shutdown':
       return withNode(model, name, (node) => ({ ...node, shutdownRequested: true, shutdownSinceMs: model.nowMs }));
     case 'fence':
-      return withNode(model, name, (node) => ({ ...node, fenceRequested: 'fencing was requested' }));
+      return withNode(model, name, (node) => ({ ...node, fenceRequested: { code: 'fencing-requested' } }));
     default:
       return assertNever(state, 'node state');
   }

@@ -4,10 +4,12 @@
  * It is built from the cluster model (`replay/build-cluster.ts`, `history-*.ts`), is modified by the phases in `run.ts`, and
  * never escapes the run. The order of each list is significant because it breaks ties.
  */
+
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { TicketModel } from '../model/constraint.ts';
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
 import type { NodeKind, NodeModel } from '../model/node.ts';
+import type { PlanReason } from '../model/plan-reason.ts';
 import type { CloneModel, MetaAttributes, PrimitiveModel, ResourceAgent } from '../model/resource.ts';
 import { INFINITY } from '../model/score.ts';
 import type { AssignedRole, ScoreContribution } from '../plan/schedule.ts';
@@ -27,7 +29,7 @@ export interface Node {
   utilization: Map<string, number>;
   online: boolean;
   unclean: boolean;
-  uncleanReason: string | null;
+  uncleanReason: PlanReason | null;
   unseen: boolean;
   pending: boolean;
   standby: boolean;
@@ -61,6 +63,7 @@ export interface NodeScore {
 export type NodeScores = Map<Node, NodeScore>;
 
 export interface Location {
+  readonly origin: PlanReason | undefined;
   readonly id: string;
   readonly resource: Resource;
   /** The role that the constraint is limited to, or `null` for any role. */
@@ -233,7 +236,7 @@ export interface Action {
    */
   successors: Set<Action> | null;
   needs: 'nothing' | 'quorum' | 'fencing';
-  reason: string | null;
+  reason: PlanReason | null;
   requiredRunnableBefore: number;
   runnableBefore: number;
   /**

@@ -2,6 +2,7 @@
  * Decides whether a node can be fenced, and marks the nodes that must be. `actions/fencing.ts` schedules the fencing.
  */
 
+import type { PlanReason } from '../model/plan-reason.ts';
 import { obtainClusterAction } from './action.ts';
 import { ACTION } from './action-flags.ts';
 import type { Action, Cluster, Node } from './cluster.ts';
@@ -14,7 +15,7 @@ export function canFence(cluster: Cluster, node: Node): boolean {
 }
 
 /** Marks the node as unclean so that it is fenced. */
-export function fenceNode(cluster: Cluster, node: Node, reason: string): void {
+export function fenceNode(cluster: Cluster, node: Node, reason: PlanReason): void {
   if (node.unclean) return;
   node.unclean = true;
   node.uncleanReason = reason;
@@ -30,7 +31,7 @@ export function fenceAction(
   node: Node,
   operation: 'on' | 'off' | 'reboot' | null,
   optional: boolean,
-  reason: string | null,
+  reason: PlanReason | null,
 ): Action {
   const wanted = operation ?? cluster.model.options.fencingAction;
   const key = `stonith-${node.name}-${wanted}`;

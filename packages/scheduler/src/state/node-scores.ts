@@ -1,4 +1,5 @@
 /** Maintains a resource's node scores and records the origin of every contribution. */
+import type { PlanReason } from '../model/plan-reason.ts';
 import { addScores, INFINITY } from '../model/score.ts';
 import type { ScoreContribution } from '../plan/schedule.ts';
 import type { Node, NodeScore, NodeScores, Resource } from './cluster.ts';
@@ -22,9 +23,10 @@ export function copyScores(scores: NodeScores): NodeScores {
 }
 
 /** Adds a contribution to a score and records its origin. */
-export function addToScore(score: NodeScore, part: number, kind: Kind, source: string): void {
+export function addToScore(score: NodeScore, part: number, kind: Kind, source: string, reason?: PlanReason): void {
   score.value = addScores(score.value, part);
-  if (part !== 0) score.trail = { previous: score.trail, contribution: { kind, source, score: part } };
+  if (part === 0) return;
+  score.trail = { previous: score.trail, contribution: { kind, source, score: part, ...(reason && { reason }) } };
 }
 
 /**
@@ -48,17 +50,24 @@ export function replaceScore(score: NodeScore, value: number, kind: Kind, source
  * Adds a contribution to the node's score for the resource and all its descendants. Creates the score entry if it is
  * missing.
  */
-export function scoreNode(resource: Resource, node: Node, part: number, kind: Kind, source: string): void {
-  for (const child of resource.children) scoreNode(child, node, part, kind, source);
+export function scoreNode(
+  resource: Resource,
+  node: Node,
+  part: number,
+  kind: Kind,
+  source: string,
+  reason?: PlanReason,
+): void {
+  for (const child of resource.children) scoreNode(child, node, part, kind, source, reason);
   const score = resource.scores.get(node) ?? newScore();
   resource.scores.set(node, score);
-  addToScore(score, part, kind, source);
+  addToScore(score, part, kind, source, reason);
 }
 
 /** Bans the resource from `node`, or from all its nodes if `node` is `null`. */
-export function ban(resource: Resource, node: Node | null, kind: Kind, source: string): void {
+export function ban(resource: Resource, node: Node | null, kind: Kind, source: string, reason?: PlanReason): void {
   const nodes = node ? [node] : [...resource.scores.keys()];
-  for (const each of nodes) scoreNode(resource, each, -INFINITY, kind, source);
+  for (const each of nodes) scoreNode(resource, each, -INFINITY, kind, source, reason);
 }
 
 /** Returns the contributions to a score in the order in which they were added. */

@@ -3,6 +3,7 @@
  * and whether its resource is managed.
  */
 
+import type { PlanReason } from '../model/plan-reason.ts';
 import {
   actionsWithKey,
   clearFlag,
@@ -91,7 +92,7 @@ function updateRunnable(cluster: Cluster, action: Action, resource: Resource): v
     clearFlag(action, ACTION.runnable);
   } else if (!has(action, ACTION.onDc) && !node.online) {
     clearFlag(action, ACTION.runnable);
-    if (resource.managed && action.task === 'stop' && !node.unclean) fenceNode(cluster, node, 'stop is unrunnable');
+    if (resource.managed && action.task === 'stop' && !node.unclean) fenceNode(cluster, node, { code: 'cannot-stop' });
   } else if (!has(action, ACTION.onDc) && node.pending) {
     clearFlag(action, ACTION.runnable);
   } else if (action.needs === 'nothing') {
@@ -101,12 +102,12 @@ function updateRunnable(cluster: Cluster, action: Action, resource: Resource): v
       case 'stop':
       case 'fence':
         clearFlag(action, ACTION.runnable);
-        action.reason = 'no quorum';
+        action.reason = { code: 'no-quorum' };
         break;
       case 'freeze':
         if (!isActive(resource, true) || resource.nextRole > resource.role) {
           clearFlag(action, ACTION.runnable);
-          action.reason = 'quorum freeze';
+          action.reason = { code: 'quorum-freeze' };
         }
         break;
       default:
@@ -134,7 +135,7 @@ export function forgetShutdownLock(cluster: Cluster, resource: Resource, node: N
 }
 
 /** Schedules the clearing of the resource's fail count on the node. */
-export function clearFailCount(cluster: Cluster, resource: Resource, node: Node, reason: string): Action {
+export function clearFailCount(cluster: Cluster, resource: Resource, node: Node, reason: PlanReason): Action {
   const key = operationKey(resource.id, 'clear_failcount');
   const action = obtainAction(cluster, resource, key, 'clear_failcount', node, false);
   setFlag(action, ACTION.onDc);

@@ -12,7 +12,7 @@ export function addRunning(cluster: Cluster, resource: Resource, node: Node): vo
     if (node.maintenance || isPinned(cluster, resource, node)) resource.managed = false;
   }
   if (!resource.managed) {
-    scoreNode(resource, node, INFINITY, 'other', 'unmanaged');
+    scoreNode(resource, node, INFINITY, 'other', resource.id, { code: 'unmanaged' });
     if (node.online) {
       for (let parent = resource.parent; parent; parent = parent.parent) {
         if (!parent.runningOn.includes(node)) parent.runningOn.push(node);

@@ -18,7 +18,7 @@ import type {
   ResourceSet,
   TicketConstraint,
 } from '@nyx/scheduler';
-import { GENERATED_IDS, INFINITY } from '@nyx/scheduler/replay';
+import { GENERATED, INFINITY } from '@nyx/scheduler/replay';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import { isDiscoveryDisabled } from '../rules/discovery.ts';
 import { isOwner } from '../rules/ownership.ts';
@@ -48,7 +48,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     return [{ ...shared, rules: [{ id, score, ...(scoreAttribute === null ? {} : { scoreAttribute }), condition }] }];
   });
   const moves = state.transition.moves.map((move) => ({
-    id: GENERATED_IDS.move(move.resource),
+    ...GENERATED.move(move.resource),
     resource: move.resource,
     // For a promotable resource, a move applies to the promoted role.
     ...(isPromotable(configuration, move.resource) ? { role: 'Promoted' as const } : {}),
@@ -56,13 +56,13 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     score: move.to === null ? -INFINITY : INFINITY,
   }));
   const bans = bansIn(state.agentAttributes).map(({ node, resource }) => ({
-    id: GENERATED_IDS.ban(resource),
+    ...GENERATED.ban(resource),
     resource,
     node,
     score: -INFINITY,
   }));
   const unfit = unpromotableVolumes(state, configuration).map(({ resource, node, why }) => ({
-    id: renderPhrase(why),
+    ...GENERATED.unusableReplica(resource, renderPhrase(why)),
     resource,
     role: 'Promoted' as const,
     node,
@@ -91,7 +91,7 @@ const launchBans = (state: ClusterState, configuration: ClusterConfiguration): r
     const placed = primitiveOf(configuration, instance.resource);
     if (!placed) return [];
     const resource = placed.clone?.id ?? placed.primitive.id;
-    const ban = { id: GENERATED_IDS.launchFailure(resource), resource, node: instance.node, score: -INFINITY };
+    const ban = { ...GENERATED.launchFailure(resource), resource, node: instance.node, score: -INFINITY };
     if (!mayRun(instance) && instance.state !== 'unknown') return [ban];
     if (!mayRun(instance)) {
       const others = placed.clone ? [] : unreachableTargets(state, configuration, instance);
@@ -150,7 +150,7 @@ function reachable(state: ClusterState, configuration: ClusterConfiguration): re
   );
   return [...services].flatMap((resource) =>
     reached.map((node) => ({
-      id: GENERATED_IDS.clients(resource, node),
+      ...GENERATED.clients(resource, node),
       resource,
       node,
       score: REACH_SCORE,

@@ -164,7 +164,7 @@ function nodeModel({ state, configuration }: ConfiguredState, { name, id, isConf
     standby: !isConfigured || isInStandby(state, name),
     ...(node?.condition === 'left' && { runsNothingElse: true }),
     shutdownRequested: isLeaving(node),
-    ...(request ? { fenceRequested: renderPhrase(request.reason) } : {}),
+    ...(request ? { fenceRequested: { code: 'stated', text: renderPhrase(request.reason) } } : {}),
     maintenance: effectiveOverrides(state, configuration).some(
       (hold) => hold.kind === 'maintenance' && hold.node === name,
     ),

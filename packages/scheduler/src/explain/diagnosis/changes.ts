@@ -2,7 +2,9 @@
  * Traces the planned actions on a resource back to their cause: a failure, a node's state, another resource or a better
  * node.
  */
+
 import { listed, t } from '@nyx/foundation';
+import type { PlanReason } from '../../model/plan-reason.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution, SummaryEntry } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
@@ -37,10 +39,10 @@ export function whyChanged(lookup: PlanIndex, resource: string): readonly Cause[
 }
 
 function causesOf(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryEntry): readonly Cause[] {
-  const { verb, fromNode, toNode, reason, blocked } = entry;
+  const { verb, fromNode, toNode, reason } = entry;
   if (member.currentNodes.length > 1 && !lookup.cloneOf(member.resource)) return [multipleActiveCause(lookup, member)];
-  if (blocked || reason !== null) {
-    const named = becauseOf(lookup, member, reason ?? '');
+  if (reason !== null) {
+    const named = becauseOf(lookup, member, reason);
     if (named.length > 0) return named;
   }
   if (fromNode !== null && fromNode !== toNode) {
@@ -168,24 +170,40 @@ function whyStopped(lookup: PlanIndex, member: ResourceAssignment, node: string)
 }
 
 /** Converts the reason that the scheduler recorded for an action into causes. */
-function becauseOf(lookup: PlanIndex, member: ResourceAssignment, reason: string): readonly Cause[] {
-  const [, how, named = '', task] = /^(required|unrunnable) (\S+) (\S+)$/.exec(reason) ?? [];
+function becauseOf(lookup: PlanIndex, member: ResourceAssignment, reason: PlanReason): readonly Cause[] {
+  switch (reason.code) {
+    case 'required':
+    case 'unrunnable':
+      return becauseOfOrder(lookup, member, reason);
+    case 'parameters-changed':
+      return [changedParameters(member)];
+    case 'no-quorum':
+    case 'quorum-freeze':
+      return [withoutQuorum(lookup)];
+    case 'no-node':
+      return [];
+    default:
+      return [plainCause(reasonWords(reason))];
+  }
+}
+
+function becauseOfOrder(
+  lookup: PlanIndex,
+  member: ResourceAssignment,
+  { code: how, resource: named, task }: Extract<PlanReason, { code: 'required' | 'unrunnable' }>,
+): readonly Cause[] {
   if (how === 'unrunnable' && task === 'monitor') return [notProbed(lookup, named)];
   const [, isClone, gate] = /^(clone-)?one-or-more:(.+)$/.exec(named) ?? [];
   if (gate !== undefined) return tooFewBefore(lookup, member, gate, isClone !== undefined);
   // If the recorded reason for the start is the resource's own stop, that tells the operator nothing. Instead, find the
   // resource ordered before it that forced the restart.
-  const other = lookup.refersTo(named, member.resource) ? changingPredecessor(lookup, member) : named || undefined;
-  if (other !== undefined) {
-    const behind = how === 'required' ? whyChanged(lookup, other) : whyNotStarted(lookup, other);
-    const order = orderWords(lookup, other, member.resource);
-    const what =
-      how === 'required' ? describeOutcome(lookup, stripInstance(other)) : t`${stripInstance(other)} cannot start`;
-    return [...nonInterleavedCauses(lookup, other, member), plainCause(t`${order}, and ${what}`, { behind })];
-  }
-  if (reason === 'resource definition change') return [changedParameters(member)];
-  if (reason === 'no quorum' || reason === 'quorum freeze') return [withoutQuorum(lookup)];
-  return reason === '' || reason === 'node availability' || named !== '' ? [] : [plainCause(reasonWords(reason))];
+  const other = lookup.refersTo(named, member.resource) ? changingPredecessor(lookup, member) : named;
+  if (other === undefined) return [];
+  const behind = how === 'required' ? whyChanged(lookup, other) : whyNotStarted(lookup, other);
+  const order = orderWords(lookup, other, member.resource);
+  const what =
+    how === 'required' ? describeOutcome(lookup, stripInstance(other)) : t`${stripInstance(other)} cannot start`;
+  return [...nonInterleavedCauses(lookup, other, member), plainCause(t`${order}, and ${what}`, { behind })];
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import { listed, t } from '@nyx/foundation';
 import type { LocationConstraint } from '../../model/constraint.ts';
-import { GENERATED_IDS } from '../../model/generated-ids.ts';
 import type { Condition } from '../../model/rule.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import { boundsOf } from '../../rules/evaluate.ts';
@@ -76,13 +75,11 @@ function endOfBan({ model }: PlanIndex, condition: Condition, node: string): num
   return isOfNode && dated?.operation === 'lt' ? (boundsOf(dated, model.timeZone)[1] ?? null) : null;
 }
 
-function banCause({ id, resource, role }: LocationConstraint, node: string, endMs: number | null): Cause {
+function banCause({ id, resource, role, origin }: LocationConstraint, node: string, endMs: number | null): Cause {
   // These constraints come from a move or ban command, not from the configuration, so describe the command.
-  if (id === GENERATED_IDS.move(resource)) return plainCause(t`a move of ${resource} away from ${node} was requested`);
-  if (id === GENERATED_IDS.launchFailure(resource))
-    return plainCause(t`${node} cannot launch the agent of ${resource}`);
-  if (id === GENERATED_IDS.unfit(node)) return plainCause(t`${node} is unfit`);
-  if (id === GENERATED_IDS.ban(resource)) {
+  if (origin?.code === 'move') return plainCause(t`a move of ${resource} away from ${node} was requested`);
+  if (origin?.code === 'launch-failure') return plainCause(t`${node} cannot launch the agent of ${resource}`);
+  if (origin?.code === 'ban') {
     return plainCause(t`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its agent`, {
       remedy: remedy({
         instructions: t`if the agent set the ban, first fix the problem that it logged on ${node}`,
@@ -91,8 +88,7 @@ function banCause({ id, resource, role }: LocationConstraint, node: string, endM
       }),
     });
   }
-  // The manager names the ban of an unusable replica after its reason.
-  if (role === 'Promoted' && id.includes(' ')) return plainCause(reasonWords(id));
+  if (origin) return plainCause(reasonWords(origin));
   const ban =
     role === 'Promoted'
       ? t`constraint ${id} bans ${resource} from being promoted on ${node}`
@@ -122,13 +118,13 @@ export function preferringLocation(lookup: PlanIndex, id: string, resource: stri
 }
 
 function preference(
-  { id, resource }: LocationConstraint,
+  { id, resource, origin }: LocationConstraint,
   score: number,
   node: string,
   condition: string | null,
 ): Cause {
-  if (id === GENERATED_IDS.move(resource)) return plainCause(t`a move of ${resource} to ${node} was requested`);
-  if (id.includes(' ')) return plainCause(reasonWords(id));
+  if (origin?.code === 'move') return plainCause(t`a move of ${resource} to ${node} was requested`);
+  if (origin) return plainCause(reasonWords(origin));
   const weight = formatScore(score);
   if (condition === null) {
     return constraintCause(

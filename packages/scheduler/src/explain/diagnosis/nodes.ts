@@ -21,7 +21,7 @@ function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, na
   const verdict = plan.nodes.find(({ node }) => node === name);
   const node = model.nodes.find((each) => each.name === name);
   if (verdict?.unclean) {
-    const reason = reasonWords(verdict.reason ?? 'node is unclean');
+    const reason = reasonWords(verdict.reason ?? { code: 'unclean' });
     const lost = (each: string): Remedy => remedy({ command: 'status', assumption: `node ${each} up` });
     return { say: (nodes) => t`${listed(nodes)} must be fenced first (${reason})`, remedy: lost };
   }

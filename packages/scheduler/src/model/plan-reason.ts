@@ -1,0 +1,45 @@
+/**
+ * Why a plan has an action, a blocked action or a score. A plan is the same in every language, so it records codes.
+ * `explain/words.ts` has the text for each.
+ */
+export type PlanReason =
+  | { readonly code: PlainReasonCode }
+  | {
+      readonly code:
+        | 'needs-unfencing'
+        | 'primary-blocked'
+        | 'active-there'
+        | 'failed-there'
+        | 'move'
+        | 'ban'
+        | 'launch-failure';
+      readonly resource: string;
+    }
+  | { readonly code: 'failure' | 'failed-stop' | 'unfit'; readonly node: string }
+  | { readonly code: 'clients-reach'; readonly resource: string; readonly node: string }
+  /** An earlier action forces or blocks this one. If that action has no resource, `resource` is its own name. */
+  | { readonly code: 'required' | 'unrunnable'; readonly resource: string; readonly task: string }
+  | { readonly code: 'stopped-by-failure'; readonly resource: string; readonly task: string }
+  | { readonly code: 'operation-failed'; readonly resource: string; readonly task: string; readonly node: string }
+  /** A message from the manager, which is only displayed. */
+  | { readonly code: 'stated'; readonly text: string };
+
+export type PlainReasonCode =
+  | 'no-node'
+  | 'parameters-changed'
+  | 'no-quorum'
+  | 'quorum-freeze'
+  | 'prerequisite-blocked'
+  | 'join-timeout'
+  | 'manager-lost'
+  | 'node-lost'
+  | 'never-seen'
+  | 'unclean'
+  | 'cannot-stop'
+  | 'ticket-lost'
+  | 'fencing-requested'
+  | 'device-changed'
+  | 'failure-expired'
+  | 'changed-since-failure'
+  | 'removed'
+  | 'unmanaged';
