@@ -8,9 +8,9 @@ describe.skipIf(!canMakeNodes)('a web server that hangs', () => {
   const cluster = useCluster({ isWatched: false, probes: true });
 
   it.each([
-    ['built-in', 'true'],
-    ['script (built-in: false)', 'false'],
-  ])('is restarted on its node without fencing by the implementation %s', async (implementation, isBuiltIn) => {
+    [{ kind: 'built-in' }, 'true'],
+    [{ kind: 'script', cause: 'built-in' }, 'false'],
+  ])('is restarted on its node without fencing by the implementation %j', async (implementation, isBuiltIn) => {
     const session = cluster();
     const active = await session.activeNode();
     await outputOf(session, active, 'nyxctl', 'resource', 'set', PAGE_RESOURCE, `built-in=${isBuiltIn}`);

@@ -91,7 +91,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('patching a host', () => {
         resources.length === NAMES.length &&
         resources.every(
           ({ id, state, node, detection }) =>
-            state === 'started' && node === active.name && (id === 'script' || detection === 'kernel event'),
+            state === 'started' && node === active.name && (id === 'script' || detection?.kind === 'kernel-event'),
         ),
     );
 

@@ -111,7 +111,10 @@ function resourceRows(resources: readonly ResourceStatus[], columns: number, pal
     const failures = Object.entries(resource.failCounts).map(
       ([node, count]) => `${count} failure${count === 1 ? '' : 's'} on ${node}`,
     );
-    const doing = resource.operation ?? [...(resource.node === null ? [] : [resource.node]), ...failures].join(', ');
+    const { operation } = resource;
+    const doing = operation
+      ? `${operation.name} on ${operation.node}`
+      : [...(resource.node === null ? [] : [resource.node]), ...failures].join(', ');
     const text = `${resource.id.padEnd(16)}${resource.state.padEnd(10)}${doing}`;
     return ` ${mark} ${text.slice(0, columns - 4)}`;
   });

@@ -149,8 +149,8 @@ export interface OperationResult {
   readonly stderrTail: string;
   /** How long the agent ran, measured with a monotonic clock. */
   readonly durationMs: number;
-  /** Which implementation runs the resource: `built-in` or `script (REASON)`. Set only for agents that have both. */
-  readonly implementation?: string;
+  /** Which implementation runs the resource. Set only for agents that have both. */
+  readonly implementation?: Implementation;
   /** Set if the built-in agent fell back to the OCF script for this operation. Says what was unusual about the host. */
   readonly handedOver?: string;
   /** Set by a recurring monitor if the unit was stopped cleanly while a package manager ran, and is still stopped. */
@@ -177,6 +177,11 @@ export interface RecurringReport {
    */
   readonly trigger: 'interval' | 'kernel event';
 }
+
+export type Implementation =
+  | { readonly kind: 'built-in' }
+  /** The OCF script is used. `cause` is a keyword, or the name of an unsupported parameter, but never its value. */
+  | { readonly kind: 'script'; readonly cause: string };
 
 /**
  * How a resource failure is detected: immediately through a kernel event, or by the next monitor. In the second case,

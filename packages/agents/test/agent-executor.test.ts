@@ -535,7 +535,7 @@ test('a launch check fails if a built-in agent cannot start the program that its
   const { executor } = bed.agents({ ocfRoots: ['/usr/lib/ocf'], processes: { start } as HostProcesses });
   const address = { agent: 'ocf:heartbeat:IPaddr2', parameters: { ip: '192.0.2.1', nic: 'lo', cidr_netmask: '32' } };
   const monitor = await executor.execute(bed.request('', 'monitor', address));
-  skip(!monitor.implementation?.startsWith('built'), 'this host has no known version of IPaddr2');
+  skip(monitor.implementation?.kind !== 'built-in', 'this host has no known version of IPaddr2');
   expect(monitor.status).toBe('done');
   const check = bed.request('', 'monitor', { ...address, isLaunchCheck: true });
   expect(await executor.execute(check)).toMatchObject({ status: 'not-launched' });

@@ -135,7 +135,7 @@ async function run(behaviour: Behaviour, isBuiltIn: (index: number) => boolean):
         isBuiltIn(exitCodes.length),
       );
       exitCodes.push(result.exitCode);
-      reasons.push(`${result.handedOver ?? result.implementation}: ${result.status} ${result.exitReason}`);
+      reasons.push(`${result.handedOver ?? result.implementation?.kind}: ${result.status} ${result.exitReason}`);
       handsOver ||= result.handedOver !== undefined;
       if (behaviour.look !== undefined) seen.push(shell(behaviour.look));
     }

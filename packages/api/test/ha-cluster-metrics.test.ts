@@ -158,3 +158,7 @@ describe('DRBD metrics', () => {
     ]);
   });
 });
+
+it('gives a resource the role of its operation in progress', async () => {
+  expect(await metricsOf(failedResourceStatus())).toContain('node="nyx-primary",resource="res_nginx",role="starting"');
+});

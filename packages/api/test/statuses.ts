@@ -39,9 +39,9 @@ const secondary = (change: Partial<NodeStatus> = {}): NodeStatus => ({
 });
 
 const AGENTS = [
-  ['res_filesystem', 'ocf:heartbeat:Filesystem', 'kernel event', 'script (fstype)'],
-  ['res_ip', 'ocf:heartbeat:IPaddr2', 'kernel event', 'built-in'],
-  ['res_nginx', 'ocf:heartbeat:nginx', 'kernel event', 'built-in'],
+  ['res_filesystem', 'ocf:heartbeat:Filesystem', { kind: 'kernel-event' }, { kind: 'script', cause: 'fstype' }],
+  ['res_ip', 'ocf:heartbeat:IPaddr2', { kind: 'kernel-event' }, { kind: 'built-in' }],
+  ['res_nginx', 'ocf:heartbeat:nginx', { kind: 'kernel-event' }, { kind: 'built-in' }],
   ['res_mattermost', 'ocf:nyx:Mattermost', null, null],
 ] as const;
 
@@ -252,7 +252,7 @@ export const failedResourceStatus = (): StatusView =>
           ? {
               ...resource,
               state: 'failed',
-              operation: 'start on nyx-primary',
+              operation: { name: 'start', node: 'nyx-primary', migration: null },
               failCounts: { 'nyx-primary': 2 },
               why: 'It failed 2 times on nyx-primary and moves after the third.',
             }

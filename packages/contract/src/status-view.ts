@@ -176,6 +176,46 @@ export const InstanceStatus = Named('InstanceStatus', {
 });
 export type InstanceStatus = Static<typeof InstanceStatus>;
 
+const OperationInProgress = Type.Object(
+  {
+    name: Type.String({ description: "`probe`, or the agent's action, such as `start` or `migrate_to`." }),
+    node: Type.String(),
+    migration: Nullable(
+      Type.Object({ source: Type.String(), target: Type.String() }, { description: 'The nodes of a live migration.' }),
+    ),
+  },
+  { description: 'The operation in progress, other than a recurring monitor or a notification.' },
+);
+export type OperationInProgress = Static<typeof OperationInProgress>;
+
+const FailureDetection = Type.Union(
+  [
+    Type.Object({ kind: Type.Literal('kernel-event') }),
+    Type.Object({ kind: Type.Literal('monitor'), intervalMs: Type.Integer() }),
+    Type.Object(
+      { kind: Type.Literal('suspended') },
+      { description: 'The host is restarting or upgrading the resource.' },
+    ),
+  ],
+  { description: 'How a failure of the active resource is detected.' },
+);
+export type FailureDetection = Static<typeof FailureDetection>;
+
+export const AgentImplementation = Type.Union(
+  [
+    Type.Object({ kind: Type.Literal('built-in') }),
+    Type.Object({
+      kind: Type.Literal('script'),
+      cause: Type.String({
+        description:
+          'The name of the parameter or setting that requires the script, or `changed` or `missing` for the state of the script.',
+      }),
+    }),
+  ],
+  { description: 'For an agent that exists both built in and as a script, the one in use.' },
+);
+export type AgentImplementation = Static<typeof AgentImplementation>;
+
 export const ResourceStatus = Named('ResourceStatus', {
   id: Type.String(),
   agent: Type.String(),
@@ -212,17 +252,10 @@ export const ResourceStatus = Named('ResourceStatus', {
         'The instances of a clone that cannot be checked now, because of an unreachable node or maintenance mode, as they were last seen. Absent if there are none.',
     }),
   ),
-  operation: Nullable(Type.String({ description: 'The operation in progress, such as `start on nyx-secondary`.' })),
+  operation: Nullable(OperationInProgress),
   failCounts: Type.Record(Type.String(), Type.Integer()),
-  detection: Nullable(
-    Type.String({ description: 'How a failure of the resource is detected: `kernel event` or `monitor every 10s`.' }),
-  ),
-  implementation: Nullable(
-    Type.String({
-      description:
-        'For an agent that exists both built in and as a script, the one in use: `built-in`, or `script` with the reason. Otherwise null.',
-    }),
-  ),
+  detection: Nullable(FailureDetection),
+  implementation: Nullable(AgentImplementation),
   why: Type.String({ description: 'One sentence that explains where the resource runs, or why it is not running.' }),
 });
 export type ResourceStatus = Static<typeof ResourceStatus>;

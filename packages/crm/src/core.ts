@@ -41,7 +41,12 @@ export type { ClusterState } from './replicated/state/cluster-state.ts';
 export { documentRevisions } from './replicated/state/document-revisions.ts';
 export { listFailures } from './replicated/state/failures.ts';
 export { fencingOperations, isFencingRequested, pendingFencing } from './replicated/state/fencing-operation.ts';
-export { DETECTION_SUSPENDED, findInstance, type OperationInFlight } from './replicated/state/instance.ts';
+export {
+  DETECTION_BY_KERNEL,
+  DETECTION_SUSPENDED,
+  findInstance,
+  type OperationInFlight,
+} from './replicated/state/instance.ts';
 export { instanceHistory, mayRun, operationsInFlight } from './replicated/state/instance-queries.ts';
 export { mayTakeOver, unmanagedBy } from './replicated/state/overrides.ts';
 export { safetyData } from './replicated/state/state-digest.ts';

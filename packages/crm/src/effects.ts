@@ -1,6 +1,6 @@
 /** The options and inputs of the manager's core, and the effects that each step returns for the shell to carry out. */
 
-import type { AlertPayload, OperationStatus } from '@nyx/agents/contract';
+import type { AlertPayload, Implementation, OperationStatus } from '@nyx/agents/contract';
 import type { DeviceUse, NeededSecret, WitnessLocation } from '@nyx/config';
 import type {
   ClusterCommand,
@@ -219,7 +219,7 @@ export interface Ending {
   readonly exitReason: string;
   readonly durationMs: number;
   /** For an agent that has two implementations, the one that runs the resource. */
-  readonly implementation?: string;
+  readonly implementation?: Implementation;
 }
 
 /** A disk write. Writes are made in order. One with a token is answered by `persisted` or `persist-failed`. */

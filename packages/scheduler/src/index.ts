@@ -12,7 +12,7 @@ export type * from './explain/reasons.ts';
 export * from './explain/simulate.ts';
 export { whatIf } from './explain/what-if.ts';
 export { why, whyNot } from './explain/why.ts';
-export { intervalWords, operationWords, reasonWords } from './explain/words.ts';
+export { configuredIntervalMs, operationWords, reasonWords } from './explain/words.ts';
 export type { EndedOperation, FailureSelection, OperationHistory, RecordingRules } from './history/record-result.ts';
 export type { ResultMeaning } from './history/result.ts';
 export type { ClusterModel, FenceDeviceModel, FencingLevel, OverrideModel } from './model/cluster-model.ts';

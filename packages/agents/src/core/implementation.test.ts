@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { formatImplementation, implementationOf, requiresScript } from './implementation.ts';
+import { implementationOf, requiresScript } from './implementation.ts';
 
 const describeChoice = (type: string, parameters: Record<string, string>, rest: object = {}): string | null => {
   const implementation = implementationOf(
     { agent: `ocf:heartbeat:${type}`, resource: 'res', parameters, ...rest },
     '4.12',
   );
-  return implementation && formatImplementation(implementation);
+  return implementation?.kind === 'script' ? `script (${implementation.cause})` : (implementation?.kind ?? null);
 };
 const DISK = { device: '/dev/drbd0', directory: '/srv/nyx', fstype: 'ext4' };
 const clone = {
@@ -64,9 +64,9 @@ test.each<[string, Record<string, string>, string]>([
 
 test('uses the script if it is modified or missing, if built-in is false, and for cloned IP addresses', () => {
   const request = { agent: 'ocf:heartbeat:nginx', resource: 'res', parameters: {} };
-  expect(implementationOf(request, 'changed')).toEqual({ runs: 'script', because: 'changed' });
-  expect(implementationOf(request, 'missing')).toEqual({ runs: 'script', because: 'missing' });
-  expect(describeChoice('nginx', {}, { meta: { 'built-in': 'false' } })).toBe('script (built-in: false)');
+  expect(implementationOf(request, 'changed')).toEqual({ kind: 'script', cause: 'changed' });
+  expect(implementationOf(request, 'missing')).toEqual({ kind: 'script', cause: 'missing' });
+  expect(describeChoice('nginx', {}, { meta: { 'built-in': 'false' } })).toBe('script (built-in)');
   expect(describeChoice('nginx', {}, { clone })).toBe('built-in');
   expect(describeChoice('IPaddr2', { ip: '192.168.2.235' }, { clone })).toBe('script (clone)');
   expect(describeChoice('IPaddr2', { ip: '192.168.2.235' }, { resource: 'res:1' })).toBe('script (clone)');

@@ -5,7 +5,7 @@
  * a resource that the other started, because both rely on kernel state and the service's own files. The choice can
  * therefore change (after a configuration change or an upgrade) without disturbing a running resource.
  */
-import type { OperationRequest } from '../contract.ts';
+import type { Implementation, OperationRequest } from '../contract.ts';
 import { FILESYSTEM_AGENT } from './filesystem-parameters.ts';
 import type { ScriptVersion } from './known-scripts.ts';
 
@@ -14,14 +14,6 @@ export const BUILT_IN = 'built-in';
 
 /** The state of the agent's OCF script: a known version, modified or of an unknown version, or missing. */
 export type ScriptState = ScriptVersion | 'changed' | 'missing';
-
-export type Implementation =
-  | { readonly runs: 'built-in' }
-  /**
-   * The OCF script is used. `because` briefly says why, for example by naming an unsupported parameter. It never
-   * contains a parameter value.
-   */
-  | { readonly runs: 'script'; readonly because: string };
 
 type Parameters = Readonly<Record<string, string>>;
 /**
@@ -150,8 +142,8 @@ export function implementationOf(request: ImplementationRequest, script: ScriptS
   const { agent, resource, parameters, secretParameters = [], meta = {}, clone } = request;
   const coverage = Object.hasOwn(COVERAGE, agent) ? COVERAGE[agent] : undefined;
   if (!coverage) return null;
-  const because = (reason: string): Implementation => ({ runs: 'script', because: reason });
-  if (meta[BUILT_IN] === 'false') return because(`${BUILT_IN}: false`);
+  const because = (cause: string): Implementation => ({ kind: 'script', cause });
+  if (meta[BUILT_IN] === 'false') return because(BUILT_IN);
   if (script === 'changed' || script === 'missing') return because(script);
   // An instance of a clone that was removed from the configuration is recognizable only by its `:N` suffix.
   if ((clone !== undefined || /:\d+$/.test(resource)) && !coverage.clones) return because('clone');
@@ -166,7 +158,7 @@ export function implementationOf(request: ImplementationRequest, script: ScriptS
     const rule = Object.hasOwn(coverage.parameters, name) ? coverage.parameters[name] : undefined;
     return !rule?.(value, all, script);
   });
-  return beyond ? because(beyond[0]) : { runs: 'built-in' };
+  return beyond ? because(beyond[0]) : { kind: 'built-in' };
 }
 
 /** True for a monitor of nginx that asks only whether a local page has any content. */
@@ -199,7 +191,3 @@ export const handOverParameters = ({
   agent === FILESYSTEM_AGENT && parameters.options === 'bind' && !off(parameters.force_unmount ?? '', {})
     ? { ...parameters, force_unmount: 'safe' }
     : parameters;
-
-/** Formats the implementation as shown by `nyxctl status`. */
-export const formatImplementation = (implementation: Implementation): string =>
-  implementation.runs === 'built-in' ? 'built-in' : `script (${implementation.because})`;

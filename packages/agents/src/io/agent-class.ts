@@ -4,6 +4,7 @@
  */
 
 import { secretsInParameter, t } from '@nyx/foundation';
+import type { Implementation } from '../contract.ts';
 import { type OperationRequest, type OperationResult, type OperationStatus, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { printableTail, withoutSecrets } from '../core/printable-text.ts';
@@ -16,7 +17,7 @@ export interface RunOutcome {
   readonly stdout: Uint8Array;
   readonly stderr: Uint8Array;
   readonly durationMs: number;
-  readonly implementation?: string;
+  readonly implementation?: Implementation;
   readonly handedOver?: string;
   readonly isPackageStop?: true;
 }

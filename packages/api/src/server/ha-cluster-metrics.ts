@@ -81,7 +81,7 @@ const ROLES_UNDER_WAY: Readonly<Record<string, string>> = {
 };
 
 function resourceSamples(resource: ResourceStatus): Sample[] {
-  const [operation = '', , operatingNode] = resource.operation?.split(' ') ?? [];
+  const { operation } = resource;
   const isClone = resource.instances !== null;
   return placesOf(resource).flatMap(({ node, role, isActive, isFailed }) =>
     statuses(
@@ -93,7 +93,7 @@ function resourceSamples(resource: ResourceStatus): Sample[] {
         managed: String(resource.managed && resource.state !== 'maintenance'),
         node,
         resource: resource.id,
-        role: (node === operatingNode ? ROLES_UNDER_WAY[operation] : undefined) ?? role,
+        role: (node === operation?.node ? ROLES_UNDER_WAY[operation.name] : undefined) ?? role,
       },
       { active: isActive, blocked: resource.state === 'blocked', failed: isFailed, orphaned: false },
     ),

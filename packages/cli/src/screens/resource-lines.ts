@@ -1,7 +1,7 @@
 /** Formats the Resources section of the status screen as a tree of groups and their members, in configuration order. */
 
-import type { ResourceState, ResourceStatus, StatusView } from '@nyx/contract';
-import { listedInFull, printable } from '@nyx/foundation';
+import type { FailureDetection, OperationInProgress, ResourceState, ResourceStatus, StatusView } from '@nyx/contract';
+import { formatDuration, listedInFull, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { isActiveTwice, placeWords } from './places.ts';
 import { columnWidth, hangingText, widest } from './text.ts';
@@ -61,6 +61,14 @@ function failuresInWords(count: number, node: string): string {
   return `failed ${count === 1 ? 'once' : `${count} times`} on ${node}`;
 }
 
+const operationWords = ({ name, node, migration }: OperationInProgress): string =>
+  migration ? `live migration from ${migration.source} to ${migration.target}` : `${name} on ${node}`;
+
+function detectionWords(detection: FailureDetection): string {
+  if (detection.kind === 'monitor') return `monitor every ${formatDuration(detection.intervalMs)}`;
+  return detection.kind === 'kernel-event' ? 'kernel event' : 'suspended';
+}
+
 function remarkLines(
   resource: ResourceStatus,
   indent: string,
@@ -72,7 +80,7 @@ function remarkLines(
     .filter(([, count]) => count > 0)
     .map(([node, count]) => failuresInWords(count, node));
   const texts: readonly (readonly [text: string, style: 'warn' | 'dim'])[] = [
-    ...(resource.operation === null ? [] : [[`in progress: ${resource.operation}`, 'warn'] as const]),
+    ...(resource.operation === null ? [] : [[`in progress: ${operationWords(resource.operation)}`, 'warn'] as const]),
     ...(isQuiet(resource) || isReasonShown ? [] : [[printable(resource.why), 'dim'] as const]),
     ...(isQuiet(resource) && failed.length > 0 ? [[failed.join(', '), 'warn'] as const] : []),
   ];
@@ -91,7 +99,7 @@ const indentStyled = (line: string, indent: string, style: (text: string) => str
  */
 function withScript(text: string, { implementation }: ResourceStatus, columns: number): string {
   const longer = `${text}  script`;
-  return implementation?.startsWith('script') && longer.length <= columns ? longer : text;
+  return implementation?.kind === 'script' && longer.length <= columns ? longer : text;
 }
 
 function resourceLines(
@@ -110,7 +118,11 @@ function resourceLines(
   // On a narrow screen, omit first how the resource's failures are detected, and then its agent. The resource's state
   // is always shown.
   const room = columns - before;
-  const all = withScript(`${agent}  ${resource.detection ?? ''}`, resource, room).trimEnd();
+  const all = withScript(
+    `${agent}  ${resource.detection ? detectionWords(resource.detection) : ''}`,
+    resource,
+    room,
+  ).trimEnd();
   const details = room < 12 ? undefined : [all, shortAgent].find((text) => text.length <= room);
   const head = [
     styles.dim(branch.first),

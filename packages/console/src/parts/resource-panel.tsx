@@ -1,5 +1,5 @@
 /** The panel of a primitive, group or clone: its actions, and the details that `nyxctl resource show` prints. */
-import type { ResourceDetails, ResourceLogListing, ResourceStatus, StatusView } from '@nyx/contract';
+import type { FailureDetection, ResourceDetails, ResourceLogListing, ResourceStatus, StatusView } from '@nyx/contract';
 import { type ComponentChildren, Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
@@ -10,7 +10,7 @@ import { panelAddress, place } from '../place.ts';
 import { ApiError, get, session } from '../session.ts';
 import { detailTexts } from '../texts/details.ts';
 import { texts } from '../texts/index.ts';
-import { moment } from '../texts/times.ts';
+import { duration, moment } from '../texts/times.ts';
 import { ActButtons } from './act-buttons.tsx';
 import { FormButton, ResourceEditButtons } from './edit-buttons.tsx';
 import { displayPresence, FailCountBadge } from './presence.tsx';
@@ -192,6 +192,11 @@ function AgentOutput({ id }: { readonly id: string }) {
   );
 }
 
+function detectionWords(detection: FailureDetection): string {
+  const t = detailTexts();
+  return detection.kind === 'monitor' ? t.monitorEvery(duration(detection.intervalMs)) : t.detections[detection.kind];
+}
+
 function Details({ id, members }: Subject) {
   const t = detailTexts();
   const details = useQuery(id, (signal) => get<ResourceDetails>(`resources/${encodeURIComponent(id)}`, signal));
@@ -213,7 +218,7 @@ function Details({ id, members }: Subject) {
       )}
       <Section title={t.settings}>
         <dl class="properties">
-          {settingRows({ ...details.settings, ...(detection && { [t.detection]: detection }) })}
+          {settingRows({ ...details.settings, ...(detection && { [t.detection]: detectionWords(detection) }) })}
         </dl>
       </Section>
       <Section title={t.constraints}>

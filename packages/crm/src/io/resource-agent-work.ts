@@ -8,7 +8,7 @@ import { errorMessage, type Log, t, truncated, within } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../effects.ts';
 import type { DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
 import type { AgentRecommendations } from '../replicated/messages/agent-messages.ts';
-import { DETECTION_SUSPENDED, type OperationInFlight } from '../replicated/state/instance.ts';
+import { DETECTION_BY_KERNEL, DETECTION_SUSPENDED, type OperationInFlight } from '../replicated/state/instance.ts';
 
 export interface ResourceAgentPorts {
   readonly executor: OperationExecutorPort;
@@ -207,7 +207,7 @@ export class ResourceAgentRunner {
 
   #detection(resource: string): string | null {
     try {
-      return this.#ports.executor.deathDetection(resource).by === 'kernel event' ? t`kernel event` : null;
+      return this.#ports.executor.deathDetection(resource).by === 'kernel event' ? DETECTION_BY_KERNEL : null;
     } catch {
       return null;
     }
@@ -263,5 +263,5 @@ function endingOf(result: OperationResult): Ending {
     };
   }
   const ending = { status, exitCode, exitReason: clip(exitReason), durationMs: validDurationMs(durationMs) };
-  return typeof implementation === 'string' ? { ...ending, implementation: clip(implementation) } : ending;
+  return implementation ? { ...ending, implementation } : ending;
 }

@@ -15,16 +15,36 @@ import {
   placedPrimitives,
   weakRequirementOf,
 } from '@nyx/config';
-import type { InstanceStatus, Override, ResourceState, ResourceStatus } from '@nyx/contract';
+import type {
+  FailureDetection,
+  InstanceStatus,
+  OperationInProgress,
+  Override,
+  ResourceState,
+  ResourceStatus,
+} from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
-import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
+import {
+  type ClusterModel,
+  configuredIntervalMs,
+  failureWords,
+  placementWords,
+  type ResourceActivity,
+} from '@nyx/scheduler';
 import { resourceWait } from '../health/resource-waits.ts';
 import { awaitsFirstStart, reportedActivity } from '../health/routine-work.ts';
 import type { PrimitiveActivity } from '../replicated/model/activity.ts';
 import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
 import { type ClusterState, findBlocked, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
-import { findInstance, type Instance, instancesOf, type OperationInFlight } from '../replicated/state/instance.ts';
+import {
+  DETECTION_BY_KERNEL,
+  DETECTION_SUSPENDED,
+  findInstance,
+  type Instance,
+  instancesOf,
+  type OperationInFlight,
+} from '../replicated/state/instance.ts';
 import {
   hasLaunchFailure,
   instanceHistory,
@@ -123,7 +143,6 @@ function resourceStatus(
   const promotedOn = activity?.promotedOn.filter(isKnown) ?? [];
   const instances = instancesOf(state, names);
   const active = instances.filter(({ node }) => activeOn.includes(node));
-  const detections = active.flatMap(({ detection }) => detection ?? []);
   const implementations = active.flatMap(({ implementation }) => implementation ?? []);
   const place = promotedOn[0] ?? activeOn[0];
   const lastSeen = clone && instanceStatuses((node) => !isKnown(node), configuration, clone, activity?.instances ?? []);
@@ -138,18 +157,19 @@ function resourceStatus(
     activeOn,
     instances: clone && instanceStatuses(isKnown, configuration, clone, activity?.instances ?? []),
     ...(lastSeen?.length ? { lastSeen } : {}),
-    operation: operation ? operationText(operation) : null,
+    operation: operation ? inProgress(operation) : null,
     failCounts: failCounts(instances),
-    detection: activeOn.length === 0 ? null : (detections[0] ?? monitorInterval(instances)),
+    detection: activeOn.length === 0 ? null : detectionOf(active),
     implementation: implementations[0] ?? null,
     why: reasonOf(input, model, subject),
   };
 }
 
-function operationText({ kind, operation, node, migration }: OperationInFlight): string {
-  if (migration) return t`live migration from ${migration.source} to ${migration.target}`;
-  return t`${kind === 'probe' ? 'probe' : operation} on ${node}`;
-}
+const inProgress = ({ kind, operation, node, migration }: OperationInFlight): OperationInProgress => ({
+  name: kind === 'probe' ? 'probe' : operation,
+  node,
+  migration: migration ? { source: migration.source, target: migration.target } : null,
+});
 
 const instanceStatuses = (
   isIncluded: (node: string) => boolean,
@@ -265,12 +285,14 @@ function failCounts(instances: readonly Instance[]): Record<string, number> {
   return counted;
 }
 
-function monitorInterval(instances: readonly Instance[]): string | null {
+function detectionOf(instances: readonly Instance[]): FailureDetection | null {
+  const [reported] = instances.flatMap(({ detection }) => detection ?? []);
+  if (reported === DETECTION_BY_KERNEL || reported === DETECTION_SUSPENDED) return { kind: reported };
   const intervals = instances
     .flatMap(({ history }) => history.map(({ intervalMs }) => intervalMs))
     .filter((ms) => ms > 0);
   const shortest = Math.min(...intervals);
-  return intervals.length === 0 ? null : t`monitor every ${intervalWords(shortest)}`;
+  return intervals.length === 0 ? null : { kind: 'monitor', intervalMs: configuredIntervalMs(shortest) };
 }
 
 const BEGINS: readonly unknown[] = ['start', 'promote', 'migrate_from'];

@@ -8,12 +8,12 @@ import { isKnownTimeZone, type TimeZone, utcOffsetMs } from '../rules/time-zone.
 import { stripInstance } from '../state/names.ts';
 import type { DescribedEntry } from './reasons.ts';
 
-/**
- * Formats the configured interval of a recurring monitor. Drops the few milliseconds that are added to distinguish two
- * monitors with the same interval.
- */
-export const intervalWords = (intervalMs: number): string =>
-  formatDuration(intervalMs % 1000 < 10 ? Math.max(1000, intervalMs - (intervalMs % 1000)) : intervalMs);
+/** Drops the few milliseconds that are added to distinguish two monitors with the same interval. */
+export const configuredIntervalMs = (intervalMs: number): number =>
+  intervalMs % 1000 < 10 ? Math.max(1000, intervalMs - (intervalMs % 1000)) : intervalMs;
+
+/** Formats the configured interval of a recurring monitor. */
+export const intervalWords = (intervalMs: number): string => formatDuration(configuredIntervalMs(intervalMs));
 
 const two = (value: number): string => String(value).padStart(2, '0');
 

@@ -431,7 +431,7 @@ describe('a slow migration', () => {
       .core(source)
       .status()
       .resources.find(({ id }) => id === 'guest');
-    expect(guest?.operation).toBe(`live migration from ${source} to ${target}`);
+    expect(guest?.operation?.migration).toEqual({ source, target });
   });
 
   it.each([true, false])(

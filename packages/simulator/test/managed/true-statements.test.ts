@@ -48,7 +48,7 @@ describe.each([
 it('a resource in maintenance mode is not also described as monitored', () => {
   const scene = Scene.started();
   maintain(scene, true);
-  expect(statements(scene, 1)).not.toMatch(/is monitored|monitor every/);
+  expect(statements(scene, 1)).not.toMatch(/is monitored|"kind":"monitor"/);
 });
 
 it('the start time survives a cleanup and maintenance mode, but not a start outside the cluster', () => {

@@ -7,7 +7,7 @@
  */
 
 import type { OperationOptions } from '@nyx/config';
-import { ClusterCommand, Requester } from '@nyx/contract';
+import { AgentImplementation, ClusterCommand, Requester } from '@nyx/contract';
 import { type Static, Type } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
 import { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
@@ -366,7 +366,7 @@ const ENDING = {
   exitReason: Type.String(),
   durationMs: Type.Number({ minimum: 0 }),
   detection: Nullable(Type.String()),
-  implementation: Type.Optional(Type.String()),
+  implementation: Type.Optional(AgentImplementation),
 };
 
 /** The result of an operation. Sent by the node that ran it, or by the DC if that node never responded. */

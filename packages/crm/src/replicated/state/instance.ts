@@ -3,6 +3,7 @@
  * record is the same as a blank one: the state is `unknown`, and Nyx has never started the resource there.
  */
 
+import { AgentImplementation } from '@nyx/contract';
 import { indexBy } from '@nyx/foundation';
 import type { OperationRecord, ParameterDigests } from '@nyx/scheduler';
 import { forgetFailures, judgeResult } from '@nyx/scheduler/replay';
@@ -149,9 +150,12 @@ export const Instance = Type.Object({
   dueNotifications: ReadonlyList(NotifiedEvent),
   /** How the node detects a crash between monitors, and whether the OCF script or the built-in agent runs the resource. */
   detection: TextOrNull,
-  implementation: TextOrNull,
+  implementation: Nullable(AgentImplementation),
 });
 export type Instance = Static<typeof Instance>;
+
+/** The `detection` of an instance whose crash the kernel reports. */
+export const DETECTION_BY_KERNEL = 'kernel-event';
 
 /** The `detection` of an instance that is down while its monitor waits for work that the cluster did not order. */
 export const DETECTION_SUSPENDED = 'suspended';

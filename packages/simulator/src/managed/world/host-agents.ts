@@ -4,8 +4,7 @@
  */
 
 import type { Ending, InputBody, OperationInFlight } from '@nyx/crm/core';
-import { DETECTION_SUSPENDED } from '@nyx/crm/core';
-import { t } from '@nyx/foundation';
+import { DETECTION_BY_KERNEL, DETECTION_SUSPENDED } from '@nyx/crm/core';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { Things, thingOf } from './things.ts';
 
@@ -338,7 +337,7 @@ export class HostAgents {
    * it.
    */
   get detection(): string | null {
-    return this.#ports.noticesDeaths ? t`kernel event` : null;
+    return this.#ports.noticesDeaths ? DETECTION_BY_KERNEL : null;
   }
 
   #begin(runs: Running[]): void {
