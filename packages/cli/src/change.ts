@@ -137,8 +137,10 @@ function printOutcome(
   for (const line of state) terminal.print(line);
   printMoves(context, outcome);
   if (outcome.errors) {
-    const where = outcome.errors.some(({ kind }) => kind === 'fencing') ? ' on a remaining node' : '';
-    return terminal.print(dim(`For the cause and the fix, run${where}: ${program} status`));
+    const advice = outcome.errors.some(({ kind }) => kind === 'fencing')
+      ? `For the cause, run on a remaining node: ${program} events`
+      : `For the cause and the fix, run: ${program} status`;
+    return terminal.print(dim(advice));
   }
   const took = describeDuration(tookMs);
   if (!outcome.settled) {

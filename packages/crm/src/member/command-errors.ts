@@ -38,6 +38,7 @@ export const baselineOf = (state: ClusterState, seq: number, locations: Resource
 
 interface Evidence {
   readonly command: ClusterCommand;
+  readonly isUnchanged: boolean;
   readonly before: Baseline;
   readonly state: ClusterState;
   readonly now: ResourceLocations;
@@ -119,8 +120,11 @@ function notStopped(evidence: Evidence): string[] {
   const isChange = command.type !== 'stop' && command.type !== 'standby';
   if (isChange && hasClusterMaintenance(effectiveOverrides(state, now.configuration))) return [];
   const named = command.type === 'stop' ? primitivesNamed(now.configuration, command.resource) : [];
+  // A repeated configuration has still not taken effect while a resource that it removes is running.
+  const retired = new Set(command.type === 'configure' && evidence.isUnchanged ? state.removal?.retired : []);
   const mustStop = (placed: PlacedPrimitive, node: string): boolean => {
     if (command.type === 'standby') return command.nodes === 'all' || command.nodes.includes(node);
+    if (retired.has(idOf(placed))) return true;
     const formerRole = primitiveOf(before.locations.configuration, idOf(placed))?.meta.targetRole;
     return named.includes(placed) || (placed.meta.targetRole === 'Stopped' && formerRole !== 'Stopped');
   };

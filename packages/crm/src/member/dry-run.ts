@@ -4,7 +4,7 @@
  * message.
  */
 
-import { serviceLayout } from '@nyx/config';
+import { type ClusterConfiguration, serviceLayout } from '@nyx/config';
 import type { ClusterCommand, Requester, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
 import {
@@ -12,6 +12,7 @@ import {
   type Consequences,
   consequences,
   type GraphAction,
+  type Planned,
   type Schedule,
   schedule,
   whyNot,
@@ -24,14 +25,14 @@ import { recoveryRefusal } from '../replicated/apply/commands/requests.ts';
 import type { ApplyContext, Environment } from '../replicated/apply/context.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { applyCommand } from '../replicated/apply-message.ts';
-import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { type ClusterState, withCommitted } from '../replicated/state/cluster-state.ts';
 import type { WallClock } from '../replicated/state/journal.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
 import { frozenRefusal, isAllowedWhileFrozen } from './freeze.ts';
 import { gateReason } from './held-actions.ts';
-import { predictedPlans } from './predicted-plans.ts';
+import { type Prediction, predictedPlans } from './predicted-plans.ts';
 import { refusalBeforeSending, type SubmissionView } from './submissions.ts';
 
 /** What a member knows about itself when it decides whether to send a command. */
@@ -146,12 +147,14 @@ export function dryRunCommand(
   if (!model || !before.configuration || !configuration)
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message: t`this node has not received the cluster state yet` });
   const given = { quorate, lastSeen: { state: before.state, model } };
-  const unchanged = predictedPlans({ ...before, ...given, configuration: before.configuration });
-  const changed = predictedPlans({ ...context, ...given, configuration });
+  const withoutCommand = { ...before, ...given, configuration: before.configuration };
+  const withCommand = { ...context, ...given, configuration };
+  const [unchanged, changed] = [predictedPlans(withoutCommand), predictedPlans(withCommand)];
   const { changes, blocked } = consequences(unchanged, changed, {
     unblocks: command.type === 'recover' && state.nodes.every(({ condition }) => condition !== 'lost'),
-    services: serviceLayout(configuration).services.map(({ parts }) => parts),
+    services: partsOfServices(configuration),
   });
+  const deferred = command.type === 'configure' ? deferredByMaintenance(withoutCommand, withCommand, changed) : [];
   const [first] = changed;
   const input = { state, configuration, partitionRole, quorate, schedule, ...first };
   const held = changes.length === 0 ? [] : newlyHeld(input, unchanged[0].plan);
@@ -162,9 +165,30 @@ export function dryRunCommand(
   const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));
   return {
     refusal: null,
-    consequences: { changes, blocked: [...blocked, ...others], ...doubt },
+    consequences: { changes: [...changes, ...deferred], blocked: [...blocked, ...others], ...doubt },
     changed: !(isUnchanged && quorate),
   };
+}
+
+const partsOfServices = (configuration: ClusterConfiguration) =>
+  serviceLayout(configuration).services.map(({ parts }) => parts);
+
+/** Returns the interruptions that a change causes only when `nyxctl maintenance off` is run, after the `immediate` plans. */
+function deferredByMaintenance(
+  before: Prediction,
+  after: Prediction,
+  immediate: readonly Planned[],
+): Consequences['changes'] {
+  if (!after.state.committed.overrides.some(({ kind }) => kind === 'maintenance')) return [];
+  const resumedPlans = ({ state, ...rest }: Prediction) => {
+    const overrides = state.committed.overrides.filter(({ kind }) => kind !== 'maintenance');
+    return predictedPlans({ ...rest, state: withCommitted(state, { overrides }) });
+  };
+  const services = partsOfServices(after.configuration);
+  const { changes } = consequences([...resumedPlans(before), ...immediate], resumedPlans(after), { services });
+  return changes
+    .filter(({ interrupts }) => interrupts)
+    .map((change) => ({ ...change, sentence: t`when maintenance mode ends, ${change.sentence}` }));
 }
 
 /** Returns the resources for which the command adds an action that a gate would hold back. */

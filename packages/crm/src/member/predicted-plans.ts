@@ -38,7 +38,7 @@ interface LastSeen {
   readonly model: ClusterModel;
 }
 
-interface Prediction extends Omit<ApplyContext, keyof ConfiguredState>, ConfiguredState {
+export interface Prediction extends Omit<ApplyContext, keyof ConfiguredState>, ConfiguredState {
   readonly quorate: boolean;
   readonly lastSeen: LastSeen;
 }

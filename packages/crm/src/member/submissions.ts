@@ -436,7 +436,7 @@ export class Submissions {
     const now = locationsIn(state, configuration, wallClock(configuration, epochMs));
     const changes = outcomeSince(seq, before.locations, state, now);
     const outcome = { settled, ...changes, blocked: settled ? changes.blocked : [] };
-    return command ? withErrors({ command, before, state, now, outcome }) : outcome;
+    return command ? withErrors({ command, isUnchanged, before, state, now, outcome }) : outcome;
   }
 }
 

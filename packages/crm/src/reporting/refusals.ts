@@ -183,7 +183,7 @@ const REFUSALS = {
   'resource-on-absent-node': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
     message: t`cannot remove or rename ${resource}: it may be running on ${node}, which is offline and has not been fenced`,
-    remedy: t`Start nyxd on ${node}, and repeat the change. If that node cannot return, run: nyxctl node fence ${node}`,
+    remedy: t`Start nyxd on ${node}, and repeat the change. If that node cannot return, run: nyxctl node fence ${node} --confirm=${node}`,
   }),
   'unmanaged-resource-in-use': ({ resource, node, target }: With<'resource' | 'node' | 'target'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',

@@ -12,7 +12,7 @@ import { isOnline } from '../replicated/machines/node-machine.ts';
 import { describeFailedStops, unfencingError } from '../replicated/rules/access.ts';
 import { describeLaunchFailure, reportedLaunchFailures } from '../replicated/rules/launch-reports.ts';
 import { bansIn } from '../replicated/state/agent-attributes.ts';
-import { type DeviceRecord, findNode } from '../replicated/state/cluster-state.ts';
+import { type DeviceRecord, findBlocked, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { failedStopsOn } from '../replicated/state/failures.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import { unfitReason } from '../replicated/state/fitness.ts';
@@ -378,10 +378,14 @@ function activityWarnings(resources: readonly ResourceStatus[]): Warning[] {
 }
 
 /** Warns about retired resources that may still be running, because the resource list shows them like configured ones. */
-function removalWarnings({ state: { removal, instances } }: StatusInput): Warning[] {
-  const retired = new Set(removal?.retired);
-  return instances
+function removalWarnings({ state }: StatusInput): Warning[] {
+  const retired = new Set(state.removal?.retired);
+  // A stop that only takes its time needs no operator, and must cause no alert.
+  const isStuck = (id: string, node: string): boolean =>
+    state.settled || findBlocked(state, id) !== undefined || !isNodeOnline(state, node);
+  return state.instances
     .filter((each) => retired.has(withoutNumber(each.resource)) && mayRun(each))
+    .filter(({ resource, node }) => isStuck(withoutNumber(resource), node))
     .map(({ resource, node }) =>
       warning(
         'NYX_CLUSTER_REMOVED_RUNS',

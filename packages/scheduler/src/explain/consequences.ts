@@ -79,7 +79,7 @@ function changesOf(
     cause: causeOf(lookup, entry, retired),
   }));
   return byService(steps, services).map(({ own, all }) => ({
-    sentence: summarize(lookup, own),
+    sentence: summarize(lookup, own, retired),
     interrupts: all.some(({ entry }) => interrupts(entry)),
     ...(all.length > 1 && { actions: all.map(({ entry, cause }) => withCause(changeWords(entry), cause)) }),
   }));
@@ -121,7 +121,7 @@ function byService(steps: readonly Step[], services: readonly (readonly string[]
 }
 
 /** Describes the steps of one top-level resource, with the first cause. A group stands for all its members. */
-function summarize(lookup: PlanIndex, steps: readonly Step[]): string {
+function summarize(lookup: PlanIndex, steps: readonly Step[], retired: ReadonlySet<string>): string {
   const [first] = steps;
   if (!first || steps.length === 1) return first ? withCause(changeWords(first.entry), first.cause) : '';
   const basesOf = (names: readonly (string | null)[]) => [...new Set(names.map((name) => stripInstance(name ?? '')))];
@@ -138,6 +138,10 @@ function summarize(lookup: PlanIndex, steps: readonly Step[]): string {
       .slice(0, 1)
       .map((entry) => changeWords({ ...entry, resource, ...(!isMove(entry) && { fromNode: nodes, toNode: nodes }) }));
   });
+  const changed = basesOf(steps.map(({ entry }) => entry.resource));
+  const removed = changed.filter((id) => retired.has(id));
+  if (removed.length > 0 && removed.length < changed.length)
+    return withCause(joinClauses(clauses), t`the configuration no longer has ${listed(removed)}`);
   const { entry, cause } = steps.find((step) => step.cause !== null) ?? first;
   // The cause of a single action says "its parameters", which is ambiguous next to several names.
   const isEdited = entry.reason?.code === 'parameters-changed';

@@ -72,6 +72,26 @@ describe('the dry run of a configuration change', () => {
     expect(saidAndDone(cluster, change(terms))).toEqual({ said, done });
   });
 
+  it.each<[string, Partial<DocumentTerms>, string]>([
+    ['a removal', { resources: SERVICE_MEMBERS }, 'stop mail on node-2'],
+    ['a changed parameter', { variants: { address: 2 } }, 'restart address and web on node-1'],
+  ])('lists the interruption that %s causes when maintenance mode ends', (_, terms, interruption) => {
+    const cluster = Scene.started({ document: documentOf(TERMS) });
+    const maintenance = (begins: boolean) =>
+      saidAndDone(cluster, { type: 'maintenance', begins, nodes: [], resources: [] });
+    maintenance(true);
+    const { said, done } = saidAndDone(cluster, change(terms));
+    expect(said).toContainEqual(expect.stringContaining(`when maintenance mode ends, ${interruption}`));
+    expect(done).toEqual([]);
+    expect(maintenance(false).done).toContain(`stop ${interruption.split(' ')[1]}`);
+  });
+
+  it('names the removed member of a group as the cause of the other stops', () => {
+    const cluster = Scene.started({ document: documentOf(TERMS) });
+    const { said } = saidAndDone(cluster, change({ resources: TERMS.resources.filter((id) => id !== 'address') }));
+    expect(said[0]).toBe('stop address and web on node-1: the configuration no longer has address');
+  });
+
   it('reports a resource as blocked if a gate would hold back its start', () => {
     const cluster = Scene.started({ document: documentOf(TERMS) });
     cluster.host('node-2').unlaunchable.add('queue');

@@ -257,6 +257,12 @@ describe('the errors of a command', () => {
     ['a standby after that stop', 'stop single node-1', [on('stop', 'single'), STANDBY], ['not-stopped single']],
     ['an unrelated move after that stop', 'stop single node-1', [on('stop', 'single'), MOVE], []],
     ['a standby with an unmanaged resource', '', [maintenance(true, 'single'), STANDBY], ['not-stopped single']],
+    [
+      'a repeated removal whose stop has failed',
+      'stop single node-1',
+      [configure(withMore()), configure(withMore())],
+      ['not-stopped single'],
+    ],
     ['a removal that waits for the end of maintenance mode', '', [maintenance(true), configure(withMore())], []],
     [
       'a removal whose stop then fails',

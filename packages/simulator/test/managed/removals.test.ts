@@ -186,9 +186,11 @@ describe('a removal', () => {
     expect(finish()).toEqual([...DOWN, ...each('start', GROUP)]);
   });
 
-  it('of the last member stops only that member', () => {
-    const { apply, finish } = started();
+  it('of the last member stops only that member, without a warning', () => {
+    const { scene, idle, apply, finish } = started();
     apply(withResources(STACK.slice(0, -1)));
+    expect(scene.core(idle).state.removal?.retired).toEqual(['web']);
+    expect(scene.warnings(idle)).not.toContain('NYX_CLUSTER_REMOVED_RUNS');
     expect(finish()).toEqual(['stop web']);
   });
 
