@@ -73,7 +73,7 @@ export const isWatchdogFed = async (guest: Guest): Promise<boolean> =>
  */
 export async function checkRoles(promoted: Guest, unpromoted: Guest): Promise<void> {
   await eventually(`the status shows ${promoted.name} as promoted and ${unpromoted.name} as unpromoted`, async () => {
-    const data = (await statusOf(promoted))?.resources.find(({ id }) => id === 'data');
+    const data = (await statusOf(promoted))?.resources.find(({ instances }) => instances !== null);
     const roles = data?.instances?.map(({ node, role }) => `${node} ${role}`).toSorted();
     return roles?.join() === [`${promoted.name} Promoted`, `${unpromoted.name} Unpromoted`].toSorted().join();
   });

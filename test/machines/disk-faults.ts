@@ -381,7 +381,6 @@ async function openDeviceGetsNodeFenced(holder: Guest, other: Guest): Promise<vo
 
 /** The scenarios, by the name that selects them on the command line. */
 export const RARE_FAULTS: Readonly<Record<string, Fault>> = {
-  ...ROUTINE_WORK,
   'failover-test': { inject: failoverTestSucceeds, outage: true },
   'held-open': { inject: openDeviceGetsNodeFenced, outage: null },
   'failed-handler': { inject: failedHandlerIsSurvived, outage: false },
@@ -398,4 +397,6 @@ export const RARE_FAULTS: Readonly<Record<string, Fault>> = {
   upgrade: { inject: standbyIsUpgraded, outage: false },
   'split-brain': { inject: splitBrainIsResolved, outage: false, promotesBoth: true },
   'older-data': { inject: outdatedReplicaWaits, outage: true },
+  // These come last, because some of the others need the volume's original name.
+  ...ROUTINE_WORK,
 };

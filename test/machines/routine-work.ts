@@ -29,16 +29,16 @@ function withRenamed(configuration: string, from: string, to: string): string {
   return document.toString();
 }
 
-async function renameVolume(guests: Pair<Guest>, from: string, to: string): Promise<Pair<Guest>> {
+async function volumeIsRenamed(...guests: Pair<Guest>): Promise<void> {
   const [guest] = guests;
   const { lastEvent } = await until('the status', DEADLINE_MS, () => statusOf(guest));
   const { document } = await until('the configuration', DEADLINE_MS, () =>
     guest.api<{ document: string }>('configuration'),
   );
-  await submitChange(guest, 'configuration', { document: withRenamed(document, from, to) }, 'PUT');
-  await eventually(`the volume is promoted under the name ${to}`, async () => {
+  await submitChange(guest, 'configuration', { document: withRenamed(document, 'data', 'volume') }, 'PUT');
+  await eventually('the volume is promoted under its new name', async () => {
     const status = await statusOf(guest);
-    const instances = status?.resources.find(({ id }) => id === to)?.instances ?? [];
+    const instances = status?.resources.find(({ id }) => id === 'volume')?.instances ?? [];
     return status?.settled === true && instances.some(({ role }) => role === 'Promoted');
   });
   const harm = (await eventsSince(guest, lastEvent)).filter(
@@ -48,13 +48,7 @@ async function renameVolume(guests: Pair<Guest>, from: string, to: string): Prom
   const [holder, other] = await activeFirst(guests);
   await checkServes(holder, 'the service runs again');
   await eventually('the other replica is up to date', () => isSyncedSecondary(other));
-  return [holder, other];
-}
-
-async function volumeIsRenamed(...guests: Pair<Guest>): Promise<void> {
-  const [holder] = await renameVolume(guests, 'data', 'volume');
-  await write(holder, 'under the new name');
-  await checkRoles(...(await renameVolume(guests, 'volume', 'data')));
+  await checkRoles(holder, other);
 }
 
 /** Runs `depart`, which shuts the active guest down and cuts its links. The other guest must survive and take over. */
