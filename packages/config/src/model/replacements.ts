@@ -17,8 +17,8 @@ export function replacementsBetween(before: ClusterConfiguration, after: Cluster
   const taken = thingsOnlyIn(after, before);
   const renamed = new Map<string, string>();
   for (const [thing, [from, ...others]] of thingsOnlyIn(before, after)) {
-    const [to, ...rivals] = taken.get(thing) ?? [];
-    if (from && to && others.length + rivals.length === 0) renamed.set(from, to);
+    const [to, ...alternatives] = taken.get(thing) ?? [];
+    if (from && to && others.length + alternatives.length === 0) renamed.set(from, to);
   }
   const reused = new Set(renamed.values());
   const retired = placedPrimitives(before).filter((placed) => {
