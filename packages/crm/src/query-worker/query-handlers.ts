@@ -87,7 +87,7 @@ function heldActions(
   { at, assume: assumptions }: SimulationRequest,
   basis: DryRunBasis,
 ): readonly string[] {
-  if (basis.state.committed.version === null) return [];
+  if (basis.state.committed.document === '') return [];
   const { model, injections } = assume(base, assumptions);
   const current = {
     ...basis,

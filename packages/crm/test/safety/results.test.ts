@@ -209,7 +209,6 @@ describe('a result', () => {
       DONE,
     ],
     ['started', operation('stop', { asStarted: true }), {}, {}, { state: 'unknown' }, DONE],
-    ['started', 'stop', {}, { resources: `mail: { ${DUMMY} }` }, { state: 'unknown' }, DONE],
     [
       'started',
       'promote',

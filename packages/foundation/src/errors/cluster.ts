@@ -298,7 +298,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_SHUTDOWN_FAILED: {
     meaning:
-      'nyxd has exited although resources may still run on the node. The other nodes fence it before they take over.',
+      'Nyx has exited although resources may still run on the node. The other nodes fence it before they take over.',
     remedy: 'Reboot this host, or fix the cause and run: systemctl start nyxd',
   },
   NYX_CLUSTER_STATE_UNWRITABLE: {
