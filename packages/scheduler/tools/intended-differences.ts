@@ -10,6 +10,7 @@ type Rule =
   | 'dependents-first'
   | 'expired-failure'
   | 'final-status'
+  | 'needed-stop'
   | 'no-migration'
   | 'not-configured'
   | 'ordered-clone'
@@ -37,6 +38,7 @@ export const differenceLines = ({ missing = [], extra = [] }: Partial<Difference
 ];
 
 export const CONFORMANCE_DIFFERENCES: Readonly<Record<string, IntendedDifference>> = {
+  '11-a-then-bm-b-move-a-clone-starting': { rules: ['needed-stop'], digest: 'be9d3682' },
   '764': { rules: ['final-status'], digest: '9ef39270' },
   'bug-lf-2508': { rules: ['requires'], digest: '1c3a9705' },
   'clone-require-all-no-interleave-3': { rules: ['restart'], digest: '3891ec9c' },

@@ -79,7 +79,7 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   [AB, `${UP}; monitor b@2 (; stop b@2; stop a@1`],
   [AB, `${UP}; lose 2; stop a@1`],
   [AB, `${UP}; monitor a@1 = 1; stop a@1`],
-  [AB, `${UP}; stop b@2 = 1; stop a@1`],
+  [AB, `${UP}; stop b@2 = 1; stop a@1`, 'stop-order'],
   [AB, `${UP}; unmanage b; stop a@1; settled`],
   [AB, `${UP}; inquorate 1; stop a@1`],
   [AB, 'start a@1; start b@1; inquorate 1; stop a@1', 'stop-order'],
