@@ -69,8 +69,8 @@ async function successorSurvives(holder: Guest, other: Guest, depart: () => Prom
 const linksFailDuringPoweroff = (holder: Guest, other: Guest): Promise<void> =>
   successorSurvives(holder, other, async () => {
     const { lastEvent } = await until('the status', DEADLINE_MS, () => statusOf(other));
-    // A stopped nginx does not exit, so the shutdown outlasts the grace period.
-    await holder.run('kill -STOP $(cat /run/nginx.pid) && systemctl --no-block poweroff');
+    // A guest needs seconds for DRBD's notifications and demotion, so the links fail before the shutdown ends.
+    await holder.run('systemctl --no-block poweroff');
     await eventually('the shutdown begins to stop nginx', async () =>
       (await eventsSince(other, lastEvent)).some(
         ({ resource, data }) => resource === 'page' && data.operation === 'stop',
