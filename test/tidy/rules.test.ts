@@ -81,6 +81,7 @@ const CAUGHT: readonly Case[] = [
   ['file-creation', 'the whole module', SHELL, "import * as fs from 'node:fs';"],
   ['file-creation', 'a dynamic import', SHELL, "import('node:fs');"],
   ['file-creation', 'an open for writing', SHELL, "import { openSync } from 'node:fs'; openSync(path, 'a');"],
+  ['test-names', 'a row that is named by its index', TEST, "it.each(rows)('row %# holds', check);"],
   ['sizes', 'a long function', SHELL, `const a = 1;\nfunction f() {\n${lines(70)}}\n`, 2],
   ['sizes', 'a long arrow function', SHELL, `const f = () => {\n${lines(69)}};\n`],
   ['sizes', 'a long file', SHELL, lines(1001), 1001],

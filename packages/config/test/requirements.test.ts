@@ -23,28 +23,51 @@ function honored(document: string): string | null {
 }
 
 test.each([
-  documentOf(`x: { ${EXT4}, requires: quorum }`),
-  documentOf(`x: { ${mount('options: "ro,rw"')}, requires: nothing }`),
-  documentOf(`x: { ${mount('fstype: nfs')}, parameters-on: { b: { fstype: xfs } }, requires: quorum }`),
-  documentOf(`x: { ${EXT4}, when: { weekdays 6: { requires: nothing } } }`),
-  documentOf(`g: { group: { x: { ${EXT4} } }, requires: quorum }`),
-  documentOf(`x: { ${EXT4} }`, 'defaults: { requires: nothing }'),
-  documentOf('x: { template: t }', `templates: { t: { ${EXT4}, requires: quorum } }`),
-  documentOf(`x: { promotable: {}, primitive: { ${DUMMY} }, requires: quorum }`),
-])('an unsafe value is rejected when new, and ignored when stored (%#)', (document) => {
+  ['on a local file system', documentOf(`x: { ${EXT4}, requires: quorum }`)],
+  ['on a mount whose last option is rw', documentOf(`x: { ${mount('options: "ro,rw"')}, requires: nothing }`)],
+  [
+    'on a mount that is local on one node',
+    documentOf(`x: { ${mount('fstype: nfs')}, parameters-on: { b: { fstype: xfs } }, requires: quorum }`),
+  ],
+  ['in a timed setting', documentOf(`x: { ${EXT4}, when: { weekdays 6: { requires: nothing } } }`)],
+  ['from a group', documentOf(`g: { group: { x: { ${EXT4} } }, requires: quorum }`)],
+  ['from the defaults', documentOf(`x: { ${EXT4} }`, 'defaults: { requires: nothing }')],
+  ['from a template', documentOf('x: { template: t }', `templates: { t: { ${EXT4}, requires: quorum } }`)],
+  ['on a promotable clone', documentOf(`x: { promotable: {}, primitive: { ${DUMMY} }, requires: quorum }`)],
+])('an unsafe value %s is rejected when new, and ignored when stored', (_, document) => {
   expect(problemsOf(document)).toEqual(['error NYX_CONFIG_UNSAFE_REQUIRES']);
   expect(honored(document)).toBeNull();
 });
 
 test.each([
-  [null, documentOf(`x: { ${DUMMY} }, y: { ${DUMMY}, requires: nothing }`)],
-  [null, documentOf(`x: { ${EXT4}, requires: fencing }`, 'defaults: { requires: nothing }')],
-  ['quorum', documentOf(`g: { group: { x: { ${DUMMY} } }, requires: quorum }`)],
-  ['quorum', documentOf(`x: { ${mount('fstype: nfs4')}, requires: quorum }`)],
-  ['nothing', documentOf(`x: { ${mount('fstype: ext4, options: "noatime,ro"')}, requires: nothing }`)],
-  ['nothing', documentOf(`x: { ${EXT4}, requires: nothing }`, '', 'unfenced')],
-  ['nothing', withTwoNodes(documentOf(`x: { ${DUMMY}, requires: nothing }`))],
-])('a safe configuration is accepted, and the weak requirement of the resource is %s (%#)', (expected, document) => {
+  [
+    'the value of another resource does not apply',
+    null,
+    documentOf(`x: { ${DUMMY} }, y: { ${DUMMY}, requires: nothing }`),
+  ],
+  [
+    'an own value overrides an unsafe default',
+    null,
+    documentOf(`x: { ${EXT4}, requires: fencing }`, 'defaults: { requires: nothing }'),
+  ],
+  [
+    'a member inherits the value of its group',
+    'quorum',
+    documentOf(`g: { group: { x: { ${DUMMY} } }, requires: quorum }`),
+  ],
+  ['a network file system needs no fencing', 'quorum', documentOf(`x: { ${mount('fstype: nfs4')}, requires: quorum }`)],
+  [
+    'a read-only mount needs no fencing',
+    'nothing',
+    documentOf(`x: { ${mount('fstype: ext4, options: "noatime,ro"')}, requires: nothing }`),
+  ],
+  [
+    'a cluster without fencing allows any value',
+    'nothing',
+    documentOf(`x: { ${EXT4}, requires: nothing }`, '', 'unfenced'),
+  ],
+  ['two nodes honor `nothing`', 'nothing', withTwoNodes(documentOf(`x: { ${DUMMY}, requires: nothing }`))],
+])('a safe configuration is accepted: %s', (_, expected, document) => {
   expect(problemsOf(document)).toEqual([]);
   expect(honored(document)).toBe(expected);
 });

@@ -14,6 +14,7 @@ import { nameLists } from './name-lists.ts';
 import { retiredTerms } from './retired-terms.ts';
 import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
+import { testNames } from './test-names.ts';
 import { testsWithoutTime } from './tests-without-time.ts';
 import { untranslated } from './untranslated.ts';
 
@@ -33,6 +34,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'retired-terms': retiredTerms,
   'file-names': fileNames,
   'stray-files': strayFiles,
+  'test-names': testNames,
   'tests-without-time': testsWithoutTime,
   leftovers,
 };

@@ -4,6 +4,7 @@ import { agree, forceAgreement, nextComponent } from '../../src/replicated/agree
 import type { ComponentRecord, Summary } from '../../src/replicated/messages/messages.ts';
 import { phraseText } from '../../src/reporting/phrases.ts';
 import { component, LIVE, NODES, summary } from '../core/summaries.ts';
+import { rules } from './rules.ts';
 
 type Changes = Partial<Summary>;
 
@@ -99,44 +100,68 @@ it.each<[string, Changes, object]>([
 const names = { node: 'alpha', peer: 'beta' };
 const mayBeNewer = { reason: phraseText('peer-may-be-newer', names), lastSurvivor: null };
 
-it.each<[Changes, string | object]>([
-  [{ ...LIVE, ...peer('lost') }, 'contender'],
-  [LIVE, 'contender'],
-  [{ ...LIVE, ...peer('lost'), fencing: false }, 'primary'],
-  [{ ...LIVE, ...peer('left'), mayBeFabricFenced: true }, 'primary'],
-  [{ ...LIVE, ...peer('without-manager') }, 'primary'],
-  [{ ...LIVE, ...peer('without-manager'), mayBeFabricFenced: true }, 'contender'],
-  [{ ...LIVE, ...peer('fenced'), survivorOnDisk: 'beta' }, 'non-primary'],
-  [{ ...LIVE, ...peer('fenced'), twoNode: false }, 'non-primary'],
-  [{ ...LIVE, ...peer('fenced'), proposedNodes: [NODES.slice(0, 1), NODES] }, 'non-primary'],
-  [{ ...LIVE, ...peer('fenced'), ...SURVIVOR, proposedNodes: [NODES] }, 'primary'],
-  [{ ...LIVE, ...peer('fenced'), ...casting(false) }, 'contender'],
-  [{ ...LIVE, ...peer('lost'), ...casting(true) }, 'primary'],
-  [
-    { ...peer('lost'), ...casting(true) },
-    { needsWin: 'alpha', reason: phraseText('awaits-witness', names) },
+rules<[Changes, string | object]>({
+  'a lone node must fence a peer that is lost or unknown before it continues': [
+    [{ ...LIVE, ...peer('lost') }, 'contender'],
+    [LIVE, 'contender'],
   ],
-  [{ ...peer('lost'), isResumed: true }, 'contender'],
-  [{ ...peer('lost'), isResumed: true, survivorOnDisk: 'beta' }, mayBeNewer],
-  [peer('fenced'), mayBeNewer],
-  [{ ...peer('fenced'), component: component(2, 'beta') }, mayBeNewer],
-  [{ ...SURVIVOR, ...peer('lost') }, 'primary'],
-  [
-    { ...SURVIVOR, ...peer('without-manager') },
-    { lastSurvivor: 'alpha', reason: phraseText('last-survivor', names) },
+  'a lone node without fencing continues at once': [[{ ...LIVE, ...peer('lost'), fencing: false }, 'primary']],
+  'a running node continues after the graceful shutdown of its peer': [
+    [{ ...LIVE, ...peer('left'), mayBeFabricFenced: true }, 'primary'],
+    [{ ...LIVE, ...peer('left'), isListening: true, nodeListConflict: 'conflict' }, 'primary'],
   ],
-  [
-    { ...SURVIVOR, ...peer('lost'), unobservedPeers: ['beta'] },
-    { lastSurvivor: 'alpha', unobservedPeer: 'beta' },
+  'a node continues beside a peer without a manager, unless that peer may have fabric-fenced it': [
+    [{ ...LIVE, ...peer('without-manager') }, 'primary'],
+    [{ ...LIVE, ...peer('without-manager'), mayBeFabricFenced: true }, 'contender'],
   ],
-  [{ ...SURVIVOR, ...peer('lost'), isListening: true }, { heldBy: 'listening' }],
-  [{ ...peer('lost'), isListening: true }, mayBeNewer],
-  [
-    { ...SURVIVOR, ...peer('lost'), nodeListConflict: 'conflict' },
-    { heldBy: 'node-list-conflict', reason: 'conflict' },
+  'a lone node does not continue if its disk names the peer as the survivor': [
+    [{ ...LIVE, ...peer('fenced'), survivorOnDisk: 'beta' }, 'non-primary'],
+    [{ ...peer('lost'), isResumed: true, survivorOnDisk: 'beta' }, mayBeNewer],
   ],
-  [{ ...LIVE, ...peer('left'), isListening: true, nodeListConflict: 'conflict' }, 'primary'],
-])('a lone node with %j has the outcome %j', (changes, outcome) => {
+  'a lone node is a minority without the two-node rule': [
+    [{ ...LIVE, ...peer('fenced'), twoNode: false }, 'non-primary'],
+  ],
+  'a lone node continues during a change of the node list only if every proposed list allows it': [
+    [{ ...LIVE, ...peer('fenced'), proposedNodes: [NODES.slice(0, 1), NODES] }, 'non-primary'],
+    [{ ...LIVE, ...peer('fenced'), ...SURVIVOR, proposedNodes: [NODES] }, 'primary'],
+  ],
+  'with a witness, a lone node continues without a win only if it has the casting vote': [
+    [{ ...LIVE, ...peer('fenced'), ...casting(false) }, 'contender'],
+    [{ ...LIVE, ...peer('lost'), ...casting(true) }, 'primary'],
+  ],
+  'a restarted node waits for the witness even with the casting vote': [
+    [
+      { ...peer('lost'), ...casting(true) },
+      { needsWin: 'alpha', reason: phraseText('awaits-witness', names) },
+    ],
+  ],
+  'a node that has resumed its state contends like a running one': [
+    [{ ...peer('lost'), isResumed: true }, 'contender'],
+  ],
+  'a restarted node that is not the last survivor waits, because its peer may have a newer state': [
+    [peer('fenced'), mayBeNewer],
+    [{ ...peer('fenced'), component: component(2, 'beta') }, mayBeNewer],
+    [{ ...peer('lost'), isListening: true }, mayBeNewer],
+  ],
+  'the last survivor continues alone after a restart': [[{ ...SURVIVOR, ...peer('lost') }, 'primary']],
+  'a restarted survivor waits if its peer is in the ring, or may have run unobserved': [
+    [
+      { ...SURVIVOR, ...peer('without-manager') },
+      { lastSurvivor: 'alpha', reason: phraseText('last-survivor', names) },
+    ],
+    [
+      { ...SURVIVOR, ...peer('lost'), unobservedPeers: ['beta'] },
+      { lastSurvivor: 'alpha', unobservedPeer: 'beta' },
+    ],
+  ],
+  'a restarted survivor waits while it listens for its peer, or while the node lists conflict': [
+    [{ ...SURVIVOR, ...peer('lost'), isListening: true }, { heldBy: 'listening' }],
+    [
+      { ...SURVIVOR, ...peer('lost'), nodeListConflict: 'conflict' },
+      { heldBy: 'node-list-conflict', reason: 'conflict' },
+    ],
+  ],
+})((changes, outcome) => {
   const expected = typeof outcome === 'string' ? { partitionRole: outcome } : { kind: 'waiting', ...outcome };
   expect(agree([summary('alpha', changes)])).toMatchObject(expected);
 });

@@ -5,6 +5,7 @@ import { type Effects, noEffects } from '../../src/effects.ts';
 import { fencingStep } from '../../src/replicated/messages/fencing-messages.ts';
 import type { Dispatch, MessageBody } from '../../src/replicated/messages/messages.ts';
 import type { AgentAttribute } from '../../src/replicated/state/agent-attributes.ts';
+import { rules } from './rules.ts';
 import {
   access,
   cluster,
@@ -164,27 +165,30 @@ it.each([{}, FROZEN])(
 
 const step = (name: 'wanted' | 'failed') => fencingStep({ epoch: 'epoch', target: 'beta', step: name });
 
-it.each([
-  [{ type: 'dispatch' }, true],
-  [{ type: 'settled' }, true],
-  [{ type: 'unfencing', step: 'started' }, true],
-  [{ type: 'unfencing', step: 'failed' }, false],
-  [{ type: 'result', step: 'started' }, false],
-  [step('wanted'), true],
-  [step('failed'), false],
-] as [MessageBody, boolean][])(
-  'row %#: the next plan waits for the delivery of each decision, and of nothing else',
-  (body, isDecision) => {
-    const controller = new Controller();
-    const deliver = () => effectsOf((effects) => controller.noteDelivery(body, effects)).planWanted;
-    expect([deliver(), decisionsOf(controller, viewOf({})).length, decisionsOf(controller, viewOf({})).length]).toEqual(
-      [false, 1, 0],
-    );
-    const parts = [{ type: 'dispatch' }, { type: 'dispatch' }] as Dispatch[];
-    expect(effectsOf((effects) => controller.sendInParts(parts, effects)).send).toEqual(parts);
-    expect([deliver(), deliver()]).toEqual([false, isDecision]);
-  },
-);
+rules<[object, boolean]>({
+  'the next plan waits for the delivery of each decision': [
+    [{ type: 'dispatch' }, true],
+    [{ type: 'settled' }, true],
+    [{ type: 'unfencing', step: 'started' }, true],
+    [step('wanted'), true],
+  ],
+  'the delivery of a result does not count as that of a decision': [
+    [{ type: 'unfencing', step: 'failed' }, false],
+    [{ type: 'result', step: 'started' }, false],
+    [step('failed'), false],
+  ],
+})((body, isDecision) => {
+  const controller = new Controller();
+  const deliver = () => effectsOf((effects) => controller.noteDelivery(body as MessageBody, effects)).planWanted;
+  expect([deliver(), decisionsOf(controller, viewOf({})).length, decisionsOf(controller, viewOf({})).length]).toEqual([
+    false,
+    1,
+    0,
+  ]);
+  const parts = [{ type: 'dispatch' }, { type: 'dispatch' }] as Dispatch[];
+  expect(effectsOf((effects) => controller.sendInParts(parts, effects)).send).toEqual(parts);
+  expect([deliver(), deliver()]).toEqual([false, isDecision]);
+});
 
 it('a change asks for one plan, and a member that is not the DC drops it', () => {
   const controller = new Controller();
@@ -195,22 +199,24 @@ it('a change asks for one plan, and a member that is not the DC drops it', () =>
   expect(['controller/recheck', 'controller/plan-pause', 'absence/beta'].map(plansAt)).toEqual([true, true, false]);
 });
 
-it.each([
-  [{}, ['fencing wanted'], []],
-  [INQUORATE, [], ['settled']],
-])('in the view %j, a lost node causes %j before the plan, which then decides %j', (changes, urgent, planned) => {
+rules<[Partial<ControllerView>, readonly string[], readonly string[]]>({
+  'with quorum, the fencing of a lost node does not wait for a plan': [[{}, ['fencing wanted'], []]],
+  'without quorum, a lost node is fenced neither before nor by the plan': [[INQUORATE, [], ['settled']]],
+})((changes, urgent, planned) => {
   const [controller, view] = [new Controller(), viewOf({ beta: 'lost' }, [], changes)];
   expect(effectsOf((effects) => controller.noteChange(view, effects)).send.flatMap(wordsOf)).toEqual(urgent);
   expect(decisionsOf(controller, view).flatMap(wordsOf)).toEqual(planned);
 });
 
-it.each<[boolean, Partial<ControllerView> | null, number, readonly string[]]>([
-  [true, {}, 1, ['fencing succeeded']],
-  [true, {}, 2, []],
-  [true, INQUORATE, 1, []],
-  [true, null, 1, []],
-  [false, {}, 1, []],
-])('row %#: only a DC with authority takes "off" for fencing', (mayDecide, changes, question, expected) => {
+rules<[boolean, Partial<ControllerView> | null, number, readonly string[]]>({
+  'a DC with authority takes the status "off" for fencing': [[true, {}, 1, ['fencing succeeded']]],
+  'the answer to another query proves nothing': [[true, {}, 2, []]],
+  'a node without quorum or authority does not take the status "off" for fencing': [
+    [true, INQUORATE, 1, []],
+    [true, null, 1, []],
+    [false, {}, 1, []],
+  ],
+})((mayDecide, changes, question, expected) => {
   const [controller, view] = [new Controller(), viewOf({ beta: 'lost' }, [], changes ?? {})];
   controller.power.ask(view, 'beta', noEffects());
   const answer = { type: 'power-known', question, target: 'beta', powerStatus: 'off', aliveMsAgo: 1 } as const;

@@ -23,6 +23,7 @@ import {
 } from '../../src/dc/fencing/targets.ts';
 import { nextAttemptMs, queryWaitEndMs, windowEndMs } from '../../src/dc/fencing/turns.ts';
 import { isPhrase, phrase } from '../../src/reporting/phrases.ts';
+import { rules } from './rules.ts';
 import {
   access,
   action,
@@ -184,12 +185,14 @@ it.each<[string, Situation, readonly (string | null)[]]>([
   expect([1, 2, 3, 4].map((attempt) => chooseRunner(view, levelsOf(view)[0], target, attempt))).toEqual(runners);
 });
 
-it.each([
-  [`{ bmc: { ${POWER}, action: off } }`, [], 'off'],
-  [`{ bmc: { ${POWER}, action: off } }`, FAILOVER_TEST, 'reboot'],
-  [`{ bmc: { ${POWER}, action: reboot } }`, [], 'reboot'],
-  [SHARED_DISK, FAILOVER_TEST, 'off'],
-])('the devices %s with the requests %j use the action %s', (devices, fenceRequests, expected) => {
+rules<[string, typeof FAILOVER_TEST, string]>({
+  'a power device uses its configured action': [
+    [`{ bmc: { ${POWER}, action: off } }`, [], 'off'],
+    [`{ bmc: { ${POWER}, action: reboot } }`, [], 'reboot'],
+  ],
+  'a failover test powers the host on again': [[`{ bmc: { ${POWER}, action: off } }`, FAILOVER_TEST, 'reboot']],
+  'a fabric device never reboots': [[SHARED_DISK, FAILOVER_TEST, 'off']],
+})((devices, fenceRequests, expected) => {
   const view = viewOf({ fencing: devices, beta: { fenceRequests } });
   expect(actionFor(view, levelsOf(view)[0], target)).toBe(expected);
 });
@@ -200,21 +203,33 @@ describe('the level for an attempt', () => {
   const failed = (tookMs: number) => ({ latest: { hasAnswered: false, tookMs } });
 
   // An unmeasured level is overdue after 1750 ms.
-  it.each<[Contact, Contact, boolean, string, number | null]>([
-    [{}, ANSWERED, false, 'bmc', null],
-    [{}, {}, true, 'pdu', null],
-    [ANSWERED, {}, true, 'bmc', null],
-    [failed(10), {}, false, 'pdu', null],
-    [failed(10), failed(10), false, 'bmc', null],
-    [{ ...failed(1749), lacksStatus: true }, {}, false, 'bmc', null],
-    [{ ...failed(1750), lacksStatus: true }, {}, false, 'pdu', null],
-    [{ ...failed(10), lacksStatus: true }, {}, true, 'pdu', null],
-    [{ lacksStatus: true }, {}, false, 'bmc', null],
-    [{ askedMs: 8251 }, ANSWERED, false, 'pdu', 10_001],
-    [{ askedMs: 8251 }, { askedMs: 9000 }, false, 'bmc', 10_001],
-    [{ askedMs: 8250 }, { askedMs: 9000 }, false, 'pdu', 10_750],
-    [{ askedMs: 9000, ...ANSWERED }, ANSWERED, false, 'bmc', 10_750],
-  ])('with the contacts %j and %j, and a failing first level: %s, is %s', (bmc, pdu, isFailing, device, overdueMs) => {
+  rules<[Contact, Contact, boolean, string, number | null]>({
+    'is the first one while nothing speaks against it': [
+      [{}, ANSWERED, false, 'bmc', null],
+      [{ lacksStatus: true }, {}, false, 'bmc', null],
+    ],
+    'is not a failing one, unless it has answered since': [
+      [{}, {}, true, 'pdu', null],
+      [ANSWERED, {}, true, 'bmc', null],
+    ],
+    'is not one whose query has failed, unless all have': [
+      [failed(10), {}, false, 'pdu', null],
+      [failed(10), failed(10), false, 'bmc', null],
+    ],
+    'without a status action is skipped only if its query failed slowly, or it is known to fail': [
+      [{ ...failed(1749), lacksStatus: true }, {}, false, 'bmc', null],
+      [{ ...failed(1750), lacksStatus: true }, {}, false, 'pdu', null],
+      [{ ...failed(10), lacksStatus: true }, {}, true, 'pdu', null],
+    ],
+    'is one that has answered, and not one that is still being asked': [
+      [{ askedMs: 8251 }, ANSWERED, false, 'pdu', 10_001],
+    ],
+    'stays the first one until its query is overdue, unless only another has answered': [
+      [{ askedMs: 8251 }, { askedMs: 9000 }, false, 'bmc', 10_001],
+      [{ askedMs: 8250 }, { askedMs: 9000 }, false, 'pdu', 10_750],
+      [{ askedMs: 9000, ...ANSWERED }, ANSWERED, false, 'bmc', 10_750],
+    ],
+  })((bmc, pdu, isFailing, device, overdueMs) => {
     const view = viewOf({
       fencing: `{ bmc: { ${POWER}, with: [second] }, second: { ${POWER} }, pdu: { ${POWER} } }`,
       devices: { second: { state: isFailing ? 'failing' : 'working' } },

@@ -7,6 +7,7 @@ import { applyFencing, disproveFencing } from '../../src/replicated/apply/nodes/
 import { type Fencing, fencingStep } from '../../src/replicated/messages/fencing-messages.ts';
 import type { NodeRecord } from '../../src/replicated/state/cluster-state.ts';
 import type { FencingOperation } from '../../src/replicated/state/fencing-operation.ts';
+import { rules } from './rules.ts';
 import {
   access,
   cluster,
@@ -40,268 +41,362 @@ describe('a delivered step', () => {
   const unchanged = (phase: string) => ({ fencing: { phase } });
 
   // A row has the step, the state before it, beta's record after it, and the events followed by the consequences.
-  it.each<[Fencing['step'], Partial<Fencing>, Situation, object, string]>([
-    [
-      'wanted',
-      {},
-      lost(),
-      { fencing: { phase: 'delayed', id: 10, steps: 0, switchesPower: true, unsettled: null } },
-      '',
+  rules<[Fencing['step'], Partial<Fencing>, Situation, object, string]>({
+    'a wanted fencing begins in its delay, and logs nothing if the delay is zero': [
+      [
+        'wanted',
+        {},
+        lost(),
+        { fencing: { phase: 'delayed', id: 10, steps: 0, switchesPower: true, unsettled: null } },
+        '',
+      ],
     ],
-    [
-      'wanted',
-      { delayMs: 5 },
-      lost(fencing('ended', { unsettled: ORDER })),
-      { fencing: { phase: 'delayed', unsettled: ORDER } },
-      'fencing-delayed',
+    'a new operation inherits an earlier order that may still take effect': [
+      [
+        'wanted',
+        { delayMs: 5 },
+        lost(fencing('ended', { unsettled: ORDER })),
+        { fencing: { phase: 'delayed', unsettled: ORDER } },
+        'fencing-delayed',
+      ],
+      [
+        'wanted',
+        {},
+        lost(fencing('powering-on', { action: 'on' })),
+        { fencing: { phase: 'delayed', unsettled: { action: 'on' } } },
+        '',
+      ],
     ],
-    [
-      'wanted',
-      {},
-      lost(fencing('powering-on', { action: 'on' })),
-      { fencing: { phase: 'delayed', unsettled: { action: 'on' } } },
-      '',
+    'a target has at most one pending operation': [
+      ['wanted', { delayMs: 5 }, lost(RUNNING), { fencing: { id: 1, phase: 'running', steps: 1 } }, ''],
     ],
-    ['wanted', { delayMs: 5 }, lost(RUNNING), { fencing: { id: 1, phase: 'running', steps: 1 } }, ''],
-    ['wanted', { target: 'delta' }, lost(), { fencing: null }, ''],
-    [
-      'started',
-      { isLost: true },
-      lost({ ...DELAYED, triedDevices: ['pdu'] }, { incarnation: 2 }),
-      {
-        fencing: {
-          phase: 'running',
-          attempt: 1,
-          by: 'alpha',
-          incarnation: 2,
-          switchesPower: true,
-          triedDevices: ['pdu', 'power-beta'],
+    'a step for an unknown target changes no other node': [
+      ['wanted', { target: 'delta' }, lost(), { fencing: null }, ''],
+      ['unsettled', { target: 'delta' }, lost(), { fencing: null }, ''],
+      ['succeeded', { target: 'delta' }, lost(), { condition: 'lost' }, 'fencing-succeeded'],
+    ],
+    'an attempt targets the current incarnation, and adds its device to the tried ones': [
+      [
+        'started',
+        { isLost: true },
+        lost({ ...DELAYED, triedDevices: ['pdu'] }, { incarnation: 2 }),
+        {
+          fencing: {
+            phase: 'running',
+            attempt: 1,
+            by: 'alpha',
+            incarnation: 2,
+            switchesPower: true,
+            triedDevices: ['pdu', 'power-beta'],
+          },
         },
-      },
-      'fencing-started fence',
+        'fencing-started fence',
+      ],
     ],
-    [
-      'started',
-      {},
-      member({ ...DELAYED, triedDevices: ['pdu', 'power-beta'] }),
-      { fencing: { triedDevices: ['power-beta'] } },
-      'fencing-started fence',
+    'trying a device again begins a new round of the levels': [
+      [
+        'started',
+        {},
+        member({ ...DELAYED, triedDevices: ['pdu', 'power-beta'] }),
+        { fencing: { triedDevices: ['power-beta'] } },
+        'fencing-started fence',
+      ],
     ],
-    [
-      'started',
-      { device: 'disk' },
-      { ...lost(DELAYED), fencing: SHARED_DISK },
-      { fencing: { switchesPower: false } },
-      'fencing-started fence',
+    'an attempt with a fabric device does not count as switching the power': [
+      [
+        'started',
+        { device: 'disk' },
+        { ...lost(DELAYED), fencing: SHARED_DISK },
+        { fencing: { switchesPower: false } },
+        'fencing-started fence',
+      ],
     ],
-    ['started', { isLost: true }, member(DELAYED), { fencing: { phase: 'retrying', attempt: 1 } }, ''],
-    ['started', {}, { ...lost(DELAYED), alpha: { fencing: RUNNING } }, unchanged('delayed'), ''],
-    ['started', { by: null }, lost(DELAYED), unchanged('delayed'), ''],
-    ['started', { device: null }, lost(DELAYED), unchanged('delayed'), ''],
-    ['started', {}, lost(RUNNING), unchanged('running'), ''],
-    ['started', {}, lost(), { fencing: null }, ''],
-    ['started', { action: 'on' }, lost(), { fencing: null }, ''],
-    [
-      'started',
-      { action: 'on' },
-      lost(fencing('powered-off'), { condition: 'fenced' }),
-      unchanged('powering-on'),
-      'fence',
+    'an attempt against a lost node is refused once that node is back': [
+      ['started', { isLost: true }, member(DELAYED), { fencing: { phase: 'retrying', attempt: 1 } }, ''],
     ],
-    ['succeeded', { action: 'on' }, lost(fencing('powering-on')), { condition: 'lost', fencing: null }, 'powered-on'],
-    ['cancelled', {}, lost(DELAYED), { fencing: null }, ''],
-    ['cancelled', {}, lost(RUNNING), unchanged('running'), ''],
-    ['cancelled', {}, lost(fencing('powered-off')), unchanged('powered-off'), ''],
-    ['no-device', {}, lost(DELAYED), { fencing: { phase: 'no-device', lastError: 'why' } }, ''],
-    ['no-device', {}, lost(RUNNING), { fencing: { phase: 'running', lastError: null } }, ''],
-    ['no-device', {}, member(DELAYED, TESTED), { fencing: null, fenceRequests: REQUESTED }, 'failover-test-aborted'],
-    [
-      'no-device',
-      {},
-      lost(DELAYED, TESTED),
-      { ...unchanged('no-device'), fenceRequests: REQUESTED },
-      'failover-test-aborted',
+    'a node that is being powered off starts no attempt itself': [
+      ['started', {}, { ...lost(DELAYED), alpha: { fencing: RUNNING } }, unchanged('delayed'), ''],
     ],
-    ['no-device', {}, { ...lost(DELAYED, TESTED), ...promisedBy('beta') }, TESTED, ''],
-    [
-      'no-device',
-      {},
-      { ...member(DELAYED, TESTED), ...promisedBy('beta') },
-      { fencing: null },
-      'failover-test-aborted',
+    'an attempt needs a runner and a device': [
+      ['started', { by: null }, lost(DELAYED), unchanged('delayed'), ''],
+      ['started', { device: null }, lost(DELAYED), unchanged('delayed'), ''],
     ],
-    [
-      'no-device',
-      {},
-      { ...member(DELAYED), ...promisedBy('beta'), fencing: NO_DEVICE },
-      { probation: { joinedMs: null } },
-      'self-reset-ordered',
+    'only one attempt runs at a time': [['started', {}, lost(RUNNING), unchanged('running'), '']],
+    'no agent runs without an operation': [
+      ['started', {}, lost(), { fencing: null }, ''],
+      ['started', { action: 'on' }, lost(), { fencing: null }, ''],
     ],
-    [
-      'no-device',
-      {},
-      { ...member(fencing('no-device')), ...promisedBy('beta'), fencing: NO_DEVICE },
-      unchanged('no-device'),
-      '',
+    'a host that Nyx has powered off can be powered on': [
+      [
+        'started',
+        { action: 'on' },
+        lost(fencing('powered-off'), { condition: 'fenced' }),
+        unchanged('powering-on'),
+        'fence',
+      ],
     ],
-    [
-      'unsettled',
-      { action: 'on' },
-      lost(),
-      { fencing: { phase: 'ended', unsettled: { action: 'on', hasAgentEnded: true } } },
-      '',
+    'a successful power-on ends the operation, and does not count as fencing': [
+      ['succeeded', { action: 'on' }, lost(fencing('powering-on')), { condition: 'lost', fencing: null }, 'powered-on'],
     ],
-    ['unsettled', {}, lost(RUNNING), { fencing: { phase: 'running', unsettled: { action: 'off', revision: 10 } } }, ''],
-    ['unsettled', { target: 'delta' }, lost(), { fencing: null }, ''],
-    ['settled', { attempt: 7 }, lost(fencing('ended', { unsettled: ORDER })), { fencing: null }, ''],
-    [
-      'settled',
-      { attempt: 7 },
-      lost(fencing('retrying', { unsettled: ORDER })),
-      { fencing: { phase: 'retrying', unsettled: null } },
-      '',
+    'a fencing can be canceled during its delay': [['cancelled', {}, lost(DELAYED), { fencing: null }, '']],
+    'a cancellation ends neither a running agent nor a due power-on': [
+      ['cancelled', {}, lost(RUNNING), unchanged('running'), ''],
+      ['cancelled', {}, lost(fencing('powered-off')), unchanged('powered-off'), ''],
     ],
-    ['settled', { attempt: 6 }, lost(fencing('ended', { unsettled: ORDER })), { fencing: { unsettled: ORDER } }, ''],
-    [
-      'succeeded',
-      { action: 'status', isLost: true },
-      lost(DELAYED, { lateFencingMs: 5 }),
-      { ...FENCED, lateFencingMs: 0, conditionSeq: 1 },
-      'found-powered-off fenced',
+    'a missing device is recorded, unless an agent is running': [
+      ['no-device', {}, lost(DELAYED), { fencing: { phase: 'no-device', lastError: 'why' } }, ''],
+      ['no-device', {}, lost(RUNNING), { fencing: { phase: 'running', lastError: null } }, ''],
     ],
-    ['succeeded', { action: 'status', isLost: true }, member(null), { condition: 'online' }, ''],
-    ['succeeded', { action: 'status', isLost: true }, lost(null, { incarnation: 2 }), { condition: 'lost' }, ''],
-    [
-      'succeeded',
-      {},
-      lost(RUNNING, { fenceRequests: REQUESTED, probation: { joinedMs: 0, failedStops: [] } }),
-      { ...FENCED, fenceRequests: [], probation: { joinedMs: null } },
-      'fencing-succeeded fenced',
+    'without a device, the failover test of a member ends with its operation, and other requests stay': [
+      ['no-device', {}, member(DELAYED, TESTED), { fencing: null, fenceRequests: REQUESTED }, 'failover-test-aborted'],
+      [
+        'no-device',
+        {},
+        { ...member(DELAYED, TESTED), ...promisedBy('beta') },
+        { fencing: null },
+        'failover-test-aborted',
+      ],
     ],
-    [
-      'succeeded',
-      { action: 'reboot' },
-      lost(RUNNING),
-      { fencing: { phase: 'powered-off', isFailoverTest: false, unsettled: null } },
-      'fencing-succeeded fenced',
+    'without a device, the failover test of a lost node ends, but the node must still be fenced': [
+      [
+        'no-device',
+        {},
+        lost(DELAYED, TESTED),
+        { ...unchanged('no-device'), fenceRequests: REQUESTED },
+        'failover-test-aborted',
+      ],
     ],
-    [
-      'succeeded',
-      { action: 'reboot' },
-      lost(RUNNING, TESTED),
-      { fencing: { isFailoverTest: true } },
-      'fencing-succeeded fenced',
+    'a failover test continues while the watchdog of its lost target can still complete it': [
+      ['no-device', {}, { ...lost(DELAYED, TESTED), ...promisedBy('beta') }, TESTED, ''],
     ],
-    ['succeeded', { action: 'reboot' }, lost(), FENCED, 'fencing-succeeded fenced'],
-    [
-      'succeeded',
-      {},
-      lost({ ...RUNNING, replacesPowerOn: true }, { condition: 'fenced' }),
-      unchanged('powered-off'),
-      'fencing-succeeded fenced',
+    'a member with a watchdog and no device is ordered once to reset itself, and gets probation': [
+      [
+        'no-device',
+        {},
+        { ...member(DELAYED), ...promisedBy('beta'), fencing: NO_DEVICE },
+        { probation: { joinedMs: null } },
+        'self-reset-ordered',
+      ],
+      [
+        'no-device',
+        {},
+        { ...member(fencing('no-device')), ...promisedBy('beta'), fencing: NO_DEVICE },
+        unchanged('no-device'),
+        '',
+      ],
     ],
-    [
-      'succeeded',
-      {},
-      lost(fencing('powered-off'), { condition: 'fenced' }),
-      unchanged('powered-off'),
-      'fencing-succeeded',
+    'an order that may still take effect is recorded, with or without an operation': [
+      [
+        'unsettled',
+        { action: 'on' },
+        lost(),
+        { fencing: { phase: 'ended', unsettled: { action: 'on', hasAgentEnded: true } } },
+        '',
+      ],
+      [
+        'unsettled',
+        {},
+        lost(RUNNING),
+        { fencing: { phase: 'running', unsettled: { action: 'off', revision: 10 } } },
+        '',
+      ],
     ],
-    [
-      'succeeded',
-      { agentMs: 9 },
-      member(RUNNING, { incarnation: 2 }),
-      { ...FENCED, condition: 'online', lateFencingMs: 9 },
-      'fencing-succeeded',
+    'a settled order is forgotten, and the record stays only for a pending operation': [
+      ['settled', { attempt: 7 }, lost(fencing('ended', { unsettled: ORDER })), { fencing: null }, ''],
+      [
+        'settled',
+        { attempt: 7 },
+        lost(fencing('retrying', { unsettled: ORDER })),
+        { fencing: { phase: 'retrying', unsettled: null } },
+        '',
+      ],
     ],
-    [
-      'succeeded',
-      {},
-      lost({ ...RUNNING, incarnation: 2 }, { incarnation: 2 }),
-      { condition: 'lost', ...unchanged('running') },
-      'fencing-succeeded',
+    'settling an earlier order does not settle the latest one': [
+      ['settled', { attempt: 6 }, lost(fencing('ended', { unsettled: ORDER })), { fencing: { unsettled: ORDER } }, ''],
     ],
-    ['succeeded', { target: 'delta' }, lost(), { condition: 'lost' }, 'fencing-succeeded'],
-    [
-      'succeeded',
-      { device: 'disk' },
-      { ...lost(RUNNING), fencing: SHARED_DISK },
-      { ...FENCED, access: { phase: 'fabric-fenced' } },
-      'fencing-succeeded',
+    'a lost node that is found powered off counts as fenced': [
+      [
+        'succeeded',
+        { action: 'status', isLost: true },
+        lost(DELAYED, { lateFencingMs: 5 }),
+        { ...FENCED, lateFencingMs: 0, conditionSeq: 1 },
+        'found-powered-off fenced',
+      ],
     ],
-    [
-      'succeeded',
-      { device: 'disk' },
-      { ...member(RUNNING, { incarnation: 2 }), fencing: SHARED_DISK },
-      { access: { phase: 'fabric-fenced' } },
-      'fencing-succeeded',
+    'the status "off" proves nothing once the node has rejoined or restarted': [
+      ['succeeded', { action: 'status', isLost: true }, member(null), { condition: 'online' }, ''],
+      ['succeeded', { action: 'status', isLost: true }, lost(null, { incarnation: 2 }), { condition: 'lost' }, ''],
     ],
-    [
-      'succeeded',
-      { device: 'disk' },
-      { ...lost(fencing('retrying'), UNFENCED), fencing: SHARED_DISK },
-      { condition: 'lost', access: { phase: 'unverified' } },
-      'fabric-fencing-late',
+    'a success fences the target, fulfills its requests, and interrupts its probation': [
+      [
+        'succeeded',
+        {},
+        lost(RUNNING, { fenceRequests: REQUESTED, probation: { joinedMs: 0, failedStops: [] } }),
+        { ...FENCED, fenceRequests: [], probation: { joinedMs: null } },
+        'fencing-succeeded fenced',
+      ],
     ],
-    [
-      'succeeded',
-      { device: 'disk', attempt: 0 },
-      { ...lost(RUNNING), fencing: SHARED_DISK },
-      { condition: 'lost' },
-      'fabric-fencing-late',
+    'a reboot schedules the power-on, and remembers whether it is a failover test': [
+      [
+        'succeeded',
+        { action: 'reboot' },
+        lost(RUNNING),
+        { fencing: { phase: 'powered-off', isFailoverTest: false, unsettled: null } },
+        'fencing-succeeded fenced',
+      ],
+      [
+        'succeeded',
+        { action: 'reboot' },
+        lost(RUNNING, TESTED),
+        { fencing: { isFailoverTest: true } },
+        'fencing-succeeded fenced',
+      ],
     ],
-    [
-      'failed',
-      {},
-      lost(RUNNING, UNFENCED),
-      {
-        access: { phase: 'unverified' },
-        fencing: { phase: 'retrying', by: null, lastError: 'why', unsettled: null, startedSeq: 1 },
-      },
-      'fencing-failed',
+    "a host whose operation has ended, as by an operator's confirmation, is not powered on": [
+      ['succeeded', { action: 'reboot' }, lost(), FENCED, 'fencing-succeeded fenced'],
     ],
-    [
-      'failed',
-      { mayTakeEffect: true, attempt: 0 },
-      lost(RUNNING),
-      { fencing: { phase: 'running', unsettled: { action: 'off' } } },
-      'fencing-failed',
+    'a second success does not lose the power-on that is due': [
+      [
+        'succeeded',
+        {},
+        lost({ ...RUNNING, replacesPowerOn: true }, { condition: 'fenced' }),
+        unchanged('powered-off'),
+        'fencing-succeeded fenced',
+      ],
+      [
+        'succeeded',
+        {},
+        lost(fencing('powered-off'), { condition: 'fenced' }),
+        unchanged('powered-off'),
+        'fencing-succeeded',
+      ],
     ],
-    ['failed', {}, member(RUNNING, TESTED), { fencing: null }, 'fencing-failed failover-test-aborted'],
-    ['failed', {}, { ...member(RUNNING, TESTED), fencing: TWO_LEVELS }, TESTED, 'fencing-failed'],
-    [
-      'failed',
-      {},
-      { ...member(RUNNING, MEASURED), fencing: TWO_LEVELS },
-      { fenceRequests: [] },
-      'fencing-failed measurement-aborted',
+    'a success against an earlier incarnation does not fence the current one': [
+      [
+        'succeeded',
+        { agentMs: 9 },
+        member(RUNNING, { incarnation: 2 }),
+        { ...FENCED, condition: 'online', lateFencingMs: 9 },
+        'fencing-succeeded',
+      ],
+      [
+        'succeeded',
+        {},
+        lost({ ...RUNNING, incarnation: 2 }, { incarnation: 2 }),
+        { condition: 'lost', ...unchanged('running') },
+        'fencing-succeeded',
+      ],
     ],
-    ['failed', {}, lost(null, { lastFenced: { incarnation: 1, device: null } }), {}, ''],
-    [
-      'failed',
-      {},
-      lost(RUNNING, { lastFenced: { incarnation: 1, device: null } }),
-      unchanged('retrying'),
-      'fencing-failed',
+    'fabric fencing is not reported to the ring, because the same incarnation can return': [
+      [
+        'succeeded',
+        { device: 'disk' },
+        { ...lost(RUNNING), fencing: SHARED_DISK },
+        { ...FENCED, access: { phase: 'fabric-fenced' } },
+        'fencing-succeeded',
+      ],
     ],
-    ['failed', {}, lost(null, { condition: 'fenced' }), {}, 'fencing-failed'],
-    ['aborted', {}, lost(null, { condition: 'fenced' }), {}, ''],
-    ['aborted', {}, lost(), {}, 'fencing-canceled'],
-    [
-      'aborted',
-      {},
-      member(RUNNING, TESTED),
-      {
-        fencing: {
-          phase: 'retrying',
-          lastError: null,
-          lateResponsesMs: expect.toSatisfy((late) => !('power-beta' in late)),
+    'fabric fencing removes the access of a host even if it has restarted': [
+      [
+        'succeeded',
+        { device: 'disk' },
+        { ...member(RUNNING, { incarnation: 2 }), fencing: SHARED_DISK },
+        { access: { phase: 'fabric-fenced' } },
+        'fencing-succeeded',
+      ],
+    ],
+    'a late fabric fencing does not count, because the node may have been unfenced since': [
+      [
+        'succeeded',
+        { device: 'disk' },
+        { ...lost(fencing('retrying'), UNFENCED), fencing: SHARED_DISK },
+        { condition: 'lost', access: { phase: 'unverified' } },
+        'fabric-fencing-late',
+      ],
+      [
+        'succeeded',
+        { device: 'disk', attempt: 0 },
+        { ...lost(RUNNING), fencing: SHARED_DISK },
+        { condition: 'lost' },
+        'fabric-fencing-late',
+      ],
+    ],
+    'a failed attempt is retried, and puts the access of the target in doubt': [
+      [
+        'failed',
+        {},
+        lost(RUNNING, UNFENCED),
+        {
+          access: { phase: 'unverified' },
+          fencing: { phase: 'retrying', by: null, lastError: 'why', unsettled: null, startedSeq: 1 },
         },
-      },
-      'fencing-canceled',
+        'fencing-failed',
+      ],
     ],
-    ['late', { agentMs: 9 }, lost(RUNNING), { fencing: { lateResponsesMs: { 'power-beta': 9 } } }, 'fencing-postponed'],
-  ])('row %#, %s with %j, has the listed effect', (step, changes, situation, beta, expected) => {
+    'the failure of an earlier attempt records its order, and leaves the current attempt running': [
+      [
+        'failed',
+        { mayTakeEffect: true, attempt: 0 },
+        lost(RUNNING),
+        { fencing: { phase: 'running', unsettled: { action: 'off' } } },
+        'fencing-failed',
+      ],
+    ],
+    'a failover test is aborted only when its last level fails': [
+      ['failed', {}, member(RUNNING, TESTED), { fencing: null }, 'fencing-failed failover-test-aborted'],
+      ['failed', {}, { ...member(RUNNING, TESTED), fencing: TWO_LEVELS }, TESTED, 'fencing-failed'],
+    ],
+    'a measurement is aborted as soon as the measured device fails': [
+      [
+        'failed',
+        {},
+        { ...member(RUNNING, MEASURED), fencing: TWO_LEVELS },
+        { fenceRequests: [] },
+        'fencing-failed measurement-aborted',
+      ],
+    ],
+    'an agent that ends after its target was fenced by other means is not logged': [
+      ['failed', {}, lost(null, { lastFenced: { incarnation: 1, device: null } }), {}, ''],
+      ['aborted', {}, lost(null, { condition: 'fenced' }), {}, ''],
+    ],
+    'a pending operation counts its failure even if the incarnation was fenced before': [
+      [
+        'failed',
+        {},
+        lost(RUNNING, { lastFenced: { incarnation: 1, device: null } }),
+        unchanged('retrying'),
+        'fencing-failed',
+      ],
+    ],
+    'a failure is logged if no device has fenced that incarnation': [
+      ['failed', {}, lost(null, { condition: 'fenced' }), {}, 'fencing-failed'],
+    ],
+    'an aborted attempt is logged while its target is not fenced': [['aborted', {}, lost(), {}, 'fencing-canceled']],
+    'an aborted attempt is retried, and counts neither as an error nor as a late response': [
+      [
+        'aborted',
+        {},
+        member(RUNNING, TESTED),
+        {
+          fencing: {
+            phase: 'retrying',
+            lastError: null,
+            lateResponsesMs: expect.toSatisfy((late) => !('power-beta' in late)),
+          },
+        },
+        'fencing-canceled',
+      ],
+    ],
+    'a late response postpones the fencing, and its duration is recorded': [
+      [
+        'late',
+        { agentMs: 9 },
+        lost(RUNNING),
+        { fencing: { lateResponsesMs: { 'power-beta': 9 } } },
+        'fencing-postponed',
+      ],
+    ],
+  })((step, changes, situation, beta, expected) => {
     const context = applied(step, changes, situation);
     expect(context.state.nodes[1]).toMatchObject(beta);
     const events = eventsOf(context).filter((code) => !code.startsWith('dc-'));
@@ -322,40 +417,56 @@ describe('a delivered step', () => {
     offDurationsMs: Array<number>(10).fill(1),
   } as const;
 
-  it.each<[Fencing['step'], Partial<Fencing>, Situation, object]>([
-    [
-      'succeeded',
-      { offMs: 2 },
-      { devices: { 'power-beta': SLOW } },
-      { failsDespiteChecks: false, offDurationsMs: [...SLOW.offDurationsMs.slice(1), 2] },
+  rules<[Fencing['step'], Partial<Fencing>, Situation, object]>({
+    'a success clears the failures of the device, which keeps its last ten durations': [
+      [
+        'succeeded',
+        { offMs: 2 },
+        { devices: { 'power-beta': SLOW } },
+        { failsDespiteChecks: false, offDurationsMs: [...SLOW.offDurationsMs.slice(1), 2] },
+      ],
     ],
-    ['succeeded', {}, {}, {}],
-    ['succeeded', { device: null, offMs: 2 }, {}, {}],
-    ['failed', {}, {}, { state: 'failing', failure: 'why' }],
-    ['failed', { attempt: 2 }, {}, { state: 'failing', failure: 'why', failsDespiteChecks: true }],
-    ['failed', {}, member(RUNNING, TESTED), { state: 'failing', failure: 'why', failsDespiteChecks: true }],
-    [
-      'failed',
-      { attempt: 2 },
-      { devices: { 'power-beta': { state: 'failing' } } },
-      { state: 'failing', failure: 'why' },
+    'a success without a measurement records no duration': [['succeeded', {}, {}, {}]],
+    'a result without a device changes no device': [
+      ['succeeded', { device: null, offMs: 2 }, {}, {}],
+      ['failed', { device: null }, {}, {}],
     ],
-    ['failed', { device: null }, {}, {}],
-    ['late', {}, {}, {}],
-  ])('row %#, %s with %j, updates the record of the device', (step, changes, situation, expected) => {
+    'a first failure does not disprove the checks, because the device may have died with its host': [
+      ['failed', {}, {}, { state: 'failing', failure: 'why' }],
+    ],
+    'a failure in a later round or in a failover test disproves the checks that the device has passed': [
+      ['failed', { attempt: 2 }, {}, { state: 'failing', failure: 'why', failsDespiteChecks: true }],
+      ['failed', {}, member(RUNNING, TESTED), { state: 'failing', failure: 'why', failsDespiteChecks: true }],
+    ],
+    'a device that is known to fail has no passed checks to disprove': [
+      [
+        'failed',
+        { attempt: 2 },
+        { devices: { 'power-beta': { state: 'failing' } } },
+        { state: 'failing', failure: 'why' },
+      ],
+    ],
+    'a late response is no failure of the device': [['late', {}, {}, {}]],
+  })((step, changes, situation, expected) => {
     const healthy = { ...lost(RUNNING), devices: { 'power-beta': {} } };
     const { devices } = applied(step, changes, { ...healthy, ...situation }).state;
     expect(devices).toEqual({ 'power-beta': { ...cluster(healthy).state.devices['power-beta'], ...expected } });
   });
 
-  it.each<[Fencing['step'], Partial<Fencing>, FencingOperation | null, number | null]>([
-    ['started', {}, { ...DELAYED, causeSeq: 7 }, 7],
-    ['succeeded', { action: 'status', isLost: true }, { ...DELAYED, causeSeq: 7 }, 7],
-    ['succeeded', { action: 'status', isLost: true }, null, 6],
-    ['succeeded', {}, { ...RUNNING, startedSeq: 8 }, 8],
-    ['failed', {}, { ...RUNNING, startedSeq: 8 }, 8],
-    ['failed', {}, null, null],
-  ])('row %#, %s with %j, names the cause of its event', (step, changes, operation, cause) => {
+  rules<[Fencing['step'], Partial<Fencing>, FencingOperation | null, number | null]>({
+    'the event of an attempt or of the status "off" has the cause of the operation': [
+      ['started', {}, { ...DELAYED, causeSeq: 7 }, 7],
+      ['succeeded', { action: 'status', isLost: true }, { ...DELAYED, causeSeq: 7 }, 7],
+    ],
+    'without an operation, the event of the status "off" is caused by the loss of the node': [
+      ['succeeded', { action: 'status', isLost: true }, null, 6],
+    ],
+    'the event of a result is caused by the start of its attempt, if that is known': [
+      ['succeeded', {}, { ...RUNNING, startedSeq: 8 }, 8],
+      ['failed', {}, { ...RUNNING, startedSeq: 8 }, 8],
+      ['failed', {}, null, null],
+    ],
+  })((step, changes, operation, cause) => {
     expect(applied(step, changes, lost(operation, { conditionSeq: 6 })).state.journal[0]?.cause).toBe(cause);
   });
 

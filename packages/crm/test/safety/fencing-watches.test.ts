@@ -7,6 +7,7 @@ import { PowerStatusHandler, type PowerStatusReply } from '../../src/dc/fencing/
 import { type Effects, noEffects } from '../../src/effects.ts';
 import { HolderWatch } from '../../src/member/fencing/holder-watch.ts';
 import type { Replica } from '../../src/replicated/replica.ts';
+import { rules } from './rules.ts';
 import { cluster, configurationOf, fencing, MAINTENANCE, SHARED_DISK, type Situation } from './situation.ts';
 
 const viewOf = (situation: Situation, nowMs = 1000) => ({ ...cluster(situation), self: { name: 'alpha' }, nowMs });
@@ -28,15 +29,21 @@ describe('a power status query', () => {
       power.ask(viewOf({ fencing: `{ bmc: { ${POWER} } }`, ...situation }, nowMs), 'beta', effects),
     ).agents;
 
-  it.each<[Situation, readonly string[]]>([
-    [{ fencing: TWO_LEVELS }, ['bmc 10000', 'pdu 9000']],
-    [{ fencing: TWO_LEVELS, devices: { bmc: { distrustReason: 'lied' } } }, ['pdu 9000']],
-    [{ fencing: TWO_LEVELS, ...POWERING_ON }, ['bmc 10000', 'pdu 9000']],
-    [POWERING_ON, []],
-    [{ beta: { fencing: fencing('delayed') } }, ['bmc 10000']],
-    [{ beta: { incarnation: null } }, []],
-    [{ fencing: SHARED_DISK }, []],
-  ])('in %j goes to %j, once', (situation, expected) => {
+  rules<[Situation, readonly string[]]>({
+    'goes once to each level that switches power': [
+      [{ fencing: TWO_LEVELS }, ['bmc 10000', 'pdu 9000']],
+      [{ beta: { fencing: fencing('delayed') } }, ['bmc 10000']],
+    ],
+    'does not go to a distrusted device': [
+      [{ fencing: TWO_LEVELS, devices: { bmc: { distrustReason: 'lied' } } }, ['pdu 9000']],
+    ],
+    'is not made for a node without a known incarnation': [[{ beta: { incarnation: null } }, []]],
+    'does not go to a fabric device': [[{ fencing: SHARED_DISK }, []]],
+    'during a power-on is made only if there is a choice of levels': [
+      [{ fencing: TWO_LEVELS, ...POWERING_ON }, ['bmc 10000', 'pdu 9000']],
+      [POWERING_ON, []],
+    ],
+  })((situation, expected) => {
     const power = new PowerStatusHandler();
     const queries = ask(power, situation).flatMap((work) => (work.type === 'ask-power' ? [work] : []));
     expect(queries.flatMap(({ uses }) => uses.map(({ device, timeoutMs }) => `${device} ${timeoutMs}`))).toEqual(
@@ -46,16 +53,20 @@ describe('a power status query', () => {
     expect(ask(power, situation)).toEqual([]);
   });
 
-  it.each<[Partial<PowerStatusReply>, Situation, boolean, boolean | undefined]>([
-    [{}, {}, true, true],
-    [{ aliveMsAgo: 100 }, {}, false, true],
-    [{ aliveMsAgo: null }, {}, false, true],
-    [{ powerStatus: 'on' }, {}, false, true],
-    [{ powerStatus: null }, {}, false, false],
-    [{ question: 9 }, {}, false, undefined],
-    [{ target: 'alpha' }, {}, false, undefined],
-    [{}, { fencing: TWO_LEVELS, ...POWERING_ON }, false, true],
-  ])('with the reply %j in %j is a proof: %s, and an answer: %s', (reply, situation, isProof, hasAnswered) => {
+  rules<[Partial<PowerStatusReply>, Situation, boolean, boolean | undefined]>({
+    'with the answer "off" proves that the incarnation has ended': [[{}, {}, true, true]],
+    'proves nothing unless the node is known to have been silent since the query': [
+      [{ aliveMsAgo: 100 }, {}, false, true],
+      [{ aliveMsAgo: null }, {}, false, true],
+    ],
+    'with the answer "on" shows only that the device responds': [[{ powerStatus: 'on' }, {}, false, true]],
+    'that fails is neither a proof nor an answer': [[{ powerStatus: null }, {}, false, false]],
+    'ignores the reply to another query': [
+      [{ question: 9 }, {}, false, undefined],
+      [{ target: 'alpha' }, {}, false, undefined],
+    ],
+    'proves nothing while the host is being powered on': [[{}, { fencing: TWO_LEVELS, ...POWERING_ON }, false, true]],
+  })((reply, situation, isProof, hasAnswered) => {
     const power = new PowerStatusHandler();
     const [{ state }, { state: rebooted }] = [cluster(), cluster({ beta: { incarnation: 2 } })];
     ask(power, situation);

@@ -20,6 +20,7 @@ import {
   sendEvent,
 } from '../../src/replicated/state/instance.ts';
 import * as queries from '../../src/replicated/state/instance-queries.ts';
+import { rules } from './rules.ts';
 import {
   CACHE,
   cluster,
@@ -70,42 +71,62 @@ const failedIn = (name: string, count: number): Partial<Instance> => ({
 const lasts = (predatesProbe: boolean) => ({ failures: [{ predatesProbe }] });
 const ASSUMED = { state: 'started', startedWith: { ...STARTED_WITH, isAssumed: true } } as const;
 
-it.each<[Partial<Instance>, string, object]>([
-  [{ state: 'started', history: MONITORED }, 'REPROBE REPROBE', { isRechecked: true, isConfirmedUnpromoted: false }],
-  [{ state: 'promoted', history: MONITORED }, 'REPROBE', { isRechecked: true, wasPromoted: true }],
-  [{ state: 'started', history: MONITORED }, 'NODE_JOINED', { isRechecked: false }],
-  [{ mayHaveReceived: STARTED_WITH }, 'REPROBE NODE_JOINED', { mayHaveReceived: STARTED_WITH }],
-  [{ mayHaveReceived: STARTED_WITH }, 'FOUND_STOPPED REPROBE', { mayHaveReceived: null }],
-  [{ mayHaveReceived: STARTED_WITH }, 'NODE_FENCED', { mayHaveReceived: null }],
-  [{ state: 'started', history: [record('start')] }, 'REPROBE', { isRechecked: false }],
-  [{ state: 'failed', history: MONITORED }, 'REPROBE', { isRechecked: false, wasPromoted: false }],
-  [{ state: 'started', history: MONITORED, detection: 'suspended' }, 'REPROBE', { isRechecked: false }],
-  [
-    { state: 'started', history: MONITORED },
-    'STOP REPROBE',
-    { history: [], isConfirmedUnpromoted: true, beforeOperation: { state: 'started' } },
+rules<[Partial<Instance>, string, object]>({
+  'an instance that a monitor had confirmed counts as rechecked during a cleanup, but its role is only a guess': [
+    [{ state: 'started', history: MONITORED }, 'REPROBE REPROBE', { isRechecked: true, isConfirmedUnpromoted: false }],
+    [{ state: 'promoted', history: MONITORED }, 'REPROBE', { isRechecked: true, wasPromoted: true }],
   ],
-  [{ state: 'stopped' }, 'START', { isConfirmedUnpromoted: true }],
-  [{ state: 'promoted' }, 'STOP', { isConfirmedUnpromoted: false, wasPromoted: true }],
-  [
-    { state: 'promoted' },
-    'DEMOTE SUCCEEDED',
-    { isConfirmedUnpromoted: true, wasPromoted: false, beforeOperation: null },
+  'an instance whose node has rejoined does not count as rechecked': [
+    [{ state: 'started', history: MONITORED }, 'NODE_JOINED', { isRechecked: false }],
   ],
-  [{ state: 'started' }, 'PROMOTE SUCCEEDED', { wasPromoted: true }],
-  [ASSUMED, 'NODE_JOINED', { startedWith: null }],
-  [ASSUMED, 'REPROBE', { startedWith: { isAssumed: true } }],
-  [failedIn('start', 1), 'REPROBE', lasts(true)],
-  [failedIn('start', 0), 'REPROBE', lasts(false)],
-  [failedIn('stop', 0), 'REPROBE', lasts(true)],
-  [failedIn('demote', 0), 'REPROBE', lasts(true)],
-  [
-    { ...failedIn('start', 1), history: [record('start'), record('start', { exitCode: 1, intervalMs: 1 })] },
-    'REPROBE',
-    lasts(false),
+  'an instance that no working monitor has confirmed does not count as rechecked': [
+    [{ state: 'started', history: [record('start')] }, 'REPROBE', { isRechecked: false }],
+    [{ state: 'failed', history: MONITORED }, 'REPROBE', { isRechecked: false, wasPromoted: false }],
+    [{ state: 'started', history: MONITORED, detection: 'suspended' }, 'REPROBE', { isRechecked: false }],
   ],
-  [failedIn('start', 1), 'NODE_FENCED', lasts(false)],
-])('row %#: the record after $1 is as listed', (fields, events, expected) => {
+  'a migration may have arrived until a probe or a fencing excludes it': [
+    [{ mayHaveReceived: STARTED_WITH }, 'REPROBE NODE_JOINED', { mayHaveReceived: STARTED_WITH }],
+    [{ mayHaveReceived: STARTED_WITH }, 'FOUND_STOPPED REPROBE', { mayHaveReceived: null }],
+    [{ mayHaveReceived: STARTED_WITH }, 'NODE_FENCED', { mayHaveReceived: null }],
+  ],
+  'a cleanup during an operation discards the history, but not the state to restore': [
+    [
+      { state: 'started', history: MONITORED },
+      'STOP REPROBE',
+      { history: [], isConfirmedUnpromoted: true, beforeOperation: { state: 'started' } },
+    ],
+  ],
+  'a start cannot promote an instance': [[{ state: 'stopped' }, 'START', { isConfirmedUnpromoted: true }]],
+  'a promoted instance is confirmed unpromoted only when an operation has succeeded': [
+    [{ state: 'promoted' }, 'STOP', { isConfirmedUnpromoted: false, wasPromoted: true }],
+    [
+      { state: 'promoted' },
+      'DEMOTE SUCCEEDED',
+      { isConfirmedUnpromoted: true, wasPromoted: false, beforeOperation: null },
+    ],
+  ],
+  'a successful promotion is remembered': [[{ state: 'started' }, 'PROMOTE SUCCEEDED', { wasPromoted: true }]],
+  'assumed start parameters last until the node is online again': [
+    [ASSUMED, 'NODE_JOINED', { startedWith: null }],
+    [ASSUMED, 'REPROBE', { startedWith: { isAssumed: true } }],
+  ],
+  'the on-fail policy of a failed start outlasts a new probe only if the failure counted': [
+    [failedIn('start', 1), 'REPROBE', lasts(true)],
+    [failedIn('start', 0), 'REPROBE', lasts(false)],
+  ],
+  'a failed stop or demotion outlasts a new probe even if it did not count': [
+    [failedIn('stop', 0), 'REPROBE', lasts(true)],
+    [failedIn('demote', 0), 'REPROBE', lasts(true)],
+  ],
+  'a failure whose operation has succeeded since does not outlast a new probe': [
+    [
+      { ...failedIn('start', 1), history: [record('start'), record('start', { exitCode: 1, intervalMs: 1 })] },
+      'REPROBE',
+      lasts(false),
+    ],
+  ],
+  'fencing ends the on-fail policies': [[failedIn('start', 1), 'NODE_FENCED', lasts(false)]],
+})((fields, events, expected) => {
   const instance = instanceOf(fields);
   for (const event of events.split(' ')) sendEvent(instance, event as InstanceEvent);
   expect(instance).toMatchObject(expected);
@@ -136,16 +157,24 @@ it.each<[Instance['state'], InstanceEvent, OperationInFlight['kind'], Partial<In
   },
 );
 
-it.each<[Partial<Instance>, boolean]>([
-  [{}, false],
-  [{ state: 'stopped' }, true],
-  [SUSPECTED, true],
-  [UNLAUNCHABLE, true],
-  [{ pending: [operation('probe')], failures: [failure('start')] }, true],
-  [{ ownership: { start: 'active', promote: 'none' } }, true],
-  [{ ownership: { start: 'none', promote: 'active' } }, true],
-  [{ fencingNotifications: ['stop'] }, true],
-])('row %#: a record is kept only if it is not blank', (fields, isKept) => {
+rules<[Partial<Instance>, boolean]>({
+  'a blank record is removed': [[{}, false]],
+  'a record that says whether the instance may run is kept': [
+    [{ state: 'stopped' }, true],
+    [SUSPECTED, true],
+  ],
+  'a record with a failure or a pending operation is kept': [
+    [UNLAUNCHABLE, true],
+    [{ pending: [operation('probe')], failures: [failure('start')] }, true],
+  ],
+  'a record with an ownership is kept': [
+    [{ ownership: { start: 'active', promote: 'none' } }, true],
+    [{ ownership: { start: 'none', promote: 'active' } }, true],
+  ],
+  'a record is kept until the other instances are notified of its fencing': [
+    [{ fencingNotifications: ['stop'] }, true],
+  ],
+})((fields, isKept) => {
   const state = { instances: [instanceOf({ state: 'unknown', ...fields })] };
   removeBlankInstances(state);
   expect(state.instances).toHaveLength(Number(isKept));
@@ -165,30 +194,48 @@ describe('what happens to a node', () => {
   const fenceByFabric = (state: ClusterState) => endInstancesOn(state, 'alpha', true);
   const ON_BETA: Situation = { on: { 'web@beta': 'started' } };
 
-  it.each<[Partial<Instance>, Situation, (state: ClusterState, node: string) => void, object]>([
-    [
-      { state: 'started' },
-      { terms: {}, on: { 'old@beta': 'started' } },
-      fence,
-      { state: 'unknown', fencingNotifications: [] },
+  rules<[Partial<Instance>, Situation, (state: ClusterState, node: string) => void, object]>({
+    'fencing ends a primitive even with a witness, and notifies no other resource': [
+      [
+        { state: 'started' },
+        { terms: {}, on: { 'old@beta': 'started' } },
+        fence,
+        { state: 'unknown', fencingNotifications: [] },
+      ],
     ],
-    [{ state: 'started' }, ON_BETA, fenceByFabric, { state: 'fabricFenced', fencingNotifications: ['stop'] }],
-    [{ state: 'promoted' }, ON_BETA, fence, { fencingNotifications: ['demote', 'stop'] }],
-    [{ state: 'stopped' }, ON_BETA, fenceByFabric, { state: 'unknown', fencingNotifications: [] }],
-    [CLONE, {}, fence, { state: 'unknown' }],
-    [CLONE, { terms: {} }, fence, { state: 'fabricFenced' }],
-    [{ state: 'fabricFenced' }, {}, endFabricFencedInstancesOn, { state: 'unknown', startedWith: null }],
-    [{ state: 'started' }, {}, endFabricFencedInstancesOn, { state: 'started' }],
-    [{ state: 'stopped', ...POLICY }, {}, noteNodeLeft, { state: 'unknown', ...lasts(false) }],
-    [{ state: 'started', ...POLICY }, {}, noteNodeLeft, { state: 'started', ...lasts(true) }],
-    [{ state: 'started' }, {}, noteReboot, { startedWith: { isAssumed: true } }],
-    [
-      { state: 'stopped', fencingNotifications: ['stop'] },
-      {},
-      noteStateFromDisk,
-      { state: 'unknown', fencingNotifications: [] },
+    'fabric fencing leaves an instance running, but counts as its stop for the other instances': [
+      [{ state: 'started' }, ON_BETA, fenceByFabric, { state: 'fabricFenced', fencingNotifications: ['stop'] }],
     ],
-  ])('row %#: changes its instances as listed', (fields, situation, happen, expected) => {
+    'the fencing of a promoted instance counts as its demotion and its stop': [
+      [{ state: 'promoted' }, ON_BETA, fence, { fencingNotifications: ['demote', 'stop'] }],
+    ],
+    'a stopped instance neither survives fabric fencing nor causes a notification': [
+      [{ state: 'stopped' }, ON_BETA, fenceByFabric, { state: 'unknown', fencingNotifications: [] }],
+    ],
+    'a clone instance may survive fencing only with a witness, which may leave its host running': [
+      [CLONE, {}, fence, { state: 'unknown' }],
+      [CLONE, { terms: {} }, fence, { state: 'fabricFenced' }],
+    ],
+    'a power-off after fabric fencing ends only the fabric-fenced instances': [
+      [{ state: 'fabricFenced' }, {}, endFabricFencedInstancesOn, { state: 'unknown', startedWith: null }],
+      [{ state: 'started' }, {}, endFabricFencedInstancesOn, { state: 'started' }],
+    ],
+    'a graceful shutdown keeps the state and the on-fail policies only of instances that may run': [
+      [{ state: 'stopped', ...POLICY }, {}, noteNodeLeft, { state: 'unknown', ...lasts(false) }],
+      [{ state: 'started', ...POLICY }, {}, noteNodeLeft, { state: 'started', ...lasts(true) }],
+    ],
+    'after a reboot, an earlier start is no evidence that the instance runs': [
+      [{ state: 'started' }, {}, noteReboot, { startedWith: { isAssumed: true } }],
+    ],
+    'a state from disk proves no stop and repeats no notification, because it is written with a delay': [
+      [
+        { state: 'stopped', fencingNotifications: ['stop'] },
+        {},
+        noteStateFromDisk,
+        { state: 'unknown', fencingNotifications: [] },
+      ],
+    ],
+  })((fields, situation, happen, expected) => {
     const { state } = cluster({ ...situation, on: { ...situation.on, 'web@alpha': fields } });
     happen(state, 'alpha');
     expect(instanceRecord(state, KEY)).toMatchObject(expected);
@@ -238,22 +285,30 @@ it('a missing record proves nothing, and a role on several nodes counts for none
   ]);
 });
 
-it.each<[Situation['on'], boolean]>([
-  [{ 'web@alpha': { state: 'started', pending: [operation('stop')] } }, false],
-  [{ 'old@beta': 'started' }, true],
-  [{ 'web@beta': { pending: [operation('probe')] } }, true],
-  [{ 'web@beta': 'unknown' }, true],
-  [{ 'web@alpha': { pending: [operation('monitor'), operation('migrateTo', TO_BETA)] } }, true],
-])('row %#: beta may run something: $1', (on = {}, expected) => {
+rules<[Situation['on'], boolean]>({
+  'a node whose instances are all confirmed stopped runs nothing': [
+    [{ 'web@alpha': { state: 'started', pending: [operation('stop')] } }, false],
+  ],
+  'a node may run a resource that is no longer configured': [[{ 'old@beta': 'started' }, true]],
+  'a node may run a resource until its probe has ended': [
+    [{ 'web@beta': { pending: [operation('probe')] } }, true],
+    [{ 'web@beta': 'unknown' }, true],
+  ],
+  'a node may run a resource that is migrating to it': [
+    [{ 'web@alpha': { pending: [operation('monitor'), operation('migrateTo', TO_BETA)] } }, true],
+  ],
+})((on = {}, expected) => {
   const { state, configuration } = cluster({ resources: `${WEB}, ${CACHE}`, on });
   expect([configuration, null].map((each) => queries.mayRunSomething(state, each, 'beta'))).toEqual([expected, true]);
 });
 
-it.each<[Situation, readonly boolean[]]>([
-  [{ gamma: 'joining' }, [true, true, false]],
-  [{ gamma: 'lost' }, [true, true]],
-  [{ gamma: 'lost', on: { 'web@gamma': 'started' } }, [true, true, false]],
-])('in %j, the known nodes are configured: %j', (situation, expected) => {
+rules<[Situation, readonly boolean[]]>({
+  'a removed node stays known while it is a member or may run a resource': [
+    [{ gamma: 'joining' }, [true, true, false]],
+    [{ gamma: 'lost', on: { 'web@gamma': 'started' } }, [true, true, false]],
+  ],
+  'a removed node that is absent and runs nothing is forgotten': [[{ gamma: 'lost' }, [true, true]]],
+})((situation, expected) => {
   const { state, configuration } = cluster(situation);
   expect(queries.knownNodes(state, configuration).map(({ isConfigured }) => isConfigured)).toEqual(expected);
 });
@@ -273,12 +328,16 @@ it('the lists of a state contain only the matching instances', () => {
   ]);
 });
 
-it.each<[Instance['history'], string | null, boolean, boolean]>([
-  [[record('migrate_to'), record('monitor', { intervalMs: 1 })], 'suspended', true, true],
-  [[record('migrate_to', { exitCode: 1 })], 'suspended', false, false],
-  [[record('migrate_to', { status: 'timed-out' })], null, false, false],
-  [MONITORED, null, false, false],
-])('row %#: the history shows a migration and a restart by the host as listed', (history, detection, ...expected) => {
+rules<[Instance['history'], string | null, boolean, boolean]>({
+  'a successful migrate_to shows a migration, and a suspended monitor shows a restart by the host': [
+    [[record('migrate_to'), record('monitor', { intervalMs: 1 })], 'suspended', true, true],
+  ],
+  'an unsuccessful migrate_to shows no migration, and without a monitor nothing shows a restart by the host': [
+    [[record('migrate_to', { exitCode: 1 })], 'suspended', false, false],
+    [[record('migrate_to', { status: 'timed-out' })], null, false, false],
+  ],
+  'an ordinary history shows neither a migration nor a restart by the host': [[MONITORED, null, false, false]],
+})((history, detection, ...expected) => {
   expect([queries.hasMigratedAway(history), queries.isRestartedByHost(instanceOf({ history, detection }))]).toEqual(
     expected,
   );

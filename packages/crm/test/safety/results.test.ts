@@ -10,6 +10,7 @@ import { applyReport, applyResult } from '../../src/replicated/apply/instances/r
 import type { Report, Result } from '../../src/replicated/messages/messages.ts';
 import { noTransition } from '../../src/replicated/state/cluster-state.ts';
 import { type Instance, instanceRecord, type OperationInFlight } from '../../src/replicated/state/instance.ts';
+import { rules } from './rules.ts';
 import {
   cluster,
   DUMMY,
@@ -44,24 +45,34 @@ const outputOf = (context: Context): string =>
   [...eventsOf(context), ...context.consequences.map(({ type }) => type)].join(' ');
 
 describe('an operation', () => {
-  it.each<[Kind, Situation, Instance['state'] | null, readonly Kind[]]>([
-    ['start', {}, 'starting', ['start']],
-    ['start', { alpha: 'leaving' }, null, []],
-    ['promote', { alpha: 'leaving' }, null, []],
-    ['migrateFrom', { alpha: 'leaving' }, null, []],
-    ['stop', { alpha: 'leaving', beta: 'lost' }, 'stopping', ['stop']],
-    ['stop', { alpha: 'joining' }, null, []],
-    ['migrateTo', {}, 'migrating', ['migrateTo']],
-    ['migrateTo', { beta: 'leaving' }, null, []],
-    ['stop', { on: { 'web@alpha': { pending: [operation('monitor')] } } }, 'stopping', ['stop']],
-    ['notify', { on: { 'web@alpha': { pending: [operation('monitor')] } } }, 'stopped', ['monitor', 'notify']],
-    [
-      'stop',
-      { on: { 'web@alpha': { pending: [operation('monitor'), operation('probe')] } } },
-      null,
-      ['monitor', 'probe'],
+  rules<[Kind, Situation, Instance['state'] | null, readonly Kind[]]>({
+    'begins on an online node': [['start', {}, 'starting', ['start']]],
+    'that makes a resource run does not begin on a node that is shutting down': [
+      ['start', { alpha: 'leaving' }, null, []],
+      ['promote', { alpha: 'leaving' }, null, []],
+      ['migrateFrom', { alpha: 'leaving' }, null, []],
     ],
-  ])('row %#, %s, begins only on a node that can run it', (kind, situation, current, pending) => {
+    'that stops a resource begins during a shutdown, even if the peer is lost': [
+      ['stop', { alpha: 'leaving', beta: 'lost' }, 'stopping', ['stop']],
+    ],
+    'does not begin on a node that is catching up': [['stop', { alpha: 'joining' }, null, []]],
+    'that migrates a resource needs a target that stays online': [
+      ['migrateTo', {}, 'migrating', ['migrateTo']],
+      ['migrateTo', { beta: 'leaving' }, null, []],
+    ],
+    'ends the pending monitors only if it changes the instance': [
+      ['stop', { on: { 'web@alpha': { pending: [operation('monitor')] } } }, 'stopping', ['stop']],
+      ['notify', { on: { 'web@alpha': { pending: [operation('monitor')] } } }, 'stopped', ['monitor', 'notify']],
+    ],
+    'does not begin while another one is in flight': [
+      [
+        'stop',
+        { on: { 'web@alpha': { pending: [operation('monitor'), operation('probe')] } } },
+        null,
+        ['monitor', 'probe'],
+      ],
+    ],
+  })((kind, situation, current, pending) => {
     const context = cluster({ ...situation, state: { settled: true } });
     beginOperation(context, operation(kind, TO_BETA), null);
     expect([webIn(context).state, webIn(context).pending.map((each) => each.kind)]).toEqual([
@@ -135,138 +146,180 @@ describe('a result', () => {
   const OLD = { startedWith: expect.objectContaining({ parameters: {} }) };
   const ARRIVING = { on: { 'web@beta': 'stopped' } } as const;
 
-  it.each<[Parameters<typeof withWeb>[0], Kind | OperationInFlight, Partial<Result>, Situation, object, string]>([
-    [
-      'stopped',
-      'start',
-      { implementation: { kind: 'built-in' } },
-      {},
-      {
-        state: 'started',
-        pending: [],
-        detection: 'poll',
-        implementation: { kind: 'built-in' },
-        ownership: { start: 'active' },
-      },
-      DONE,
+  rules<[Parameters<typeof withWeb>[0], Kind | OperationInFlight, Partial<Result>, Situation, object, string]>({
+    'of a successful start gives the node the ownership, and records how the instance is watched': [
+      [
+        'stopped',
+        'start',
+        { implementation: { kind: 'built-in' } },
+        {},
+        {
+          state: 'started',
+          pending: [],
+          detection: 'poll',
+          implementation: { kind: 'built-in' },
+          ownership: { start: 'active' },
+        },
+        DONE,
+      ],
     ],
-    [
-      { implementation: { kind: 'built-in' }, failures: [failure('monitor', 1, true)] },
-      'start',
-      {},
-      RAN_ON_BETA,
-      { implementation: { kind: 'built-in' }, failures: [{ predatesProbe: false }] },
-      `${DONE} resource-moved`,
+    'of a start on a new node logs a move, ends the on-fail policies, and keeps the known implementation': [
+      [
+        { implementation: { kind: 'built-in' }, failures: [failure('monitor', 1, true)] },
+        'start',
+        {},
+        RAN_ON_BETA,
+        { implementation: { kind: 'built-in' }, failures: [{ predatesProbe: false }] },
+        `${DONE} resource-moved`,
+      ],
     ],
-    ['stopped', 'start', {}, { state: { lastNode: { web: 'alpha' } } }, {}, DONE],
-    ['stopped', 'start', {}, { ...CLONE, ...RAN_ON_BETA }, {}, DONE],
-    ['stopped', 'start', {}, RUNS_ON_BETA, {}, DONE],
-    ['stopped', 'start', { operationId: 'earlier' }, {}, { state: 'starting' }, ''],
-    [
-      { failures: [failure('stop', 1, true)] },
-      'start',
-      { exitCode: 1 },
-      RAN_ON_BETA,
-      {
-        state: 'failed',
-        detection: null,
-        failures: [{ predatesProbe: true }, { count: 1_000_000, predatesProbe: false }],
-      },
-      FAILED,
+    'logs no move if the node is the same, or the role is not exclusive': [
+      ['stopped', 'start', {}, { state: { lastNode: { web: 'alpha' } } }, {}, DONE],
+      ['stopped', 'start', {}, { ...CLONE, ...RAN_ON_BETA }, {}, DONE],
+      [
+        'started',
+        'promote',
+        {},
+        { resources: `web: { promotable: { promoted: 2 }, primitive: { ${DUMMY} } }`, ...RAN_ON_BETA },
+        {},
+        DONE,
+      ],
     ],
-    [
-      'stopped',
-      'start',
-      { exitCode: 1 },
-      { more: 'defaults: { start-failure-is-fatal: false }' },
-      { failures: [{ count: 1 }] },
-      FAILED,
+    'of a start reports no duplicate, which only probes and monitors look for': [
+      ['stopped', 'start', {}, RUNS_ON_BETA, {}, DONE],
     ],
-    ['stopped', 'start', { exitCode: 1 }, UNMANAGED, { failures: [{ count: 0 }] }, FAILED],
-    ['stopped', 'start', { status: 'timed-out' }, {}, { state: 'failed' }, FAILED],
-    [
-      'stopped',
-      'start',
-      { status: 'cancelled', exitCode: 1 },
-      {},
-      { state: 'failed', failures: [{ latest: { status: 'error' } }] },
-      FAILED,
+    'is ignored if its operation is not in flight': [
+      ['stopped', 'start', { operationId: 'earlier' }, {}, { state: 'starting' }, ''],
     ],
-    [
-      'started',
-      'stop',
-      { status: 'cancelled', exitCode: 1 },
-      { alpha: 'leaving' },
-      { state: 'failed', failures: [] },
-      'operation-failed',
+    'of a failed start bans the node at once, unless start-failure-is-fatal is off': [
+      [
+        { failures: [failure('stop', 1, true)] },
+        'start',
+        { exitCode: 1 },
+        RAN_ON_BETA,
+        {
+          state: 'failed',
+          detection: null,
+          failures: [{ predatesProbe: true }, { count: 1_000_000, predatesProbe: false }],
+        },
+        FAILED,
+      ],
+      [
+        'stopped',
+        'start',
+        { exitCode: 1 },
+        { more: 'defaults: { start-failure-is-fatal: false }' },
+        { failures: [{ count: 1 }] },
+        FAILED,
+      ],
     ],
-    [
-      { state: 'started', failures: [failure('start', 1, true)] },
-      'stop',
-      {},
-      { alpha: 'leaving' },
-      { state: 'stopped', detection: null, failures: [{ predatesProbe: true }] },
-      DONE,
+    'of an unmanaged resource does not increase the fail count': [
+      ['stopped', 'start', { exitCode: 1 }, UNMANAGED, { failures: [{ count: 0 }] }, FAILED],
     ],
-    ['started', operation('stop', { asStarted: true }), {}, {}, { state: 'unknown' }, DONE],
-    [
-      'started',
-      'promote',
-      {},
-      { ...PROMOTABLE, ...RAN_ON_BETA },
-      { state: 'promoted', ...OLD },
-      `${DONE} promotion-moved`,
+    'of a start that timed out or was canceled is a failure, because it may have taken effect in part': [
+      ['stopped', 'start', { status: 'timed-out' }, {}, { state: 'failed' }, FAILED],
+      [
+        'stopped',
+        'start',
+        { status: 'cancelled', exitCode: 1 },
+        {},
+        { state: 'failed', failures: [{ latest: { status: 'error' } }] },
+        FAILED,
+      ],
     ],
-    [
-      'started',
-      'promote',
-      {},
-      { resources: `web: { promotable: { promoted: 2 }, primitive: { ${DUMMY} } }`, ...RAN_ON_BETA },
-      {},
-      DONE,
+    'of an operation that a shutdown has canceled is not held against the instance': [
+      [
+        'started',
+        'stop',
+        { status: 'cancelled', exitCode: 1 },
+        { alpha: 'leaving' },
+        { state: 'failed', failures: [] },
+        'operation-failed',
+      ],
     ],
-    ['started', 'reload', {}, {}, { state: 'started', ...NEW, ownership: { start: 'none' } }, DONE],
-    ['started', 'reload', { exitCode: 1 }, {}, OLD, FAILED],
-    [
-      'started',
-      'notify',
-      { status: 'not-launched', exitCode: 1 },
-      {},
-      { state: 'started', history: [], launchFailure: null },
-      'operation-failed',
+    'of a successful stop leaves the on-fail policies in effect': [
+      [
+        { state: 'started', failures: [failure('start', 1, true)] },
+        'stop',
+        {},
+        { alpha: 'leaving' },
+        { state: 'stopped', detection: null, failures: [{ predatesProbe: true }] },
+        DONE,
+      ],
     ],
-    ['unknown', 'probe', { exitCode: 7 }, RUNS_ON_BETA, { state: 'stopped', startedWith: null }, DONE],
-    ['unknown', 'probe', { exitCode: 5 }, {}, { state: 'stopped' }, DONE],
-    ['unknown', 'probe', { exitCode: 1 }, {}, { state: 'failed', ...NEW }, FAILED],
-    [
-      'unknown',
-      'probe',
-      { status: 'cancelled', exitCode: 1 },
-      { alpha: 'leaving' },
-      { state: 'unknown', history: [], startedWith: null },
-      DONE,
+    'of a stop with the old parameters needs a probe with the configured ones': [
+      ['started', operation('stop', { asStarted: true }), {}, {}, { state: 'unknown' }, DONE],
     ],
-    ['unknown', 'probe', { exitCode: 8 }, RAN_ON_BETA, { state: 'started', ...NEW }, DONE],
-    [
-      SUSPECTED,
-      'probe',
-      { exitCode: 8 },
-      { ...PROMOTABLE, ...RAN_ON_BETA },
-      { state: 'promoted', detection: 'poll', ...OLD },
-      DONE,
+    'of a promotion on a new node logs a move, and keeps the start parameters': [
+      [
+        'started',
+        'promote',
+        {},
+        { ...PROMOTABLE, ...RAN_ON_BETA },
+        { state: 'promoted', ...OLD },
+        `${DONE} promotion-moved`,
+      ],
     ],
-    ['unknown', 'probe', { exitCode: 8 }, { resources: `mail: { ${DUMMY} }` }, { state: 'promoted' }, DONE],
-    [
-      'started',
-      operation('migrateTo', TO_BETA),
-      {},
-      ARRIVING,
-      { state: 'migrated' },
-      `${DONE} operation-started execute`,
+    'of a reload replaces the start parameters only if it succeeded, and gives no ownership': [
+      ['started', 'reload', {}, {}, { state: 'started', ...NEW, ownership: { start: 'none' } }, DONE],
+      ['started', 'reload', { exitCode: 1 }, {}, OLD, FAILED],
     ],
-    ['started', operation('migrateTo', TO_BETA), {}, { ...ARRIVING, ...UNMANAGED }, { state: 'migrated' }, DONE],
-    ['started', operation('migrateTo', TO_BETA), { exitCode: 1 }, ARRIVING, { state: 'failed' }, FAILED],
-  ])('row %# has the listed effect', (before, run, changes, situation, after, output) => {
+    'of a notification is only logged': [
+      [
+        'started',
+        'notify',
+        { status: 'not-launched', exitCode: 1 },
+        {},
+        { state: 'started', history: [], launchFailure: null },
+        'operation-failed',
+      ],
+    ],
+    'of a probe confirms a stop with "not running" or "not installed"': [
+      ['unknown', 'probe', { exitCode: 7 }, RUNS_ON_BETA, { state: 'stopped', startedWith: null }, DONE],
+      ['unknown', 'probe', { exitCode: 5 }, {}, { state: 'stopped' }, DONE],
+    ],
+    'of a failed probe leaves an instance that must be stopped with the parameters of the probe': [
+      ['unknown', 'probe', { exitCode: 1 }, {}, { state: 'failed', ...NEW }, FAILED],
+    ],
+    'of a canceled probe says nothing about the instance': [
+      [
+        'unknown',
+        'probe',
+        { status: 'cancelled', exitCode: 1 },
+        { alpha: 'leaving' },
+        { state: 'unknown', history: [], startedWith: null },
+        DONE,
+      ],
+    ],
+    '"promoted" means "started" for a resource without roles': [
+      ['unknown', 'probe', { exitCode: 8 }, RAN_ON_BETA, { state: 'started', ...NEW }, DONE],
+    ],
+    'of a probe keeps the known start parameters, and logs no move': [
+      [
+        SUSPECTED,
+        'probe',
+        { exitCode: 8 },
+        { ...PROMOTABLE, ...RAN_ON_BETA },
+        { state: 'promoted', detection: 'poll', ...OLD },
+        DONE,
+      ],
+    ],
+    '"promoted" is believed for a removed resource, which may have had roles': [
+      ['unknown', 'probe', { exitCode: 8 }, { resources: `mail: { ${DUMMY} }` }, { state: 'promoted' }, DONE],
+    ],
+    'of migrate_to begins the second half only if it succeeded and the resource is managed': [
+      [
+        'started',
+        operation('migrateTo', TO_BETA),
+        {},
+        ARRIVING,
+        { state: 'migrated' },
+        `${DONE} operation-started execute`,
+      ],
+      ['started', operation('migrateTo', TO_BETA), {}, { ...ARRIVING, ...UNMANAGED }, { state: 'migrated' }, DONE],
+      ['started', operation('migrateTo', TO_BETA), { exitCode: 1 }, ARRIVING, { state: 'failed' }, FAILED],
+    ],
+  })((before, run, changes, situation, after, output) => {
     const context = ended(before, run, changes, situation);
     expect([webIn(context), outputOf(context)]).toMatchObject([after, output]);
   });
@@ -350,64 +403,96 @@ describe('the report of a monitor', () => {
     return context;
   }
 
-  it.each<[Partial<Instance>, Partial<Report>, Situation, object, string]>([
-    [FIRST, {}, {}, { pending: [{ kind: 'notify' }], history: [{ exitCode: 0 }], detection: 'poll' }, ''],
-    [{ ...FIRST, state: 'unknown' }, {}, {}, { state: 'started', startedWith: {} }, ''],
-    [
-      { ...FIRST, state: 'stopped' },
-      { exitCode: 7, expectedExitCode: 7 },
-      { resources: `mail: { ${DUMMY} }` },
-      { state: 'stopped' },
-      '',
+  rules<[Partial<Instance>, Partial<Report>, Situation, object, string]>({
+    'ends only its own pending operation, and logs no success': [
+      [FIRST, {}, {}, { pending: [{ kind: 'notify' }], history: [{ exitCode: 0 }], detection: 'poll' }, ''],
     ],
-    [{ ...FIRST, ...HEALTHY }, { exitCode: 7, operationId: 'canceled' }, {}, { state: 'started' }, ''],
-    [HEALTHY, { exitCode: 7, resource: 'mail' }, {}, { state: 'started' }, ''],
-    [HEALTHY, { exitCode: 7, expectedExitCode: 7 }, {}, { state: 'started' }, ''],
-    [HEALTHY, { exitCode: 7 }, {}, { state: 'failed', failures: [{ count: 1 }] }, DETECTED],
-    [HEALTHY, { exitCode: 7 }, UNMANAGED, { failures: [{ count: 0 }] }, DETECTED],
-    [HEALTHY, { exitCode: 1 }, onFail('ignore'), { state: 'started', failures: [{ count: 0 }] }, DETECTED],
-    [BROKEN, { exitCode: 7 }, {}, { failures: [{ count: 1 }] }, ''],
-    [BROKEN, { exitCode: 1 }, {}, { failures: [{ count: 1, latest: { exitCode: 1 } }] }, DETECTED],
-    [BROKEN, {}, onFail('stop'), { state: 'started', failures: [{ predatesProbe: true }] }, ''],
-    [BROKEN, {}, onFail('restart'), { failures: [{ predatesProbe: false }] }, ''],
-    [
-      { ...BROKEN, failures: [{ ...failure('monitor', 0), latest: monitor(7) }] },
-      {},
-      onFail('stop'),
-      { failures: [{ predatesProbe: false }] },
-      '',
+    'that finds an unknown instance running records its start parameters': [
+      [{ ...FIRST, state: 'unknown' }, {}, {}, { state: 'started', startedWith: {} }, ''],
     ],
-    [{ ...BROKEN, ...FIRST, history: [] }, {}, onFail('stop'), { failures: [{ predatesProbe: false }] }, ''],
-    [
-      { ...HEALTHY, failures: [{ ...failure('monitor', 1, true), latest: monitor(7) }] },
-      { exitCode: 7 },
-      {},
-      { failures: [{ count: 2, predatesProbe: true }] },
-      DETECTED,
+    'for the stopped role confirms a stop without a failure': [
+      [
+        { ...FIRST, state: 'stopped' },
+        { exitCode: 7, expectedExitCode: 7 },
+        { resources: `mail: { ${DUMMY} }` },
+        { state: 'stopped' },
+        '',
+      ],
     ],
-    [HEALTHY, PACKAGE_STOP, {}, { state: 'unknown', failures: [] }, 'package-stop cancel-recurring'],
-    [HEALTHY, PACKAGE_STOP, UNMANAGED, { state: 'failed' }, DETECTED],
-    [{ ...HEALTHY, state: 'promoted' }, PACKAGE_STOP, PROMOTABLE, { state: 'failed' }, DETECTED],
-  ])('row %# has the listed effect', (before, changes, situation, after, output) => {
+    'is ignored if the monitor was canceled or the instance has no record': [
+      [{ ...FIRST, ...HEALTHY }, { exitCode: 7, operationId: 'canceled' }, {}, { state: 'started' }, ''],
+      [HEALTHY, { exitCode: 7, resource: 'mail' }, {}, { state: 'started' }, ''],
+    ],
+    'for the stopped role never proves that a started instance has stopped': [
+      [HEALTHY, { exitCode: 7, expectedExitCode: 7 }, {}, { state: 'started' }, ''],
+    ],
+    'that finds the resource dead counts one failure': [
+      [HEALTHY, { exitCode: 7 }, {}, { state: 'failed', failures: [{ count: 1 }] }, DETECTED],
+    ],
+    'lists a failure without counting it if the resource is unmanaged or has on-fail: ignore': [
+      [HEALTHY, { exitCode: 7 }, UNMANAGED, { failures: [{ count: 0 }] }, DETECTED],
+      [HEALTHY, { exitCode: 1 }, onFail('ignore'), { state: 'started', failures: [{ count: 0 }] }, DETECTED],
+    ],
+    'that repeats a failure changes nothing': [[BROKEN, { exitCode: 7 }, {}, { failures: [{ count: 1 }] }, '']],
+    'with another error is logged but not counted, because a resource can die in stages': [
+      [BROKEN, { exitCode: 1 }, {}, { failures: [{ count: 1, latest: { exitCode: 1 } }] }, DETECTED],
+    ],
+    'that succeeds again leaves on-fail: stop in effect, but not on-fail: restart': [
+      [BROKEN, {}, onFail('stop'), { state: 'started', failures: [{ predatesProbe: true }] }, ''],
+      [BROKEN, {}, onFail('restart'), { failures: [{ predatesProbe: false }] }, ''],
+    ],
+    'that succeeds prolongs no policy unless it replaces a counted failure': [
+      [
+        { ...BROKEN, failures: [{ ...failure('monitor', 0), latest: monitor(7) }] },
+        {},
+        onFail('stop'),
+        { failures: [{ predatesProbe: false }] },
+        '',
+      ],
+      [{ ...BROKEN, ...FIRST, history: [] }, {}, onFail('stop'), { failures: [{ predatesProbe: false }] }, ''],
+    ],
+    'that fails again counts again, and keeps the earlier policy in effect': [
+      [
+        { ...HEALTHY, failures: [{ ...failure('monitor', 1, true), latest: monitor(7) }] },
+        { exitCode: 7 },
+        {},
+        { failures: [{ count: 2, predatesProbe: true }] },
+        DETECTED,
+      ],
+    ],
+    'of a stop by a package upgrade causes a probe and no failure': [
+      [HEALTHY, PACKAGE_STOP, {}, { state: 'unknown', failures: [] }, 'package-stop cancel-recurring'],
+    ],
+    'of a stop by a package upgrade is a failure if the instance is unmanaged or promoted': [
+      [HEALTHY, PACKAGE_STOP, UNMANAGED, { state: 'failed' }, DETECTED],
+      [{ ...HEALTHY, state: 'promoted' }, PACKAGE_STOP, PROMOTABLE, { state: 'failed' }, DETECTED],
+    ],
+  })((before, changes, situation, after, output) => {
     const context = reported(before, changes, situation);
     expect([webIn(context), outputOf(context)]).toMatchObject([after, output]);
   });
 
-  it.each([
-    [FIRST, 'not-launched', 1],
-    [HEALTHY, 'not-installed', null],
-  ] as const)('row %#, that could not run, is a launch failure', (before, status, cause) => {
+  rules<[Partial<Instance>, Report['status'], number | null]>({
+    'that could not run is a launch failure, and not a failure of the resource': [
+      [FIRST, 'not-launched', 1],
+      [HEALTHY, 'not-installed', null],
+    ],
+  })((before, status, cause) => {
     const context = reported(before, { status }, {});
     expect(webIn(context)).toMatchObject({ launchFailure: {}, failures: [] });
     expect([context.consequences, context.state.journal]).toMatchObject([[{ type: 'cancel-recurring' }], [{ cause }]]);
   });
 
-  it.each<[Partial<Instance>, number, Record<string, string>, object]>([
-    [FIRST, 0, {}, [{ web: 'alpha' }, {}]],
-    [FIRST, 8, { web: 'beta' }, [{ web: 'beta' }, { web: 'alpha' }]],
-    [{ ...FIRST, state: 'stopped' }, 7, {}, [{}, {}]],
-    [BROKEN, 8, {}, [{}, {}]],
-  ])('row %#: records the location only with its first result', (before, exitCode, lastNode, expected) => {
+  rules<[Partial<Instance>, number, Record<string, string>, object]>({
+    'records with its first result the promoted node, and the location if none is known': [
+      [FIRST, 0, {}, [{ web: 'alpha' }, {}]],
+      [FIRST, 8, { web: 'beta' }, [{ web: 'beta' }, { web: 'alpha' }]],
+    ],
+    'records no location for a stopped instance, or with a later result': [
+      [{ ...FIRST, state: 'stopped' }, 7, {}, [{}, {}]],
+      [BROKEN, 8, {}, [{}, {}]],
+    ],
+  })((before, exitCode, lastNode, expected) => {
     const { state } = reported(
       before,
       { exitCode, expectedExitCode: exitCode },
@@ -416,22 +501,21 @@ describe('the report of a monitor', () => {
     expect([state.lastNode, state.lastPromoted]).toEqual(expected);
   });
 
-  it.each<[Situation, string, readonly string[]]>([
-    [{}, 'mail', ['mail beta', 'web alpha']],
-    [{}, 'web', ['web beta']],
-    [{ resources: `site: { group: { ${WEB} } }` }, 'mail', ['mail beta', 'site alpha']],
-    [CLONE, 'mail', ['mail beta']],
-  ])(
-    'row %#: after a package stop keeps the resource on its node, unless it is being moved',
-    (situation, resource, expected) => {
-      const moves = [{ resource, to: 'beta', from: 'alpha', seq: 1 }];
-      const { state } = reported(HEALTHY, PACKAGE_STOP, {
-        ...situation,
-        state: { transition: { ...noTransition(), moves } },
-      });
-      expect(state.transition.moves.map((move) => `${move.resource} ${move.to}`)).toEqual(expected);
-    },
-  );
+  rules<[Situation, string, readonly string[]]>({
+    'after a package stop keeps the resource, or its group, on its node': [
+      [{}, 'mail', ['mail beta', 'web alpha']],
+      [{ resources: `site: { group: { ${WEB} } }` }, 'mail', ['mail beta', 'site alpha']],
+    ],
+    "after a package stop does not replace an operator's pending move": [[{}, 'web', ['web beta']]],
+    'after a package stop ties no clone to a node': [[CLONE, 'mail', ['mail beta']]],
+  })((situation, resource, expected) => {
+    const moves = [{ resource, to: 'beta', from: 'alpha', seq: 1 }];
+    const { state } = reported(HEALTHY, PACKAGE_STOP, {
+      ...situation,
+      state: { transition: { ...noTransition(), moves } },
+    });
+    expect(state.transition.moves.map((move) => `${move.resource} ${move.to}`)).toEqual(expected);
+  });
 
   it.each([
     ['interval', FIRST, 1],

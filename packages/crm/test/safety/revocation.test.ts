@@ -8,6 +8,7 @@ import type { Summary } from '../../src/replicated/messages/messages.ts';
 import { recordChange } from '../../src/replicated/state/access-history.ts';
 import type { ClusterState } from '../../src/replicated/state/cluster-state.ts';
 import { refusalFor } from '../../src/reporting/refusals.ts';
+import { rules } from './rules.ts';
 import { cluster } from './situation.ts';
 
 type Role = UserCredentials['role'];
@@ -80,50 +81,80 @@ function changesIn({ users, grants }: AccessState): string {
 describe('a command', () => {
   const changed = (name: string) => refusalFor('user-changed', { name });
 
-  it.each<[readonly AccessCommand[], AccessCommand, string | object, string?]>([
-    [[], put('eve', 'viewer'), '+eve:viewer', 'user-created'],
-    [
-      [],
-      put('bob', 'viewer', { replaces: 'bob', createdBy: 'eve' }),
-      '-bob:operator:ada +bob:viewer:ada',
-      'user-updated',
+  rules<[readonly AccessCommand[], AccessCommand, string | object, string?]>({
+    'creates or updates a user, whose creator never changes': [
+      [[], put('eve', 'viewer'), '+eve:viewer', 'user-created'],
+      [
+        [],
+        put('bob', 'viewer', { replaces: 'bob', createdBy: 'eve' }),
+        '-bob:operator:ada +bob:viewer:ada',
+        'user-updated',
+      ],
     ],
-    [[], put('bob', 'viewer', { replaces: 'old' }), changed('bob')],
-    [
-      [],
-      setRole('ada', 'operator', { replaces: 'ada' }),
-      '-ada:administrator -join +ada:operator',
-      'user-role-changed',
+    'is refused if the user has changed since it was read': [
+      [[], put('bob', 'viewer', { replaces: 'old' }), changed('bob')],
+      [[], setRole('bob', 'viewer', { replaces: 'old' }), changed('bob')],
     ],
-    [[], setRole('bob', 'viewer', { replaces: 'old' }), changed('bob')],
-    [[], signOut('ada'), '', 'user-signed-out'],
-    [[], remove('ada'), '-ada:administrator -parent -child -join', 'user-deleted'],
-    [[invite('root', { user: 'bob', isOwned: false })], remove('bob'), '-bob:operator:ada', 'user-deleted'],
-    [[invite('root', { user: 'bob', isOwned: false })], signOut('bob'), '+root', 'user-signed-out'],
-    [[], remove('eve'), refusalFor('unknown-user', { name: 'eve', known: ['ada', 'bob'] })],
-    [[], token('new', { user: 'eve' }, { createsOwner: true }), '+eve:administrator +new', 'token-created'],
-    [[], token('new', { user: 'bob' }, { createsOwner: true, sessionSecret: 'new' }), '+new', 'token-created'],
-    [[], token('new', { user: 'eve' }, { sessionSecret: 'ada' }), changed('eve')],
-    [[signOut('ada')], token('new'), changed('ada')],
-    [[], token('new', { parent: 'revoked' }), changed('ada')],
-    [
-      [],
-      token('new', { user: 'bob', role: 'administrator' }),
-      refusalFor('role-above-owner', { user: 'bob', role: 'administrator', ownerRole: 'operator' }),
+    "that demotes an administrator ends that user's invitations": [
+      [
+        [],
+        setRole('ada', 'operator', { replaces: 'ada' }),
+        '-ada:administrator -join +ada:operator',
+        'user-role-changed',
+      ],
     ],
-    [[], token('child'), refusalFor('token-exists', { name: 'child' })],
-    [[invite('derived', { parent: 'child' })], revoke('parent'), '-parent -child', 'token-revoked'],
-    [[], revoke('other'), refusalFor('unknown-token', { name: 'other' })],
-    [[], invite('late', { created: '5' }), '-join +late', 'invitation-created'],
-    [[], invite('new', {}, 'bob'), changed('ada')],
-    [[], invite('new', { parent: 'revoked' }), changed('ada')],
-    [[], invite('new', { replaces: 'beta' }), refusalFor('replaced-node-online', { node: 'beta' })],
-    [[invite('second'), use('gamma')], use('gamma'), '-join +join:gamma +second', 'invitation-used'],
-    [[use('gamma')], use('delta'), refusalFor('invitation-taken', { node: 'gamma' })],
-    [[], use('gamma', 'other'), refusalFor('unknown-invitation', { id: 'other' })],
-    [[invite('second')], withdraw('join'), '-join +second', 'invitation-withdrawn'],
-    [[], withdraw('other'), refusalFor('unknown-invitation', { id: 'other' })],
-  ])('row %#, $1.type, has the listed effect or refusal', (earlier, command, expected, code) => {
+    'that signs a user out keeps the tokens and invitations': [[[], signOut('ada'), '', 'user-signed-out']],
+    'that deletes a user ends the tokens and invitations under that name': [
+      [[], remove('ada'), '-ada:administrator -parent -child -join', 'user-deleted'],
+      [[invite('root', { user: 'bob', isOwned: false })], remove('bob'), '-bob:operator:ada', 'user-deleted'],
+    ],
+    'keeps an invitation that has no owner, whatever the role of the user with that name': [
+      [[invite('root', { user: 'bob', isOwned: false })], signOut('bob'), '+root', 'user-signed-out'],
+    ],
+    'that names an unknown user, token or invitation is refused': [
+      [[], remove('eve'), refusalFor('unknown-user', { name: 'eve', known: ['ada', 'bob'] })],
+      [[], revoke('other'), refusalFor('unknown-token', { name: 'other' })],
+      [[], use('gamma', 'other'), refusalFor('unknown-invitation', { id: 'other' })],
+      [[], withdraw('other'), refusalFor('unknown-invitation', { id: 'other' })],
+    ],
+    'that may create the owner of a token does so only if the user is missing': [
+      [[], token('new', { user: 'eve' }, { createsOwner: true }), '+eve:administrator +new', 'token-created'],
+      [[], token('new', { user: 'bob' }, { createsOwner: true, sessionSecret: 'new' }), '+new', 'token-created'],
+    ],
+    'grants nothing without a current session of the owner': [
+      [[], token('new', { user: 'eve' }, { sessionSecret: 'ada' }), changed('eve')],
+      [[signOut('ada')], token('new'), changed('ada')],
+      [[], invite('new', {}, 'bob'), changed('ada')],
+    ],
+    'grants nothing through a revoked token': [
+      [[], token('new', { parent: 'revoked' }), changed('ada')],
+      [[], invite('new', { parent: 'revoked' }), changed('ada')],
+    ],
+    'gives no token a higher role than its owner has': [
+      [
+        [],
+        token('new', { user: 'bob', role: 'administrator' }),
+        refusalFor('role-above-owner', { user: 'bob', role: 'administrator', ownerRole: 'operator' }),
+      ],
+    ],
+    'does not replace an existing token': [[[], token('child'), refusalFor('token-exists', { name: 'child' })]],
+    'that revokes a token ends everything that was derived from it': [
+      [[invite('derived', { parent: 'child' })], revoke('parent'), '-parent -child', 'token-revoked'],
+    ],
+    'that creates an invitation drops the expired ones': [
+      [[], invite('late', { created: '5' }), '-join +late', 'invitation-created'],
+    ],
+    'invites no replacement for a node that is online': [
+      [[], invite('new', { replaces: 'beta' }), refusalFor('replaced-node-online', { node: 'beta' })],
+    ],
+    'lets only one node use an invitation, but repeatedly': [
+      [[invite('second'), use('gamma')], use('gamma'), '-join +join:gamma +second', 'invitation-used'],
+      [[use('gamma')], use('delta'), refusalFor('invitation-taken', { node: 'gamma' })],
+    ],
+    'that withdraws an invitation keeps the others': [
+      [[invite('second')], withdraw('join'), '-join +second', 'invitation-withdrawn'],
+    ],
+  })((earlier, command, expected, code) => {
     const { state } = granted();
     commit(state, earlier);
     const change = accessAfter(state, command);
@@ -170,31 +201,49 @@ describe('a merge', () => {
   const DEMOTED = '-bob:operator:ada +bob:viewer:ada';
   const password = (secret: string) => put('bob', 'operator', {}, secret);
 
-  it.each<[readonly AccessCommand[], readonly AccessCommand[], string, string]>([
-    [EVE, [token('theirs')], '+eve:viewer:bob +new', ''],
-    [EVE, [remove('bob')], '-bob:operator:ada', 'user-deleted user-deleted token-revoked'],
-    [EVE, [setRole('bob', 'viewer')], DEMOTED, 'user-role-changed user-deleted token-revoked'],
-    [EVE, [signOut('bob')], '+eve:viewer:bob', 'user-signed-out token-revoked'],
-    [[], [signOut('ada')], '', 'user-signed-out'],
-    [[], [setRole('bob', 'administrator')], '', 'user-signed-out'],
-    [[setRole('bob', 'administrator')], [], '-bob:operator:ada +bob:administrator:ada', ''],
-    [[setRole('bob', 'administrator')], [setRole('bob', 'viewer')], DEMOTED, 'user-role-changed'],
-    [[], [password('theirs')], '', 'user-updated'],
-    [[password('ours')], [], '', ''],
-    [[password('same')], [password('same')], '', ''],
-    [[password('ours')], [password('theirs')], '', 'user-password-cleared'],
-    [[], [remove('bob'), password('again')], '-bob:operator:ada', 'user-deleted'],
-    [
-      [remove('bob'), put('bob', 'administrator')],
-      [setRole('bob', 'viewer')],
-      '-bob:operator:ada +bob:administrator',
-      '',
+  rules<[readonly AccessCommand[], readonly AccessCommand[], string, string]>({
+    'keeps the changes of the winner, and adds no grant of the loser': [
+      [EVE, [token('theirs')], '+eve:viewer:bob +new', ''],
+      [[setRole('bob', 'administrator')], [], '-bob:operator:ada +bob:administrator:ada', ''],
+      [[password('ours')], [], '', ''],
+      [[use('gamma')], [], '-join +join:gamma', ''],
     ],
-    [[], [revoke('parent')], '-parent -child', 'token-revoked token-revoked'],
-    [[], [withdraw('join')], '-join', 'invitation-withdrawn'],
-    [[], [use('gamma')], '-join', 'invitation-withdrawn'],
-    [[use('gamma')], [], '-join +join:gamma', ''],
-  ])('row %# keeps the revocations of both sides, and logs them', (ours, theirs, changes, events) => {
+    'applies a deletion or demotion, and ends the users and tokens that the user has created meanwhile': [
+      [EVE, [remove('bob')], '-bob:operator:ada', 'user-deleted user-deleted token-revoked'],
+      [EVE, [setRole('bob', 'viewer')], DEMOTED, 'user-role-changed user-deleted token-revoked'],
+    ],
+    'applies a sign-out, which ends only the tokens that the user has created meanwhile': [
+      [EVE, [signOut('bob')], '+eve:viewer:bob', 'user-signed-out token-revoked'],
+      [[], [signOut('ada')], '', 'user-signed-out'],
+    ],
+    'does not apply a promotion by the loser, but ends the sessions as that did': [
+      [[], [setRole('bob', 'administrator')], '', 'user-signed-out'],
+    ],
+    'takes the lower role if both sides have changed it': [
+      [[setRole('bob', 'administrator')], [setRole('bob', 'viewer')], DEMOTED, 'user-role-changed'],
+    ],
+    'applies a password that only the loser has changed': [[[], [password('theirs')], '', 'user-updated']],
+    "clears a password that both sides have changed differently, because one may be an intruder's": [
+      [[password('same')], [password('same')], '', ''],
+      [[password('ours')], [password('theirs')], '', 'user-password-cleared'],
+    ],
+    'treats a user that was deleted and created again as another user': [
+      [[], [remove('bob'), password('again')], '-bob:operator:ada', 'user-deleted'],
+      [
+        [remove('bob'), put('bob', 'administrator')],
+        [setRole('bob', 'viewer')],
+        '-bob:operator:ada +bob:administrator',
+        '',
+      ],
+    ],
+    'applies the revocation of a token, and ends its descendants': [
+      [[], [revoke('parent')], '-parent -child', 'token-revoked token-revoked'],
+    ],
+    'ends an invitation that the loser has withdrawn or used': [
+      [[], [withdraw('join')], '-join', 'invitation-withdrawn'],
+      [[], [use('gamma')], '-join', 'invitation-withdrawn'],
+    ],
+  })((ours, theirs, changes, events) => {
     const { committed, journal } = merged(ours, theirs);
     const logged = journal.map(({ parameters }) => (parameters as unknown as { change: { code: string } }).change.code);
     expect([changesIn(committed), logged.join(' ')]).toEqual([changes, events]);

@@ -11,6 +11,7 @@ import type { MessageOf } from '../../src/replicated/messages/messages.ts';
 import type { Replica } from '../../src/replicated/replica.ts';
 import { isAboutToExit, owesPowerOn } from '../../src/replicated/rules/departure.ts';
 import { type ClusterState, emptyState } from '../../src/replicated/state/cluster-state.ts';
+import { rules } from './rules.ts';
 import { cluster, DUMMY, failure, fencing, MAINTENANCE, type Situation, WEB } from './situation.ts';
 
 const committed = (changes: Partial<ClusterState['committed']>): Situation => ({
@@ -162,15 +163,21 @@ it('a node that has applied its departure goes second, whatever its peer has app
   );
 });
 
-it.each<[Parameters<typeof fencing>, Situation, boolean]>([
-  [['running', { action: 'reboot' }], {}, true],
-  [['running', { action: 'off' }], {}, false],
-  [['retrying', { action: 'reboot' }], {}, false],
-  [['powered-off'], {}, true],
-  [['powered-off'], { role: 'non-primary' }, false],
-  [['powering-on'], { role: 'non-primary' }, true],
-  [['powering-on', { by: 'gamma' }], {}, false],
-])('with the fencing %j in %j, the exit waits for a power-on: %s', (operation, situation, expected) => {
+rules<[Parameters<typeof fencing>, Situation, boolean]>({
+  'the exit waits for a power-on that this node runs, or will have to run': [
+    [['running', { action: 'reboot' }], {}, true],
+    [['powered-off'], {}, true],
+    [['powering-on'], { role: 'non-primary' }, true],
+  ],
+  'the exit does not wait if no power-on is due': [
+    [['running', { action: 'off' }], {}, false],
+    [['retrying', { action: 'reboot' }], {}, false],
+  ],
+  'the exit does not wait for a power-on that this node may not run, or that another node runs': [
+    [['powered-off'], { role: 'non-primary' }, false],
+    [['powering-on', { by: 'gamma' }], {}, false],
+  ],
+})((operation, situation, expected) => {
   expect(owesPowerOn(cluster({ ...situation, beta: { fencing: fencing(...operation) } }), 'alpha')).toBe(expected);
 });
 

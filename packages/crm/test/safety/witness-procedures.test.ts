@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { InputBody, Reply } from '../../src/effects.ts';
 import type { NodeReport, Terms } from '../../src/replicated/messages/witness-messages.ts';
+import { rules } from './rules.ts';
 import {
   codeOf,
   componentOf,
@@ -226,17 +227,25 @@ describe('a node that continues alone', () => {
   };
 
   // The peer's watchdog resets it within 7701 ms.
-  it.each<[Script, string, readonly number[]]>([
-    [PROMISED, '0 ask-silence, 7701 ask-silence, 7701 self-fenced', [0, 7701]],
-    [
-      { ...PROMISED, answers: { 'ask-silence': [FAILED, silent(4701), silent(7701)] } },
-      '0 ask-silence, 100 ask-silence, 3100 ask-silence, 3100 self-fenced',
-      [0, 0, 0],
+  rules<[Script, string, readonly number[]]>({
+    'counts its peer as fenced after a silence as long as the promised watchdog needs': [
+      [PROMISED, '0 ask-silence, 7701 ask-silence, 7701 self-fenced', [0, 7701]],
     ],
-    [{ ...PROMISED, beta: 'manager-gone' }, '', []],
-    [{ ...PROMISED, more: `${witnessWith()}\n${MAINTENANCE}` }, '', []],
-    [WINNER, '', []],
-  ])("row %#: waits out its peer's watchdog as listed", (script, lines, enforced) => {
+    'repeats a failed query of the silence, and waits only for the remaining time': [
+      [
+        { ...PROMISED, answers: { 'ask-silence': [FAILED, silent(4701), silent(7701)] } },
+        '0 ask-silence, 100 ask-silence, 3100 ask-silence, 3100 self-fenced',
+        [0, 0, 0],
+      ],
+    ],
+    'does not count on the watchdog of a peer that is still in the ring': [
+      [{ ...PROMISED, beta: 'manager-gone' }, '', []],
+    ],
+    'does not count on the watchdog in maintenance mode': [
+      [{ ...PROMISED, more: `${witnessWith()}\n${MAINTENANCE}` }, '', []],
+    ],
+    'does not count on a watchdog that its peer has not promised': [[WINNER, '', []]],
+  })((script, lines, enforced) => {
     const node = new WitnessNode(script).runUntil(9000);
     expect(node.lines(/silence|self-fenced/)).toBe(lines);
     expect(node.requests.flatMap((request) => ('enforceMs' in request ? [request.enforceMs] : []))).toEqual(enforced);
@@ -477,14 +486,24 @@ describe('an exit', () => {
     expect(node.take({ type: 'shut-down' }).runUntil(40_000).lines(/leave/)).toBe(ms === null ? '' : `${ms} leave`);
   });
 
-  it.each<[Script, InputBody, Reply, string]>([
-    [PEER, ANNOUNCEMENT, accepted('restart'), '0 accept'],
-    [{}, ANNOUNCEMENT, accepted('restart'), '5000 accept'],
-    [STUCK, ANNOUNCEMENT, accepted('restart'), '5000 refuse'],
-    [STUCK, ANNOUNCEMENT, { commandId: 'restart', refusal: {} } as Reply, '0 refuse'],
-    [STUCK, ANNOUNCEMENT, accepted('other'), '0 accept'],
-    [STUCK, { ...ANNOUNCEMENT, command: { type: 'cleanup' } } as InputBody, accepted('restart'), '0 accept'],
-  ])('row %#: for a restart is answered as listed', (script, input, reply, line) => {
+  rules<[Script, InputBody, Reply, string]>({
+    'for a restart is accepted as soon as the handover is complete': [
+      [PEER, ANNOUNCEMENT, accepted('restart'), '0 accept'],
+    ],
+    'for a restart is accepted at the deadline if the peer does not complete the handover': [
+      [{}, ANNOUNCEMENT, accepted('restart'), '5000 accept'],
+    ],
+    'for a restart is refused at the deadline if the watchdog must stay armed': [
+      [STUCK, ANNOUNCEMENT, accepted('restart'), '5000 refuse'],
+    ],
+    'for a restart does not delay a refusal': [
+      [STUCK, ANNOUNCEMENT, { commandId: 'restart', refusal: {} } as Reply, '0 refuse'],
+    ],
+    'for a restart does not delay the reply to another command': [
+      [STUCK, ANNOUNCEMENT, accepted('other'), '0 accept'],
+      [STUCK, { ...ANNOUNCEMENT, command: { type: 'cleanup' } } as InputBody, accepted('restart'), '0 accept'],
+    ],
+  })((script, input, reply, line) => {
     const node = new WitnessNode({ ...script, alpha: { backByMs: 60_000 } }).take(input, { replies: [reply] });
     expect(node.runUntil(9000).lines(/accept|refuse/)).toBe(line);
   });

@@ -16,6 +16,7 @@ import {
   usesWitness,
   witnessFor,
 } from '../../src/replicated/state/witness-terms.ts';
+import { rules } from './rules.ts';
 import {
   CACHE,
   cluster,
@@ -39,19 +40,33 @@ const OTHER = { ...LOCATION, url: 'https://other' };
 const changing = (terms: Partial<Terms>, storedOn: string[] = []) => ({ change: { terms: termsOf(terms), storedOn } });
 const OWN_VOTE = { castingVote: 'alpha' };
 
-it.each<[Situation, string, number]>([
-  [{}, 'continues', 0],
-  [{ terms: {} }, 'witness contends continues', 1],
-  [{ arbitration: { recorded: ['alpha'] } }, 'witness contends', 1],
-  [{ terms: OWN_VOTE, arbitration: { recorded: [] } }, 'witness vote contends continues', 1],
-  [{ terms: { castingVote: 'beta' } }, 'witness', 1],
-  [{ terms: OWN_VOTE, arbitration: changing({}) }, 'witness contends continues', 1],
-  [{ arbitration: changing({ castingVote: 'beta' }) }, 'witness', 1],
-  [{ arbitration: changing({ witness: null }) }, 'witness contends continues', 1],
-  [{ arbitration: changing({ witness: OTHER }) }, 'witness', 2],
-  [{ arbitration: changing({ witness: { ...LOCATION, backend: 's3' } }) }, 'witness', 2],
-  [{ terms: { witness: { ...LOCATION, timeoutMs: 1 } }, arbitration: changing({}) }, 'witness contends continues', 1],
-])('row %#: the terms allow alpha only what every possible version allows', (situation, expected, storeCount) => {
+rules<[Situation, string, number]>({
+  'without a witness, the terms never keep a node from continuing': [[{}, 'continues', 0]],
+  'without a casting vote, a node can count on continuing only if the record lists both nodes': [
+    [{ terms: {} }, 'witness contends continues', 1],
+    [{ arbitration: { recorded: ['alpha'] } }, 'witness contends', 1],
+  ],
+  'a node with the casting vote needs no record': [
+    [{ terms: OWN_VOTE, arbitration: { recorded: [] } }, 'witness vote contends continues', 1],
+  ],
+  'a node cannot contend if its peer has the casting vote, or may have it': [
+    [{ terms: { castingVote: 'beta' } }, 'witness', 1],
+    [{ arbitration: changing({ castingVote: 'beta' }) }, 'witness', 1],
+  ],
+  'a casting vote that is being withdrawn no longer counts': [
+    [{ terms: OWN_VOTE, arbitration: changing({}) }, 'witness contends continues', 1],
+  ],
+  'a witness that is being removed still counts': [
+    [{ arbitration: changing({ witness: null }) }, 'witness contends continues', 1],
+  ],
+  'a node cannot contend while its peer may use another witness': [
+    [{ arbitration: changing({ witness: OTHER }) }, 'witness', 2],
+    [{ arbitration: changing({ witness: { ...LOCATION, backend: 's3' } }) }, 'witness', 2],
+  ],
+  'a change of the timeout does not make it another witness': [
+    [{ terms: { witness: { ...LOCATION, timeoutMs: 1 } }, arbitration: changing({}) }, 'witness contends continues', 1],
+  ],
+})((situation, expected, storeCount) => {
   const { state } = cluster(situation);
   const facts = {
     witness: usesWitness(state),
@@ -168,45 +183,78 @@ describe('a witness message', () => {
   const SILENT = { kind: 'self-fenced', target: 'beta', silentMs: 1 } as const;
   const CHANGED = 'terms-changed';
 
-  it.each<[WitnessMessage['step'], Situation, object, string]>([
-    [{ kind: 'report', report: reportOf() }, {}, { reports: { alpha: reportOf() } }, ''],
-    [{ kind: 'report', report: BROKEN }, {}, { reports: { alpha: BROKEN } }, 'witness-unusable'],
-    [{ kind: 'report', report: BROKEN }, { arbitration: { reports: { alpha: BROKEN } } }, {}, ''],
-    [
-      { kind: 'propose', terms: termsOf({ id: 'new' }), generation: 6 },
-      {},
-      { generation: 6, ...changing({ id: 'new' }) },
-      CHANGED,
+  rules<[WitnessMessage['step'], Situation, object, string]>({
+    'stores the report of its sender, and logs a problem only when it begins': [
+      [{ kind: 'report', report: reportOf() }, {}, { reports: { alpha: reportOf() } }, ''],
+      [{ kind: 'report', report: BROKEN }, {}, { reports: { alpha: BROKEN } }, 'witness-unusable'],
+      [{ kind: 'report', report: BROKEN }, { arbitration: { reports: { alpha: BROKEN } } }, {}, ''],
     ],
-    [
-      { kind: 'propose', terms: termsOf({ id: 'new' }), generation: 0 },
-      { arbitration: changing({}) },
-      { generation: 5, ...changing({}) },
-      '',
+    'proposes new terms only if no change is pending, and never lowers the generation': [
+      [
+        { kind: 'propose', terms: termsOf({ id: 'new' }), generation: 6 },
+        {},
+        { generation: 6, ...changing({ id: 'new' }) },
+        CHANGED,
+      ],
+      [
+        { kind: 'propose', terms: termsOf({ id: 'new' }), generation: 0 },
+        { arbitration: changing({}) },
+        { generation: 5, ...changing({}) },
+        '',
+      ],
     ],
-    [{ kind: 'withdraw', id: 'new' }, { arbitration: last({}) }, { terms: termsOf(), change: null }, CHANGED],
-    [{ kind: 'withdraw', id: 'old' }, { arbitration: last({}) }, last({}), ''],
-    [STORED, {}, { change: null }, ''],
-    [STORED, { arbitration: last({ id: 'other' }) }, { change: { storedOn: ['beta'] } }, ''],
-    [STORED, { arbitration: changing({ id: 'new' }) }, { change: { storedOn: ['alpha'] } }, ''],
-    [STORED, { arbitration: changing({ id: 'new' }, ['alpha']) }, { change: { storedOn: ['alpha'] } }, ''],
-    [STORED, { arbitration: last({}) }, { terms: { id: 'new' }, change: null, ...BOTH }, CHANGED],
-    [STORED, { terms: OWN_VOTE, arbitration: last({}) }, BOTH, CHANGED],
-    [STORED, { arbitration: last({ witness: OTHER }) }, { recorded: [] }, CHANGED],
-    [STORED, { arbitration: last(OWN_VOTE) }, { recorded: [] }, `casting-vote-given ${CHANGED}`],
-    [STORED, { terms: OWN_VOTE, arbitration: last(OWN_VOTE) }, {}, CHANGED],
-    [STORED, { arbitration: last({ ...OWN_VOTE, departing: 'beta' }) }, {}, CHANGED],
-    [STORED, { arbitration: last({ witness: null }) }, { recorded: [] }, `arbitration-by-fencing ${CHANGED}`],
-    [STORED, { terms: { witness: null }, arbitration: last({ witness: null }) }, {}, CHANGED],
-    [{ kind: 'written', generation: 6, members: ['alpha'] }, {}, { generation: 6, recorded: ['alpha'] }, 'witness-won'],
-    [{ kind: 'written', generation: 4, members: BOTH.recorded }, {}, { generation: 5 }, 'witness-ready'],
-    [{ kind: 'renewed', generation: 6 }, {}, { generation: 6, ...BOTH }, ''],
-    [{ kind: 'renewed', generation: 4 }, {}, { generation: 5 }, ''],
-    [{ kind: 'foreign-write', how: 'deleted' }, {}, {}, 'record-deleted'],
-    [SILENT, { beta: 'lost' }, {}, 'self-fenced'],
-    [SILENT, { beta: 'pending' }, {}, 'self-fenced'],
-    [SILENT, { beta: 'joining' }, {}, ''],
-  ])('row %#, $0.kind, has the listed effect', (step, situation, arbitration, expected) => {
+    'withdraws only the change that it names': [
+      [{ kind: 'withdraw', id: 'new' }, { arbitration: last({}) }, { terms: termsOf(), change: null }, CHANGED],
+      [{ kind: 'withdraw', id: 'old' }, { arbitration: last({}) }, last({}), ''],
+    ],
+    'that confirms other terms than the pending ones is ignored': [
+      [STORED, {}, { change: null }, ''],
+      [STORED, { arbitration: last({ id: 'other' }) }, { change: { storedOn: ['beta'] } }, ''],
+    ],
+    'of one node does not complete a change, even if it is repeated': [
+      [STORED, { arbitration: changing({ id: 'new' }) }, { change: { storedOn: ['alpha'] } }, ''],
+      [STORED, { arbitration: changing({ id: 'new' }, ['alpha']) }, { change: { storedOn: ['alpha'] } }, ''],
+    ],
+    'of the second node completes a change, and the record of the same witness stays valid': [
+      [STORED, { arbitration: last({}) }, { terms: { id: 'new' }, change: null, ...BOTH }, CHANGED],
+      [STORED, { terms: OWN_VOTE, arbitration: last({}) }, BOTH, CHANGED],
+    ],
+    'that completes a change of the witness invalidates the record': [
+      [STORED, { arbitration: last({ witness: OTHER }) }, { recorded: [] }, CHANGED],
+    ],
+    'that gives a casting vote logs it, and invalidates the record': [
+      [STORED, { arbitration: last(OWN_VOTE) }, { recorded: [] }, `casting-vote-given ${CHANGED}`],
+    ],
+    'does not log a casting vote that is unchanged, or given for a shutdown': [
+      [STORED, { terms: OWN_VOTE, arbitration: last(OWN_VOTE) }, {}, CHANGED],
+      [STORED, { arbitration: last({ ...OWN_VOTE, departing: 'beta' }) }, {}, CHANGED],
+    ],
+    'logs the return to fencing only if there was a witness': [
+      [STORED, { arbitration: last({ witness: null }) }, { recorded: [] }, `arbitration-by-fencing ${CHANGED}`],
+      [STORED, { terms: { witness: null }, arbitration: last({ witness: null }) }, {}, CHANGED],
+    ],
+    'of a record with one member is a win': [
+      [
+        { kind: 'written', generation: 6, members: ['alpha'] },
+        {},
+        { generation: 6, recorded: ['alpha'] },
+        'witness-won',
+      ],
+    ],
+    'of a record with both members shows that the witness is ready, and never lowers the generation': [
+      [{ kind: 'written', generation: 4, members: BOTH.recorded }, {}, { generation: 5 }, 'witness-ready'],
+    ],
+    'of a renewal only raises the generation': [
+      [{ kind: 'renewed', generation: 6 }, {}, { generation: 6, ...BOTH }, ''],
+      [{ kind: 'renewed', generation: 4 }, {}, { generation: 5 }, ''],
+    ],
+    'of a foreign write is logged': [[{ kind: 'foreign-write', how: 'deleted' }, {}, {}, 'record-deleted']],
+    'counts the watchdog as fencing only while the peer is absent': [
+      [SILENT, { beta: 'lost' }, {}, 'self-fenced'],
+      [SILENT, { beta: 'pending' }, {}, 'self-fenced'],
+      [SILENT, { beta: 'joining' }, {}, ''],
+    ],
+  })((step, situation, arbitration, expected) => {
     const context = cluster({ terms: {}, ...situation });
     applyWitness(context, { type: 'witness', epoch: 'epoch', step });
     expect(context.state.arbitration).toMatchObject(arbitration);
@@ -230,14 +278,26 @@ const PROMISES = { alpha: WATCHDOG, beta: WATCHDOG };
 const LEAVING = { watchdogs: PROMISES, departing: 'beta' };
 const SURVIVING = { ...OWN_VOTE, watchdogs: { beta: WATCHDOG } };
 
-it.each<[Situation, string, boolean, Partial<Terms>, boolean]>([
-  [{ terms: LEAVING }, 'alpha beta', false, { watchdogs: PROMISES }, true],
-  [{ terms: LEAVING }, 'alpha', false, SURVIVING, false],
-  [{ terms: LEAVING }, 'alpha', true, OWN_VOTE, false],
-  [{ terms: { witness: null }, arbitration: changing({}, ['alpha']) }, 'alpha', true, OWN_VOTE, false],
-  [{ terms: { witness: null, departing: 'beta' }, more: witnessWith() }, 'alpha', false, { witness: null }, false],
-  [{ terms: { witness: null, departing: 'beta' } }, 'alpha beta', false, { witness: null, departing: 'beta' }, false],
-])('row %#: a new primary partition adapts the terms', (situation, members, isRecovery, terms, isRecordOutdated) => {
+rules<[Situation, string, boolean, Partial<Terms>, boolean]>({
+  'two nodes that meet again keep their promises, end a departure, and must write the record again': [
+    [{ terms: LEAVING }, 'alpha beta', false, { watchdogs: PROMISES }, true],
+  ],
+  'a lone survivor gets the casting vote, and is released from its own promise': [
+    [{ terms: LEAVING }, 'alpha', false, SURVIVING, false],
+  ],
+  'a recovered node relies on no promise, because its peer may have won and withdrawn it': [
+    [{ terms: LEAVING }, 'alpha', true, OWN_VOTE, false],
+  ],
+  'a recovered node uses the witness of a pending change, which must be stored again': [
+    [{ terms: { witness: null }, arbitration: changing({}, ['alpha']) }, 'alpha', true, OWN_VOTE, false],
+  ],
+  'a lone survivor gets no casting vote from terms without a witness': [
+    [{ terms: { witness: null, departing: 'beta' }, more: witnessWith() }, 'alpha', false, { witness: null }, false],
+  ],
+  'a new primary partition leaves the terms unchanged if no witness is configured or in use': [
+    [{ terms: { witness: null, departing: 'beta' } }, 'alpha beta', false, { witness: null, departing: 'beta' }, false],
+  ],
+})((situation, members, isRecovery, terms, isRecordOutdated) => {
   const context = cluster(situation);
   enterArbitration(context, members.split(' '), isRecovery);
   expect(context.state.arbitration?.terms).toEqual(termsOf(terms));
@@ -251,17 +311,23 @@ it('a node that has won and fenced keeps the fencing terms that its peer may fol
   expect(context.state.arbitration).toMatchObject({ terms: OWN_VOTE, ...changing({ witness: null }) });
 });
 
-it.each<[Situation, string | undefined, object | undefined]>([
-  [{}, undefined, undefined],
-  [
-    { more: witnessWith() },
-    undefined,
-    { cluster: expect.stringMatching(/^\w{64}$/), generation: 0, terms: FENCING_TERMS },
+rules<[Situation, string | undefined, object | undefined]>({
+  'a cluster that never had a witness has no terms': [[{}, undefined, undefined]],
+  'the first witness creates an identity, and begins with fencing terms': [
+    [
+      { more: witnessWith() },
+      undefined,
+      { cluster: expect.stringMatching(/^\w{64}$/), generation: 0, terms: FENCING_TERMS },
+    ],
   ],
-  [{ more: witnessWith() }, 'restored', { cluster: 'restored' }],
-  [{ terms: {} }, 'restored', { cluster: 'ours', terms: termsOf() }],
-  [{ terms: {}, nodeCount: 3 }, 'restored', { cluster: 'ours', generation: 5, terms: FENCING_TERMS, recorded: [] }],
-])('row %#: the terms begin with a witness, and end with the pair of nodes', (situation, witnessIdentity, expected) => {
+  'a restored identity is used only if the cluster has none': [
+    [{ more: witnessWith() }, 'restored', { cluster: 'restored' }],
+    [{ terms: {} }, 'restored', { cluster: 'ours', terms: termsOf() }],
+  ],
+  'a third node ends the terms, but not the identity or the generation': [
+    [{ terms: {}, nodeCount: 3 }, 'restored', { cluster: 'ours', generation: 5, terms: FENCING_TERMS, recorded: [] }],
+  ],
+})((situation, witnessIdentity, expected) => {
   const context = cluster(situation);
   configureArbitration(context, context.configuration, { commandId: '', at: '', witnessIdentity } as Proposal);
   expect({ arbitration: context.state.arbitration }).toMatchObject({ arbitration: expected });

@@ -40,17 +40,17 @@ it('makes the cluster healthy, stays visible, survives restarts of the managers,
   expect(verdictOf(scene)).toMatchObject({ state: 'no-redundancy', problems: [{ id, acknowledgment: null }] });
 });
 
-it.each([UNFENCED, spreadOut(PINNED)])(
-  'survives a power failure of all nodes directly after the reply (%#)',
-  (options) => {
-    const scene = Scene.started(options);
-    acknowledgeFirst(scene);
-    scene.kill(...scene.cluster.hosts.map(({ name }) => name));
-    scene.boot();
-    scene.settle();
-    expect(verdictOf(scene)).toMatchObject({ severity: 'ok', problems: [{}] });
-  },
-);
+it.each([
+  ['missing fencing', UNFENCED],
+  ['a pinned resource', spreadOut(PINNED)],
+])('survives a power failure of all nodes directly after the reply, for %s', (_, options) => {
+  const scene = Scene.started(options);
+  acknowledgeFirst(scene);
+  scene.kill(...scene.cluster.hosts.map(({ name }) => name));
+  scene.boot();
+  scene.settle();
+  expect(verdictOf(scene)).toMatchObject({ severity: 'ok', problems: [{}] });
+});
 
 type Act = (scene: Scene) => unknown;
 
