@@ -413,6 +413,7 @@ export class ManagerCore {
     this.#submissions.takeTimer(id, this.#effects);
     this.#unsent.takeTimer(id, this.#effects);
     this.#reports.reach.takeTimer(id);
+    this.#reports.probes.takeTimer(id);
     this.#checkpoint.takeTimer(id, this.#nowMs, this.#effects);
     if (this.#writeHold.takeTimer(id, this.#effects)) this.#noteChange();
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();

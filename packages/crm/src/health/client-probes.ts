@@ -25,7 +25,7 @@ export interface ProbeComparison {
 
 /** Returns how the probes contradict the resources, which are all running or not, or `null` if they do not. */
 export function compareProbes(state: ClusterState, service: string, isRunning: boolean): ProbeComparison | null {
-  const reports = state.alerting.probes.filter(({ node }) => isNodeOnline(state, node));
+  const reports = state.probes.filter(({ node }) => isNodeOnline(state, node));
   const silentOn = reports.filter(({ silent }) => silent.includes(service)).map(({ node }) => node);
   const isAnswered = reports.some(({ answered }) => answered.includes(service));
   if (isRunning ? silentOn.length === 0 : !isAnswered || silentOn.length > 0) return null;

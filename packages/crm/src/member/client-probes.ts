@@ -1,10 +1,14 @@
 /** Keeps the results of this node's client probes: reports them to the other members, and measures outages with them. */
 
+import { serviceLayout } from '@nyx/config';
 import type { Effects, InputOf } from '../effects.ts';
+import { FINDING_DELAY_MS } from '../health/client-probes.ts';
 import type { Replica } from '../replicated/replica.ts';
+import { instancesOfTops } from '../scheduling/avoided-nodes.ts';
 
 /** More than one incident of a flapping service produces. */
 const GAPS_MAX = 100;
+const SILENCE_TIMER = 'client-probes/silence/';
 
 interface Probe {
   readonly address: string;
@@ -18,6 +22,8 @@ export class ClientProbes {
   readonly #self: string;
   readonly #replica: Replica;
   readonly #probes = new Map<string, Probe>();
+  /** The services that are silent and not being started, and whether that has lasted. */
+  #silences = new Map<string, boolean>();
   #sent = '';
 
   constructor(self: string, replica: Replica) {
@@ -48,15 +54,44 @@ export class ClientProbes {
   /** Corrects this node's recorded results after every step. A report that is in transit is not repeated in its epoch. */
   follow(effects: Effects): void {
     const { inSync, state, epoch } = this.#replica;
-    if (!inSync || (this.#probes.size === 0 && state.alerting.probes.length === 0)) return;
+    if (!inSync || (this.#probes.size === 0 && state.probes.length === 0)) return;
     const having = (isAnswered: boolean): string[] =>
       [...this.#probes.keys()].filter((service) => this.#current(service)?.isAnswered === isAnswered);
     const [answered, silent] = [having(true), having(false)];
-    const recorded = state.alerting.probes.find(({ node }) => node === this.#self) ?? { answered: [], silent: [] };
-    const isRecorded = `${recorded.answered} ${recorded.silent}` === `${answered} ${silent}`;
-    const report = isRecorded ? '' : `${epoch} ${answered} ${silent}`;
-    if (report !== '' && report !== this.#sent) effects.send.push({ type: 'probed', answered, silent });
+    const longSilent = this.#followSilences(silent, effects);
+    const recorded = state.probes.find(({ node }) => node === this.#self) ?? {
+      answered: [],
+      silent: [],
+      longSilent: [],
+    };
+    const results = `${answered} ${silent} ${longSilent}`;
+    const isRecorded = `${recorded.answered} ${recorded.silent} ${recorded.longSilent}` === results;
+    const report = isRecorded ? '' : `${epoch} ${results}`;
+    if (report !== '' && report !== this.#sent) effects.send.push({ type: 'probed', answered, silent, longSilent });
     this.#sent = report;
+  }
+
+  takeTimer(id: string): void {
+    for (const service of this.#silences.keys()) if (id === SILENCE_TIMER + service) this.#silences.set(service, true);
+  }
+
+  /** Returns the services whose silence has lasted. */
+  #followSilences(silent: readonly string[], effects: Effects): readonly string[] {
+    const before = this.#silences;
+    const services = silent.filter((service) => !this.#isStarting(service));
+    this.#silences = new Map(services.map((service) => [service, before.get(service) ?? false]));
+    for (const service of services.filter((each) => !before.has(each)))
+      effects.timers.push({ type: 'arm', id: SILENCE_TIMER + service, delayMs: FINDING_DELAY_MS.unanswered });
+    return services.filter((service) => before.get(service));
+  }
+
+  #isStarting(service: string): boolean {
+    const { state, configuration } = this.#replica;
+    if (!configuration) return false;
+    const parts = serviceLayout(configuration).services.find(({ id }) => id === service)?.parts ?? [];
+    return instancesOfTops({ state, configuration }, parts).some((each) =>
+      ['starting', 'promoting'].includes(each.state),
+    );
   }
 
   /** The result of an address that is no longer configured says nothing about the service. */

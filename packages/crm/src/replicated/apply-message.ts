@@ -53,7 +53,7 @@ import {
 import { decideRestart, followRestarts } from './apply/commands/restarts.ts';
 import { acceptUnchanged, changesNothing } from './apply/commands/unchanged.ts';
 import type { ApplyContext, CommandContext, CommandMessage, CommandOf, RequestOutcome } from './apply/context.ts';
-import { applyAlertsDelivered, applyIncidentUpdate, applyProbed, queueAlerts } from './apply/incident-alerts.ts';
+import { applyAlertsDelivered, applyIncidentUpdate, queueAlerts } from './apply/incident-alerts.ts';
 import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
 import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
@@ -62,6 +62,7 @@ import { noteSent, probeAfterSenders, sendersIn } from './apply/instances/migrat
 import { applyReport, applyResult } from './apply/instances/results.ts';
 import { applyRetry } from './apply/instances/retries.ts';
 import { applyWitness } from './apply/nodes/arbitration.ts';
+import { applyProbed } from './apply/nodes/client-probes.ts';
 import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './apply/nodes/device-checks.ts';
 import { applyFencing } from './apply/nodes/fencing.ts';
 import { applyCaughtUp } from './apply/nodes/manager-restart.ts';
@@ -93,7 +94,7 @@ export function applyMessage(context: ApplyContext, body: OrderedBody): void {
 function handle(context: ApplyContext, body: OrderedBody): void {
   // These messages are about the replicas, not about the cluster.
   if (body.type === 'digest' || body.type === 'resync') return;
-  if (body.type === 'incidents') context.state.minorRevisions.alerts += 1;
+  if (['incidents', 'alerts-delivered', 'probed'].includes(body.type)) context.state.minorRevisions.alerts += 1;
   if (!isAdmitted(context, body)) {
     // The message still counts as a revision, so that the DC plans again instead of waiting for its effect.
     context.state.revision += 1;

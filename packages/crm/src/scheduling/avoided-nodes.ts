@@ -18,7 +18,7 @@ import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { isFit, isUnfit, isUnlaunchable } from '../replicated/state/fitness.ts';
 import { type Instance, instancesOf } from '../replicated/state/instance.ts';
 import { mayBePromotedAt, mayRun } from '../replicated/state/instance-queries.ts';
-import { probeResultOf } from '../replicated/state/probe-results.ts';
+import { isLongSilent, probeResultOf } from '../replicated/state/probe-results.ts';
 
 /** Returns the model in which unfit nodes get no further services, unless a service would then stay down. */
 export function withAvoidedNodes(cluster: ConfiguredState, model: ClusterModel): ClusterModel {
@@ -60,13 +60,12 @@ function isHeldOn(cluster: ConfiguredState, top: string, node: string): boolean 
     const held = instances.filter((instance) => hasServingRole(cluster, instance));
     if (held.length === 0) return false;
     if (probeResultOf(state, id) !== 'silent' || held.some((instance) => isUnlaunchable(state, instance))) return true;
-    // Monitors can succeed on a failed disk while clients get no answer. The finding ends with the first stop of the move.
-    const isConfirmed = state.alerting.probeFindings.some(({ service }) => service === id);
+    // Monitors can succeed on a failed disk while clients get no answer. A move that has begun is completed.
     const isStopping = ({ resource, state: current }: Instance): boolean =>
       current === 'stopping' ||
       (current === 'stopped' &&
         state.transition.stopped.some((each) => each.resource === resource && each.node === node));
-    return !isConfirmed && !instances.some(isStopping);
+    return !isLongSilent(state, id) && !instances.some(isStopping);
   });
 }
 

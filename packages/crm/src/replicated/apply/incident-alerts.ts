@@ -1,7 +1,7 @@
 /** Applies the DC's updates to service incidents, and tracks the alerts that have not been delivered yet. */
 
 import type { MessageOf, Summary } from '../messages/messages.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import {
   ALERT_MAX_AGE_MS,
   alertedElsewhere,
@@ -34,12 +34,6 @@ export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'in
   for (const { event, ...about } of update.entries) writeEntry(state, writer, { ...about, ...event });
 }
 
-export function applyProbed({ state, sender }: ApplyContext, { answered, silent }: MessageOf<'probed'>): void {
-  state.minorRevisions.alerts += 1;
-  const others = state.alerting.probes.filter(({ node }) => node !== sender && findNode(state, node));
-  state.alerting.probes = [...others, { node: sender, answered, silent }];
-}
-
 /** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */
 export function endAcknowledgments({ state, writer }: ApplyContext, ids: readonly string[]): void {
   const known = state.alerting.acknowledgments;
@@ -49,7 +43,6 @@ export function endAcknowledgments({ state, writer }: ApplyContext, ids: readonl
 }
 
 export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: MessageOf<'alerts-delivered'>): void {
-  state.minorRevisions.alerts += 1;
   state.alerting.pendingAlerts = state.alerting.pendingAlerts.filter((pending) => !hasAlert(deliveries, pending));
 }
 

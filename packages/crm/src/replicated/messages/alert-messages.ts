@@ -54,7 +54,12 @@ export const ConfirmedFinding = ReadonlyFields({ service: Name, finding: ProbeFi
 export type ConfirmedFinding = Static<typeof ConfirmedFinding>;
 
 /** The services whose client probes get responses on one node, and those whose probes do not. */
-export const PROBE_RESULTS = { answered: ReadonlyList(Name), silent: ReadonlyList(Name) };
+export const PROBE_RESULTS = {
+  answered: ReadonlyList(Name),
+  silent: ReadonlyList(Name),
+  /** Those of `silent` that have had some seconds to answer since their last start. */
+  longSilent: ReadonlyList(Name),
+};
 
 /** Replaces the sender's probe results. */
 export const Probed = Type.Object({ type: Type.Literal('probed'), ...PROBE_RESULTS });

@@ -321,8 +321,6 @@ const AlertingState = Informational(
   Type.Object({
     /** The current outages, and the problems for which alerts have been or will be sent; see `alerts/`. */
     incidents: ReadonlyList(ServiceIncident),
-    /** The latest results of each node's client probes. */
-    probes: ReadonlyList(ReadonlyFields({ node: Text, ...PROBE_RESULTS })),
     probeFindings: ReadonlyList(ConfirmedFinding),
     /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
     takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
@@ -349,6 +347,8 @@ export const ClusterState = Type.Object({
   arbitration: Type.Optional(Arbitration),
   transition: Transition,
   alerting: AlertingState,
+  /** The latest results of each node's client probes. Decisions about unfit nodes read them. */
+  probes: ReadonlyList(ReadonlyFields({ node: Text, ...PROBE_RESULTS })),
   /** The attributes that agents have written. Each change replaces the whole array. */
   agentAttributes: ReadonlyList(AgentAttribute),
   /** Oldest first. They are committed in order. */
@@ -435,7 +435,6 @@ export function emptyState(): ClusterState {
     transition: noTransition(),
     alerting: {
       incidents: [],
-      probes: [],
       probeFindings: [],
       takeoverGaps: null,
       successors: [],
@@ -443,6 +442,7 @@ export function emptyState(): ClusterState {
       pendingAlerts: [],
       alertedSeq: 0,
     },
+    probes: [],
     agentAttributes: [],
     proposals: [],
     divergences: [],

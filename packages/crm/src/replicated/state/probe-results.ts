@@ -4,7 +4,11 @@ import { type ClusterState, isNodeOnline } from './cluster-state.ts';
 
 /** `answered` if any node gets responses, `silent` if no node that probes does, and `null` if no node has a result. */
 export function probeResultOf(state: ClusterState, service: string): 'answered' | 'silent' | null {
-  const reports = state.alerting.probes.filter(({ node }) => isNodeOnline(state, node));
+  const reports = state.probes.filter(({ node }) => isNodeOnline(state, node));
   if (reports.some(({ answered }) => answered.includes(service))) return 'answered';
   return reports.some(({ silent }) => silent.includes(service)) ? 'silent' : null;
 }
+
+/** Whether an online node has had no response for longer than the service needs after a start. */
+export const isLongSilent = (state: ClusterState, service: string): boolean =>
+  state.probes.some(({ node, longSilent }) => longSilent.includes(service) && isNodeOnline(state, node));

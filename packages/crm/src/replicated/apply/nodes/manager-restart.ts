@@ -84,7 +84,7 @@ export function beginFromDisk(state: ClusterState): void {
   state.transition = noTransition();
   state.blocked = [];
   state.alerting.takeoverGaps = null;
-  state.alerting.probes = [];
+  state.probes = [];
   state.dc = null;
   state.transition.ranBefore = [...new Set(state.instances.filter(mayRun).map(({ resource }) => resource))];
   noteStateFromDisk(state);
