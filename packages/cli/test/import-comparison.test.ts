@@ -87,6 +87,14 @@ describe.skipIf(!existsSync('/usr/sbin/crm_simulate'))('with crm_simulate', () =
     );
   });
 
+  it('compares all cases if a node event cuts the output short, as in Pacemaker 3.0.0', async () => {
+    const program = programThat(`case "$*" in
+      *--node-*) /usr/sbin/crm_simulate "$@" >/dev/null && echo '<pacemaker-result><modifications/></pacemaker-result>' ;;
+      *) exec /usr/sbin/crm_simulate "$@" ;;
+    esac`);
+    expect(await reportOf({ program })).toMatch(new RegExp(`In 3 simulated cases.*${SAME}`));
+  });
+
   it('finds a rule that Nyx reads differently', async () => {
     const report = await reportOf({ constraints: OFFICE_HOURS, zone: 'UTC' });
     expect(report).toContain('now: app: alpha with Nyx, nowhere with Pacemaker');
@@ -114,6 +122,10 @@ it.each<[string, () => Scene]>([
   expect(report).toContain('Placement was not compared with Pacemaker');
   expect(report).toContain(problem);
   expect(report).not.toMatch(new RegExp(`${SAME}|geheim`));
+});
+
+it('says first that fencing is disabled', async () => {
+  expect(await reportOf({ program: join(bed.directory, 'missing') })).toMatch(/^.*\n\nRisks\n {2}Fencing is disabled/);
 });
 
 it('gives crm_simulate no password in its arguments, and a private directory that is removed afterward', async () => {

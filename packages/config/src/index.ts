@@ -49,6 +49,7 @@ export type {
   WrittenMeta,
 } from './model/cluster-configuration.ts';
 export { SCORE_INFINITY } from './model/cluster-configuration.ts';
+export { dataResources } from './model/data-resources.ts';
 export {
   DEFAULT_KEY_FILE,
   DEFAULTS,
@@ -57,6 +58,7 @@ export {
   MULTICAST_TTL,
   PORTS,
   PREFERENCE_SCORE,
+  UNFENCED_GRACE_PERIOD_MS,
   WATCHDOG_DEVICE,
   WATCHDOG_TIMEOUT_MS,
 } from './model/defaults.ts';
@@ -73,7 +75,7 @@ export * from './model/fence-devices.ts';
 export { type FloatingAddress, floatingAddresses } from './model/floating-addresses.ts';
 export { type HostIdentity, nodeNamedLike, nodeOfHost } from './model/host-identity.ts';
 export * from './model/instances.ts';
-export { isInNetwork, isMulticastGroup, parseAddress, parseNetwork } from './model/ip-address.ts';
+export { isInNetwork, isLoopback, isMulticastGroup, parseAddress, parseNetwork } from './model/ip-address.ts';
 export { LIMITS } from './model/limits.ts';
 export { isHostName, linkNames, withLinkAddresses } from './model/link-names.ts';
 export { isListenAddress, listenAddresses } from './model/listen-addresses.ts';

@@ -8,7 +8,7 @@ import { agentUses, checkAgents } from './checks/agents.ts';
 import { checkAlerts, checkClients } from './checks/alerts.ts';
 import type { CheckContext } from './checks/check-context.ts';
 import { checkConstraints } from './checks/constraints.ts';
-import { checkDeviceDefects, checkFencing } from './checks/fencing.ts';
+import { checkDeviceDefects, checkFencing, checkUnfencedData } from './checks/fencing.ts';
 import { checkFloatingAddresses } from './checks/floating-addresses.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
@@ -65,8 +65,8 @@ export function readConfiguration(
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
  * reports unsafe fence devices, unsafe `requires` values, invalid floating addresses, probes that would fail, unknown
- * time zones and redacted values. A committed configuration is never read this way, because a cluster must keep a
- * configuration that an earlier release accepted.
+ * time zones, redacted values and data without fencing. A committed configuration is never read this way, because a
+ * cluster must keep a configuration that an earlier release accepted.
  */
 export function readNewConfiguration(
   document: string | Uint8Array,
@@ -81,6 +81,7 @@ export function readNewConfiguration(
     checkProbeDaemons,
     checkRequirements,
     checkTimeZone,
+    checkUnfencedData,
     checkOnThisHost,
   ];
   return readWith(checks, document, origin, surroundings);

@@ -449,6 +449,7 @@ const withoutWitness: fc.Arbitrary<ClusterConfiguration> = skeleton.chain((shape
           startFailureIsFatal: fc.boolean(),
           concurrentStarts: between(1, 256),
           fencingGracePeriodMs: fc.option(between(0, 600_000)),
+          acceptsDataLoss: fc.boolean(),
           withoutQuorum: fc.constantFrom('stop', 'freeze', 'demote', 'ignore'),
         }),
       )

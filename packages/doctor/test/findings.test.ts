@@ -213,6 +213,14 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'heartbeats-filtered': ({ alpha }) => {
     of(alpha.ring?.links ?? null, 1).isUp = false;
   },
+  'loopback-link': ({ alpha, beta }) => {
+    for (const [index, { links, peers, ring }] of [alpha, beta].entries()) {
+      of(links, 1).address = `127.0.0.${1 + index}`;
+      Object.assign(of(peers, 1), { address: `127.0.0.${2 - index}`, longestPacket: 1000 });
+      of(ring?.links ?? null, 1).isUp = false;
+    }
+    of(beta.links, 1).interface = null;
+  },
   'link-dead': ({ alpha, beta }) => {
     of(alpha.ring?.links ?? null, 1).isUp = false;
     for (const { peers } of [alpha, beta]) Object.assign(of(peers, 1), { answers: false, longestPacket: null });

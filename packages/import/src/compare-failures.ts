@@ -104,8 +104,9 @@ async function settlePacemaker(
   const hasWork = section('transition')?.children.some(
     ({ name }) => name === 'rsc_action' || name === 'fencing_action',
   );
-  if (hasWork && left > 1) return settlePacemaker(simulate, cib, {}, left - 1);
   const status = section('revised_cluster_status');
+  // After a node event, Pacemaker 3.0.0 saves the result of the transition but prints neither it nor the transition.
+  if ((hasWork || !status) && left > 1) return settlePacemaker(simulate, cib, {}, left - 1);
   if (!status) throw new NyxError('NYX_CLI_PACEMAKER_FAILED', 'crm_simulate printed no cluster status.');
   return { cib, status };
 }

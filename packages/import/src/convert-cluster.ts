@@ -6,16 +6,17 @@
 import type { ClusterConfiguration, NodeConfiguration } from '@nyx/config';
 import { DEFAULT_KEY_FILE, DEFAULTS, LIMITS, mayMigrate, PORTS, placedPrimitives } from '@nyx/config';
 import { hasSecret, nodeId, nodeName } from '@nyx/foundation';
-import { type ClusterModel, type ResourceModel, withPresentSettings, type XmlElement } from '@nyx/scheduler';
+import { type ClusterModel, type ResourceModel, readCib, withPresentSettings, type XmlElement } from '@nyx/scheduler';
 import { convertAlerts } from './convert-alerts.ts';
 import { convertConstraints } from './convert-constraints.ts';
 import { convertCorosync, listedNode, type MembershipSettings } from './convert-corosync.ts';
 import { convertFencing, withoutFenceDevices } from './convert-fencing.ts';
 import { convertMeta, convertResource, convertWhen, flagOf, type ResourceConversion } from './convert-resources.ts';
 import { type CorosyncConf, valueAt } from './corosync-conf.ts';
+import { type DrbdBan, holderOf, isDrbdBan, judgeDrbdBan } from './drbd-bans.ts';
 import { changed, Decisions } from './findings.ts';
 import { idsWithin, usableNames } from './names.ts';
-import { withNodeAddresses } from './node-addresses.ts';
+import { withNodeAddresses, withoutLoopbackLinks } from './node-addresses.ts';
 import { isFixedByImport } from './verdicts.ts';
 
 export interface ConvertedCluster extends Pick<ResourceConversion, 'nameOf' | 'nodeNameOf'> {
@@ -35,6 +36,16 @@ const UNKNOWN_ADDRESS = '0.0.0.0';
 
 const NODE_ID_MAX = 65_535;
 
+export interface ConversionOptions {
+  readonly written?: XmlElement | undefined;
+  readonly beside?: boolean;
+  readonly addresses?: ReadonlyMap<string, string> | undefined;
+  /** The caller turns {@link drbdBansIn} into promotion claims, so they do not block the import. */
+  readonly carriesDrbdBans?: boolean;
+  /** The operator's consent to replicated or shared data without fencing. */
+  readonly acceptsDataLoss?: boolean;
+}
+
 /**
  * Converts the cluster. `beside` means that Nyx will start while Pacemaker is still running. `written` is the CIB's
  * `configuration` element, which also has the settings that the scheduler model omits.
@@ -46,17 +57,15 @@ export function convertCluster(
     written,
     beside = false,
     addresses = new Map(),
-  }: {
-    readonly written?: XmlElement | undefined;
-    readonly beside?: boolean;
-    readonly addresses?: ReadonlyMap<string, string> | undefined;
-  } = {},
+    carriesDrbdBans = false,
+    acceptsDataLoss = false,
+  }: ConversionOptions = {},
 ): ConvertedCluster {
   const model = withPresentSettings(given, isFixedByImport);
   const decisions = new Decisions();
   const secrets = new Map<string, string>();
   const members = model.nodes.filter(({ kind }) => kind !== 'ping');
-  const corosync = withNodeAddresses(conf, members, addresses, decisions);
+  const corosync = withNodeAddresses(withoutLoopbackLinks(conf, decisions), members, addresses, decisions);
   const conversion = { ...namesIn(model, members, decisions), decisions, parameter: secretsInto(secrets) };
   const nodes = members.map((node, index) => convertNode(node, index, conversion.nodeNameOf, corosync));
   const membership = convertCorosync({ corosync, members, options: model.options, written, beside, decisions });
@@ -76,9 +85,14 @@ export function convertCluster(
       },
       decisions,
     },
-    model.constraints,
+    { ...model.constraints, locations: model.constraints.locations.filter((each) => !isDrbdBan(each)) },
   );
-  const defaults = { ...configuration.defaults, concurrentStarts: convertJobLimits(written, configuration) };
+  for (const ban of bansOf(model, conversion)) decisions.set(ban.id, judgeDrbdBan(ban, carriesDrbdBans));
+  const defaults = {
+    ...configuration.defaults,
+    acceptsDataLoss,
+    concurrentStarts: convertJobLimits(written, configuration),
+  };
   return {
     configuration: { ...configuration, defaults, constraints, alerts: convertAlerts(conversion, written) },
     nameOf: conversion.nameOf,
@@ -88,6 +102,18 @@ export function convertCluster(
     withoutLinks: nodes.filter(({ links }) => links.includes(UNKNOWN_ADDRESS)).map(({ name }) => name),
   };
 }
+
+/** Returns DRBD's temporary bans in a CIB. Throws `NYX_SCHEDULER_INVALID_CIB` if it cannot be parsed. */
+export function drbdBansIn(cib: string): readonly DrbdBan[] {
+  const model = readCib(cib, { nowMs: 0, omitsUnsupported: true });
+  return bansOf(model, namesIn(model, model.nodes, new Decisions()));
+}
+
+const bansOf = (model: ClusterModel, { nameOf, nodeNameOf }: ReturnType<typeof namesIn>): readonly DrbdBan[] =>
+  model.constraints.locations.filter(isDrbdBan).map((ban) => {
+    const holder = model.nodes.find(({ name }) => name.toLowerCase() === holderOf(ban)?.toLowerCase());
+    return { id: ban.id, resource: nameOf(ban.resource), holder: holder ? nodeNameOf(holder.name) : null };
+  });
 
 /** Assigns valid Nyx names to nodes and resources. */
 function namesIn(

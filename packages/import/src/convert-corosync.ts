@@ -4,7 +4,7 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import { FENCING_GRACE_PERIOD_MS, WATCHDOG_DEVICE, WATCHDOG_TIMEOUT_MS } from '@nyx/config';
+import { WATCHDOG_DEVICE, WATCHDOG_TIMEOUT_MS } from '@nyx/config';
 import { formatDuration } from '@nyx/foundation';
 import type { ClusterModel, XmlElement } from '@nyx/scheduler';
 import { convertTransport } from './convert-transport.ts';
@@ -70,7 +70,7 @@ export function convertCorosync(conversion: CorosyncConversion): MembershipSetti
 
 /**
  * Converts Corosync's timeouts to Nyx's timing and fencing grace period, so that the cluster tolerates equally long
- * network outages.
+ * network outages. That includes Corosync's defaults: the site's network has only been proven with those.
  *
  * Corosync keeps an unreachable node in the membership for the token timeout, and Pacemaker fences it after the
  * consensus timeout has also passed. Raising only `fencing-grace-period` would not be equivalent: a node would lose
@@ -78,6 +78,7 @@ export function convertCorosync(conversion: CorosyncConversion): MembershipSetti
  */
 function convertTiming({
   corosync,
+  options,
   decisions,
 }: CorosyncConversion): Pick<MembershipSettings, 'timing' | 'fencingGracePeriodMs'> {
   const [token, coefficient, consensus] = TIMING_PATHS.map((path) => {
@@ -85,25 +86,22 @@ function convertTiming({
     return /^\d+$/.test(value) ? Number(value) : undefined;
   });
   const unchanged = { timing: { profile: 'default', values: {} }, fencingGracePeriodMs: null } as const;
-  if (token === undefined && coefficient === undefined && consensus === undefined) {
-    const gracePeriod = formatDuration(FENCING_GRACE_PERIOD_MS.default);
-    const reason = `no token timeout is set, so Nyx uses its default \`timing\` and fences an unreachable node after ${gracePeriod}, sooner than Corosync`;
-    decisions.set('corosync totem', changed(reason));
-    return unchanged;
-  }
+  if (corosync.entries.length === 0) return unchanged;
   const growthMs = Math.max(0, corosync.nodes.length - 2) * (coefficient ?? TOKEN_COEFFICIENT_MS);
   const tokenMs = Math.max(TOKEN_MIN_MS, (token ?? TOKEN_MS) + growthMs);
   const consensusMs = Math.max(consensus ?? 0, Math.ceil(CONSENSUS_PER_TOKEN * tokenMs));
   const gracePeriodMs = tokenMs + consensusMs;
   const fits = gracePeriodMs <= GRACE_PERIOD_MAX_MS;
+  const reaction = options.fencingEnabled ? 'fences it' : 'takes over from it without fencing';
   const judgement = fits
     ? changed(
-        `Nyx suspects an unreachable node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(gracePeriodMs)} (\`fencing-grace-period\`)`,
+        `as with Corosync's timeouts, Nyx suspects an unreachable node after ${formatDuration(tokenMs)} (\`timing\`) and ${reaction} after ${formatDuration(gracePeriodMs)} (\`fencing-grace-period\`)`,
       )
     : blocking(
         `token and consensus together exceed Nyx's limit of ${formatDuration(GRACE_PERIOD_MAX_MS)}. Lower these timeouts`,
       );
   for (const path of TIMING_PATHS) decisions.set(`corosync ${path}`, judgement);
+  if ((token ?? coefficient ?? consensus) === undefined) decisions.set('corosync totem', judgement);
   if (!fits) return unchanged;
   const values = { suspicionTimeoutMs: tokenMs, tokenTimeoutMs: tokenMs, consensusTimeoutMs: consensusMs };
   return { timing: { profile: 'default', values }, fencingGracePeriodMs: gracePeriodMs };

@@ -19,14 +19,15 @@ import { type ClusterModel, parseXml, readCib, withSharedNames } from '@nyx/sche
 import { type Account, accountFor } from './account.ts';
 import { besidePacemaker, withManagement } from './beside.ts';
 import type { ComparedClusters } from './compare-failures.ts';
-import { type ConvertedCluster, convertCluster } from './convert-cluster.ts';
+import { type ConversionOptions, type ConvertedCluster, convertCluster } from './convert-cluster.ts';
 import { listedNode } from './convert-corosync.ts';
 import { fenceDevicesIn, withoutFenceDevices } from './convert-fencing.ts';
 import { withoutAgentPath } from './convert-resources.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
+import { type HostFindings, type Risk, risksOf } from './risks.ts';
 import { convertTimeZone, type PacemakerTimeZone } from './time-rules.ts';
 
-export interface ImportInput {
+export interface ImportInput extends Pick<ConversionOptions, 'carriesDrbdBans' | 'acceptsDataLoss'> {
   /** The CIB as XML. */
   readonly cib: string;
   /** The content of corosync.conf, which has the node addresses, or `null` if it is not available. */
@@ -38,6 +39,8 @@ export interface ImportInput {
   readonly nowMs: number;
   /** Defaults to an assumed UTC. */
   readonly timeZone?: PacemakerTimeZone;
+  /** Absent if the CIB comes from a file. */
+  readonly host?: HostFindings | undefined;
 }
 
 export interface ImportedCluster {
@@ -52,6 +55,7 @@ export interface ImportedCluster {
   /** Secret values by name. Each must be stored in /etc/nyx/secrets on every node. */
   readonly secrets: ReadonlyMap<string, string>;
   readonly account: Account;
+  readonly risks: readonly Risk[];
   /** The time zone of the imported rules, or `null` if none depends on one. */
   readonly timeZone: PacemakerTimeZone | null;
   /** The input of `compareFailures`, or `null` if the generated configuration is invalid. */
@@ -68,12 +72,12 @@ export function hostNamesToImport({ cib, corosync }: Pick<ImportInput, 'cib' | '
 
 /** Imports the cluster. Throws `NYX_SCHEDULER_INVALID_CIB` if the CIB cannot be parsed. */
 export function importCluster(input: ImportInput): ImportedCluster {
-  const { cib, corosync, addresses, beside, nowMs, timeZone: zone = { name: 'UTC', isAssumed: true } } = input;
+  const { cib, corosync, beside, nowMs, timeZone: zone = { name: 'UTC', isAssumed: true } } = input;
   // The account below names bundles, remote nodes and guest nodes as blockers, together with all other findings.
   const model = readCib(cib, { nowMs, timeZone: zone.name, omitsUnsupported: true });
   const configuration = parseXml(cib).children.find(({ name }) => name === 'configuration');
   const conf = readCorosyncConf(corosync ?? '');
-  const converted = convertCluster(model, conf, { written: configuration, beside, addresses });
+  const converted = convertCluster(model, conf, { ...input, written: configuration });
   const timeZone = convertTimeZone(configuration, zone, converted.decisions);
   const account = accountFor(configuration, conf, converted.decisions);
   const lacksCorosync = conf.entries.length === 0;
@@ -102,6 +106,7 @@ export function importCluster(input: ImportInput): ImportedCluster {
     lacksCorosync,
     secrets: converted.secrets,
     account,
+    risks: risksOf(converted.configuration, conf, input.host),
     timeZone,
     compared: imported ? { cib, nodes: model.nodes, imported, nameOf, nodeNameOf } : null,
   };

@@ -2,6 +2,9 @@
 export type { Account, Finding } from './account.ts';
 export { withManagement } from './beside.ts';
 export { compareFailures, type FailureComparison, type SimulateTransition } from './compare-failures.ts';
+export { drbdBansIn } from './convert-cluster.ts';
+export type { DrbdBan } from './drbd-bans.ts';
 export { type HandOverInput, handOverObstacles, importObstacles, isInMaintenance } from './hand-over.ts';
 export { hostNamesToImport, type ImportedCluster, type ImportInput, importCluster } from './import-cluster.ts';
+export type { HostFindings, Risk } from './risks.ts';
 export type { PacemakerTimeZone } from './time-rules.ts';

@@ -1,14 +1,39 @@
 /** Finds each CIB node in the node list of `corosync.conf`, and replaces host names there with addresses. */
 
-import { isInNetwork, nodeNamedLike } from '@nyx/config';
+import { isInNetwork, isLoopback, nodeNamedLike } from '@nyx/config';
 import { listedInFull } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { listedNode } from './convert-corosync.ts';
 import type { CorosyncConf, CorosyncNode } from './corosync-conf.ts';
-import { changed, type Decisions } from './findings.ts';
+import { blocking, changed, type Decisions } from './findings.ts';
 
 type Member = ClusterModel['nodes'][number];
 type Addresses = ReadonlyMap<string, string>;
+
+const linkOf = (path: string): number => Number(/^nodelist\.node\.ring(\d)_addr$/.exec(path)?.[1] ?? -1);
+
+/** Returns Corosync's numbers of the links that cannot connect the hosts, because they have a loopback address. */
+export function loopbackLinks({ entries, nodes }: CorosyncConf): readonly number[] {
+  const links = entries
+    .filter(({ value }) => isLoopback(value) || value === 'localhost')
+    .map(({ path }) => linkOf(path));
+  return nodes.length < 2 ? [] : [...new Set(links)].filter((link) => link >= 0);
+}
+
+/** Omits the {@link loopbackLinks}, which would pass for redundancy. */
+export function withoutLoopbackLinks(corosync: CorosyncConf, decisions: Decisions): CorosyncConf {
+  const links = loopbackLinks(corosync);
+  const omitted = corosync.entries.filter(({ path }) => links.includes(linkOf(path)));
+  const nodes = corosync.nodes.map((node) => ({
+    ...node,
+    links: node.links.filter((address) => !omitted.some(({ value }) => value === address)),
+  }));
+  const judgement = nodes.some((node) => node.links.length > 0)
+    ? changed('the link is left out, because it has a loopback address')
+    : blocking('every link has a loopback address. Use addresses on a network between the hosts');
+  for (const { line } of omitted) decisions.set(`corosync line ${line}`, judgement);
+  return { entries: corosync.entries.filter((entry) => !omitted.includes(entry)), nodes };
+}
 
 /** Returns `corosync` with a node list that has the CIB's node names, and IP addresses as far as they are known. */
 export function withNodeAddresses(

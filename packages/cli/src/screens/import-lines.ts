@@ -1,11 +1,11 @@
-/** Formats the report of a Pacemaker import, with the blockers first. */
-import type { FailureComparison, Finding, ImportedCluster } from '@nyx/import';
+/** Formats the report of a Pacemaker import, with the risks and blockers first. */
+import type { FailureComparison, Finding, ImportedCluster, Risk } from '@nyx/import';
 import type { Styles } from '../terminal.ts';
 
 const LINES_SHOWN = 12;
 
 export function importLines(
-  { isComplete, account, validationErrors, lacksCorosync, secrets, timeZone }: ImportedCluster,
+  { isComplete, account, risks, validationErrors, lacksCorosync, secrets, timeZone }: ImportedCluster,
   failures: FailureComparison | null,
   directory: string,
   styles: Styles,
@@ -27,6 +27,7 @@ export function importLines(
   const all = taken + changed + blocking;
   return [
     `${verdict} ${taken} of ${all} elements, attributes and keys were imported unchanged${below.length === 0 ? '' : `. Listed below: ${below.join(', ')}`}.`,
+    ...riskLines(risks, styles),
     ...findingLines('Blocking', account.findings, 'blocking', styles),
     ...(lacksCorosync
       ? [
@@ -49,6 +50,11 @@ export function importLines(
     ),
   ];
 }
+
+export const riskLines = (risks: readonly Risk[], { bold, bad }: Styles): readonly string[] =>
+  risks.length === 0
+    ? []
+    : ['', bold('Risks'), ...risks.flatMap(({ message, remedy }) => [`  ${bad(message)}`, `    ${remedy}`])];
 
 /** Formats the findings with one verdict, grouped by reason. */
 function findingLines(

@@ -7,7 +7,7 @@ nodes:
   alpha: { id: 1, links: [ 12.0.1.1, 10.77.1.1 ] }
   beta: { id: 2, links: [ 12.0.1.2, 10.77.1.2 ] }
 key: /etc/nyx/cluster.key
-timing: default
+timing: { profile: default, suspicion-timeout: 3s, token-timeout: 3s, consensus-timeout: 3600ms }
 quorum: { two-node: true, wait-for-all: true }
 fencing:
   fence-alpha:
@@ -52,6 +52,7 @@ defaults:
   migration-threshold: never
   failure-timeout: never
   when: { hours 22- and weekdays 6: { stickiness: 0 } }
+  fencing-grace-period: 6600ms
 alerts:
   log-events:
     to: ocf

@@ -1,9 +1,10 @@
 /** Validates fencing: it must be configured or explicitly disabled, and every node should have a fence device. */
-import { isNodeName, nearestWord, t } from '@nyx/foundation';
+import { isNodeName, listed, nearestWord, t } from '@nyx/foundation';
 import type { Place } from '../document/document-text.ts';
 import type { Path } from '../document/places.ts';
 import { listedNames, quoted } from '../document/text-forms.ts';
-import { fencing } from '../document/to-configuration.ts';
+import { fencing, toConfiguration } from '../document/to-configuration.ts';
+import { dataResources } from '../model/data-resources.ts';
 import { isTwoEqualNodes } from '../model/defaults.ts';
 import { deviceDefects } from '../model/fence-agents.ts';
 import type { DocumentValue } from '../schema/document-schema.ts';
@@ -67,6 +68,19 @@ export function checkDeviceDefects({ document, places, problems }: CheckContext)
   for (const [id, { problem, remedy }] of deviceDefects(devices)) {
     problems.report(places.key(['fencing', id]), { code: 'NYX_CONFIG_UNSAFE_FENCE_DEVICE', message: problem, remedy });
   }
+}
+
+/** Requires consent for replicated or shared data without fencing. Runs only on a document without errors. */
+export function checkUnfencedData({ document, places, problems }: CheckContext): void {
+  if (document.fencing !== 'unfenced' || problems.hasErrors()) return;
+  const configuration = toConfiguration(document as DocumentValue);
+  const resources = dataResources(configuration);
+  if (configuration.nodes.length < 2 || resources.length === 0 || configuration.defaults.acceptsDataLoss) return;
+  problems.report(places.value(['fencing']), {
+    code: 'NYX_CONFIG_UNFENCED_DATA',
+    message: t`without fencing, a network partition can destroy the data of ${listed(resources)}`,
+    remedy: t`Add fence devices or a witness. To accept the risk, write \`accept-data-loss: true\` under \`defaults\`.`,
+  });
 }
 
 /** Warns that the scheduler starts no resources while fencing is enabled but no fence device exists. */

@@ -1,7 +1,7 @@
 /** Validates nodes: unique IDs and addresses, matching links, quorum settings, and that this host is listed. */
 import { nearestWord, t } from '@nyx/foundation';
 import { listedNames, quoted } from '../document/text-forms.ts';
-import { parseAddress } from '../model/ip-address.ts';
+import { isLoopback, parseAddress } from '../model/ip-address.ts';
 import { type CheckContext, lineOf, pathName, readEntriesOf, readItems } from './check-context.ts';
 import { localNode } from './local-node.ts';
 
@@ -11,6 +11,7 @@ export function checkNodes(context: CheckContext): void {
   checkIds(context);
   checkAddresses(context);
   checkLinks(context);
+  checkLoopback(context);
   checkQuorum(context);
   checkHost(context);
 }
@@ -76,6 +77,25 @@ function checkLinks(context: CheckContext): void {
     }
     for (const [index, text] of readItems(links))
       checkFamily(context, [name, index, text], [firstName, expected[index]]);
+  }
+}
+
+/** This is only a warning, because the nodes of a test cluster can share one host. */
+function checkLoopback({ document, places, problems }: CheckContext): void {
+  const nodes = readEntriesOf(document.nodes);
+  if (nodes.length < 2) return;
+  const reported = new Set<number>();
+  for (const [name, { links }] of nodes) {
+    for (const [link, address] of readItems(links)) {
+      if (!isLoopback(address) || reported.has(link)) continue;
+      reported.add(link);
+      problems.report(places.value(['nodes', name, 'links', link]), {
+        severity: 'warning',
+        code: 'NYX_CONFIG_LOOPBACK_LINK',
+        message: t`link ${link} cannot connect two hosts, because ${address} is a loopback address`,
+        remedy: t`Give this link addresses on a network between the hosts, or remove it from each node's \`links\`.`,
+      });
+    }
   }
 }
 

@@ -246,6 +246,7 @@ const defaults = (value: NonNullable<DocumentValue['defaults']>): ConfigurationD
   startFailureIsFatal: value['start-failure-is-fatal'] ?? DEFAULTS.startFailureIsFatal,
   concurrentStarts: value['concurrent-starts'] ?? DEFAULTS.concurrentStarts,
   fencingGracePeriodMs: orNull(value['fencing-grace-period']),
+  acceptsDataLoss: value['accept-data-loss'] ?? DEFAULTS.acceptsDataLoss,
   withoutQuorum: value['without-quorum'] ?? DEFAULTS.withoutQuorum,
 });
 

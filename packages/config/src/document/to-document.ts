@@ -318,8 +318,15 @@ function placementEntry({ optIn, strategy, health }: PlacementConfiguration): Do
 
 /** Returns the keys of `defaults` that have a value, including those that have their built-in value. */
 export function defaultsValues(defaults: ClusterConfiguration['defaults']) {
-  const { operationTimeoutMs, startFailureIsFatal, concurrentStarts, fencingGracePeriodMs, withoutQuorum, ...meta } =
-    defaults;
+  const {
+    operationTimeoutMs,
+    startFailureIsFatal,
+    concurrentStarts,
+    fencingGracePeriodMs,
+    acceptsDataLoss,
+    withoutQuorum,
+    ...meta
+  } = defaults;
   return {
     ...metaEntries(meta),
     ...entries<Exclude<KeysOf<Section<'defaults'>>, keyof MetaValue>>({
@@ -327,6 +334,7 @@ export function defaultsValues(defaults: ClusterConfiguration['defaults']) {
       'start-failure-is-fatal': startFailureIsFatal,
       'concurrent-starts': concurrentStarts,
       'fencing-grace-period': durationUnless(null, fencingGracePeriodMs),
+      'accept-data-loss': acceptsDataLoss,
       'without-quorum': withoutQuorum,
     }),
   };

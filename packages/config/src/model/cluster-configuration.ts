@@ -381,6 +381,8 @@ export interface ConfigurationDefaults extends ResourceMeta {
    * uses the timing profile's value.
    */
   readonly fencingGracePeriodMs: number | null;
+  /** The operator's consent to replicated or shared data without fencing. */
+  readonly acceptsDataLoss: boolean;
   /** What a partition without quorum does with its running resources. */
   readonly withoutQuorum: Exclude<NoQuorumPolicy, 'fence'>;
 }

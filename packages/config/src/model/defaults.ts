@@ -37,6 +37,7 @@ export const DEFAULTS: ConfigurationDefaults = {
   startFailureIsFatal: true,
   concurrentStarts: 16,
   fencingGracePeriodMs: null,
+  acceptsDataLoss: false,
   withoutQuorum: 'stop',
 };
 
@@ -62,6 +63,12 @@ export const FENCING_GRACE_PERIOD_MS: Readonly<Record<TimingProfile, number>> = 
   'wide-area': 8000,
   vm: 35_000,
 };
+
+/**
+ * The shortest default without fencing, where a needless takeover runs a service twice. It exceeds the 6.6 s of
+ * Corosync's default token and consensus timeouts.
+ */
+export const UNFENCED_GRACE_PERIOD_MS = 7000;
 
 /** The default fence agent timeout. Most BMCs respond within seconds, but some need almost a minute. */
 export const FENCE_TIMEOUT_MS = 60_000;

@@ -98,3 +98,7 @@ function parseGroups(text: string, last: boolean): readonly number[] | null {
 /** Converts an agent's `cidr_netmask`, which is a number or an IPv4 netmask. Returns `null` if it is neither. */
 export const prefixLengthOf = (text: string): number | null =>
   /^\d{1,3}$/.test(text) ? Number(text) : prefixOfNetmask(text);
+
+/** True for an address that no other host can reach. */
+export const isLoopback = (address: string): boolean =>
+  /^127\.|^(0:){7}1$/.test(parseAddress(address)?.canonical ?? '');

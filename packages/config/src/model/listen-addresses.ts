@@ -1,14 +1,13 @@
 /** Decides on which of a host's addresses the listener accepts connections. */
+
 import type { ClusterConfiguration } from './cluster-configuration.ts';
 import { floatingAddresses } from './floating-addresses.ts';
-import { isInNetwork, parseNetwork } from './ip-address.ts';
+import { isInNetwork, isLoopback, parseNetwork } from './ip-address.ts';
 
 function isMatch(address: string, entry: string): boolean {
   const network = parseNetwork(entry);
   return network !== null && isInNetwork(address, network);
 }
-
-const isLoopback = (address: string): boolean => isMatch(address, '127.0.0.0/8') || isMatch(address, '::1');
 
 const isFloating = (configuration: ClusterConfiguration, address: string): boolean =>
   floatingAddresses(configuration).some((floating) => isMatch(address, floating.address));

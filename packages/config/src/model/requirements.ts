@@ -57,7 +57,7 @@ const SHARED_FILE_SYSTEMS: readonly string[] = [
 ];
 
 /** True unless the parameters prove that the mount is shared or read-only on every node. */
-function isWritableLocalFilesystem({ agent, parameters, parametersOn }: PrimitiveConfiguration): boolean {
+export function isWritableLocalFilesystem({ agent, parameters, parametersOn }: PrimitiveConfiguration): boolean {
   if (!/^ocf:[^:]+:Filesystem$/.test(agent)) return false;
   const holdsEverywhere = (name: string, holds: (value: string) => boolean): boolean =>
     [parameters[name], ...Object.values(parametersOn).flatMap((each: ConfiguredParameters) => each[name] ?? [])].every(

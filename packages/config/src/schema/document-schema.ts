@@ -298,9 +298,12 @@ const Defaults = Mapping({
         'How many starts and promotions may run on one node at once. The others wait by `priority`. Default: 16.',
     }),
   ),
+  'accept-data-loss': Flag(
+    'Allow replicated or shared data with `fencing: unfenced`, although a network partition can then destroy it. Default: false.',
+  ),
   'fencing-grace-period': Type.Optional(
     Duration(
-      'How long a node must be unreachable before it is fenced, unless it is known to be powered off.',
+      'How long a node must be unreachable before it is fenced, unless it is known to be powered off. With `fencing: unfenced`, the takeover waits that long.',
       0,
       600 * SECOND,
     ),

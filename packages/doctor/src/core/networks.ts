@@ -1,6 +1,6 @@
 /** Findings about the network links between the hosts. */
 
-import { isInNetwork, isListenAddress, parseNetwork } from '@nyx/config';
+import { isInNetwork, isListenAddress, isLoopback, parseNetwork } from '@nyx/config';
 import type { HostFinding } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
@@ -26,13 +26,35 @@ const acceptAt = (host: ExaminedHost | undefined, packets: string): HostFinding[
 const openPort = (): string =>
   t`Open the port, and add the rule to the host's persistent firewall configuration, such as /etc/nftables.conf.`;
 
+/** A host answers its own pings and connections on a loopback link, so they say nothing about the peer. */
+const loopbackAddressOf = ({ hosts }: Examined, link: number): string | undefined =>
+  hosts
+    .flatMap(({ facts }) => (facts.peers.length > 0 ? [...facts.links, ...facts.peers] : []))
+    .find((each) => each.link === link && isLoopback(each.address))?.address;
+
+const loopbackLink: FindingKind = {
+  severity: 'fault',
+  look: (examined) =>
+    (examined.hosts[0]?.facts.links ?? []).flatMap(({ link }): readonly Occurrence[] => {
+      const address = loopbackAddressOf(examined, link);
+      if (address === undefined) return [];
+      return [
+        {
+          nodes: examined.hosts.map(({ node }) => node),
+          message: t`link ${link} cannot connect two hosts, because ${address} is a loopback address`,
+          remedy: t`Give this link addresses on a network between the hosts, or remove it from each node's \`links\`.`,
+        },
+      ];
+    }),
+};
+
 const interfaceDown: FindingKind = {
   severity: 'fault',
   commands: 'tried',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.links.flatMap(({ link, address, interface: own }): readonly Occurrence[] => {
-        if (own?.isUp) return [];
+        if (own?.isUp || isLoopback(address)) return [];
         const [message, commands] =
           own === null
             ? [t`${node} has no interface with the address ${address} (link ${link})`, []]
@@ -67,8 +89,8 @@ const portUnusable: FindingKind = {
 };
 
 /** Returns the links that are down between two members although both can use their ends. Each link is listed once. */
-function deadLinks({ hosts }: Examined) {
-  return pairs(hosts).flatMap(([one, other]) => {
+function deadLinks(examined: Examined) {
+  return pairs(examined.hosts).flatMap(([one, other]) => {
     const reported = [
       ...(one.facts.ring?.links.filter(({ peer }) => peer === other.node) ?? []),
       ...(other.facts.ring?.links.filter(({ peer }) => peer === one.node) ?? []),
@@ -76,7 +98,7 @@ function deadLinks({ hosts }: Examined) {
     const dead = [...new Set(reported.filter(({ isUp }) => !isUp).map(({ link }) => link))];
     return dead.flatMap((link) => {
       const isUsable = (host: ExaminedHost): boolean => hasInterfaceUp(host, link) && !localProblemOf(host, link);
-      if (!isUsable(one) || !isUsable(other)) return [];
+      if (!isUsable(one) || !isUsable(other) || loopbackAddressOf(examined, link)) return [];
       const seen = [...one.facts.peers, ...other.facts.peers].filter(
         (peer) => peer.link === link && [one.node, other.node].includes(peer.node),
       );
@@ -140,7 +162,9 @@ const multicastUnused: FindingKind = {
 };
 
 const ways = ({ hosts }: Examined): readonly { readonly host: ExaminedHost; readonly peer: PeerAddress }[] =>
-  hosts.flatMap((host) => host.facts.peers.map((peer) => ({ host, peer })));
+  hosts.flatMap((host) =>
+    host.facts.peers.filter(({ address }) => !isLoopback(address)).map((peer) => ({ host, peer })),
+  );
 
 const longPacketsLost: FindingKind = {
   severity: 'fault',
@@ -315,6 +339,7 @@ const addressesCoupled: FindingKind = {
 };
 
 export const NETWORKS = {
+  'loopback-link': loopbackLink,
   'interface-down': interfaceDown,
   'port-unusable': portUnusable,
   'heartbeats-filtered': heartbeatsFiltered,

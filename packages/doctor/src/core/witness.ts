@@ -1,6 +1,6 @@
 /** Findings about the witness, and about the watchdogs with which two nodes fence themselves. */
 
-import { floatingAddresses } from '@nyx/config';
+import { floatingAddresses, isLoopback } from '@nyx/config';
 import { isSoftdog } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
@@ -9,8 +9,6 @@ import { type OutageCost, outageCost } from './outage-cost.ts';
 
 const moveWitness = (): string =>
   t`Run the witness on a third machine that shares no hardware, hypervisor or power supply with a node.`;
-
-const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
 
 const witnessAddresses = ({ hosts }: Examined): readonly string[] =>
   hosts.flatMap(({ facts }) => facts.witness?.addresses ?? []);

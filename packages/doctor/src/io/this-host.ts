@@ -1,9 +1,10 @@
 /** Reads the name and the addresses by which this host finds its node, and resolves host names to link addresses. */
+
 import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { hostname, networkInterfaces } from 'node:os';
-import { type HostIdentity, isHostName, linkNames, parseAddress, withLinkAddresses } from '@nyx/config';
+import { type HostIdentity, isHostName, isLoopback, linkNames, withLinkAddresses } from '@nyx/config';
 import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
 import { printed } from './host-networks.ts';
 
@@ -19,8 +20,6 @@ export function thisHost(): HostIdentity {
 export const isVirtualMachine = async (): Promise<boolean> =>
   /^flags\s*:.* hypervisor\b/m.test(await readFile('/proc/cpuinfo', 'utf8').catch(() => '')) ||
   (await printed('systemd-detect-virt', '--vm')) !== null;
-
-const isLoopback = (address: string): boolean => /^127\.|^(0:){7}1$/.test(parseAddress(address)?.canonical ?? '');
 
 function kernelTable(name: string): string {
   try {

@@ -110,6 +110,10 @@ export const CONFIG_ERRORS = {
     meaning: 'No node has a vote.',
     remedy: 'Give at least one node a vote, or omit votes so that each node has one.',
   },
+  NYX_CONFIG_LOOPBACK_LINK: {
+    meaning: 'A link has a loopback address, so it carries no heartbeats between hosts.',
+    remedy: 'Use addresses on a network between the hosts, or remove the link.',
+  },
   NYX_CONFIG_NO_WAIT_FOR_ALL: {
     meaning:
       'Without wait-for-all, the nodes of a two-node cluster would fence each other if the network is down at boot.',
@@ -123,6 +127,10 @@ export const CONFIG_ERRORS = {
     meaning:
       'No fence device is configured and fencing is not explicitly disabled, so the cluster starts no resources.',
     remedy: 'Add fence devices or a witness, or set fencing: unfenced.',
+  },
+  NYX_CONFIG_UNFENCED_DATA: {
+    meaning: 'Fencing is disabled, so a network partition can destroy replicated or shared data.',
+    remedy: 'Add fence devices or a witness, or set accept-data-loss: true under defaults.',
   },
   NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE: {
     meaning: 'A node has no fence device, so its resources cannot fail over if the node is lost.',

@@ -1,0 +1,26 @@
+/** Tests the reading of Corosync's link status and of DRBD's configuration. */
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { expect, it } from 'vitest';
+import { deadLinksIn, drbdPoliciesIn } from './host-findings.ts';
+
+it('a link is dead if a peer is disconnected on it', () => {
+  const link = (id: number, state: string): string =>
+    `LINK ID ${id} udp\n\taddr\t= 10.0.${id}.1\n\tstatus:\n\t\tnodeid:          1:\tlocalhost\n\t\tnodeid:          2:\t${state}\n`;
+  expect(deadLinksIn(`Local node ID 1, transport knet\n${link(0, 'connected')}${link(2, 'disconnected')}`)).toEqual([
+    2,
+  ]);
+});
+
+it.skipIf(!existsSync('/usr/sbin/drbdadm')).each([
+  ['', 'dont-care'],
+  ['common { net { fencing resource-only; } }', 'resource-only'],
+])('a DRBD resource has its own policy, or else after "%s" it has %s', (common, inherited) => {
+  const resource = (minor: number, options: string): string =>
+    `resource r${minor} { ${options} device minor ${minor}; disk /dev/sdb${minor}; meta-disk internal;
+      on ${hostname()} { address 127.0.0.1:778${minor}; } on peer { address 127.0.0.2:778${minor}; } }`;
+  const input = `global { usage-count no; } ${common} ${resource(0, '')} ${resource(1, 'net { fencing resource-and-stonith; }')}`;
+  const dump = execFileSync('/usr/sbin/drbdadm', ['-c', '-', 'dump'], { input, encoding: 'utf8', stdio: 'pipe' });
+  expect(Object.fromEntries(drbdPoliciesIn(dump))).toEqual({ r0: inherited, r1: 'resource-and-stonith' });
+});

@@ -1,0 +1,74 @@
+/** Finds the dangers that a Pacemaker cluster already has, and that a faithful import would keep. */
+import { type ClusterConfiguration, dataResources, replicatedDisks } from '@nyx/config';
+import { listedInFull } from '@nyx/foundation';
+import type { CorosyncConf } from './corosync-conf.ts';
+import { loopbackLinks } from './node-addresses.ts';
+
+export interface Risk {
+  readonly kind: 'unfenced' | 'loopback-link' | 'dead-link' | 'drbd-policy';
+  readonly message: string;
+  readonly remedy: string;
+}
+
+/** The facts that only a host of the running cluster has. */
+export interface HostFindings {
+  /** Corosync's numbers of the links on which a peer is disconnected. */
+  readonly deadLinks: readonly number[];
+  /** The `fencing` option of each DRBD resource whose configuration could be read. */
+  readonly drbdPolicies: ReadonlyMap<string, string>;
+}
+
+/** Returns the risks, the most serious first. */
+export function risksOf(
+  configuration: ClusterConfiguration,
+  corosync: CorosyncConf,
+  host?: HostFindings,
+): readonly Risk[] {
+  if (configuration.nodes.length < 2) return [];
+  return [...fencingRisks(configuration), ...drbdRisks(configuration, host), ...linkRisks(corosync, host)];
+}
+
+function fencingRisks(configuration: ClusterConfiguration): readonly Risk[] {
+  if (configuration.fencing.enabled) return [];
+  const data = dataResources(configuration);
+  const damage = data.length > 0 ? `the data of ${listedInFull(data)}` : 'any replicated or shared data';
+  const remedies = [
+    'After the migration, add the BMC of each host with "nyxctl fence add".',
+    ...(configuration.nodes.length === 2 ? ['For hosts without a BMC, use "nyxctl witness add".'] : []),
+    ...(data.length > 0 && !configuration.defaults.acceptsDataLoss
+      ? ['To accept the risk until then, pass --accept-data-loss. Otherwise enable fencing in Pacemaker first.']
+      : []),
+  ];
+  const message = `Fencing is disabled. If a node hangs or all its links fail, its services run twice, which can destroy ${damage}.`;
+  return [{ kind: 'unfenced', message, remedy: remedies.join(' ') }];
+}
+
+const drbdRisks = (configuration: ClusterConfiguration, host?: HostFindings): readonly Risk[] =>
+  replicatedDisks(configuration).flatMap(({ name }) => {
+    const policy = host?.drbdPolicies.get(name);
+    if (policy === 'resource-and-stonith') return [];
+    const message =
+      policy === undefined
+        ? `The fencing policy of the DRBD resource ${name} is unknown here. Unless it is resource-and-stonith, a failover can lose writes.`
+        : `The DRBD resource ${name} has the fencing policy ${policy}, so a failover right after a replication failure can lose writes.`;
+    const remedy =
+      'Once the cluster has fencing, use "fencing resource-and-stonith;" in the DRBD configuration of every host.';
+    return [{ kind: 'drbd-policy', message, remedy }];
+  });
+
+function linkRisks(corosync: CorosyncConf, host?: HostFindings): readonly Risk[] {
+  const loopback = loopbackLinks(corosync);
+  return [...new Set([...loopback, ...(host?.deadLinks ?? [])])].map((link) =>
+    loopback.includes(link)
+      ? {
+          kind: 'loopback-link',
+          message: `Corosync's link ${link} has a loopback address, so it does not connect the hosts and is no redundancy.`,
+          remedy: "Add a link on another network, such as a direct cable, to each node's `links`.",
+        }
+      : {
+          kind: 'dead-link',
+          message: `Corosync's link ${link} is down.`,
+          remedy: 'Check its cables, switches and addresses. For details, run: corosync-cfgtool -s',
+        },
+  );
+}
