@@ -305,7 +305,7 @@ async function standbyIsUpgraded(holder: Guest, other: Guest): Promise<void> {
  */
 async function splitBrainIsResolved(holder: Guest, other: Guest): Promise<void> {
   const splitBrainWarning = async () =>
-    (await statusOf(holder))?.warnings.find(({ code }) => code === 'NYX_CLUSTER_DATA_PARTED');
+    (await statusOf(holder))?.verdict.problems.find(({ code }) => code === 'NYX_CLUSTER_DATA_PARTED');
   await replicationBlock(holder, 'add');
   await write(holder, 'while replication was blocked');
   await eventually('the secondary is disconnected from its peer', () => hasDrbdState(other, 'ro:Secondary/Unknown'));
@@ -319,7 +319,7 @@ async function splitBrainIsResolved(holder: Guest, other: Guest): Promise<void> 
   await submitChange(holder, 'maintenance', { on: false, resources: ['data'] });
   await replicationBlock(holder, 'delete');
   await eventually('the status reports the split brain and the changes on each node', async () => {
-    const { message = '' } = (await splitBrainWarning()) ?? {};
+    const { summary: message = '' } = (await splitBrainWarning()) ?? {};
     return (
       message.includes(`${other.name} has 256 KiB of unreplicated changes`) &&
       new RegExp(`${holder.name} has [1-9]\\d* KiB of unreplicated changes`).test(message)
@@ -327,7 +327,7 @@ async function splitBrainIsResolved(holder: Guest, other: Guest): Promise<void> 
   });
   await checkServes(holder, 'the service keeps running');
   const [, discardCommand = '', reconnectCommand = ''] =
-    /run: (drbdadm .+)\. On the other node, run: (.+)$/.exec((await splitBrainWarning())?.remedy ?? '') ?? [];
+    /run: (drbdadm .+)\. On the other node, run: (.+)$/.exec((await splitBrainWarning())?.nextStep?.text ?? '') ?? [];
   await other.must(discardCommand);
   // The DRBD reconnect command fails harmlessly if the node is already trying to connect.
   await holder.run(reconnectCommand);

@@ -100,8 +100,8 @@ async function failedDiskMovesService(holder: Guest, other: Guest): Promise<void
   await eventually(
     'the status shows which disk has failed',
     async () =>
-      (await statusOf(other))?.warnings.some(
-        ({ code, message }) => code === 'NYX_CLUSTER_DATA_DISK_LOST' && message.startsWith(holder.name),
+      (await statusOf(other))?.verdict.problems.some(
+        ({ code, summary }) => code === 'NYX_CLUSTER_DATA_DISK_LOST' && summary.startsWith(holder.name),
       ) === true,
   );
   await eventually(

@@ -123,8 +123,8 @@ describe.skipIf(!canRunPacemaker)('a Pacemaker cluster that migrates to Nyx', ()
     const { asked, missed } = JSON.parse(await told) as { asked: number; missed: readonly string[] };
     expect(missed).toEqual([]);
     expect(asked).toBeGreaterThan(0);
-    await session.untilStatus('configuration files that match the current configuration', DEADLINE_MS, ({ warnings }) =>
-      warnings.every(({ code }) => code !== 'NYX_CLUSTER_FILE_DIFFERS'),
+    await session.untilStatus('configuration files that match the current configuration', DEADLINE_MS, ({ verdict }) =>
+      verdict.problems.every(({ code }) => code !== 'NYX_CLUSTER_FILE_DIFFERS'),
     );
   });
 

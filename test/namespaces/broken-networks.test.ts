@@ -10,7 +10,9 @@ import { canMakeNodes } from './permission.ts';
 const untilAllWarn = (session: ClusterSession, expected: boolean) =>
   waitFor(`${expected ? 'a' : 'no'} warning about the networks on every node`, DEADLINE_MS, async () => {
     const statuses = await session.statuses();
-    const warned = statuses.map(({ warnings }) => warnings.some(({ code }) => code === 'NYX_CLUSTER_NETWORK_BROKEN'));
+    const warned = statuses.map(({ verdict }) =>
+      verdict.problems.some(({ code }) => code === 'NYX_CLUSTER_NETWORK_BROKEN'),
+    );
     return warned.length === session.nodes.length && warned.every((each) => each === expected);
   });
 

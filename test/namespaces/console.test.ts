@@ -36,9 +36,11 @@ async function openScreen(page: Page, screen: (typeof SCREENS)[number]): Promise
   await page.locator(CONTENT[screen]).first().waitFor();
 }
 
-/** True if every node reports a running service and no warnings. */
+/** True if every node reports a running service and no problem with a code. */
 async function isHealthy(session: ClusterSession): Promise<boolean> {
-  const well = (await session.statuses()).filter((status) => isServing(status) && status.warnings.length === 0);
+  const well = (await session.statuses()).filter(
+    (status) => isServing(status) && status.verdict.problems.every(({ code }) => !code),
+  );
   return well.length === session.nodes.length;
 }
 

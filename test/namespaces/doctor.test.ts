@@ -149,14 +149,14 @@ describe.skipIf(!canMakeNodes)('nyxctl doctor on a cluster', () => {
     // device test until its own error is shown.
     await waitFor('a warning with the error of the test', DEADLINE_MS, async () => {
       expect((await lab.api(PRIMARY).testDevice(device)).works).toBe(false);
-      const { warnings } = await lab.api(SECONDARY).status();
-      return warnings.some(({ message }) => message.includes(`could not get the power status of ${SECONDARY}`));
+      const { verdict } = await lab.api(SECONDARY).status();
+      return verdict.problems.some(({ cause }) => cause?.includes(`could not get the power status of ${SECONDARY}`));
     });
     await lab.request({ command: 'fencing', works: true });
     await waitFor('no warning of the device', DEADLINE_MS, async () => {
       await lab.api(PRIMARY).examine();
-      const { warnings } = await lab.api(SECONDARY).status();
-      return !warnings.some(({ message }) => message.includes(device));
+      const { verdict } = await lab.api(SECONDARY).status();
+      return !verdict.problems.some(({ summary }) => summary.includes(device));
     });
   });
 

@@ -108,8 +108,8 @@ describe.skipIf(!canMakeNodes || !canMakeDisks)('two nodes whose files are on a 
     await Promise.all(nodes.map((node) => lab.start(node)));
     await session.untilServing();
   });
-  const fullDisks = ({ warnings }: StatusView) =>
-    warnings.filter(({ code }) => code === 'NYX_CLUSTER_DISK_FULL').length;
+  const fullDisks = ({ verdict }: StatusView) =>
+    verdict.problems.filter(({ code }) => code === 'NYX_CLUSTER_DISK_FULL').length;
 
   it('restart a crashed service while the disk is frozen', async () => {
     const session = cluster();

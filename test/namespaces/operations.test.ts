@@ -102,10 +102,10 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
         links.some(({ peerAddress, state }) => peerAddress.startsWith('10.78.1.') && state === 'up'),
       );
     const changed = await session.untilStatus('the new link up', DEADLINE_MS, hasLink);
-    expect(changed.warnings.map(({ code }) => code)).toContain('NYX_CLUSTER_LINKS_DIFFER');
+    expect(changed.verdict.problems.map(({ code }) => code)).toContain('NYX_CLUSTER_LINKS_DIFFER');
     await outputOf(session, first, 'nyxctl', 'config', 'apply', '/etc/nyx/nyx.yaml');
-    await session.untilStatus('no warning of the links', DEADLINE_MS, ({ warnings }) =>
-      warnings.every(({ code }) => code !== 'NYX_CLUSTER_LINKS_DIFFER'),
+    await session.untilStatus('no warning of the links', DEADLINE_MS, ({ verdict }) =>
+      verdict.problems.every(({ code }) => code !== 'NYX_CLUSTER_LINKS_DIFFER'),
     );
     await undisturbed();
     const managerOf = async (): Promise<string> =>
@@ -124,6 +124,6 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
         .catch(() => null);
       return status !== null && isServing(status) && status;
     });
-    expect(own.warnings.filter(({ code }) => code === 'NYX_CLUSTER_SETTINGS_DIFFER')).toEqual([]);
+    expect(own.verdict.problems.filter(({ code }) => code === 'NYX_CLUSTER_SETTINGS_DIFFER')).toEqual([]);
   });
 });

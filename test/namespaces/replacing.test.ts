@@ -28,8 +28,10 @@ const isWhole = ({ nodes, settled, witness }: StatusView): boolean =>
 /** Boots a replaced host, and waits until it reports that it cannot continue. */
 async function expectPassive(old: SystemdHost, report: RegExp): Promise<void> {
   old.powerOn();
-  await untilStatus(old, `the report ${report}`, ({ warnings }) =>
-    warnings.some(({ message }) => report.test(message)),
+  await untilStatus(old, `the report ${report}`, ({ verdict }) =>
+    verdict.problems.some(({ summary, cause, details }) =>
+      new RegExp(report, 'i').test(`${summary} ${cause} ${details}`),
+    ),
   );
   expect(await old.must(WEB_PROCESS)).toBe('0');
 }

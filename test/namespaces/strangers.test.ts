@@ -70,7 +70,7 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
       expect(await drops(true)).toEqual([0, 0]);
       const refused = logLinesOf(session, node).flatMap((line) => / refused (192\S+)/.exec(line)?.[1] ?? []);
       expect(refused.length).toBeLessThan(20);
-      const codes = async () => (await session.lab.api(node).status()).warnings.map(({ code }) => code);
+      const codes = async () => (await session.lab.api(node).status()).verdict.problems.map(({ code }) => code);
       await expect.poll(codes).toContain('NYX_CLUSTER_DATAGRAMS_REJECTED');
       expect(await codes()).not.toContain('NYX_CLUSTER_SETTINGS_DIFFER');
       expect(logLinesOf(session, node).filter((line) => line.includes('less protection'))).toEqual([]);

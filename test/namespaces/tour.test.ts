@@ -62,7 +62,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     cluster().untilStatus(
       differs ? 'a warning of the file' : 'no warning of the file',
       DEADLINE_MS,
-      ({ warnings }) => warnings.some(({ code }) => code === 'NYX_CLUSTER_FILE_DIFFERS') === differs,
+      ({ verdict }) => verdict.problems.some(({ code }) => code === 'NYX_CLUSTER_FILE_DIFFERS') === differs,
     );
 
   beforeAll(async () => {

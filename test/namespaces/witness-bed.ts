@@ -46,7 +46,8 @@ export class WitnessBed {
         .catch(() => null);
       return last && holds(last) && last;
     };
-    const describe = () => JSON.stringify(last && [last.witness, last.manager, last.fencing.pending, last.warnings]);
+    const describe = () =>
+      JSON.stringify(last && [last.witness, last.manager, last.fencing.pending, last.verdict.problems]);
     return waitFor(`${what} on ${node}`, DEADLINE_MS, look, describe, 200);
   }
 

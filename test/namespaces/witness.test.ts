@@ -54,7 +54,9 @@ const BASIC: Rows = {
     bed.withoutOutage([active, standby], async () => {
       await bed.witness.partitionFrom([active, standby]);
       await bed.untilArbiter('casting-vote');
-      await bed.until(active, 'a warning', ({ warnings }) => warnings.some(({ code }) => code.includes('WITNESS')));
+      await bed.until(active, 'a warning', ({ verdict }) =>
+        verdict.problems.some(({ code }) => code?.includes('WITNESS')),
+      );
       await bed.repair();
     }),
 };

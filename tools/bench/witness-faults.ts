@@ -56,7 +56,7 @@ export const WITNESS_FAULTS: Readonly<Record<string, WitnessFault>> = {
   'witness-unreachable': withDevice(0, async ({ lab, witness, active, standby }) => {
     await witness.partitionFrom([active, standby]);
     await waitFor('a warning about the witness', DEADLINE_MS, async () =>
-      (await lab.api(active).status()).warnings.some(({ code }) => code.includes('WITNESS')),
+      (await lab.api(active).status()).verdict.problems.some(({ code }) => code?.includes('WITNESS')),
     );
   }),
 };

@@ -189,8 +189,8 @@ export function isServing(status: StatusView): boolean {
 function describeStatus(status: StatusView): string {
   const nodes = status.nodes.map(({ name, state, pending }) => `${name} ${state}${pending ? ` (${pending})` : ''}`);
   const resources = status.resources.map(({ id, state, node }) => `${id} ${state}${node ? ` on ${node}` : ''}`);
-  const warnings = status.warnings.map(({ message }) => message);
+  const problems = status.verdict.problems.map(({ summary }) => summary);
   const settled = status.settled ? 'settled' : 'not settled';
-  const details = [...nodes, ...resources, ...warnings].join(', ');
+  const details = [...nodes, ...resources, ...problems].join(', ');
   return `status from ${status.seenBy} (${status.manager.state}, ${settled}): ${details}`;
 }

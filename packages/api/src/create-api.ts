@@ -77,7 +77,6 @@ const SHARED_SCHEMAS = [
   contract.FencingStatus,
   contract.ReplicaStatus,
   contract.FailureStatus,
-  contract.Warning,
   contract.Override,
   contract.RingView,
   contract.RingReport,

@@ -65,8 +65,8 @@ it('follows no planted link, and logs and warns until the file is writable again
   appendFileSync(victim, '');
   symlinkSync(victim, file);
   await trail.begin('operator', EVENT);
-  await expect.poll(() => trail.warnings()).toMatchObject([{ code: 'NYX_API_AUDIT_NOT_STORED' }]);
+  await expect.poll(() => trail.problems()).toMatchObject([{ code: 'NYX_API_AUDIT_NOT_STORED' }]);
   expect([logged.length, readFileSync(victim, 'utf8')]).toEqual([1, '']);
   rmSync(file);
-  await expect.poll(() => trail.warnings()).toEqual([]);
+  await expect.poll(() => trail.problems()).toEqual([]);
 });

@@ -56,7 +56,7 @@ async function shownAt(address: string | null): Promise<X509Certificate> {
 
 const create = (request: Request = {}): KeyAndChain => createCertificate(bed.directory, request);
 const fingerprintOf = ({ certificatePem }: KeyAndChain): string => new X509Certificate(certificatePem).fingerprint256;
-const warningCodes = async (): Promise<string[]> => (await local().status()).warnings.map(({ code }) => code);
+const problemCodes = (): string[] => (bed.reports.at(-1) ?? []).map(({ code }) => code);
 const CA = ['basicConstraints=critical,CA:TRUE'];
 
 /** Writes the files of a site certificate as a configuration management tool does. */
@@ -191,7 +191,7 @@ describe('a site certificate', () => {
       await local().setSiteCertificate(create({ days }), 'cluster');
       passedMs = ageDays * DAY_MS;
       await api.renewCertificate();
-      expect(await warningCodes()).toEqual(isWarned ? ['NYX_API_CERTIFICATE_EXPIRING'] : []);
+      expect(problemCodes()).toEqual(isWarned ? ['NYX_API_CERTIFICATE_EXPIRING'] : []);
     }
   });
 
@@ -207,11 +207,11 @@ describe('a site certificate', () => {
       writeSiteFiles(site);
       damage();
       await api.renewCertificate();
-      expect(await warningCodes()).toEqual(['NYX_API_CERTIFICATE_INVALID']);
+      expect(problemCodes()).toEqual(['NYX_API_CERTIFICATE_INVALID']);
       expect((await shownAt(api.certificate().address)).fingerprint256).toBe(fingerprintOf(site));
     }
     await local().setSiteCertificate(create(), 'cluster');
-    expect(await warningCodes()).toEqual([]);
+    expect(problemCodes()).toEqual([]);
     expect(existsSync(fileOf('key.pem'))).toBe(false);
   });
 
@@ -219,6 +219,6 @@ describe('a site certificate', () => {
     writeSiteFiles({ keyPem: '', certificatePem: '' });
     const { address } = (await start()).certificate();
     expect((await shownAt(address)).subjectAltName).toBe('DNS:nyx.invalid');
-    expect(await warningCodes()).toEqual(['NYX_API_CERTIFICATE_INVALID']);
+    expect(problemCodes()).toEqual(['NYX_API_CERTIFICATE_INVALID']);
   });
 });

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ReplicatedVolume } from '@nyx/contract';
+import type { NodeProblem, ReplicatedVolume } from '@nyx/contract';
 import { NyxError, type Random, silentLog } from '@nyx/foundation';
 import { Invitations } from '../src/access/invitations.ts';
 import { SessionKeys } from '../src/access/session-keys.ts';
@@ -89,13 +89,14 @@ export const localApi = (
       address: '0.0.0.0:2224',
     }),
     setSiteCertificate: async () => ({ changed: true, missingOn: [] }),
-    warnings: () => [],
   });
 
 export interface ApiBed {
   readonly service: ScriptedCluster;
   readonly directory: string;
   readonly socketPath: string;
+  /** The lists of problems that the API has reported, oldest first. */
+  readonly reports: readonly (readonly NodeProblem[])[];
   /** Starts the API. Each call uses the same files. */
   start(change?: Partial<StartApiOptions>): Promise<StartedApi>;
   remove(): Promise<void>;
@@ -106,13 +107,16 @@ export function apiBed(service = new ScriptedCluster()): ApiBed {
   const directory = temporaryDirectory();
   const socketPath = join(directory.path, 'run', 'api.sock');
   const started: StartedApi[] = [];
+  const reports: (readonly NodeProblem[])[] = [];
   return {
+    reports,
     service,
     directory: directory.path,
     socketPath,
     async start(change = {}) {
       const api = await startApi({
         service,
+        onProblems: (problems) => reports.push(problems),
         doctor: service,
         equipment: scriptedEquipment(),
         volumes: async () => [],

@@ -17,7 +17,7 @@ beforeEach(() => {
 afterEach(() => bed.remove());
 
 const local = () => createApiClient({ socketPath: bed.socketPath });
-const warnings = async () => (await local().status()).warnings.map(({ message }) => message).join();
+const problems = () => (bed.reports.at(-1) ?? []).map(({ message }) => message).join();
 const listenerPid = () => Number(String(execFileSync('pgrep', ['-f', `console=${bed.directory}`])));
 
 it('retries a port that is taken, and warns until it is free', async () => {
@@ -25,27 +25,23 @@ it('retries a port that is taken, and warns until it is free', async () => {
   await once(squatter, 'listening');
   const { port } = squatter.address() as AddressInfo;
   const api = await bed.start({ tls: () => ({ hosts: ['127.0.0.9'], port }) });
-  expect(await warnings()).toContain('already in use');
+  expect(problems()).toContain('already in use');
   expect(api.certificate().address).toBeNull();
   squatter.close();
-  await expect.poll(warnings, DEADLINE).toBe('');
+  await expect.poll(problems, DEADLINE).toBe('');
   expect(api.certificate().address).toBe(`127.0.0.9:${port}`);
 });
 
 it('serves the other addresses while one is missing', async () => {
   const api = await bed.start({ tls: () => ({ hosts: ['192.0.2.77', '127.0.0.1'], port: 0 }) });
-  expect(await warnings()).toContain('does not have that address');
+  expect(problems()).toContain('does not have that address');
   expect(api.certificate().address).toContain('127.0.0.1');
 });
 
-it('restarts a killed listener, and reports both changes in the status stream', async () => {
+it('restarts a killed listener, and reports both changes', async () => {
   const api = await bed.start();
-  const counts: number[] = [];
-  for await (const status of local().followStatus()) {
-    if (counts.push(status.warnings.length) === 1) process.kill(listenerPid(), 'SIGKILL');
-    if (counts.length > 1 && status.warnings.length === 0) break;
-  }
-  expect(counts).toEqual([0, 1, 0]);
+  process.kill(listenerPid(), 'SIGKILL');
+  await expect.poll(() => bed.reports.map(({ length }) => length), DEADLINE).toEqual([1, 0]);
   expect(api.certificate().address).not.toBeNull();
 });
 

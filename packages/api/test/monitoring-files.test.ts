@@ -31,7 +31,7 @@ const inquorateStatus = (): StatusView => {
 };
 
 function acknowledgedStatus(): StatusView {
-  const { fencing, warnings, verdict, at } = unfencedStatus();
+  const { verdict, at } = unfencedStatus();
   const acknowledgments = verdict.problems.map(({ id, summary }) => ({
     id,
     summary,
@@ -40,11 +40,11 @@ function acknowledgedStatus(): StatusView {
     at,
     seq: 0,
   }));
-  return healthyStatus({ fencing, warnings }, { acknowledgments });
+  return unfencedStatus({ acknowledgments });
 }
 
 const splitBrainStatus = (): StatusView =>
-  healthyStatus({ warnings: [{ code: 'NYX_CLUSTER_DATA_PARTED', message: 'split brain', remedy: 'Reconnect.' }] });
+  healthyStatus({}, { warnings: [{ code: 'NYX_CLUSTER_DATA_PARTED', message: 'split brain', remedy: 'Reconnect.' }] });
 
 const irreplaceableStatus = (): StatusView =>
   healthyStatus({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'no device' }] });

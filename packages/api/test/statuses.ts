@@ -111,10 +111,9 @@ function assessed(
       uncertain: [],
       successors: new Map(status.takeoverGaps && [[id, 'nyx-secondary']]),
     },
-    warnings: status.warnings,
+    warnings: [],
     failures: status.failures,
     links: [],
-    unusableLinks: new Map(),
     unresponsive: [],
     acknowledgments: [],
     servicesWith: () => [id],
@@ -169,7 +168,6 @@ export function healthyStatus(change: Partial<StatusView> = {}, known: Known = {
     takeoverGaps: [],
     lastFailoverTest: null,
     failures: [],
-    warnings: [],
     lastEvent: 41,
     ...change,
   };
@@ -221,13 +219,6 @@ export const lostUnfencedStatus = (): StatusView =>
         why: 'It may still run on nyx-secondary, which is lost and not fenced.',
       }),
       takeoverGaps: null,
-      warnings: [
-        {
-          code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
-          message: 'Failover is blocked: nyx-secondary is lost and has no fence device.',
-          remedy: 'Make sure that it is off, then: nyxctl node fence nyx-secondary --confirm=nyx-secondary',
-        },
-      ],
     },
     lostOn('nyx-secondary', 'no device can fence it'),
   );
@@ -313,36 +304,45 @@ export const managerDownStatus = (): StatusView =>
     lastEvent: 0,
   });
 
-export const unfencedStatus = (): StatusView =>
-  healthyStatus({
-    fencing: { enabled: false, devices: [], delay: { ms: 0, origin: 'fencing is switched off' }, pending: [] },
-    warnings: [
-      {
-        code: 'NYX_CLUSTER_UNFENCED',
-        message:
-          'The cluster runs unfenced: a node that is only partitioned is assumed dead, and a service may run twice.',
-        remedy:
-          'Add a fence device for each node and remove fencing: none, then: nyxctl config apply /etc/nyx/nyx.yaml',
-      },
-    ],
-  });
+export const unfencedStatus = (known: Known = {}): StatusView =>
+  healthyStatus(
+    {
+      fencing: { enabled: false, devices: [], delay: { ms: 0, origin: 'fencing is switched off' }, pending: [] },
+    },
+    {
+      warnings: [
+        {
+          code: 'NYX_CLUSTER_UNFENCED',
+          message:
+            'The cluster runs unfenced: a node that is only partitioned is assumed dead, and a service may run twice.',
+          remedy:
+            'Add a fence device for each node and remove fencing: none, then: nyxctl config apply /etc/nyx/nyx.yaml',
+        },
+      ],
+      ...known,
+    },
+  );
 
 /**
  * A status after two partitions with diverged configurations have merged. The configuration that was discarded has been
  * saved to a file.
  */
 export const divergedStatus = (): StatusView =>
-  healthyStatus({
-    configuration: { version: 5, digest: '81b03d', author: 'nyx-primary' },
-    warnings: [
-      {
-        code: 'NYX_CLUSTER_DIVERGED',
-        message:
-          'nyx-secondary changed the configuration while it was partitioned (version 5 there, version 5 here); its copy is saved on nyx-secondary',
-        remedy: 'Compare, then on nyx-secondary: nyxctl config apply /var/lib/nyx/diverged/5-81b03d0c2f11.yaml',
-      },
-    ],
-  });
+  healthyStatus(
+    {
+      configuration: { version: 5, digest: '81b03d', author: 'nyx-primary' },
+    },
+    {
+      warnings: [
+        {
+          code: 'NYX_CLUSTER_DIVERGED',
+          message:
+            'nyx-secondary changed the configuration while it was partitioned (version 5 there, version 5 here); its copy is saved on nyx-secondary',
+          remedy: 'Compare, then on nyx-secondary: nyxctl config apply /var/lib/nyx/diverged/5-81b03d0c2f11.yaml',
+        },
+      ],
+    },
+  );
 
 /** A node is being fenced while the service moves. */
 export const failoverStatus = (): StatusView =>

@@ -93,8 +93,7 @@ export function statusOfRing(ring: RingStatus, error: NyxError, at: string): Sta
     takeoverGaps: null,
     lastFailoverTest: null,
     failures: [],
-    warnings: ring.refusedPeers.map(refusalWarning),
     lastEvent: 0,
   };
-  return withUnknownVerdict(status, reason === STARTING ? 'starting' : 'down');
+  return withUnknownVerdict(status, reason === STARTING ? 'starting' : 'down', ring.refusedPeers.map(refusalWarning));
 }

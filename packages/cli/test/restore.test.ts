@@ -23,9 +23,9 @@ it.each([
 });
 
 it("takes rejected datagrams for a sign of an outdated backup only if they come from a node's address", () => {
-  const warnings = [{ code: 'NYX_CLUSTER_DATAGRAMS_REJECTED', message: 'datagrams are dropped', remedy: '' }];
+  const problems = [{ code: 'NYX_CLUSTER_DATAGRAMS_REJECTED', summary: 'Datagrams are dropped.' }];
   const checkWith = (peer: string) => () =>
-    refuseOutdated(warnings, [{ peer, reason: 'unknown key', cause: 'unauthenticated' }], ['alpha', 'beta']);
+    refuseOutdated(problems, [{ peer, reason: 'unknown key', cause: 'unauthenticated' }], ['alpha', 'beta']);
   expect(checkWith('192.0.2.7')).not.toThrow();
   expect(checkWith('beta')).toThrow('The settings in the backup differ');
 });

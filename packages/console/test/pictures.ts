@@ -48,7 +48,6 @@ export const picture = (change: Partial<StatusView> = {}): StatusView => ({
   takeoverGaps: [],
   lastFailoverTest: null,
   failures: [],
-  warnings: [],
   lastEvent: 0,
   ...change,
 });

@@ -25,6 +25,7 @@ export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKindSchema } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
 export { BY_CONFIGURATION, Override } from './overrides.ts';
+export type { NodeProblem, Warning } from './problems.ts';
 export { Recovery, UnconfirmedNode } from './recovery.ts';
 export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
 export { type ResourceArrival, type ResourceDefinition, ResourceDetails } from './resource-details.ts';
@@ -36,7 +37,6 @@ export {
   SecretSummary,
   type Secrets,
   type SecretUse,
-  type SecretWarning,
   SITE_CERTIFICATE_SECRET,
 } from './secrets.ts';
 export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';

@@ -1,11 +1,11 @@
 /**
  * Identifies and ranks problems, and derives the state of the cluster from them.
  *
- * This module is also `@nyx/contract/problems`, for the programs that must add to a verdict or stand in for the manager. It
+ * This module is also `@nyx/contract/problems`, for the programs that read a verdict or stand in for the manager. It
  * imports no schemas, so that `nyxctl` starts quickly.
  */
 import { capitalized, joinSentences, selectedLanguage, t, toEnglish, translated, withPeriod } from '@nyx/foundation';
-import type { StatusView, Warning } from './status-view.ts';
+import type { StatusView } from './status-view.ts';
 import type {
   ClusterVerdict,
   Countdown,
@@ -64,14 +64,48 @@ export interface ProblemDraft {
   readonly services?: readonly string[];
   readonly nodes?: readonly string[];
   readonly failure?: NonNullable<HealthProblem['failure']>;
-  /** Only this node knows of the problem, so the DC could not end an acknowledgment. */
-  readonly isLocal?: boolean;
 }
+
+/** The short form of a problem that has a code in the error catalog. The verdict completes it. */
+export interface Warning {
+  readonly code: string;
+  readonly message: string;
+  /** How to fix the problem, with a command if there is one. */
+  readonly remedy: string;
+}
+
+/**
+ * A problem that a node has found, and reports to the other members (decision 0105). It is complete, so a member can show
+ * it without knowing its code. Reports with the same code, subject and nodes are one problem.
+ */
+export interface NodeProblem extends Warning {
+  /** The affected nodes, which the message must name. Empty for a problem of the whole cluster. */
+  readonly nodes: readonly string[];
+  /** Identifies the cause, so a change ends an acknowledgment. The default is the English message. */
+  readonly subject?: string;
+  readonly isCritical?: boolean;
+}
+
+/** Makes a problem of `node` from an error whose message does not name the node. */
+export const problemOn = (node: string, { code, message, remedy }: Warning): NodeProblem => ({
+  code,
+  message: t`${node} reports: ${message}`,
+  remedy,
+  nodes: [node],
+});
 
 /** A warning, with the fields in which its problem differs from the default. */
 export type DetailedWarning = Warning & { readonly problem?: Partial<ProblemDraft> };
 
 export const nextStepOf = (text: string, action: StepAction | null = null): NextStep => ({ text, action });
+
+export const draftOf = ({ code, message, remedy }: Warning): ProblemDraft => ({
+  kind: 'warning',
+  identity: [code],
+  code,
+  summary: message,
+  nextStep: nextStepOf(remedy),
+});
 
 /** FNV-1a, as six characters. */
 function shortHash(text: string): string {
@@ -110,7 +144,7 @@ export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>)
     services: [...services],
     nodes: [...nodes],
     ...(failure && { failure: { resource: failure.resource, node: failure.node, operation: failure.operation } }),
-    acknowledgeable: isTolerable && nextStep !== null && !draft.isLocal,
+    acknowledgeable: isTolerable && nextStep !== null,
     acknowledgment: null,
   };
 }
@@ -148,22 +182,6 @@ export function rankProblems(
   return { state: worstState([...decisive, { state: resting }]), severity: worstSeverity(open), problems };
 }
 
-/** Returns the status with warnings from outside the manager, which only this node knows about. */
-export function withLocalWarnings(status: StatusView, warnings: readonly Warning[]): StatusView {
-  if (warnings.length === 0) return status;
-  const { verdict, seenBy, nodes } = status;
-  const names = new Set(nodes.map(({ name }) => name));
-  const problems = warnings.map(({ code, message, remedy }, index) => {
-    const about = { code, identity: [code, index], nodes: [seenBy], isLocal: true };
-    return completeProblem({ kind: 'warning', ...about, summary: message, nextStep: nextStepOf(remedy) }, names);
-  });
-  return {
-    ...status,
-    warnings: [...status.warnings, ...warnings],
-    verdict: { ...verdict, ...rankProblems([...verdict.problems, ...problems], verdict.state) },
-  };
-}
-
 function describeAbsence(node: string, why: 'starting' | 'down'): Pick<ProblemDraft, 'summary' | 'nextStep'> {
   if (why === 'starting') return { summary: t`The manager on ${node} is starting.`, nextStep: null };
   return {
@@ -172,12 +190,14 @@ function describeAbsence(node: string, why: 'starting' | 'down'): Pick<ProblemDr
   };
 }
 
-/** Completes a status for which no manager has computed a verdict. */
+/** Completes a status for which no manager has computed a verdict. `found` are the problems that the caller knows. */
 export function withUnknownVerdict(
   status: Omit<StatusView, 'verdict' | 'services'>,
   why: 'starting' | 'down',
+  found: readonly Warning[] = [],
 ): StatusView {
-  const { seenBy, manager, warnings } = status;
+  const { seenBy, manager, nodes } = status;
+  const names = new Set([seenBy, 'nyxd', ...nodes.map(({ name }) => name)]);
   const problem = completeProblem(
     {
       kind: 'manager',
@@ -188,8 +208,11 @@ export function withUnknownVerdict(
       nodes: [seenBy],
       ...describeAbsence(seenBy, why),
     },
-    new Set([seenBy, 'nyxd']),
+    names,
   );
-  const verdict = { ...rankProblems([problem], 'unknown'), headline: problem.summary, takeover: null };
-  return withLocalWarnings({ ...status, warnings: [], verdict, services: [] }, warnings);
+  const others = found
+    .map((each) => completeProblem({ ...draftOf(each), identity: [each.code, each.message] }, names))
+    .map((each) => ({ ...each, acknowledgeable: false }));
+  const verdict = { ...rankProblems([problem, ...others], 'unknown'), headline: problem.summary, takeover: null };
+  return { ...status, verdict, services: [] };
 }

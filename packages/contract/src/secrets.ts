@@ -1,6 +1,5 @@
 /** The cluster's secrets as clients see them: names, times and users, but never values. */
 import { type Static, Type } from 'typebox';
-import type { Warning } from './status-view.ts';
 
 /** The secret that holds the site certificate of the whole cluster, with its key. */
 export const SITE_CERTIFICATE_SECRET = 'nyx.site-certificate';
@@ -34,14 +33,6 @@ export const SecretChange = Type.Object({
   ...DISTRIBUTION,
 });
 export type SecretChange = Static<typeof SecretChange>;
-
-/** A secret whose current value is missing or in doubt. All online nodes compute the same warnings. */
-export interface SecretWarning extends Warning {
-  readonly secret: string;
-  readonly version: string;
-  /** The nodes that lack the value. Empty if the value itself is in doubt. */
-  readonly nodes: readonly string[];
-}
 
 /** Changes need no quorum, because a wrong BMC password must be correctable while a lost node waits to be fenced. */
 export interface Secrets {

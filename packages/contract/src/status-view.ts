@@ -270,13 +270,6 @@ export const FailureStatus = Named('FailureStatus', {
 });
 export type FailureStatus = Static<typeof FailureStatus>;
 
-export const Warning = Named('Warning', {
-  code: Type.String({ description: 'A code from the error catalog.' }),
-  message: Type.String(),
-  remedy: Type.String({ description: 'How to fix the problem, with a command if there is one.' }),
-});
-export type Warning = Static<typeof Warning>;
-
 export const FencingStatus = Named('FencingStatus', {
   enabled: Type.Boolean({ description: 'False only if fencing is explicitly disabled in the configuration.' }),
   devices: Type.Array(
@@ -430,7 +423,6 @@ export const StatusView = Named('StatusView', {
   ),
   lastFailoverTest: Nullable(Ref(FailoverTestResult)),
   failures: Type.Array(Ref(FailureStatus)),
-  warnings: Type.Array(Ref(Warning)),
   lastEvent: Type.Integer({
     description: 'The sequence number of the newest event. Pass it as `after` to receive only later events.',
   }),

@@ -7,8 +7,8 @@ import type {
   CommandAcceptance,
   DeviceTest,
   JournalEntry,
+  NodeProblem,
   Requester,
-  SecretWarning,
 } from '@nyx/contract';
 import type {
   GroupConfiguration,
@@ -22,7 +22,7 @@ import type { KernelAnswer, LocalNetworkFailure, ProbeChange } from './ports.ts'
 import type { ConsequenceOf, Environment } from './replicated/apply/context.ts';
 import type { TimerEffect } from './replicated/machines/machine.ts';
 import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
-import type { AddressConflict, AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
+import type { AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
 import type { ArmedWatchdog } from './replicated/messages/witness-messages.ts';
 import type { Membership } from './replicated/replica.ts';
 import type { ClusterState } from './replicated/state/cluster-state.ts';
@@ -176,20 +176,17 @@ export type InputBody =
     }
   /** This node has detected a local network failure, or (with null) the failure has ended. */
   | { readonly type: 'network-failure'; readonly failure: LocalNetworkFailure | null }
-  /** The conflicts of this node's floating addresses have changed. */
-  | { readonly type: 'address-conflicts'; readonly conflicts: readonly AddressConflict[] }
   /** An alert was delivered to its recipient. */
   | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
-  /** Describes the alerts that this node could not deliver. `null` once all have been delivered. */
-  | { readonly type: 'alert-error'; readonly reason: string | null }
-  /** `path` is the state directory while its file system is full. */
-  | { readonly type: 'full-disk'; readonly path: string | null }
   /** The digests of the keys in this node's key file, and of those that the host which it replaces has. */
   | { readonly type: 'keys'; readonly keys: string[]; readonly retiredKeys: string[] }
   | ({ readonly type: 'client-probe' } & ProbeChange)
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
-  /** This node's configuration file was written. The digest is empty if the file is not a valid configuration. */
-  | { readonly type: 'file-written'; readonly digest: string }
+  /**
+   * This node's configuration file was written. The digest is empty if the file is not a valid configuration. `differs`:
+   * it is not the configuration to which the node has last tried to update it.
+   */
+  | { readonly type: 'file-written'; readonly digest: string; readonly differs: boolean }
   | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentRecommendations | null>> }
   | { readonly type: 'launch-checked'; readonly resource: string; readonly status: OperationStatus }
   /** The result of `test-launch`: why no process can be launched, or `null`. */
@@ -201,8 +198,8 @@ export type InputBody =
       readonly commandId: string;
       readonly unreadable: (NeededSecret & { readonly reason: string }) | null;
     }
-  /** All current warnings about the secrets, which are replicated outside the cluster state. */
-  | { readonly type: 'secret-warnings'; readonly warnings: readonly SecretWarning[] }
+  /** Replaces the problems that one part of this node has found. */
+  | { readonly type: 'problems'; readonly source: string; readonly problems: readonly NodeProblem[] }
   /** The previous manager's agents have ended, except for the `inheritedOperations` that it had `launched`. */
   | { readonly type: 'swept'; readonly launched: readonly string[] }
   /**

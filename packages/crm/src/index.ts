@@ -9,4 +9,3 @@ export { MANAGER_GROUP } from './io/ring-session.ts';
 export { ManagerCore } from './manager-core.ts';
 export type * from './ports.ts';
 export type { ReplicatedCopy } from './replicated/messages/agent-messages.ts';
-export type { AddressConflict } from './replicated/messages/messages.ts';

@@ -5,7 +5,7 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { ClusterCommand, CommandOutcome, Recovery, SecretWarning, StatusView, TrendSample } from '@nyx/contract';
+import type { ClusterCommand, CommandOutcome, Recovery, StatusView, TrendSample } from '@nyx/contract';
 import { forAnyReader } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
@@ -24,6 +24,7 @@ import { Freeze } from './member/freeze.ts';
 import { LocalRole } from './member/local-role.ts';
 import { LocalWorkHandler } from './member/local-work-handler.ts';
 import { MemberReports } from './member/member-reports.ts';
+import { OwnProblems } from './member/own-problems.ts';
 import { RingWatch } from './member/ring-watch.ts';
 import { Shutdown } from './member/shutdown.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './member/submissions.ts';
@@ -66,7 +67,7 @@ export class ManagerCore {
   readonly #checkpoint: Checkpoint;
   readonly #writeHold: WriteHold;
   readonly #shutdown: Shutdown;
-  #secretWarnings: readonly SecretWarning[] = [];
+  readonly #problems: OwnProblems;
   #reportedSeq: number;
   #nowMs = 0;
   #epochMs = 0;
@@ -92,6 +93,7 @@ export class ManagerCore {
       reports: this.#reports,
       launchRetries: this.#localWork.launchRetries,
     });
+    this.#problems = new OwnProblems(options.self, this.#replica, this.#ring, this.#unsent);
     this.#freeze = new Freeze(this.#replica);
     this.#witness = new WitnessHandler({
       ...options,
@@ -157,6 +159,7 @@ export class ManagerCore {
     this.#reports.probes.follow(this.#effects);
     this.#fitness.take(input, this.#effects);
     this.#reports.failUnfinishedWrites(this.#effects);
+    this.#problems.follow(this.#effects);
   }
 
   /** A manager that resumes has missed the announcements, so it takes their deadlines from the state. */
@@ -209,8 +212,8 @@ export class ManagerCore {
         return this.#reports.takeWritten(input.token, input.reason, this.#effects);
       case 'secrets-checked':
         return this.#disk.takeSecretCheck(input, this.#replica, this.#effects);
-      case 'secret-warnings':
-        return this.#takeSecretWarnings(input);
+      case 'problems':
+        return this.#problems.take(input, this.#effects);
       case 'timer':
         return this.#takeTimer(input.id);
       case 'plan':
@@ -225,15 +228,10 @@ export class ManagerCore {
         return this.#alerting.noteDelivered(input);
       case 'file-written':
         this.#replica.fileDigest = input.digest;
+        this.#problems.file = input;
         return this.#reports.noteConditions({ fileDigest: input.digest }, this.#effects);
       case 'network-failure':
         return this.#reports.noteNetwork(input, this.#effects);
-      case 'address-conflicts':
-        return this.#reports.noteConditions({ addressConflicts: [...input.conflicts] }, this.#effects);
-      case 'alert-error':
-        return this.#reports.noteConditions({ alertError: input.reason }, this.#effects);
-      case 'full-disk':
-        return this.#reports.noteConditions({ fullDisk: input.path }, this.#effects);
       case 'keys':
         return this.#reports.noteConditions({ keys: input.keys, retiredKeys: input.retiredKeys }, this.#effects);
       case 'copies':
@@ -246,7 +244,7 @@ export class ManagerCore {
       case 'unreadable-message':
         return this.#ring.noteUnreadable(this.#replica.nameOf(input.node), input.reason, this.#effects);
       case 'unsent':
-        return this.#unsent.take(input, this.#effects);
+        return this.#unsent.take(input, this.#options.self.name, this.#effects);
       case 'witness-answer':
       case 'launch-tested':
       case 'exited-found':
@@ -271,13 +269,6 @@ export class ManagerCore {
     this.#effects.statusChanged = true;
     if (quorum && this.#isDc()) this.#reports.observe({ quorum }, this.#effects);
     if (this.#isDc()) this.#reports.reportAbsent(this.#effects);
-  }
-
-  #takeSecretWarnings({ warnings }: InputOf<'secret-warnings'>): void {
-    if (JSON.stringify(warnings) === JSON.stringify(this.#secretWarnings)) return;
-    this.#secretWarnings = warnings;
-    // They change no plan, but the DC reviews the problems when it plans.
-    this.#noteChange();
   }
 
   #takeSilence(silence: InputOf<'silence'>): void {
@@ -329,13 +320,12 @@ export class ManagerCore {
     // This message can change the failover readiness in the status, although it causes no new plan.
     this.#effects.statusChanged ||= body.type === 'incidents';
     this.#followReplica();
-    // Probe results change no plan, but the DC reviews the services when it plans.
-    if (body.type === 'probed') this.#noteChange();
+    // Probe results and problems change no plan, but the DC reviews them when it plans.
+    if (body.type === 'probed' || body.type === 'problems') this.#noteChange();
     if (sender.node === this.#options.self.id) this.#controller.noteDelivery(body, this.#effects);
   }
 
   #takeNote(sender: number, note: Note): void {
-    if (note.type === 'unsent') this.#unsent.takeReport(this.#replica.nameOf(sender), note, this.#effects);
     if (note.type === 'contact') this.#writeHold.takeContact(note.contact, this.#effects);
     if (note.type === 'holder-seen' && sender !== this.#options.self.id)
       this.#localWork.holder.take(note, this.#effects);
@@ -411,6 +401,7 @@ export class ManagerCore {
     this.#disk.takeTimer(id, this.#replica, this.#effects);
     this.#localWork.takeTimer(id, this.#replica, this.#effects);
     this.#submissions.takeTimer(id, this.#effects);
+    this.#problems.takeTimer(id, this.#effects);
     this.#unsent.takeTimer(id, this.#effects);
     this.#reports.reach.takeTimer(id);
     this.#reports.probes.takeTimer(id);
@@ -575,8 +566,7 @@ export class ManagerCore {
       reports: this.#reports,
       freeze: this.#freeze,
       witness: this.#witness,
-      unsent: this.#unsent,
-      secretWarnings: this.#secretWarnings,
+      ownProblems: this.#problems.list,
     };
   }
 

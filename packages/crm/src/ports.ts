@@ -10,7 +10,6 @@ import type { AgentExecutor, AlertSender, FenceExecutor } from '@nyx/agents/cont
 import type { FloatingAddress, ServiceAddress, WitnessLocation } from '@nyx/config';
 import type { ReplicatedVolume } from '@nyx/contract';
 import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
-import type { AddressConflict } from './replicated/messages/messages.ts';
 
 /** Runs resource agents on this node. Actions are serial for one resource and parallel across resources. */
 export type OperationExecutorPort = Omit<AgentExecutor, 'close'>;
@@ -121,3 +120,10 @@ export interface WitnessPort {
 
 /** Creates a client without connecting. Rejects with a `NyxError` if the URL or the credentials are malformed. */
 export type OpenWitnessPort = (location: WitnessLocation, credentials: string | null) => Promise<WitnessPort>;
+
+/** Another host, with this MAC address, answers for a floating address that this node has on this interface. */
+export interface AddressConflict {
+  readonly address: string;
+  readonly hardwareAddress: string;
+  readonly interfaceName: string;
+}

@@ -116,7 +116,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   });
   started = manager;
   secrets.onChange(() => manager.refreshSecrets());
-  secrets.reportWarnings();
+  secrets.reportProblems();
   const programCalls = await listenForPrograms(programs.socket, answeringBy(manager, agents), log);
   stopped.then(() => manager.shutDown());
   const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network, secrets });
@@ -139,7 +139,7 @@ const shareSecrets = async (
     versionsFile: join(options.stateDirectory, 'secret-versions.json'),
     nodes: () => (manager()?.configuration() ?? local.configuration).nodes,
     uses: () => manager()?.secretUses() ?? null,
-    onWarnings: (warnings) => manager()?.noteSecretWarnings(warnings),
+    onProblems: (problems) => manager()?.reportProblems('secrets', problems),
     wallClock,
     log,
   });
@@ -181,6 +181,7 @@ async function serveApi({
   const retiredKeys = await retiredKeysIn(stateDirectory);
   const api = await startApi({
     service: manager,
+    onProblems: (problems) => manager.reportProblems('api', problems),
     volumes: () => disks.volumes(),
     registry: registryOnDemand(join(runDirectory, 'ring.sock')),
     doctor: examiner,

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { readConfiguration } from '@nyx/config';
+import type { Warning } from '@nyx/contract';
 import { keepMessagesAsData, t, translated } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { describe, expect, it, onTestFinished, test } from 'vitest';
@@ -87,7 +88,7 @@ interface Cluster {
   silent: Examined['silent'];
   lastFailoverTest: Examined['lastFailoverTest'];
   unmeasuredDevices: string[];
-  warnings: NonNullable<Examined['warnings']>;
+  warnings: readonly Warning[];
 }
 
 function examined(change: (cluster: Cluster) => void): Examined {
@@ -115,7 +116,11 @@ function examined(change: (cluster: Cluster) => void): Examined {
     silent,
     lastFailoverTest,
     unmeasuredDevices,
-    warnings: cluster.warnings,
+    problems: cluster.warnings.map(({ code, message, remedy }) => ({
+      code,
+      summary: message,
+      nextStep: { text: remedy, action: null },
+    })),
     events,
   };
 }

@@ -3,7 +3,7 @@ import { EventEmitter, on } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SecretUse, SecretWarning } from '@nyx/contract';
+import type { NodeProblem, SecretUse } from '@nyx/contract';
 import { silentLog } from '@nyx/foundation';
 import type { GroupHandle } from '@nyx/membership/client';
 import { SharedSecrets } from '../src/secrets/shared-secrets.ts';
@@ -24,8 +24,9 @@ export class SecretsBed {
   readonly seen: string[] = [];
   readonly uses: Record<Node, SecretUse[] | null> = { a: [], b: [], c: [] };
   readonly clockOffsetMs: Record<Node, number> = { a: 0, b: 0, c: 0 };
-  /** The last warnings that each node has passed to its manager. */
-  readonly reported = new Map<Node, readonly SecretWarning[]>();
+  /** The last problems that each node has passed to its manager. */
+  readonly reported = new Map<Node, readonly NodeProblem[]>();
+  readonly everReported: NodeProblem[] = [];
   /** The nodes that the others have removed from their configuration. */
   readonly removed = new Set<Node>();
   /** Called after each message has been delivered. */
@@ -52,7 +53,7 @@ export class SecretsBed {
     return paths.map((path) => (existsSync(path) ? readFileSync(path, 'utf8') : null));
   }
 
-  warnings = (node: Node): string[] =>
+  problems = (node: Node): string[] =>
     (this.reported.get(node) ?? []).map(({ message, remedy }) => `${message}. ${remedy}`);
 
   writeByHand(node: Node, text: string): void {
@@ -83,7 +84,10 @@ export class SecretsBed {
         nodes: () =>
           NODES.filter((name) => name === node || !this.removed.has(name)).map((name) => ({ name, id: idOf(name) })),
         uses: () => this.uses[node],
-        onWarnings: (warnings) => void this.reported.set(node, warnings),
+        onProblems: (problems) => {
+          this.reported.set(node, problems);
+          this.everReported.push(...problems);
+        },
         wallClock: { epochMs: () => 1_800_000_000_000 + 1000 * this.#ticks++ + this.clockOffsetMs[node] },
         log: { ...silentLog, log: (...line) => void this.seen.push(`${node} ${JSON.stringify(line)}`) },
       });

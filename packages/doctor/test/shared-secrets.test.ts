@@ -24,12 +24,12 @@ const change = (node: Node, value: string | null) =>
 async function expectEverywhere(value: string | null): Promise<void> {
   await bed.settle();
   expect(bed.values()).toEqual(everywhere(value));
-  expect(NODES.flatMap(bed.warnings)).toEqual([]);
+  expect(NODES.flatMap(bed.problems)).toEqual([]);
 }
 
 it('an acknowledged value is on every disk, privately, and setting it again changes nothing', async () => {
   expect(bed.values()).toEqual(everywhere('first'));
-  expect(NODES.flatMap(bed.warnings)).toEqual([]);
+  expect(NODES.flatMap(bed.problems)).toEqual([]);
   expect(statSync(bed.pathOf('c', 'secrets', 'bmc')).mode & 0o777).toBe(0o600);
   const listed = await bed.on('c').list();
   expect(listed).toEqual([{ name: 'bmc', changedAt: expect.stringMatching(/Z$/), usedBy: [], missingOn: [] }]);
@@ -130,7 +130,7 @@ describe.each<[Node, Node]>([
     await bed.partition();
     expect(bed.values()).toEqual(everywhere(kept));
     for (const node of NODES)
-      expect(bed.warnings(node)).toEqual([expect.stringContaining('could not reach each other')]);
+      expect(bed.problems(node)).toEqual([expect.stringContaining('could not reach each other')]);
     expect(await change('b', kept)).toMatchObject({ changed: true });
     await expectEverywhere(kept);
     expect(bed.values('other')).toEqual(everywhere('kept'));
@@ -171,7 +171,7 @@ describe('if the only node with the value dies before the others have it', () =>
   it('they warn, also after a restart, and fence with the older value', async () => {
     bed.stop('b', 'c');
     await bed.start('b', 'c');
-    expect(bed.warnings('b')).toEqual([expect.stringMatching(/missing on b and c.*No online node has the value/)]);
+    expect(bed.problems('b')).toEqual([expect.stringMatching(/missing on b,.*No online node has the value/)]);
     expect(await bed.on('b').read('bmc')).toBe('first');
     expect(bed.seen).toContainEqual(expect.stringMatching(/^b .*warn.*using a secret whose current version/));
     await bed.start('a');
@@ -181,10 +181,18 @@ describe('if the only node with the value dies before the others have it', () =>
   it('a node that is alone can set it again, and that value lasts', async () => {
     bed.stop('c');
     await change('b', 'third');
-    expect(bed.warnings('b')).toEqual([]);
+    expect(bed.problems('b')).toEqual([]);
     await bed.start('a', 'c');
     await expectEverywhere('third');
   });
+});
+
+it('a value that is on its way is never reported as missing, even by a node that returns', async () => {
+  bed.stop('c');
+  await change('a', 'second');
+  await bed.start('c');
+  await expectEverywhere('second');
+  expect(bed.everReported).toEqual([]);
 });
 
 it('a node that cannot store the value is named, and gets it once it can', async () => {
@@ -193,8 +201,8 @@ it('a node that cannot store the value is named, and gets it once it can', async
   await expect(change('c', 'refused')).rejects.toMatchObject({ code: 'NYX_HOST_SECRET_NOT_STORED' });
   await expectEverywhere('first');
   expect(await change('a', 'second')).toMatchObject({ missingOn: ['c'] });
-  for (const node of NODES) expect(bed.warnings(node)).toEqual([expect.stringMatching(/missing on c,.*log of c/)]);
-  expect(bed.reported.get('a')).toMatchObject([{ secret: 'bmc', nodes: ['c'] }]);
+  expect(NODES.flatMap(bed.problems)).toEqual([expect.stringMatching(/missing on c,.*log of c/)]);
+  expect(bed.reported.get('c')).toMatchObject([{ nodes: ['c'] }]);
   rmSync(obstacle, { recursive: true });
   await bed.on('c').check();
   expect(bed.values()).toEqual(everywhere('second'));
@@ -214,7 +222,7 @@ describe('a removal', () => {
     bed.uses.a = [POWER];
     await change('c', null);
     expect(await bed.on('a').read('bmc')).toBe('first');
-    expect(bed.warnings('a')).toEqual([expect.stringContaining('was removed, but is still in use')]);
+    expect(bed.problems('a')).toEqual([expect.stringContaining('was removed, but is still in use')]);
     bed.uses.a = [];
     await bed.on('a').check();
     await expectEverywhere(null);
@@ -237,7 +245,7 @@ describe('a file that was written by hand', () => {
     bed.erase('c');
     await bed.start('c');
     expect(bed.values()).toEqual(['first', 'edited', 'first']);
-    expect(bed.warnings('a')).toEqual([expect.stringContaining('by hand on b')]);
+    expect(bed.problems('b')).toEqual([expect.stringContaining('by hand on b')]);
     expect(await change('a', 'first')).toMatchObject({ changed: true });
     await expectEverywhere('first');
   });
@@ -247,7 +255,7 @@ describe('a file that was written by hand', () => {
     bed.writeByHand('b', 'local');
     await bed.settle();
     expect(await bed.on('a').list()).toEqual([{ name: 'bmc', changedAt: null, usedBy: [], missingOn: ['a', 'c'] }]);
-    expect(NODES.flatMap(bed.warnings)).toEqual([]);
+    expect(NODES.flatMap(bed.problems)).toEqual([]);
     expect(await change('a', null)).toMatchObject({ changed: true });
     await expectEverywhere(null);
   });

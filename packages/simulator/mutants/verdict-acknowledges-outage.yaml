@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/verdict-follows-the-world.t
 edits:
   - file: packages/contract/src/problems.ts
     find: |
-      isTolerable && nextStep !== null &&
+      isTolerable && nextStep !== null
     replace: |
-      true &&
+      true

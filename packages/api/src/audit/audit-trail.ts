@@ -1,6 +1,6 @@
 /** This node's audit trail: writes each record to a file and to the log, and answers queries. See decision 0067. */
 import { randomBytes } from 'node:crypto';
-import type { AuditQuery, AuditRecord, NodeAuditRecords, Warning } from '@nyx/contract';
+import type { AuditQuery, AuditRecord, NodeAuditRecords, NodeProblem } from '@nyx/contract';
 import {
   type Log,
   NyxError,
@@ -85,7 +85,7 @@ export class AuditTrail {
   }
 
   /** Warns while the last write to one of the files has failed. */
-  warnings(): Warning[] {
+  problems(): NodeProblem[] {
     const file = [...this.#files.values()].find(({ failure }) => failure !== null);
     if (!file) return [];
     // An empty line tests the disk, so that the warning ends without another record of that class.
@@ -94,7 +94,7 @@ export class AuditTrail {
       'NYX_API_AUDIT_NOT_STORED',
       t`${this.#options.node} cannot write its audit trail (${file.failure}).`,
     );
-    return [{ code, message, remedy }];
+    return [{ code, message, remedy, nodes: [this.#options.node] }];
   }
 
   /** Writes the counts of the current period, and waits briefly for the disk. */

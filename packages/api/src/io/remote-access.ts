@@ -6,7 +6,6 @@ import type { RequestListener } from 'node:http';
 import { isIPv6 } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { Warning } from '@nyx/contract';
 import { isNyxError, type Log, NyxError, t } from '@nyx/foundation';
 import type { CertificateView } from '../http/schemas.ts';
 import type { ListenerSettings } from '../listener/control-protocol.ts';
@@ -46,7 +45,7 @@ const endpointText = (host: string, port: number): string => `${isIPv6(host) ? `
 const listenerDown = (message: string, remedy?: string): NyxError =>
   new NyxError('NYX_API_LISTENER_DOWN', message, remedy === undefined ? {} : { remedy });
 
-const asProblem = (error: unknown): NyxError =>
+export const asProblem = (error: unknown): NyxError =>
   isNyxError(error) ? error : listenerDown(t`The API is not reachable remotely: ${(error as Error).message}.`);
 
 function bindProblem(host: string, port: number, code: string): NyxError {
@@ -70,7 +69,6 @@ export class RemoteAccess {
   readonly started: Promise<void>;
   /** Resolves with {@link started}, or when the listener is overdue. */
   readonly due: Promise<void>;
-  warnings: readonly Warning[] = [];
   readonly #options: RemoteAccessOptions;
   readonly #directory: string;
   readonly #loadCertificate: () => Promise<ServerCertificate>;
@@ -79,7 +77,7 @@ export class RemoteAccess {
   readonly #start = Promise.withResolvers<void>();
   readonly #due = Promise.withResolvers<void>();
   readonly #closing = new AbortController();
-  readonly #observers = new Set<() => void>();
+  readonly #onChecked: () => void;
   #applied = Promise.withResolvers<void>();
   #isStarting = true;
   #running: Promise<void> | null = null;
@@ -94,12 +92,18 @@ export class RemoteAccess {
   #certificateError: NyxError | null = null;
   #checksSinceExitLog = EXIT_LOG_EVERY_CHECKS;
 
-  /** `directory` is for the listener's sockets. */
-  constructor(options: RemoteAccessOptions, directory: string, loadCertificate: () => Promise<ServerCertificate>) {
+  /** `directory` is for the listener's sockets. `onChecked` is called every second, and whenever the problems may have changed. */
+  constructor(
+    options: RemoteAccessOptions,
+    directory: string,
+    loadCertificate: () => Promise<ServerCertificate>,
+    onChecked: () => void,
+  ) {
     const { listener, consoleDirectory = '' } = options;
     this.#options = options;
     this.#directory = directory;
     this.#loadCertificate = loadCertificate;
+    this.#onChecked = onChecked;
     this.#process =
       'unit' in listener
         ? listenerUnit(listener.unit)
@@ -112,12 +116,6 @@ export class RemoteAccess {
   get certificate(): CertificateView {
     const view = this.#certificate?.view ?? { fingerprint: null, expires: null, authority: null };
     return { ...view, address: this.#listening[0] ?? null };
-  }
-
-  /** Calls `observer` after each change of {@link warnings}, until the returned function is called. */
-  onWarnings(observer: () => void): () => void {
-    this.#observers.add(observer);
-    return () => this.#observers.delete(observer);
   }
 
   /** Starts the listener in the background. `handle` gets the requests that it forwards. */
@@ -179,6 +177,7 @@ export class RemoteAccess {
       this.#endStart();
       return;
     }
+    this.#publish();
     const before = this.#settings;
     this.#sendSettings();
     if (this.#settings !== before && this.#control.state.kind === 'up')
@@ -228,7 +227,7 @@ export class RemoteAccess {
     return hosts.map((host, index) => ({ host, port, result: state.results[index] }));
   }
 
-  #problems(): readonly NyxError[] {
+  problems(): readonly NyxError[] {
     const { hosts, missing = [] } = this.#addresses;
     const { kind } = this.#control.state;
     const problems = [this.#checkError, this.#certificateError].filter((error) => error !== null);
@@ -248,7 +247,7 @@ export class RemoteAccess {
     return problems;
   }
 
-  /** Updates the addresses and warnings, and logs what has changed. */
+  /** Updates the addresses, and logs the new ones. */
   #publish(): void {
     if (this.#closing.signal.aborted) return;
     const { log } = this.#options;
@@ -259,10 +258,6 @@ export class RemoteAccess {
     for (const address of listening)
       if (!this.#listening.includes(address)) log.log('info', 'The API is listening', { address });
     this.#listening = listening;
-    const warnings = this.#problems().map(({ code, message, remedy }) => ({ code, message, remedy }));
-    if (isDeepStrictEqual(warnings, this.warnings)) return;
-    this.warnings = warnings;
-    for (const { code, message } of warnings) log.log('warn', message, { code });
-    for (const observer of this.#observers) observer();
+    this.#onChecked();
   }
 }

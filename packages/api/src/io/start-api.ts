@@ -2,12 +2,14 @@
  * Starts a node's API and its listeners.
  *
  * The Unix socket is the local operator's only access, so startup fails without it. If the TLS listener fails (port in
- * use, invalid certificate), the node keeps running without it and the status shows a warning with the reason.
+ * use, invalid certificate), the node keeps running without it and reports a problem with the reason.
  */
 
 import { basename, dirname, join } from 'node:path';
-import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/contract';
-import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, t, type WallClock } from '@nyx/foundation';
+import { isDeepStrictEqual } from 'node:util';
+import type { ClusterService, Doctor, Equipment, NodeProblem, Registry, ReplicatedVolume } from '@nyx/contract';
+import { problemOn } from '@nyx/contract/problems';
+import type { MonotonicClock, Random, WallClock } from '@nyx/foundation';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { Invitations } from '../access/invitations.ts';
 import { type KeyGroup, SessionKeys } from '../access/session-keys.ts';
@@ -21,12 +23,14 @@ import { asRemote } from '../server/access.ts';
 import type { RouteOptions } from '../server/route-options.ts';
 import { openOutageStore } from '../storage/outage-store.ts';
 import { type CertificateSource, NodeCertificates } from '../tls/certificate.ts';
-import { RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
+import { asProblem, RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
 
 export interface StartApiOptions extends RemoteAccessOptions, Pick<RouteOptions, 'askResourceLogs'> {
   readonly service: ClusterService;
   /** Offers this node's audit records to its peers, and returns the function that asks for theirs. */
   readonly shareAuditTrail?: (read: AuditTrail['read']) => Promise<RouteOptions['askAuditTrails']>;
+  /** Receives all problems of the API after each change. */
+  readonly onProblems?: (problems: readonly NodeProblem[]) => void;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
   /** Returns this host's replicated volumes, for the metrics. */
@@ -56,8 +60,6 @@ export interface StartedApi {
    * Call this periodically. Never rejects.
    */
   renewCertificate(): Promise<void>;
-  /** Returns warnings about the API itself. They also appear in the status. */
-  warnings(): readonly Warning[];
   /** Makes sessions valid on all nodes in the group. Runs until the ring connection is lost, and then rejects. */
   shareSessions(group: KeyGroup): Promise<void>;
   /** Ends all requests and streams, stops listening and removes the socket. */
@@ -66,25 +68,6 @@ export interface StartedApi {
 
 export const API_SOCKET_PATH = '/run/nyx/api.sock';
 export const API_DIRECTORY = '/var/lib/nyx/api';
-
-class ApiParts {
-  readonly #warnings: Warning[] = [];
-
-  get warnings(): readonly Warning[] {
-    return this.#warnings;
-  }
-
-  warn(error: unknown, log: Log): NyxError {
-    const known = isNyxError(error)
-      ? error
-      : new NyxError('NYX_API_LISTENER_DOWN', t`The API is not reachable remotely: ${(error as Error).message}.`, {
-          cause: error,
-        });
-    log.log('warn', known.message, { code: known.code });
-    this.#warnings.push({ code: known.code, message: known.message, remedy: known.remedy });
-    return known;
-  }
-}
 
 /** Returns `listener` beside `api.sock`. A socket with another name gets a directory of its own. */
 const listenerDirectoryOf = (socketPath: string): string =>
@@ -98,22 +81,28 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const { service, log } = options;
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
-  const parts = new ApiParts();
   // An unusable directory does not stop the API from starting.
-  await ensureOwnDirectory(directory).catch((error: unknown) => parts.warn(error, log));
-  const audit = new AuditTrail({ ...options, directory: join(directory, 'audit'), node: service.status().seenBy });
+  const startErrors = await ensureOwnDirectory(directory).then(
+    () => [],
+    (error: unknown) => [asProblem(error)],
+  );
+  const node = service.status().seenBy;
+  const audit = new AuditTrail({ ...options, directory: join(directory, 'audit'), node });
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessionKeys = await SessionKeys.open(join(directory, 'session-keys.json'), service, log);
   const sessions = new Sessions({ ...options, sessionKeys });
   const { secrets } = options.equipment;
   const certificates = new NodeCertificates({ ...options, directory, secrets });
-  const remote = new RemoteAccess(options, listenerDirectoryOf(socketPath), () => certificates.load());
-  const warnings = (): readonly Warning[] => [
-    ...parts.warnings,
-    ...certificates.warnings,
-    ...remote.warnings,
-    ...audit.warnings(),
-  ];
+  let reported: readonly NodeProblem[] = [];
+  const report = (): void => {
+    const errors = [...startErrors, ...certificates.problems, ...remote.problems()];
+    const problems = [...errors.map((error) => problemOn(node, error)), ...audit.problems()];
+    if (isDeepStrictEqual(problems, reported)) return;
+    reported = problems;
+    for (const { code, message } of errors) log.log('warn', message, { code });
+    options.onProblems?.(problems);
+  };
+  const remote = new RemoteAccess(options, listenerDirectoryOf(socketPath), () => certificates.load(), report);
   const stopRenewing = secrets.onChange(() => void remote.renew());
   const app = await createApi({
     ...options,
@@ -130,8 +119,6 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
       return remote.certificate;
     },
     setSiteCertificate: (site, scope) => certificates.setSite(site, scope),
-    warnings,
-    onWarnings: (observer) => remote.onWarnings(observer),
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));
   log.log('info', 'The API is listening', { address: socketPath });
@@ -149,7 +136,6 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     listenerStarted: remote.started,
     certificate: () => remote.certificate,
     renewCertificate: () => remote.renew(),
-    warnings,
     shareSessions: (group) => sessionKeys.exchange(group),
     close: () => {
       closed ??= close();

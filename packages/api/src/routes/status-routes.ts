@@ -6,7 +6,7 @@ import { type MessageLanguage, selectedLanguage } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
-import { type RouteOptions, type RoutePlugin, statusOf } from '../server/route-options.ts';
+import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 import { pagesAfter } from './event-routes.ts';
 
 /** The minimum time between streamed status updates. The stream is for display, so faster updates are useless. */
@@ -36,7 +36,7 @@ class StatusFeed {
 
   /** Returns the last published status as a server-sent event. Streams compare this text to detect a change. */
   text(): string {
-    const text = this.#texts.get(selectedLanguage()) ?? eventText({ data: statusOf(this.#options) });
+    const text = this.#texts.get(selectedLanguage()) ?? eventText({ data: this.#options.service.status() });
     this.#texts.set(selectedLanguage(), text);
     return text;
   }
@@ -58,10 +58,7 @@ class StatusFeed {
       this.#hasChanged = true;
       if (this.#timer === null) this.#publish();
     };
-    const stops = [this.#options.service.onStatus(onChange), this.#options.onWarnings?.(onChange)];
-    return () => {
-      for (const stop of stops) stop?.();
-    };
+    return this.#options.service.onStatus(onChange);
   }
 
   #publish(): void {
@@ -173,7 +170,7 @@ export const statusRoutes: RoutePlugin = async (app, options) => {
       },
     },
     async (request, reply) => {
-      if (!acceptsEventStream(request)) return forReader(request, () => statusOf(options));
+      if (!acceptsEventStream(request)) return forReader(request, () => options.service.status());
       streamEvents(reply, options.streams, changesOf(feed), (wake) => feed.follow(wake));
       return reply;
     },

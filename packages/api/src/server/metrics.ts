@@ -15,7 +15,7 @@ import {
   WitnessStatus,
 } from '@nyx/contract';
 import { EVENT_KINDS } from '@nyx/contract/event-kinds';
-import { PROBLEM_KINDS } from '@nyx/contract/problems';
+import { kindOfProblem, PROBLEM_KINDS } from '@nyx/contract/problems';
 import { drbdMetrics } from './drbd-metrics.ts';
 import { haClusterMetrics } from './ha-cluster-metrics.ts';
 import { family, gauge, type Sample } from './metrics-text.ts';
@@ -64,7 +64,6 @@ function clusterMetrics(status: StatusView): string[] {
       'The number of recorded operation failures that have not been cleared.',
       status.failures.length,
     ),
-    gauge('nyx_warnings', 'The number of warnings in the cluster status.', status.warnings.length),
   ];
 }
 
@@ -224,7 +223,7 @@ function serviceMetrics({ nodes, services, verdict, quorum, dc }: StatusView): s
     severity === 'critical' && (state === 'down' || (state === 'unknown' && quorum.quorate && dc !== null));
   const exposed = new Set(services.flatMap((service) => (service.state === 'no-redundancy' ? service.nodes : [])));
   const byKind = PROBLEM_KINDS.map((kind) => {
-    const all = verdict.problems.filter(({ id }) => id.startsWith(`${kind}-`));
+    const all = verdict.problems.filter((problem) => kindOfProblem(problem) === kind);
     return { kind, total: all.length, open: all.filter(({ acknowledgment }) => !acknowledgment).length };
   });
   return [

@@ -11,10 +11,7 @@ import type {
   ReplicatedVolume,
   ResourceLogPart,
   ResourceLogQuestion,
-  StatusView,
-  Warning,
 } from '@nyx/contract';
-import { withLocalWarnings } from '@nyx/contract/problems';
 import type { MonotonicClock } from '@nyx/foundation';
 import type { Invitations } from '../access/invitations.ts';
 import type { Sessions } from '../access/sessions.ts';
@@ -51,16 +48,7 @@ export interface RouteOptions {
   readonly certificate: () => Promise<CertificateView>;
   /** Installs or removes the site certificate. The next call of `certificate` puts the change into effect. */
   readonly setSiteCertificate: NodeCertificates['setSite'];
-  /** Returns warnings about the API itself, for the status. */
-  readonly warnings: () => readonly Warning[];
-  /** Calls `observer` when those warnings change, until the returned function is called. */
-  readonly onWarnings?: (observer: () => void) => () => void;
 }
 
 /** A Fastify plugin with the routes of one REST resource. */
 export type RoutePlugin = FastifyPluginAsyncTypebox<RouteOptions>;
-
-/** Returns the cluster status with the API's own warnings added. */
-export function statusOf({ service, warnings }: Pick<RouteOptions, 'service' | 'warnings'>): StatusView {
-  return withLocalWarnings(service.status(), warnings());
-}

@@ -6,7 +6,7 @@
  */
 import { X509Certificate } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import type { SecretChange, Secrets, Warning } from '@nyx/contract';
+import type { SecretChange, Secrets } from '@nyx/contract';
 import { NyxError, t, type WallClock } from '@nyx/foundation';
 import type { CertificateView, KeyAndChain } from '../http/schemas.ts';
 import type { AuthoritySecret, ClusterCertificate } from './cluster-certificate.ts';
@@ -72,7 +72,7 @@ function expiryProblems({ certificatePem }: KeyAndChain, nowMs: number): NyxErro
 export class NodeCertificates {
   readonly #options: CertificateOptions;
   #site: KeyAndChain | null = null;
-  #warnings: readonly Warning[] = [];
+  #problems: readonly NyxError[] = [];
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(options: CertificateOptions) {
@@ -80,8 +80,8 @@ export class NodeCertificates {
   }
 
   /** The problems of the site certificate at the last `load`. */
-  get warnings(): readonly Warning[] {
-    return this.#warnings;
+  get problems(): readonly NyxError[] {
+    return this.#problems;
   }
 
   /**
@@ -135,7 +135,7 @@ export class NodeCertificates {
       problems.push(new NyxError('NYX_API_CERTIFICATE_INVALID', message));
     }
     if (this.#site !== null) problems.push(...expiryProblems(this.#site, nowMs));
-    this.#warnings = problems.map(({ code, message, remedy }) => ({ code, message, remedy }));
+    this.#problems = problems;
   }
 
   #enqueue<Result>(run: () => Promise<Result>): Promise<Result> {

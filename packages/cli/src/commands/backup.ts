@@ -13,7 +13,15 @@ import {
 } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { thisHost } from '@nyx/doctor/this-host';
-import { isNyxError, listed, listedInFull, NyxError, type NyxErrorCode, printable } from '@nyx/foundation';
+import {
+  isNyxError,
+  listed,
+  listedInFull,
+  NyxError,
+  type NyxErrorCode,
+  printable,
+  withoutPeriod,
+} from '@nyx/foundation';
 import { isOwnFile, replaceFile } from '@nyx/foundation/files';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -216,19 +224,19 @@ const isAlone = ({ nodes }: StatusView): boolean =>
  * warns the operator not to restore the outdated backup on that node too.
  */
 export function refuseOutdated(
-  warnings: StatusView['warnings'],
+  problems: readonly { readonly code?: string; readonly summary: string }[],
   refusedPeers: readonly { readonly peer: string; readonly reason: string; readonly cause?: string }[],
   nodeNames: readonly string[],
 ): void {
   // Another key shows only as unauthenticated datagrams. Those from other hosts say nothing about the backup.
   const rejected = refusedPeers.find(({ peer, cause }) => cause === 'unauthenticated' && nodeNames.includes(peer));
   const difference =
-    warnings.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_DIFFER' satisfies NyxErrorCode))?.message ??
+    problems.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_DIFFER' satisfies NyxErrorCode))?.summary ??
     (rejected && `datagrams from the address of ${rejected.peer} are rejected (${rejected.reason})`);
   if (difference === undefined) return;
   throw new NyxError(
     'NYX_CLUSTER_SETTINGS_DIFFER',
-    `The settings in the backup differ from those of a running node: ${printable(difference)}.`,
+    `The settings in the backup differ from those of a running node: ${printable(withoutPeriod(difference))}.`,
     {
       remedy: `Create a new backup on the running node. Before restoring that backup, reset this host: ${RESET_NODE_COMMAND}`,
     },
@@ -352,7 +360,7 @@ export const restore: Command = {
     const { cluster, seenBy: node } = status;
     const names = ownConfiguration()?.nodes.map(({ name }) => name as string) ?? [];
     const isFormed = status.configuration.version > 0;
-    if (!isFormed) refuseOutdated(status.warnings, (await context.api().ring()).refusedPeers, names);
+    if (!isFormed) refuseOutdated(status.verdict.problems, (await context.api().ring()).refusedPeers, names);
     if (!isRepeated) terminal.print(`Restored this host as node ${node} of cluster ${cluster}.`);
     const absent = isFormed ? absentNodes(status) : names.filter((name) => name !== node);
     const isKeyRotated = absent.length === 0 && (await retireKeys(context, timeoutMs));

@@ -4,7 +4,8 @@ import { isIPv6 } from 'node:net';
 import { createApiClient, type Invitation, parseInvitation } from '@nyx/api/client';
 import type { LinkCandidate } from '@nyx/config/joining';
 import type { NodeFiles, NodeStatus, StatusView } from '@nyx/contract';
-import { isNyxError, listed, NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { kindOfProblem } from '@nyx/contract/problems';
+import { isNyxError, listed, NyxError, type NyxErrorCode, withoutPeriod } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
@@ -135,7 +136,10 @@ function notJoined(status: StatusView | null): NyxError {
   const down = links
     .filter(({ state }) => state === 'down')
     .map((each) => `${each.localAddress} to ${each.peerAddress}`);
-  const reason = status?.warnings[0]?.message ?? status?.manager.reason ?? 'nyxd is not responding on this host';
+  // A rejection explains why the node waits, although the wait ranks first.
+  const problem = status?.verdict.problems.find((each) => kindOfProblem(each) === 'warning');
+  const reason =
+    (problem && withoutPeriod(problem.summary)) ?? status?.manager.reason ?? 'nyxd is not responding on this host';
   const isCut = down.length > 0;
   // A node that reaches a peer has not been removed.
   const reset = links.some(({ state }) => state === 'up')
@@ -196,8 +200,10 @@ export const join: Command = {
     const isKeyRotated = await retireKeys(context, timeoutMs);
     const changed = admission !== null || isServiceChanged || isKeyRotated;
     context.result({ changed, cluster: status.cluster, node: status.seenBy });
-    const unfenced = status.warnings.find(({ code }) => code === ('NYX_CLUSTER_UNFENCED' satisfies NyxErrorCode));
-    if (unfenced) terminal.print(`No fence device is configured yet. ${unfenced.remedy}`);
+    const unfenced = status.verdict.problems.find(
+      ({ code }) => code === ('NYX_CLUSTER_UNFENCED' satisfies NyxErrorCode),
+    );
+    if (unfenced?.nextStep) terminal.print(`No fence device is configured yet. ${unfenced.nextStep.text}`);
     else if (names.length === 2 && status.fencing.devices.length === 0 && !status.witness)
       terminal.print(`No resource starts yet. Next: ${program} fence add, or ${program} witness add`);
     else terminal.print(terminal.styles.dim(`Next: ${program} status`));

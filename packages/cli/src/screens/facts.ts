@@ -66,10 +66,11 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   return lines;
 }
 
-function witnessFacts({ witness, quorum, warnings }: StatusView, columns: number, styles: Styles): string[] {
+function witnessFacts(status: StatusView, columns: number, styles: Styles): string[] {
+  const { witness, quorum } = status;
   if (!witness) return [];
   const { state, reason, url, nodes } = witness;
-  const isExplained = quorum.reason === reason || warnings.some(({ message }) => message.includes(reason));
+  const isExplained = quorum.reason === reason || isInProblems(status, reason);
   const text = `${state} (${printable(url)})${isExplained ? '' : `: ${printable(reason)}`}`;
   const style = state === 'ready' ? undefined : state === 'blocked' ? styles.bad : styles.warn;
   const watched = nodes.filter(({ watchdog }) => watchdog);

@@ -28,8 +28,11 @@ export interface LocalFileOptions {
   readonly digestOf: (document: string) => Promise<string>;
   /** True if this node can switch between the two configurations without a restart or a manual reload. */
   readonly mayFollow: (before: string, after: string) => Promise<boolean>;
-  /** Called with the file's new digest, which is empty if the file is missing or invalid. */
-  readonly onDigest: (digest: string) => void;
+  /**
+   * Called with the file's new digest, which is empty if the file is missing or invalid, and with whether the file differs
+   * from the configuration of the last {@link LocalFile.follow}.
+   */
+  readonly onDigest: (digest: string, differs: boolean) => void;
   readonly log: Log;
 }
 
@@ -40,6 +43,7 @@ export class LocalFile {
    * undefined if the digest must be reported again.
    */
   #text: string | null | undefined;
+  #followed: KeptDocument | undefined;
   #retry: NodeJS.Timeout | undefined;
   #isClosed = false;
   readonly #look: StatsListener = () => void this.#read();
@@ -55,14 +59,16 @@ export class LocalFile {
   async #read(): Promise<void> {
     const { path, digestOf, onDigest, log } = this.#options;
     clearTimeout(this.#retry);
+    const followed = this.#followed;
     const text = await readFile(path, 'utf8').catch(() => null);
-    if (text === this.#text) return;
+    if (text === this.#text || followed !== this.#followed) return;
     this.#text = text;
     try {
       const digest = text === null ? '' : await digestOf(text);
+      const isCurrent = !followed || text === followed.document || digest === (await digestOf(followed.document));
       // Report the digest only if the file has not changed again in the meantime. If it has, the newer read reports its
       // own digest.
-      if (text === this.#text) onDigest(digest);
+      if (text === this.#text && followed === this.#followed) onDigest(digest, !isCurrent);
     } catch (error) {
       if (this.#isClosed || text !== this.#text) return;
       log.log('warn', 'could not compare the local configuration file with the current configuration', {
@@ -84,6 +90,7 @@ export class LocalFile {
     try {
       return await this.#update(history);
     } finally {
+      this.#followed = history[0];
       this.#text = undefined;
       await this.#read();
     }

@@ -17,13 +17,13 @@ import type {
   JournalEntry,
   MonitoringView,
   NodeFiles,
+  NodeProblem,
   PlannedCommand,
   Recovery,
   Requester,
   RevisionWithDocument,
   RingOperations,
   SecretUse,
-  SecretWarning,
   ServiceCheck,
   Simulation,
   SimulationRequest,
@@ -61,6 +61,7 @@ import { cachedRedaction, revisionAt } from './configuration-history.ts';
 import { configurationQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { watchFreeSpace } from './free-space.ts';
+import { addressConflict, fullDisk, undeliveredAlerts } from './host-problems.ts';
 import { LocalFile } from './local-file.ts';
 import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
@@ -110,8 +111,8 @@ export interface RunningManager extends ClusterService {
   secretUses(): readonly SecretUse[] | null;
   /** Gives the current values of their secrets to this node's recurring monitors. Starts and stops nothing. */
   refreshSecrets(): void;
-  /** Replaces the warnings about secrets. They are problems of the verdict, so the DC alerts on those that last. */
-  noteSecretWarnings(warnings: readonly SecretWarning[]): void;
+  /** Replaces the problems that `source`, a part of this node, has found. They appear in the verdict of every member. */
+  reportProblems(source: string, problems: readonly NodeProblem[]): void;
   /** Shuts this node down, even if that causes an outage. `ended` resolves in bounded time. */
   shutDown(): void;
   /** Reports the digests of the keys in this node's key file, and of those that a replaced host has. */
@@ -214,7 +215,7 @@ class Manager implements RunningManager {
       digestOf: (document) => this.#queryWorker.ask(identity.name, 'digestOf', () => [document]),
       mayFollow: (before, after) =>
         this.#queryWorker.ask(identity.name, 'mayFollow', () => [before, after, goneNames(this.#core.state)]),
-      onDigest: (digest) => feed({ type: 'file-written', digest }),
+      onDigest: (digest, differs) => feed({ type: 'file-written', digest, differs }),
       log: options.log,
     });
     this.#localSync = new LocalSync({ ...options, self: identity.name, file: this.#localFile });
@@ -223,7 +224,8 @@ class Manager implements RunningManager {
       resolveSecret: options.resolveSecret,
       configured: () => this.#core.configuration?.alerts ?? null,
       onDelivered: (alert, seq) => feed({ type: 'alert-delivered', alert, seq }),
-      onDeliveryError: (reason) => feed({ type: 'alert-error', reason }),
+      onDeliveryError: (reason) =>
+        this.reportProblems('alerts', reason ? [undeliveredAlerts(identity.name, reason)] : []),
       wallClock: options.wallClock,
       log: options.log,
     });
@@ -236,10 +238,14 @@ class Manager implements RunningManager {
   async begin(): Promise<void> {
     // The sweep comes first, because a leftover fence agent can switch a node's power at any moment.
     void this.#sweep();
-    this.#options.network.watchConflicts((conflicts) => this.#feed({ type: 'address-conflicts', conflicts }));
+    const { node, network } = this.#options;
+    network.watchConflicts((conflicts) => {
+      const problems = conflicts.map((conflict) => addressConflict(node, conflict));
+      this.reportProblems('addresses', problems);
+    });
     const { ended } = await this.#session.begin();
     this.#unwatchSpace = watchFreeSpace(this.#options.stateDirectory, (path) =>
-      this.#feed({ type: 'full-disk', path }),
+      this.reportProblems('disk', path ? [fullDisk(node, path)] : []),
     );
     void ended.then((error) => this.#finish({ kind: 'ring-lost', reason: error.message }));
   }
@@ -382,8 +388,8 @@ class Manager implements RunningManager {
     void this.#agents.refreshSecrets();
   }
 
-  noteSecretWarnings(warnings: readonly SecretWarning[]): void {
-    this.#feed({ type: 'secret-warnings', warnings });
+  reportProblems(source: string, problems: readonly NodeProblem[]): void {
+    this.#feed({ type: 'problems', source, problems });
   }
 
   noteKeys(keys: string[], retiredKeys: string[]): void {

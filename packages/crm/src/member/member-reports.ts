@@ -1,4 +1,4 @@
-/** What this member reports to the others about itself: that it has caught up, its own problems, and its view of the ring. */
+/** What this member reports to the others about itself: that it has caught up, its condition, and its view of the ring. */
 
 import { t } from '@nyx/foundation';
 import type { Effects, InputOf } from '../effects.ts';
@@ -14,12 +14,7 @@ import type { DiskHandler } from './disk-handler.ts';
 import type { OpenOperations } from './open-operations.ts';
 import type { RingWatch } from './ring-watch.ts';
 
-type Conditions = Required<
-  Pick<
-    Observed,
-    'launchError' | 'exitedResources' | 'networkFailure' | 'alertError' | 'fullDisk' | 'addressConflicts' | 'copies'
-  >
-> &
+type Conditions = Required<Pick<Observed, 'launchError' | 'exitedResources' | 'networkFailure' | 'copies'>> &
   Pick<Observed, 'fileDigest' | 'disk' | 'keys' | 'retiredKeys'>;
 
 /** What a member has begun, and reports when it catches up. */
@@ -29,14 +24,11 @@ interface OwnWork {
 }
 
 export class MemberReports {
-  /** This node's own problems and files. `fileDigest` is present once the file was written since the manager started. */
+  /** This node's condition and files. `fileDigest` is present once the file was written since the manager started. */
   readonly conditions: Conditions = {
     launchError: null,
     exitedResources: [],
     networkFailure: null,
-    alertError: null,
-    fullDisk: null,
-    addressConflicts: [],
     copies: [],
   };
   readonly reach: ClientReach;

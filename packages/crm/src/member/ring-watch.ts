@@ -23,7 +23,8 @@ import { FormerNodeWatch } from './former-nodes.ts';
 const DETECTION_SKEW_MS = 250;
 
 /** The parts of a link's view that the status shows at once when they change. */
-const conditionOf = (link: LinkView): string => `${link.state} ${link.localProblem} ${isUnanswered(link)}`;
+const conditionOf = (link: LinkView): string =>
+  `${link.localAddress} ${link.peerAddress} ${link.state} ${link.localProblem} ${isUnanswered(link)}`;
 
 const LEFT_GROUP: Readonly<Record<GroupLeaveReason, AbsentNode['state']>> = {
   'node-down': 'lost',

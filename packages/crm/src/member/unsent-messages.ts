@@ -2,14 +2,14 @@
  * Handles the messages of this member that are invalid or too large for the ring, so that it does not wait for them.
  *
  * A dispatch is split until its parts can be sent, so one bad operation does not hold up the others. A command or an
- * attribute write is refused. After any other message, the DC decides again, and every member shows a warning.
+ * attribute write is refused. After any other message, the DC decides again, and this member reports a problem.
  */
 
-import type { Warning } from '@nyx/contract';
+import type { NodeProblem } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import type { Controller } from '../dc/cycle.ts';
 import type { Effects, InputOf } from '../effects.ts';
-import type { Dispatch, MessageBody, MessageOf } from '../replicated/messages/messages.ts';
+import type { Dispatch, MessageBody } from '../replicated/messages/messages.ts';
 import { warning } from '../reporting/warning.ts';
 import type { Submissions } from './submissions.ts';
 
@@ -33,7 +33,7 @@ function halvesOf(dispatch: Dispatch): readonly Dispatch[] | null {
 }
 
 export class UnsentMessages {
-  warnings: readonly Warning[] = [];
+  problems: readonly NodeProblem[] = [];
   readonly #controller: Controller;
   readonly #submissions: Submissions;
   #paused: MessageBody[] = [];
@@ -43,7 +43,7 @@ export class UnsentMessages {
     this.#submissions = submissions;
   }
 
-  take({ body, reason }: InputOf<'unsent'>, effects: Effects): void {
+  take({ body, reason }: InputOf<'unsent'>, node: string, effects: Effects): void {
     const halves = body.type === 'dispatch' ? halvesOf(body) : null;
     if (halves) return this.#controller.sendInParts(halves, effects);
     const refusal = { code: CODE, message: t`the request cannot be sent to the other nodes (${reason})` } as const;
@@ -52,15 +52,11 @@ export class UnsentMessages {
       effects.attributesWritten.push({ writeId: body.writeId, refusal });
       return;
     }
-    if (this.warnings.length === 0) effects.bugs.push(reason);
+    if (this.problems.length === 0) effects.bugs.push(reason);
     if (this.#paused.push(body) > 1) return;
-    effects.send.push({ type: 'unsent', reason });
     effects.timers.push({ type: 'arm', id: RETRY_TIMER, delayMs: RETRY_MS });
-  }
-
-  /** Handles the report of the member `node`, which may be this one. */
-  takeReport(node: string, { reason }: MessageOf<'unsent'>, effects: Effects): void {
-    this.warnings = [warning(CODE, t`${node} could not send a message to the other nodes (${reason})`)];
+    const message = t`${node} could not send a message to the other nodes (${reason})`;
+    this.problems = [{ ...warning(CODE, message), nodes: [node], isCritical: true }];
     effects.statusChanged = true;
     effects.timers.push({ type: 'arm', id: WARNING_TIMER, delayMs: WARNING_MS });
   }
@@ -68,7 +64,7 @@ export class UnsentMessages {
   takeTimer(id: string, effects: Effects): void {
     if (id === RETRY_TIMER) for (const body of this.#paused.splice(0)) this.#controller.noteUnsent(body, effects);
     if (id !== WARNING_TIMER) return;
-    this.warnings = [];
+    this.problems = [];
     effects.statusChanged = true;
   }
 

@@ -53,7 +53,7 @@ import {
 import { decideRestart, followRestarts } from './apply/commands/restarts.ts';
 import { acceptUnchanged, changesNothing } from './apply/commands/unchanged.ts';
 import type { ApplyContext, CommandContext, CommandMessage, CommandOf, RequestOutcome } from './apply/context.ts';
-import { applyAlertsDelivered, applyIncidentUpdate, queueAlerts } from './apply/incident-alerts.ts';
+import { applyAlertsDelivered, applyIncidentUpdate, applyProblems, queueAlerts } from './apply/incident-alerts.ts';
 import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
 import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
@@ -173,6 +173,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   attributes: always,
   'alerts-delivered': always,
   probed: always,
+  problems: always,
 };
 
 // 2. Handle
@@ -226,6 +227,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   fault: applyFault,
   'alerts-delivered': applyAlertsDelivered,
   probed: applyProbed,
+  problems: applyProblems,
 };
 
 /** Applies or refuses a command. One whose declared state already holds is accepted without a version or an event. */

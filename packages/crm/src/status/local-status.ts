@@ -6,14 +6,12 @@ import type { Freeze } from '../member/freeze.ts';
 import type { LocalRole } from '../member/local-role.ts';
 import type { MemberReports } from '../member/member-reports.ts';
 import type { RingWatch } from '../member/ring-watch.ts';
-import type { UnsentMessages } from '../member/unsent-messages.ts';
 import type { WitnessHandler } from '../member/witness/witness-handler.ts';
 import type { Environment } from '../replicated/apply/context.ts';
 import { requiredFeatureLevel } from '../replicated/apply/feature-level.ts';
 import type { Membership, Replica } from '../replicated/replica.ts';
 import { statusView } from './status-view.ts';
 import type { StatusInput } from './view-input.ts';
-import { localWarnings } from './warnings.ts';
 
 export interface StatusSources {
   readonly self: Membership;
@@ -29,8 +27,7 @@ export interface StatusSources {
   readonly reports: MemberReports;
   readonly freeze: Freeze;
   readonly witness: WitnessHandler;
-  readonly unsent: UnsentMessages;
-  readonly secretWarnings: StatusInput['secretWarnings'];
+  readonly ownProblems: StatusInput['ownProblems'];
 }
 
 export function localStatus(sources: StatusSources): StatusView {
@@ -55,7 +52,7 @@ function nyxVersionsOf({ self, environment, replica }: StatusSources): StatusInp
 }
 
 function inputWithoutPlan(sources: StatusSources): StatusInput {
-  const { self, cluster, epochMs, replica, localRole, ring, reports, freeze, witness, unsent } = sources;
+  const { self, cluster, epochMs, replica, localRole, ring, reports, freeze, witness } = sources;
   const { state, configuration, inSync, partitionRole, round, memberNames } = replica;
   const agreement = round?.agreement ?? null;
   return {
@@ -84,7 +81,7 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     detectionSkewMs: ring.detectionSkewMs,
     ownFitness: reports.fitness,
     ownNetworkFailure: reports.conditions.networkFailure,
-    secretWarnings: sources.secretWarnings,
-    localWarnings: [...freeze.warnings(), ...unsent.warnings, ...localWarnings(agreement, ring)],
+    ownProblems: sources.ownProblems,
+    frozenBy: freeze.warnings(),
   };
 }

@@ -6,8 +6,6 @@ import type { DetailedWarning } from '@nyx/contract/problems';
 import { listedInFull, t } from '@nyx/foundation';
 import { hasLostDisk } from '../replicated/apply/nodes/observations.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
-import { suspendedVolume } from '../replicated/rules/unpromotable-volumes.ts';
-import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -27,17 +25,8 @@ export const replicaStatuses = (input: StatusInput): ReplicaStatus[] =>
 export const replicaWarnings = (input: StatusInput): DetailedWarning[] =>
   disksOf(input).flatMap((disk) => {
     const copies = replicasOf(input, disk);
-    return [
-      ...frozenWarnings(input, disk),
-      ...splitBrainWarnings(disk, copies),
-      ...copies.flatMap((copy) => lostDiskWarnings(disk, copy, copies)),
-    ];
+    return [...splitBrainWarnings(disk, copies), ...copies.flatMap((copy) => lostDiskWarnings(disk, copy, copies))];
   });
-
-function frozenWarnings({ state, configuration }: StatusInput, { resource }: ReplicatedDisk): Warning[] {
-  const frozen = configuration && suspendedVolume(state, configuration, resource);
-  return frozen ? [warning('NYX_CLUSTER_DATA_FROZEN', renderPhrase(frozen.why), renderPhrase(frozen.remedy))] : [];
-}
 
 /** DRBD does not reconnect after a split brain, because that would discard the changes on one replica. */
 function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {

@@ -25,7 +25,6 @@ import { collectHealthFacts, type HealthFacts } from './verdict/health-facts.ts'
 import { withVerdict } from './verdict/verdict.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeNodeWaitWithRemedy } from './waits.ts';
-import { warningsOf } from './warnings.ts';
 import { describeSelfFenced, isUnusable, witnessStatus } from './witness-status.ts';
 
 const MANAGER_STATES = {
@@ -44,7 +43,6 @@ export function statusView(input: StatusInput): StatusView {
   const { state, membership } = input;
   const resources = resourceStatuses(input);
   const witness = witnessStatus(input);
-  const warnings = warningsOf(input, resources);
   const status: HealthFacts['status'] = {
     cluster: input.cluster,
     seenBy: input.self.name,
@@ -79,10 +77,9 @@ export function statusView(input: StatusInput): StatusView {
     failures: listFailures(state)
       .slice(-FAILURES_SHOWN)
       .map(({ intervalMs: _, ...failure }) => failure),
-    warnings: warnings.map(({ problem: _, ...warning }) => warning),
     lastEvent: state.lastSeq,
   };
-  return withVerdict(collectHealthFacts(input, status, warnings));
+  return withVerdict(collectHealthFacts(input, status));
 }
 
 function takeoverGaps(

@@ -1,12 +1,13 @@
 /** The input from which the status is built. */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { SecretWarning, Warning } from '@nyx/contract';
+import type { Warning } from '@nyx/contract';
 import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/client';
 import type { Schedule } from '@nyx/scheduler';
 import type { LocalRoleState } from '../member/local-role-machine.ts';
 import type { LocalWitnessView } from '../member/witness/witness-handler.ts';
 import type { Agreement, PartitionRole } from '../replicated/agreement/primary-component.ts';
+import type { ProblemList } from '../replicated/messages/alert-messages.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import type { Fitness } from '../replicated/state/fitness.ts';
 
@@ -45,7 +46,8 @@ export interface StatusInput {
   readonly witness?: LocalWitnessView;
   readonly ownNetworkFailure: string | null;
   readonly ownFitness: Fitness;
-  /** The warnings that only this node knows about. */
-  readonly localWarnings: readonly Warning[];
-  readonly secretWarnings: readonly SecretWarning[];
+  /** The faults that freeze the cluster. Members learn of them outside the state, which may be what has failed. */
+  readonly frozenBy: readonly Warning[];
+  /** It replaces this node's list in the state, because a node that has not joined can report nothing. */
+  readonly ownProblems: ProblemList;
 }

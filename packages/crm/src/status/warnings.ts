@@ -1,12 +1,9 @@
-/** The warnings of the status: problems that an operator should fix, each with its remedy. */
+/** The problems of the verdict that have a code: those that the nodes report, and those that follow from the state. */
 
 import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements, withoutNumber } from '@nyx/config';
 import type { ResourceStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
 import { joinSentences, listed, t, translated } from '@nyx/foundation';
-import type { RingStatus } from '@nyx/membership/client';
-import type { RingWatch } from '../member/ring-watch.ts';
-import type { Agreement } from '../replicated/agreement/primary-component.ts';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import { describeFailedStops, unfencingError } from '../replicated/rules/access.ts';
@@ -22,7 +19,6 @@ import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
 import { isChecked } from './fencing-status.ts';
-import { linkWarnings } from './link-warnings.ts';
 import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
@@ -34,69 +30,48 @@ import { witnessWarnings } from './witness-warnings.ts';
 export function warningsOf(input: StatusInput, resources: readonly ResourceStatus[]): DetailedWarning[] {
   const witness = witnessStatus(input);
   return [
-    ...asLocal(input.localWarnings),
+    ...input.frozenBy,
+    ...reportedProblems(input),
     ...waitWarnings(input),
     ...unfitWarnings(input),
     ...networkWarnings(input),
-    ...conflictWarnings(input),
-    ...alertWarnings(input),
-    ...fullDiskWarnings(input),
     ...fencingWarnings(input),
     ...missingDeviceWarnings(input),
     ...sparedNodeWarnings(input),
     ...unfencingWarnings(input),
-    ...configurationWarnings(input),
+    ...divergenceWarnings(input),
     ...requirementWarnings(input),
-    ...asLocal(linkWarnings(input)),
     ...replicaWarnings(input),
     ...activityWarnings(resources),
     ...launchWarnings(input),
     ...banWarnings(input),
     ...standbyWarnings(input),
     ...removalWarnings(input),
-    ...secretWarnings(input),
     ...keyWarnings(input),
     ...(witness ? witnessWarnings(input, witness) : []),
   ];
 }
 
-/** Marks the warnings that a node observes by itself. */
-const asLocal = (warnings: readonly Warning[]): DetailedWarning[] =>
-  warnings.map((each, index) => ({ ...each, problem: { isLocal: true, identity: [each.code, index] } }));
-
-/** Converts the ring's rejection of a peer into a refusal. The manager gets no messages from such a peer. */
-function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][number]) {
-  if (cause === 'duplicate-node') return { code: 'NYX_CLUSTER_DUPLICATE_NODE', reason } as const;
-  if (cause === 'unauthenticated') {
-    const message = t`unauthenticated datagrams that claim to be from ${peer} are dropped: ${reason}`;
-    return { code: 'NYX_CLUSTER_DATAGRAMS_REJECTED', reason: message } as const;
-  }
-  const code = cause === 'ring-state-unwritable' ? 'NYX_CLUSTER_STATE_UNWRITABLE' : 'NYX_CLUSTER_SETTINGS_DIFFER';
-  return { code, reason: t`${peer} is not allowed to join: ${reason}` } as const;
-}
-
-/**
- * Returns the warnings that only this node knows about: a former node with its own quorum, and peers
- * that were rejected or are incompatible.
- */
-export function localWarnings(
-  agreement: Agreement | null,
-  { refusedPeers, unreadablePeers, formerNodes }: Pick<RingWatch, 'refusedPeers' | 'unreadablePeers' | 'formerNodes'>,
-): Warning[] {
-  const refused = [...(agreement?.refused ?? []), ...refusedPeers.map(refusalByRing)];
-  const finding = formerNodes.finding && renderPhrase(formerNodes.finding);
-  const isInWaitWarning = agreement?.kind === 'waiting' && agreement.reason === finding;
-  return [
-    ...(finding === null || isInWaitWarning ? [] : [warning('NYX_CLUSTER_FORMER_NODE', finding)]),
-    ...refused.map(({ code, reason }) => warning(code, reason)),
-    // Without that member's summary there is no agreement, and without an agreement no member starts anything.
-    ...[...(agreement === null ? unreadablePeers : [])].map(([peer, reason]) =>
-      warning(
-        'NYX_CLUSTER_MESSAGE_INVALID',
-        t`no resources are started or recovered, because ${peer} runs an incompatible release of Nyx (${reason})`,
-      ),
-    ),
-  ];
+/** Merges the lists of the online nodes in the order of their names, so that all members show the same. */
+function reportedProblems({ state, self, isCurrent, ownProblems }: StatusInput): DetailedWarning[] {
+  const peers = state.alerting.nodeProblems.filter(
+    ({ node }) => isCurrent && node !== self.name && isNodeOnline(state, node),
+  );
+  const lists = [...peers, { node: self.name, problems: ownProblems }].sort((one, other) =>
+    one.node < other.node ? -1 : 1,
+  );
+  const alike = Map.groupBy(
+    lists.flatMap(({ problems }) => problems),
+    ({ code, subject, nodes }) => JSON.stringify([code, subject, nodes]),
+  );
+  return [...alike.values()]
+    .flatMap((reports) => reports.slice(0, 1))
+    .map(({ code, message, remedy, subject, nodes, isCritical }) => ({
+      code,
+      message,
+      remedy,
+      problem: { identity: [code, subject], nodes, ...(isCritical && { severity: 'critical' }) },
+    }));
 }
 
 /** For this node, uses the local observation, because a node that has not joined can report nothing. */
@@ -122,40 +97,6 @@ const networkWarnings = ({ state, self, ownNetworkFailure }: StatusInput): Warni
       node.name === self.name ? ownNetworkFailure : isOnline(node) ? (node.networkFailure?.reason ?? null) : null;
     return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', t`${node.name} has a network failure: ${reason}`)] : [];
   });
-
-/** The identity omits the node, so that the problem and its acknowledgment last when the address moves. */
-function conflictWarnings({ state }: StatusInput): DetailedWarning[] {
-  const byAddress = new Map<string, DetailedWarning>();
-  for (const { name, addressConflicts } of state.nodes.filter(isOnline))
-    for (const { address, hardwareAddress, interfaceName } of addressConflicts) {
-      const message = t`another host (${hardwareAddress}) uses the floating address ${address}, so clients may not reach ${name}`;
-      const remedy = t`Find the host with the MAC address ${hardwareAddress} on the network of ${interfaceName}, and remove ${address} from it.`;
-      const problem = { identity: [address, hardwareAddress] };
-      byAddress.set(address, { ...warning('NYX_CLUSTER_ADDRESS_CONFLICT', message, remedy), problem });
-    }
-  return [...byAddress.values()];
-}
-
-const alertWarnings = ({ state }: StatusInput): Warning[] =>
-  state.nodes.flatMap((node) =>
-    isOnline(node) && node.alertError
-      ? [warning('NYX_CLUSTER_ALERT_UNDELIVERED', t`${node.name} cannot deliver ${node.alertError}`)]
-      : [],
-  );
-
-const fullDiskWarnings = ({ state }: StatusInput): DetailedWarning[] =>
-  state.nodes.filter(isOnline).flatMap(({ name, fullDisk }) => {
-    if (fullDisk === null) return [];
-    const message = t`the file system that holds ${fullDisk} on ${name} is full`;
-    return { ...warning('NYX_CLUSTER_DISK_FULL', message), problem: { identity: [name], nodes: [name] } };
-  });
-
-/** A new version ends an acknowledgment. */
-const secretWarnings = (input: StatusInput): DetailedWarning[] =>
-  input.secretWarnings.map(({ secret, version, nodes, ...rest }) => ({
-    ...rest,
-    problem: { identity: [secret, version], nodes },
-  }));
 
 function keyWarnings({ state }: StatusInput): DetailedWarning[] {
   const identity = keysToRotate(state);
@@ -320,30 +261,14 @@ function withoutFencing(input: StatusInput, target: string, remedy: string): str
     : joinSentences([remedy, recoveryRemedy(input, absent)]);
 }
 
-function configurationWarnings({ state, configuration }: StatusInput): Warning[] {
-  const isNode = (name: string): boolean => configuration?.nodes.some((node) => node.name === name) ?? true;
-  const differing = state.nodes
-    .flatMap(({ name, file }) => (file && !file.isFollowing ? [{ node: name, ...file }] : []))
-    .filter(
-      ({ node, digest }) =>
-        state.committed.documentDigest !== '' && digest !== state.committed.documentDigest && isNode(node),
-    );
-  const differences = differing.map((entry) =>
-    warning(
-      'NYX_CLUSTER_FILE_DIFFERS',
-      t`${entry.path} on ${entry.node} differs from the current configuration`,
-      t`To keep the current configuration, run on ${entry.node}: nyxctl config show > ${entry.path}. To see what the file would change, run: nyxctl config plan ${entry.path}`,
-    ),
-  );
-  const divergences = state.divergences.map((entry) =>
+const divergenceWarnings = ({ state }: StatusInput): Warning[] =>
+  state.divergences.map((entry) =>
     warning(
       'NYX_CLUSTER_DIVERGED',
       t`${entry.node} changed the configuration while separated from the other nodes (${renderPhrase(entry.versions)}); its configuration is saved on ${entry.node}`,
       t`Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show > FILE; nyxctl config apply FILE`,
     ),
   );
-  return [...differences, ...divergences];
-}
 
 const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
   (configuration ? unsafeRequirements(configuration) : []).map(({ problem }) =>

@@ -122,8 +122,8 @@ describe('managers on real rings', () => {
         bed
           .manager('alpha')
           .status()
-          .warnings.some(
-            ({ code, message }) => code === 'NYX_CLUSTER_FILE_DIFFERS' && message.startsWith(bed.fileOf(name)),
+          .verdict.problems.some(
+            ({ code, summary }) => code === 'NYX_CLUSTER_FILE_DIFFERS' && summary.startsWith(bed.fileOf(name)),
           ),
       );
     // Wait until only alpha, whose file has a real edit, has a warning. Beta's file is updated automatically and must

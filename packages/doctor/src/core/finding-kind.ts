@@ -1,8 +1,8 @@
 /** Defines a kind of finding: how it is detected in the host facts, its message, and the commands that fix it. */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { FailoverTestResult, HostFinding, Warning, WitnessStatus } from '@nyx/contract';
-import type { NyxErrorCode } from '@nyx/foundation';
+import type { FailoverTestResult, HealthProblem, HostFinding, WitnessStatus } from '@nyx/contract';
+import { type NyxErrorCode, withoutPeriod } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 import type { OperationEvent } from './stop-time.ts';
 
@@ -37,8 +37,8 @@ export interface Examined {
   readonly unmeasuredDevices: readonly string[];
   /** Undefined if the cluster has no witness or is not running. */
   readonly witnessNodes?: WitnessStatus['nodes'] | undefined;
-  /** The warnings of the status. Undefined if the cluster is not running. */
-  readonly warnings?: readonly Warning[] | undefined;
+  /** The problems of the status. Undefined if the cluster is not running. */
+  readonly problems?: readonly Pick<HealthProblem, 'code' | 'summary' | 'nextStep'>[] | undefined;
   /** The event log. Undefined if the cluster is not running. */
   readonly events?: readonly OperationEvent[] | undefined;
 }
@@ -59,9 +59,11 @@ export interface FindingKind {
 export const pairs = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
   items.flatMap((one, index) => items.slice(index + 1).map((other) => [one, other] as const));
 
-/** Repeats the status's warnings with this code. */
+/** Repeats the status's problems with this code. */
 export const fromStatus = (wanted: NyxErrorCode): FindingKind => ({
   severity: 'warning',
-  look: ({ warnings = [] }) =>
-    warnings.filter(({ code }) => code === wanted).map(({ message, remedy }) => ({ nodes: [], message, remedy })),
+  look: ({ problems = [] }) =>
+    problems
+      .filter(({ code }) => code === wanted)
+      .map(({ summary, nextStep }) => ({ nodes: [], message: withoutPeriod(summary), remedy: nextStep?.text ?? '' })),
 });

@@ -13,8 +13,8 @@ import type {
   Doctor,
   Examination,
   FailoverTestResult,
+  HealthProblem,
   TestReport,
-  Warning,
   WitnessStatus,
 } from '@nyx/contract';
 import { type Log, t, type WallClock, within } from '@nyx/foundation';
@@ -56,7 +56,7 @@ export interface ExaminerOptions {
   /** Called for each fence device that passed an examination, so that the status does not go on calling it failing. */
   readonly onDevicePassed: (test: DeviceTest) => void;
   readonly witnessNodes?: () => WitnessStatus['nodes'] | undefined;
-  readonly warnings?: () => readonly Warning[];
+  readonly problems?: () => readonly HealthProblem[];
   readonly events?: () => readonly OperationEvent[];
   readonly wallClock: WallClock;
   readonly log: Log;
@@ -155,7 +155,7 @@ export class Examiner implements Doctor {
   }
 
   async #examine(): Promise<Examination> {
-    const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, warnings, events, wallClock, look } =
+    const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, problems, events, wallClock, look } =
       this.#options;
     const hosts = await this.#askHosts();
     const configuration = this.configuration();
@@ -179,7 +179,7 @@ export class Examiner implements Doctor {
         lastFailoverTest: lastFailoverTest(),
         unmeasuredDevices: unmeasuredDevices(),
         witnessNodes: witnessNodes?.(),
-        warnings: warnings?.(),
+        problems: problems?.(),
         events: configuration?.witness && events?.(),
       }),
     };

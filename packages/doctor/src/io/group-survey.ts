@@ -16,8 +16,8 @@ interface SurveyOptions<Question extends TObject, Answer extends TObject> {
   readonly answer: Answer;
   /** Returns this node's answer. It is called as soon as the question of `node` is delivered. */
   readonly respond: (question: Static<Question>, node: number) => Promise<Static<Answer>>;
-  /** Called with the node IDs of the members, at first and after each change. */
-  readonly onMembers?: (nodes: readonly number[]) => void;
+  /** Called at first, and after each change of the members. */
+  readonly onMembers?: () => void;
   readonly log: Log;
 }
 
@@ -63,7 +63,7 @@ export class GroupSurvey<Question extends TObject, Answer extends TObject> {
             });
         } else if (event.kind === 'regular') {
           this.#members = event.members;
-          this.#options.onMembers?.(event.members.map(({ node }) => node));
+          this.#options.onMembers?.();
         }
         for (const { answers, finish } of this.#pending.values()) {
           if (this.#members.length > 0 && this.#members.every(({ node }) => answers.has(node))) finish();

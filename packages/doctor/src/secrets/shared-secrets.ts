@@ -6,13 +6,13 @@
  * begins an exchange when the group changes, when its own entries change, and regularly while it lacks a value.
  */
 import { randomBytes } from 'node:crypto';
-import type { SecretChange, SecretSummary, Secrets, SecretUse, SecretWarning } from '@nyx/contract';
+import type { NodeProblem, SecretChange, SecretSummary, Secrets, SecretUse } from '@nyx/contract';
 import { errorMessage, type Log, listed, NyxError, t, type WallClock, within } from '@nyx/foundation';
 import { generateEnvelopeKeys, openKey, sealKey } from '@nyx/foundation/envelope';
 import type { GroupHandle } from '@nyx/membership/client';
 import { type Static, Type } from 'typebox';
+import { secretProblems } from '../core/secret-problems.ts';
 import { changedAtMs, hasVersion, SecretEntry, valuesFor } from '../core/secret-versions.ts';
-import { type Inventories, secretWarnings } from '../core/secret-warnings.ts';
 import { GroupSurvey } from '../io/group-survey.ts';
 import { isStorableName, SecretStore } from './secret-store.ts';
 
@@ -20,6 +20,8 @@ const INVENTORY = { entries: Type.Array(SecretEntry), publicKey: Type.String() }
 /** A member that gets an announcement fetches what it lacks before it answers, so that its answer is a confirmation. */
 const Question = Type.Object({ ...INVENTORY, isAnnouncement: Type.Boolean() });
 const Answer = Type.Object({ ...INVENTORY, sealed: Type.String() });
+/** The entries of the nodes that have answered, by node name. */
+type Inventories = ReadonlyMap<string, readonly SecretEntry[]>;
 type Values = Awaited<ReturnType<SecretStore['valuesOf']>>;
 
 const ENVELOPE_CONTEXT = 'secrets';
@@ -39,8 +41,8 @@ interface SharedSecretsOptions {
   readonly nodes: () => readonly { readonly id: number; readonly name: string }[];
   /** Returns `null` while this node has no configuration. */
   readonly uses: () => readonly SecretUse[] | null;
-  /** Receives all current warnings whenever they may have changed, and with each regular check. */
-  readonly onWarnings: (warnings: readonly SecretWarning[]) => void;
+  /** Receives this node's problems whenever they may have changed, and with each regular check. */
+  readonly onProblems: (problems: readonly NodeProblem[]) => void;
   readonly wallClock: WallClock;
   readonly log: Log;
 }
@@ -49,12 +51,12 @@ export class SharedSecrets implements Secrets {
   readonly #options: SharedSecretsOptions;
   readonly #store: SecretStore;
   readonly #survey: GroupSurvey<typeof Question, typeof Answer>;
-  /** The entries in the last question of each member, by node ID. */
-  readonly #reported = new Map<number, readonly SecretEntry[]>();
   readonly #listeners = new Set<() => void>();
   /** The problems that have been logged. Retries would otherwise repeat them. */
   readonly #logged = new Set<string>();
   readonly #timer = setInterval(() => void this.check(), CHECK_INTERVAL_MS).unref();
+  /** The entries in the last exchange that changed nothing here. Until then, a missing value may be on its way. */
+  #settled: Readonly<Record<'own' | 'online', readonly SecretEntry[]>> = { own: [], online: [] };
   #sent = '';
   /** An unconfigured node has answered. This node's configuration may be behind, so it asks again later. */
   #hasStrangers = false;
@@ -77,10 +79,7 @@ export class SharedSecrets implements Secrets {
       question: Question,
       answer: Answer,
       respond: (question, node) => this.#respond(question, node),
-      onMembers: (nodes) => {
-        for (const node of this.#reported.keys()) if (!nodes.includes(node)) this.#reported.delete(node);
-        void this.#fetch();
-      },
+      onMembers: () => void this.#fetch(),
       log: options.log,
     });
   }
@@ -94,7 +93,7 @@ export class SharedSecrets implements Secrets {
     await this.#refresh();
     const isWaiting = this.#hasStrangers || this.#store.entries().some(({ state }) => state === 'outdated');
     if (isWaiting || this.#hasNews()) await this.#fetch();
-    this.reportWarnings();
+    this.reportProblems();
   }
 
   async list(): Promise<SecretSummary[]> {
@@ -149,14 +148,12 @@ export class SharedSecrets implements Secrets {
     return this.#store.read(name);
   }
 
-  /** Passes a warning for each secret whose current value is missing on an online node to `onWarnings`. */
-  reportWarnings(): void {
-    const entries = this.#store.entries();
-    const inventories = this.#byName(new Map(this.#reported).set(this.#survey.node, entries));
-    const used = new Set(
-      entries.some(({ isRemoved }) => isRemoved) ? this.#options.uses()?.map(({ secret }) => secret) : [],
-    );
-    this.#options.onWarnings(entries.flatMap((entry) => secretWarnings(entry, inventories, used.has(entry.name))));
+  reportProblems(): void {
+    const { own, online } = this.#settled;
+    const { nodes, uses, onProblems } = this.#options;
+    const self = nodes().find(({ id }) => id === this.#survey.node);
+    const used = new Set(own.some(({ isRemoved }) => isRemoved) ? uses()?.map(({ secret }) => secret) : []);
+    onProblems(self ? own.flatMap((entry) => secretProblems(self.name, entry, online, used.has(entry.name))) : []);
   }
 
   onChange(listener: () => void): () => void {
@@ -226,6 +223,10 @@ export class SharedSecrets implements Secrets {
     }
     if (this.#hasNews()) return this.#exchange();
     const reported = new Map([...answers].map(([node, { entries }]) => [node, entries]));
+    if (JSON.stringify(question.entries) === this.#sent) {
+      this.#settled = { own: question.entries, online: [...reported.values()].flat() };
+      this.reportProblems();
+    }
     return this.#byName(reported.set(this.#survey.node, this.#store.entries()));
   }
 
@@ -237,10 +238,8 @@ export class SharedSecrets implements Secrets {
       sealed: sealKey(Buffer.from(JSON.stringify(values)), keys, question.publicKey, ENVELOPE_CONTEXT),
     });
     if (!this.#isConfigured(node)) return answer([], []);
-    this.#reported.set(node, question.entries);
     this.#store.learn(question.entries);
     for (const listener of this.#listeners) listener();
-    this.reportWarnings();
     if (question.isAnnouncement && node !== this.#survey.node) await this.#fetch();
     else if (this.#hasNews()) void this.#fetch();
     const wanted = valuesFor(this.#store.entries(), question.entries).slice(0, VALUES_PER_ANSWER);

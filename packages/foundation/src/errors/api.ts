@@ -133,7 +133,7 @@ export const API_ERRORS = {
     meaning:
       'The REST API is not reachable from other hosts, because the listener is down, disabled or cannot use an address.',
     remedy:
-      'Check the warnings of nyxctl status, and listener.addresses in the configuration. Nyx retries without a restart.',
+      'Check the problems in nyxctl status, and listener.addresses in the configuration. Nyx retries without a restart.',
   },
   NYX_API_NOT_STORED: {
     meaning: 'The REST API could not write one of its files, so nothing was changed.',

@@ -43,28 +43,6 @@ describe('alerts', () => {
     expect(new Set(senders)).toEqual(new Set([dc]));
   });
 
-  it('report a node that lacks the current value of a secret for long, and later that it has the value', () => {
-    const cluster = Scene.started();
-    const about = { code: 'NYX_HOST_SECRET_OUTDATED', secret: 'bmc', version: '1', nodes: ['node-2'] };
-    const missing = [{ ...about, message: 'bmc is missing on node-2', remedy: 'Set it again.' }];
-    const warnFor = (durationMs: number, warnings: typeof missing): void => {
-      for (const { manager } of cluster.cluster.hosts) manager?.take({ type: 'secret-warnings', warnings });
-      cluster.runFor(durationMs);
-    };
-    warnFor(ROW_MS, []);
-    // Every change of a secret causes the warning for a moment.
-    warnFor(6000, missing);
-    warnFor(ROW_MS, []);
-    expect(cluster.alerts).toEqual([]);
-    warnFor(ROW_MS, missing);
-    expect(cluster.core('node-1').status().verdict.problems).toMatchObject([{ code: about.code, nodes: about.nodes }]);
-    warnFor(ROW_MS, []);
-    expect(cluster.alerts).toEqual([
-      expect.stringMatching(/is missing on node-2.*Set it again/),
-      expect.stringMatching(/^Resolved: .*is missing on node-2/),
-    ]);
-  });
-
   it('report the recovery of dependent services once, even if the last one starts slowly', () => {
     let [works, durationMs] = [false, 10];
     const shop =

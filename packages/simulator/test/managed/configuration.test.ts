@@ -2,13 +2,13 @@
 import { documentRevisions } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 describe('the configuration', () => {
   const changed = document('defaults: { stickiness: 7 }\n');
   const configure = { type: 'configure', document: changed, origin: 'new.yaml' } as const;
 
-  it('changes on every member, survives a cluster-wide power loss, and warns that the local file differs', () => {
+  it('changes on every member, and survives a cluster-wide power loss', () => {
     const cluster = Scene.started();
     expect(cluster.ask('node-2', configure).acceptance?.version).toBe(2);
     cluster.settle();
@@ -20,7 +20,8 @@ describe('the configuration', () => {
     cluster.settle();
     for (const name of ['node-1', 'node-2']) {
       expect(cluster.core(name).configurationDocument()).toMatchObject({ version: 2, document: changed });
-      expect(cluster.warnings(name)).toContain('NYX_CLUSTER_FILE_DIFFERS');
+      // The node has not tried to update its file yet.
+      expect(cluster.warnings(name)).toEqual([]);
     }
   });
 
@@ -30,27 +31,20 @@ describe('the configuration', () => {
     expect(refusal).toMatchObject({ code: 'NYX_CLUSTER_NODE_ID_CHANGED', message: expect.stringContaining('node-2') });
   });
 
-  it('is reported as differing from a file that its node did not update, even after a manager restart', () => {
+  it('is reported as differing from a file that its node did not update', () => {
     const cluster = Scene.started();
     const previous = cluster.core('node-1').state.committed.documentDigest;
     cluster.ask('node-2', configure);
     cluster.settle();
     const differing = (): readonly string[] =>
-      cluster
-        .core('node-2')
-        .status()
-        .warnings.flatMap(({ code, message }) =>
-          code === 'NYX_CLUSTER_FILE_DIFFERS' ? (/node-\d/.exec(message) ?? []) : [],
-        )
+      codedProblems(cluster.core('node-2').status())
+        .flatMap(({ code, message }) => (code === 'NYX_CLUSTER_FILE_DIFFERS' ? (/node-\d/.exec(message) ?? []) : []))
         .toSorted();
     expect(differing()).toEqual([]);
     cluster.writeFile('node-2', previous);
     const digest = cluster.core('node-1').state.committed.documentDigest;
     cluster.writeFile('node-1', digest);
     cluster.runFor(1000);
-    expect(differing()).toEqual(['node-2']);
-    cluster.restartManager('node-2', 1000);
-    cluster.settle();
     expect(differing()).toEqual(['node-2']);
     cluster.writeFile('node-1', '');
     cluster.runFor(1000);

@@ -1,6 +1,6 @@
 /** Tests the routine checks of fence devices that run while no node needs fencing. */
 import { describe, expect, it } from 'vitest';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 /** The time within which every device has been checked and queried twice. */
 const ROUND_MS = 80_000;
@@ -29,8 +29,8 @@ describe('a fence device that reports a running member as off', () => {
   it.each([2, 3])('causes a warning on each of %i members until it reports correctly', (nodeCount) => {
     const { scene, device } = calledOff(nodeCount);
     for (const { name } of scene.cluster.hosts) {
-      const { warnings, fencing, takeoverGaps } = scene.core(name).status();
-      expect(warnings).toMatchObject([
+      const { fencing, takeoverGaps } = scene.core(name).status();
+      expect(codedProblems(scene.core(name).status())).toMatchObject([
         {
           message: expect.stringContaining('power-1 reports node-1 as off while node-1 is running'),
           remedy: expect.stringContaining('nyxctl fence test power-1'),
@@ -41,7 +41,7 @@ describe('a fence device that reports a running member as off', () => {
     }
     device.says = null;
     scene.runFor(ROUND_MS);
-    expect(scene.core('node-2').status()).toMatchObject({ warnings: [], takeoverGaps: [] });
+    expect(scene.core('node-2').status()).toMatchObject({ verdict: { problems: [] }, takeoverGaps: [] });
   });
 
   it('is trusted again as soon as it passes a test that reports the member as on', () => {
@@ -115,7 +115,9 @@ describe('a failed fence device test', () => {
     test(scene, ['node-1'], []);
     scene.runFor(ROUND_MS);
     for (const name of ['node-1', 'node-2'])
-      expect(scene.core(name).status().warnings).toMatchObject([{ message: expect.stringContaining('no such plug') }]);
+      expect(codedProblems(scene.core(name).status())).toMatchObject([
+        { message: expect.stringContaining('no such plug') },
+      ]);
     test(scene, [], ['node-1']);
     expect(scene.warnings('node-2')).toEqual([]);
   });

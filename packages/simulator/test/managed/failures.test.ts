@@ -3,7 +3,7 @@ import { instanceHistory, listFailures } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 const countOf = (cluster: Scene, resource: string): number =>
   cluster
@@ -92,11 +92,14 @@ describe('a failure', () => {
     cluster.settle();
     expect(cluster.core('node-2').status()).toMatchObject({
       nodes: [{ state: 'standby', standby: false }, { state: 'online' }],
-      warnings: [{ code: 'NYX_CLUSTER_STANDBY_ON_FAIL', remedy: expect.stringContaining('cleanup --node node-1') }],
     });
+    expect(codedProblems(cluster.core('node-2').status())).toMatchObject([
+      { code: 'NYX_CLUSTER_STANDBY_ON_FAIL', remedy: expect.stringContaining('cleanup --node node-1') },
+    ]);
     cluster.ask('node-2', { type: 'cleanup', resource: null, node: 'node-1' });
     cluster.settle();
-    expect(cluster.core('node-2').status()).toMatchObject({ nodes: [{ state: 'online' }, {}], warnings: [] });
+    expect(cluster.core('node-2').status()).toMatchObject({ nodes: [{ state: 'online' }, {}] });
+    expect(cluster.warnings('node-2')).toEqual([]);
   });
 
   it('counts once, even if the monitor reports it repeatedly before the resource is stopped', () => {

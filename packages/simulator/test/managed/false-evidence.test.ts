@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { StateDisk } from '../../src/managed/world/state-disk.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
 import { document } from './documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 /**
  * Returns a cluster in which node-1 was partitioned while running the service, was falsely reported as off by its fence
@@ -29,8 +29,8 @@ describe('a fence device that falsely reports successful fencing', () => {
   it('causes a warning on every member when the node rejoins, and the duplicate resources are stopped', () => {
     const scene = backFromTheDead();
     for (const name of ['node-1', 'node-2', 'node-3']) {
-      const { warnings, fencing } = scene.core(name).status();
-      expect(warnings).toMatchObject([
+      const { fencing } = scene.core(name).status();
+      expect(codedProblems(scene.core(name).status())).toMatchObject([
         { code: 'NYX_CLUSTER_FENCING_FAILS', message: expect.stringContaining('power-1 reported node-1 as off') },
       ]);
       expect(fencing.devices[0]?.state).toBe('failing');
@@ -79,8 +79,8 @@ describe.each([
     });
     scene.expectService('node-1');
     scene.runFor(5000);
-    const { warnings, fencing, takeoverGaps } = scene.core('node-2').status();
-    expect(warnings).toMatchObject([{ code: 'NYX_CONFIG_UNSAFE_FENCE_DEVICE' }]);
+    const { fencing, takeoverGaps } = scene.core('node-2').status();
+    expect(codedProblems(scene.core('node-2').status())).toMatchObject([{ code: 'NYX_CONFIG_UNSAFE_FENCE_DEVICE' }]);
     expect([fencing.devices[0]?.state, takeoverGaps?.length]).toEqual(['failing', 1]);
     scene.kill('node-1');
     scene.runFor(5000);

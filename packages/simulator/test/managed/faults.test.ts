@@ -3,7 +3,7 @@ import type { Environment } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { corrupt, tolerateFaults } from '../../src/managed/world/corruption.ts';
 import { document } from './documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 const CODE = 'NYX_CLUSTER_STATE_INCONSISTENT';
 const CLEANUP = { type: 'cleanup', resource: null, node: null } as const;
@@ -101,6 +101,6 @@ it.each<[string, (environment: Environment) => Partial<Environment>]>([
   install(cluster, 'node-2', bug);
   cluster.runUntil(() => cluster.host('node-2').manager !== null);
   untilFrozen(cluster);
-  expect(cluster.core('node-1').status().warnings[0]?.message).toContain(words);
+  expect(codedProblems(cluster.core('node-1').status())[0]?.message).toContain(words);
   cluster.expectService('node-1');
 });

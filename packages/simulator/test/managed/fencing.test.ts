@@ -2,7 +2,7 @@
 import { fencingOperations } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 describe('fencing', () => {
   it('is retried after a failure and never treated as successful', () => {
@@ -55,7 +55,7 @@ describe('fencing', () => {
   it('warns in advance about a node without a device, even if the node runs no resources', () => {
     const cluster = Scene.started({ document: document().replace(/ {2}power-2: .*\n/, '') });
     cluster.expectService('node-1');
-    expect(cluster.core('node-1').status().warnings).toMatchObject([
+    expect(codedProblems(cluster.core('node-1').status())).toMatchObject([
       { code: 'NYX_CLUSTER_NO_FENCE_DEVICE', message: expect.stringContaining('node-2 has no fence device') },
     ]);
   });

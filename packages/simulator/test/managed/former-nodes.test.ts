@@ -6,7 +6,7 @@ import { assert, nodeId } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { DETECTION_SKEW_MS } from '../../src/managed/scenario/ring-scenario.ts';
 import { document } from './documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 const FORMER = { node: nodeId(5), address: '10.1.0.5', isListed: false };
 const STAYING = ['node-1', 'node-2', 'node-3', 'node-4'];
@@ -40,7 +40,7 @@ describe('a cluster from which a node was removed', () => {
     scene.runFor(70_000);
     expect(scene.placeOf('disk')).toBeNull();
     for (const name of STAYING) {
-      expect(scene.core(name).status().warnings).toContainEqual({
+      expect(codedProblems(scene.core(name).status())).toContainEqual({
         code: 'NYX_CLUSTER_FORMER_NODE',
         message: expect.stringContaining(`${name} is waiting: node-5 at 10.1.0.5`),
         remedy: expect.stringContaining('systemctl disable --now nyxd'),

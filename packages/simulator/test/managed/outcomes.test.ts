@@ -4,7 +4,7 @@ import type { ClusterCommand } from '@nyx/crm/core';
 import { fencingOperations, messageOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 const DUMMY = '{ agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 10s } } }';
 const CACHE = `cache: { clone: {}, primitive: ${DUMMY} }`;
@@ -208,8 +208,8 @@ describe('a resource left running on two nodes by multiple-active: block', () =>
     const cluster = twice();
     const why = 'the resource is blocked: single was found running on node-1 and node-2, and multiple-active is block';
     expect(outcomeOf(cluster, CLEANUP).blocked).toEqual([{ resource: 'single', why, wasBefore: false }]);
-    const { warnings } = cluster.core('node-2').status();
-    expect(warnings.map(({ message }) => message)).toContain('single is active on node-1 and node-2 at the same time');
+    const warnings = codedProblems(cluster.core('node-2').status());
+    expect(warnings.map(({ message }) => message)).toContain('single is active on node-1 and node-2 at the same time.');
   });
 
   it('is not blamed on the next command', () => {

@@ -1,7 +1,7 @@
 /** Tests two nodes that are partitioned, or that reject each other's connections. */
 import { fencingOperations } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 describe('a partition between two nodes', () => {
   it('keeps the service in place and fences the other node, whichever node runs the service', () => {
@@ -45,10 +45,9 @@ describe('a partition between two nodes', () => {
     const cluster = Scene.started();
     const warned = (): boolean[] =>
       ['node-1', 'node-2'].map((name) =>
-        cluster
-          .core(name)
-          .status()
-          .warnings.some(({ code, message }) => code === 'NYX_CLUSTER_NETWORK_BROKEN' && message.includes('node-1')),
+        codedProblems(cluster.core(name).status()).some(
+          ({ code, message }) => code === 'NYX_CLUSTER_NETWORK_BROKEN' && message.includes('node-1'),
+        ),
       );
     cluster.impair('node-1', 'no carrier');
     cluster.runFor(1000);
@@ -117,7 +116,7 @@ describe('a peer that the ring rejects', () => {
         .step({ type: 'links', links: [], refusedPeers, conflictingPeers: [], detectionSkewMs: 250, ...time });
     };
     reportRefusedPeers([{ peer: '10.1.0.9', reason: 'it has another key' }]);
-    const [warning] = cluster.core('node-1').status().warnings;
+    const [warning] = codedProblems(cluster.core('node-1').status());
     expect(warning?.code).toBe('NYX_CLUSTER_SETTINGS_DIFFER');
     expect(warning?.message).toContain('10.1.0.9 is not allowed to join: it has another key');
     reportRefusedPeers([]);

@@ -2,7 +2,7 @@
 import { listFailures, type OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
-import { Scene, type SceneOptions } from './scene.ts';
+import { codedProblems, Scene, type SceneOptions } from './scene.ts';
 
 interface Terms {
   readonly nodeCount?: number;
@@ -48,7 +48,7 @@ describe('a promotable resource', () => {
   it('causes no warning when active on two nodes, and the status shows the role of each instance', () => {
     const cluster = started();
     const status = cluster.core('node-2').status();
-    expect(status.warnings).toEqual([]);
+    expect(codedProblems(status)).toEqual([]);
     expect(status.resources.find(({ id }) => id === DATA)).toMatchObject({
       state: 'started',
       node: 'node-1',

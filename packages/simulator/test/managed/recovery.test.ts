@@ -4,16 +4,14 @@
  */
 import { messageOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 const refusalOf = (cluster: Scene, node: string, ...confirm: string[]): string | undefined =>
   cluster.ask(node, { type: 'recover', confirm }).refusal?.code;
 
 const remedies = (cluster: Scene, node: string): string =>
-  cluster
-    .core(node)
-    .status()
-    .warnings.map(({ remedy }) => remedy)
+  codedProblems(cluster.core(node).status())
+    .map(({ remedy }) => remedy)
     .join('\n');
 
 /** Returns a two-node cluster whose active node is dead and cannot be fenced. */
@@ -92,7 +90,7 @@ describe('a lost node that cannot be fenced', () => {
     const { absent, risk } = core.recovery();
     expect(absent[0]?.answers !== null).toBe(isCertain);
     expect(risk?.includes('Unless they are forged, node-1 was running')).toBe(!isCertain);
-    expect(core.status().warnings.some(({ remedy }) => remedy?.includes('restart nyxd'))).toBe(isCertain);
+    expect(codedProblems(core.status()).some(({ remedy }) => remedy?.includes('restart nyxd'))).toBe(isCertain);
   });
 
   it('must be the only node named in the confirmation', () => {
@@ -120,12 +118,14 @@ describe('a majority partition', () => {
 describe('one of two nodes that boots alone', () => {
   it('reports which node it is waiting for, how to proceed without it, and the risk', () => {
     const cluster = backAlone();
-    const { warnings } = cluster.core('node-2').status();
+    const warnings = codedProblems(cluster.core('node-2').status());
     const { blockedBy, absent, disks, risk } = cluster.core('node-2').recovery();
     expect(warnings).toContainEqual({
       code: 'NYX_CLUSTER_WAITING_FOR_PEERS',
-      message: blockedBy,
-      remedy: `Start node-1. If you have verified that node-1 is powered off, run: nyxctl recover. ${risk}`,
+      message: expect.stringContaining(`${blockedBy}`),
+      remedy: expect.stringContaining(
+        `Start node-1. If you have verified that node-1 is powered off, run: nyxctl recover. ${risk}`,
+      ),
     });
     expect(blockedBy).toContain('node-1 may have run the cluster alone');
     expect(risk).toContain('any configuration changes made there will be overridden');

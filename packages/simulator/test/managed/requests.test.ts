@@ -6,7 +6,7 @@ import { listFailures, messageOf, operationsInFlight, renderPhrase } from '@nyx/
 import { listed } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 describe('commands', () => {
   it('standby moves the service away, and unstandby does not move it back', () => {
@@ -188,11 +188,7 @@ describe('an acknowledged request', () => {
 
   it('causes a warning on every member about a full disk until the disk is repaired', () => {
     const cluster = failedOnce();
-    const warned = (name: string) =>
-      cluster
-        .core(name)
-        .status()
-        .warnings.map(({ message }) => message);
+    const warned = (name: string) => codedProblems(cluster.core(name).status()).map(({ message }) => message);
     cluster.host('node-2').disk.condition = 'full';
     cluster.ask('node-1', { type: 'cleanup', resource: null, node: null });
     cluster.settle();

@@ -2,6 +2,8 @@
  * A simulated cluster controlled by a test. The test can advance time until a condition holds, send operator commands,
  * and read a log of agent and fencing operations. The checkers of the random simulations apply at every step.
  */
+
+import type { StatusView } from '@nyx/contract';
 import {
   type AlertEffect,
   type AttributeChange,
@@ -226,7 +228,11 @@ export class Scene {
 
   /** Reports that a node's configuration file was rewritten. `digest` is the digest of the new content. */
   writeFile(name: string, digest: string): void {
-    this.host(name).manager?.take({ type: 'file-written', digest });
+    this.host(name).manager?.take({
+      type: 'file-written',
+      digest,
+      differs: digest !== this.core(name).state.committed.documentDigest,
+    });
   }
 
   /** Crashes the manager. The ring daemon starts a new one. */
@@ -356,11 +362,9 @@ export class Scene {
     return this.#operationLog.diverged;
   }
 
-  /** Returns the codes of a manager's current warnings. */
+  /** Returns the codes of the problems in a manager's verdict. */
   warnings(name: string): readonly string[] {
-    return this.core(name)
-      .status()
-      .warnings.map(({ code }) => code);
+    return codedProblems(this.core(name).status()).map(({ code }) => code);
   }
 
   /** Returns the full trace, for the message of a failing test. */
@@ -408,3 +412,11 @@ function behaviorOf(options: SceneOptions): ClusterBehavior {
     bootMs: () => 3000,
   };
 }
+
+/** Returns the problems that have a code, with all that they say about the fault and about its remedy. */
+export const codedProblems = ({ verdict }: StatusView) =>
+  verdict.problems.flatMap(({ code, summary, cause, nextStep, details }) =>
+    code
+      ? { code, message: [summary, cause].join(' ').trim(), remedy: [nextStep?.text, details].join(' ').trim() }
+      : [],
+  );

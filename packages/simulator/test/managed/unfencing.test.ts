@@ -101,9 +101,9 @@ it('a failed unfencing reports the error of the agent, and the service runs else
   let works = false;
   const cluster = started({ deviceWorks: (target) => works || target !== 'node-1' });
   cluster.expectService('node-2');
-  const { nodes, warnings } = cluster.core('node-2').status();
+  const { nodes, verdict } = cluster.core('node-2').status();
   expect(nodes[0]?.pending).toContain('reservation conflict');
-  expect(warnings.map(({ code }) => code)).toContain('NYX_CLUSTER_UNFENCING_FAILS');
+  expect(verdict.problems.map(({ code }) => code)).toContain('NYX_CLUSTER_UNFENCING_FAILS');
   works = true;
   cluster.runUntil(() => unfencings(cluster).includes('unfenced node-1'), 60_000, 'node-1 unfenced');
   cluster.settle();

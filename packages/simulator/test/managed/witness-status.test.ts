@@ -5,7 +5,7 @@ import { whatIf } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
 import { document } from './documents.ts';
-import { Scene } from './scene.ts';
+import { codedProblems, Scene } from './scene.ts';
 
 const ALERT_MS = 80_000;
 const documentWith = (terms: Partial<DocumentTerms>): string =>
@@ -36,14 +36,15 @@ describe('the status with a witness', () => {
         nodes: Array(2).fill({ watchdog: { armed: true } }),
       },
       takeoverGaps: [],
-      warnings: [],
+      verdict: { problems: [] },
     });
     scene.kill('node-1');
     const contending = reach(scene, 'node-2', 'changing');
     expect(contending.takeoverGaps).toBeNull();
     const won = reach(scene, 'node-2', 'alone', 500);
     expect(won.nodes[0]?.pending).toContain('no action is needed');
-    expect(won).toMatchObject({ warnings: [], fencing: { pending: [{ state: 'self-fencing' }] } });
+    expect(codedProblems(won)).toEqual([]);
+    expect(won).toMatchObject({ fencing: { pending: [{ state: 'self-fencing' }] } });
     expect(JSON.stringify([contending, won])).not.toMatch(/nyxctl recover|is blocked|powered off/);
     expect(reach(scene, 'node-2', 'alone', 15_000).witness?.nodes).toMatchObject(
       Array(2).fill({ watchdog: { armed: false }, takeoverMs: null }),
@@ -107,7 +108,7 @@ describe('the status with a witness', () => {
     scene.host('node-1').watchdog.isMissing = true;
     scene.boot();
     expect(reach(scene, 'node-2', 'degraded', 4000)).toMatchObject({
-      warnings: [{ code: 'NYX_CLUSTER_WATCHDOG_NOT_ARMED' }],
+      verdict: { problems: [{ code: 'NYX_CLUSTER_WATCHDOG_NOT_ARMED' }] },
       takeoverGaps: [{ node: 'node-1' }],
     });
     scene.kill('node-1');
@@ -151,12 +152,14 @@ describe('the status with a witness', () => {
     scene.cluster.witness.fail('down');
     scene.submit('node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });
     expect(reach(scene, 'node-2', 'blocked').nodes[0]?.state).toBe('fenced');
-    expect(reach(scene, 'node-2', 'blocked', 2000).warnings[0]?.remedy).toMatch(/repair the witness.*nyxctl recover/);
+    expect(codedProblems(reach(scene, 'node-2', 'blocked', 2000))[0]?.remedy).toMatch(
+      /repair the witness.*nyxctl recover/,
+    );
     expect(scene.ask('node-2', { type: 'recover', confirm: ['node-1'] }).refusal).toBeUndefined();
-    expect(reach(scene, 'node-2', 'alone', 5000).warnings[0]?.remedy).toContain('Keep node-1 off');
+    expect(codedProblems(reach(scene, 'node-2', 'alone', 5000))[0]?.remedy).toContain('Keep node-1 off');
     scene.expectService('node-2');
     scene.cluster.witness.repair();
-    expect(reach(scene, 'node-2', 'alone', 5000).warnings).toEqual([]);
+    expect(codedProblems(reach(scene, 'node-2', 'alone', 5000))).toEqual([]);
     expect(JSON.stringify(reach(scene, 'node-2', 'alone'))).not.toContain('is off or has stopped its services');
   });
 
@@ -165,7 +168,7 @@ describe('the status with a witness', () => {
     scene.lose('node-1');
     scene.kill('node-2');
     scene.boot('node-1');
-    expect(reach(scene, 'node-1', 'blocked').warnings).toMatchObject([
+    expect(codedProblems(reach(scene, 'node-1', 'blocked'))).toMatchObject([
       { message: expect.stringContaining('node-2 has continued alone') },
     ]);
   });
@@ -176,7 +179,9 @@ describe('the status with a witness', () => {
     configure(documentWith({ fencing: 'devices', witness: { ...WITNESS, isDisarmed: true } }));
     expect(reach(scene, 'node-1', 'disarmed', 3000)).toMatchObject({
       witness: { arbiter: 'casting-vote', castingVote: 'node-1' },
-      warnings: expect.arrayContaining([expect.objectContaining({ code: 'NYX_CLUSTER_WITNESS_DISARMED' })]),
+      verdict: {
+        problems: expect.arrayContaining([expect.objectContaining({ code: 'NYX_CLUSTER_WITNESS_DISARMED' })]),
+      },
       takeoverGaps: [{ node: 'node-1' }],
     });
     configure(document());
@@ -186,7 +191,7 @@ describe('the status with a witness', () => {
   it('says that the death of the active node needs an operator if only that node has lost the witness', () => {
     const scene = started();
     scene.cluster.witness.fail('cut', 'node-1');
-    expect(reach(scene, 'node-2', 'degraded', 5000).warnings[0]?.message).toMatch(
+    expect(codedProblems(reach(scene, 'node-2', 'degraded', 5000))[0]?.message).toMatch(
       /^node-1 cannot use the witness.* If node-1 fails, its peer needs an operator/,
     );
   });
@@ -209,7 +214,7 @@ describe('alerts with a witness', () => {
     scene.cluster.witness.fail('down');
     expect(reach(scene, 'node-1', 'degraded', ALERT_MS)).toMatchObject({
       witness: { arbiter },
-      warnings: [{ code: 'NYX_CLUSTER_WITNESS_UNUSABLE' }],
+      verdict: { problems: [{ code: 'NYX_CLUSTER_WITNESS_UNUSABLE' }] },
     });
     expect(scene.alerts[0]).toContain('node-1 and node-2 cannot use the witness');
     expect(scene.alerts).toHaveLength(1);

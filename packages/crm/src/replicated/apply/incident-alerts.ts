@@ -1,7 +1,7 @@
 /** Applies the DC's updates to service incidents, and tracks the alerts that have not been delivered yet. */
 
 import type { MessageOf, Summary } from '../messages/messages.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import {
   ALERT_MAX_AGE_MS,
   alertedElsewhere,
@@ -32,6 +32,12 @@ export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'in
   if (update.successors) state.alerting.successors = update.successors;
   if (update.probeFindings) state.alerting.probeFindings = update.probeFindings;
   for (const { event, ...about } of update.entries) writeEntry(state, writer, { ...about, ...event });
+}
+
+export function applyProblems({ state, sender }: ApplyContext, { problems }: MessageOf<'problems'>): void {
+  state.minorRevisions.alerts += 1;
+  const others = state.alerting.nodeProblems.filter(({ node }) => node !== sender && findNode(state, node));
+  state.alerting.nodeProblems = [...others, { node: sender, problems }];
 }
 
 /** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */

@@ -64,6 +64,27 @@ export const PROBE_RESULTS = {
 /** Replaces the sender's probe results. */
 export const Probed = Type.Object({ type: Type.Literal('probed'), ...PROBE_RESULTS });
 
+export const NODE_PROBLEMS_MAX = 32;
+export const PROBLEM_TEXT_MAX = 2048;
+const ProblemText = Type.String({ maxLength: PROBLEM_TEXT_MAX });
+
+/** The `NodeProblem`s of one node. Any code is valid, so a new problem needs no feature level. */
+export const ProblemList = Type.Array(
+  ReadonlyFields({
+    code: Name,
+    message: ProblemText,
+    remedy: ProblemText,
+    nodes: ReadonlyList(Name),
+    subject: ProblemText,
+    isCritical: Flag,
+  }),
+  { maxItems: NODE_PROBLEMS_MAX },
+);
+export type ProblemList = Static<typeof ProblemList>;
+
+/** Replaces the sender's problems. */
+export const Problems = Type.Object({ type: Type.Literal('problems'), problems: ProblemList });
+
 /** The node `to` would take over a top-level resource if the node `from` failed. */
 export const Successor = ReadonlyFields({ resource: Text, from: Text, to: Text });
 export type Successor = Static<typeof Successor>;

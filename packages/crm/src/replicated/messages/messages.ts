@@ -26,7 +26,7 @@ import {
 } from '../../schema-parts.ts';
 import { AccessSummary } from './access-summary.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
-import { AlertsDelivered, IncidentUpdate, Probed } from './alert-messages.ts';
+import { AlertsDelivered, IncidentUpdate, Probed, Problems } from './alert-messages.ts';
 import {
   Contact,
   DeviceChecked,
@@ -413,14 +413,6 @@ export const Unfencing = Type.Object({
 });
 export type Unfencing = Static<typeof Unfencing>;
 
-/** Another host, with this MAC address, answers for a floating address that a node has on this interface. */
-export const AddressConflict = ReadonlyFields({
-  address: Type.String(),
-  hardwareAddress: Type.String(),
-  interfaceName: Type.String(),
-});
-export type AddressConflict = Static<typeof AddressConflict>;
-
 /** The sender's observations of its ring and its own node. An optional field is absent if it has not changed. */
 export const Observed = Type.Object({
   type: Type.Literal('observed'),
@@ -448,15 +440,9 @@ export const Observed = Type.Object({
   exitedResources: Type.Optional(Type.Array(Name)),
   /** The sender's local network failure, or null if the failure has ended. */
   networkFailure: Type.Optional(Nullable(Type.String())),
-  /** Describes the alerts that the sender could not deliver, or null if it has delivered all. */
-  alertError: Type.Optional(Nullable(Type.String())),
-  /** The sender's state directory if its file system is full, otherwise null. */
-  fullDisk: Type.Optional(Nullable(Type.String())),
   /** The digests of the keys in the sender's key file, and of those that its restore or join has retired. */
   keys: Type.Optional(Type.Array(Name)),
   retiredKeys: Type.Optional(Type.Array(Name)),
-  /** All conflicts of the floating addresses that the sender has. */
-  addressConflicts: Type.Optional(Type.Array(AddressConflict)),
   /** The state of the sender's replicated disks. */
   copies: Type.Optional(Type.Array(ReplicatedCopy)),
   /** The votes that the sender's ring expects, or null if the configuration has at least as many. */
@@ -526,9 +512,6 @@ const FaultMessage = Type.Object({
   stack: Type.String(),
 });
 
-/** The sender had to drop a message of its own. See `member/unsent-messages.ts`. */
-const UnsentMessage = Type.Object({ type: Type.Literal('unsent'), reason: Type.String() });
-
 /** An operator asks all members with a fault to restart their managers. */
 const ResyncMessage = Type.Object({ type: Type.Literal('resync') });
 
@@ -541,7 +524,6 @@ export const MESSAGE_SCHEMAS = {
   digest: DigestMessage,
   fault: FaultMessage,
   resync: ResyncMessage,
-  unsent: UnsentMessage,
   overdue: Overdue,
   retry: RetryUpdate,
   command: Command,
@@ -572,13 +554,14 @@ export const MESSAGE_SCHEMAS = {
   incidents: IncidentUpdate,
   'alerts-delivered': AlertsDelivered,
   probed: Probed,
+  problems: Problems,
 } as const;
 
 export type MessageType = keyof typeof MESSAGE_SCHEMAS;
 export type MessageBody = { [Kind in MessageType]: Static<(typeof MESSAGE_SCHEMAS)[Kind]> }[MessageType];
 export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonly type: Kind }>;
 
-const NOTES = ['unsent', 'holder-seen', 'contact', 'fitness-query', 'fitness-reply'] as const;
+const NOTES = ['holder-seen', 'contact', 'fitness-query', 'fitness-reply'] as const;
 
 /** A message from member to member that no replica records. */
 export type Note = MessageOf<(typeof NOTES)[number]>;

@@ -31,9 +31,8 @@ import { AccessRecord } from '../machines/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
 import { AccessHistory } from '../messages/access-summary.ts';
 import { Described, ReplicatedCopy } from '../messages/agent-messages.ts';
-import { ConfirmedFinding, PROBE_RESULTS, Successor } from '../messages/alert-messages.ts';
+import { ConfirmedFinding, PROBE_RESULTS, ProblemList, Successor } from '../messages/alert-messages.ts';
 import {
-  AddressConflict,
   BlockedResource,
   BootstrapRecord,
   ComponentRecord,
@@ -143,23 +142,14 @@ export const NodeRecord = Type.Object({
   wasFencedAsUnfit: Flag,
   /** The node's local network failure, as it reported, with the wall-clock time at which it began. */
   networkFailure: Nullable(ReadonlyFields({ reason: Text, sinceMs: Num })),
-  /** The alerts that the node could not deliver, as it reported. */
-  alertError: TextOrNull,
-  /** Its state directory, if it reported that file system as full. Only the status reads it. */
-  fullDisk: TextOrNull,
-  /** The conflicts of its floating addresses, as it reported. Only the status reads them. */
-  addressConflicts: ReadonlyList(AddressConflict),
   /** The digests of the cluster keys in its key file, as it last reported. */
   keys: ReadonlyList(Text),
   /** The votes that its ring expects, if the configuration has fewer. The ring reads the nodes from the local file. */
   ringVotes: NumOrNull,
   /** The last reported state of its replicated volumes. */
   replicas: ReadonlyList(ReplicatedCopy),
-  /**
-   * Its own configuration file, with the digest of the content. `isFollowing` lasts from a change of the configuration
-   * until the node has tried to update the file, and reports the digest again.
-   */
-  file: Nullable(ReadonlyFields({ path: Text, digest: Text, isFollowing: Type.Optional(Flag) })),
+  /** Its own configuration file, with the digest of the content. */
+  file: Nullable(ReadonlyFields({ path: Text, digest: Text })),
   /** The boot of its host during which it was last a member, or null if it never was. */
   boot: TextOrNull,
   /** Identifies its state disk, which a replacement of the host does not inherit. Null if it was never a member. */
@@ -321,6 +311,8 @@ const AlertingState = Informational(
   Type.Object({
     /** The current outages, and the problems for which alerts have been or will be sent; see `alerts/`. */
     incidents: ReadonlyList(ServiceIncident),
+    /** The problems that each node has last reported. They count only while it is online. */
+    nodeProblems: ReadonlyList(ReadonlyFields({ node: Text, problems: ProblemList })),
     probeFindings: ReadonlyList(ConfirmedFinding),
     /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
     takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
@@ -435,6 +427,7 @@ export function emptyState(): ClusterState {
     transition: noTransition(),
     alerting: {
       incidents: [],
+      nodeProblems: [],
       probeFindings: [],
       takeoverGaps: null,
       successors: [],

@@ -1,17 +1,17 @@
 /** The problems of the membership, the nodes and the links, and those that the warnings describe. */
 
 import type { FencingStatus, NodeStatus } from '@nyx/contract';
-import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
+import { draftOf, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { type NyxErrorCode, t, toEnglish, translated } from '@nyx/foundation';
-import { remedyOfUnusableLink } from '../link-warnings.ts';
+import { remedyOfUnusableLink } from '../../member/ring-problems.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { describeRequest } from './resource-problems.ts';
 
 /** The warnings whose problem is more than a plain warning. */
 const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
   NYX_CLUSTER_STATE_INCONSISTENT: { kind: 'manager', severity: 'critical', state: 'no-redundancy' },
-  NYX_CLUSTER_MESSAGE_INVALID: { kind: 'manager', severity: 'critical' },
-  NYX_CLUSTER_MESSAGE_UNSENT: { kind: 'manager', severity: 'critical' },
+  NYX_CLUSTER_MESSAGE_INVALID: { kind: 'manager' },
+  NYX_CLUSTER_MESSAGE_UNSENT: { kind: 'manager' },
   NYX_CLUSTER_WAITING_FOR_PEERS: { kind: 'quorum', severity: 'critical' },
   NYX_CLUSTER_MULTIPLY_ACTIVE: { kind: 'resource', severity: 'critical' },
   NYX_CLUSTER_STOP_BLOCKED: { kind: 'resource', severity: 'critical' },
@@ -46,25 +46,16 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
   };
   return [
     ...membership,
-    ...warned.filter((problem) => !isRepeated(problem)).map(withoutRepeatedError),
+    ...warned
+      .filter((problem) => !isRepeated(problem) && !facts.links.some((link) => isCauseOf(link, problem)))
+      .map(withoutRepeatedError),
     ...nodes.flatMap((node) => nodeProblems(facts, node)),
-    ...linkProblems(facts),
+    ...linkProblems(facts, warned),
   ];
 }
 
 const warningProblems = ({ warnings }: HealthFacts): readonly ProblemDraft[] =>
-  warnings
-    // Frozen I/O is reported as an outage.
-    .filter(({ code }) => code !== ('NYX_CLUSTER_DATA_FROZEN' satisfies NyxErrorCode))
-    .map(({ code, message, remedy, problem }) => ({
-      kind: 'warning',
-      identity: [code],
-      code,
-      summary: message,
-      nextStep: nextStepOf(remedy),
-      ...WARNING_PROBLEMS[code],
-      ...problem,
-    }));
+  warnings.map((each) => ({ ...draftOf(each), ...WARNING_PROBLEMS[each.code], ...each.problem }));
 
 function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[]): readonly ProblemDraft[] {
   const { manager, quorum, seenBy, nodes, configuration } = facts.status;
@@ -84,6 +75,7 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
     return [
       {
         kind: 'quorum',
+        ...(wait?.code && { code: wait.code }),
         identity: [],
         state: facts.isCurrent ? 'no-redundancy' : 'unknown',
         severity: 'critical',
@@ -198,18 +190,23 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
   }
 }
 
-const linkProblems = ({ links, unusableLinks, status }: HealthFacts): readonly ProblemDraft[] =>
-  links.map(({ link, nodes, since }) => {
-    const own = nodes.includes(status.seenBy) ? unusableLinks.get(link) : undefined;
-    const remedy = own
-      ? remedyOfUnusableLink(status.seenBy)
-      : t`Check the cable, the interfaces and the firewall of link ${link} on both nodes.`;
+/** Whether the problem says that a node cannot use its end of the link that is down. */
+const isCauseOf = (outage: HealthFacts['links'][number], { code, identity, nodes = [] }: ProblemDraft): boolean =>
+  code === ('NYX_CLUSTER_LINK_UNUSABLE' satisfies NyxErrorCode) &&
+  identity.includes(String(outage.link)) &&
+  nodes.some((node) => outage.nodes.includes(node));
+
+const linkProblems = ({ links }: HealthFacts, warned: readonly ProblemDraft[]): readonly ProblemDraft[] =>
+  links.map((outage) => {
+    const { link, nodes, since } = outage;
+    const causes = warned.filter((problem) => isCauseOf(outage, problem));
+    const remedy = t`Check the cable, the interfaces and the firewall of link ${link} on both nodes.`;
     return {
       kind: 'link',
       identity: [link, since],
       summary: t`Link ${link} between ${nodes[0]} and ${nodes[1]} is down.`,
-      causes: [own],
-      nextStep: nextStepOf(remedy),
+      causes: causes.map(({ summary }) => summary),
+      nextStep: causes[0]?.nextStep ?? nextStepOf(remedy),
       nodes,
     };
   });

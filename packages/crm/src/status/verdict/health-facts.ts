@@ -14,7 +14,6 @@ import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/state/link-outages.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
-import { unusableLinks } from '../link-warnings.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 import { hasPeerWon } from '../witness-status.ts';
@@ -31,8 +30,6 @@ export interface HealthFacts {
   /** Unlike those of the status, these are complete. */
   readonly failures: readonly FailureStatus[];
   readonly links: readonly LinkOutage[];
-  /** Why this node cannot use its end of a link, by link number. */
-  readonly unusableLinks: ReadonlyMap<number, string>;
   readonly unresponsive: StatusInput['unresponsive'];
   readonly acknowledgments: readonly StoredAcknowledgment[];
   /** Returns the services that consist of, or depend on, any of these primitives or top-level resources. */
@@ -59,11 +56,7 @@ function withDoubt(assessment: ResourceAssessment, unresponsive: readonly string
   return isInDoubt ? { ...assessment, health: { is: 'unknown' } } : assessment;
 }
 
-export function collectHealthFacts(
-  input: StatusInput,
-  status: HealthFacts['status'],
-  warnings: readonly DetailedWarning[],
-): HealthFacts {
+export function collectHealthFacts(input: StatusInput, status: HealthFacts['status']): HealthFacts {
   const { state, configuration, epochMs, isCurrent, partitionRole } = input;
   const layout = configuration && serviceLayout(configuration);
   const view = configuration && isCurrent ? { state, configuration, epochMs, partitionRole } : null;
@@ -72,6 +65,7 @@ export function collectHealthFacts(
     : new Map<string, ResourceAssessment>();
   const placed = configuration ? placedPrimitives(configuration) : [];
   const tops = new Map<string, string>(placed.map((each) => [each.primitive.id, topLevelOf(each)]));
+  const warnings = warningsOf(input, status.resources);
   // The English message identifies the cause of a warning.
   const english = warnings.length === 0 ? [] : inEnglish(() => warningsOf(input, status.resources));
   return {
@@ -88,7 +82,6 @@ export function collectHealthFacts(
     })),
     failures: isCurrent ? listFailures(state) : [],
     links: view ? linkOutages(view) : [],
-    unusableLinks: unusableLinks(input),
     unresponsive: input.unresponsive,
     acknowledgments: isCurrent ? state.alerting.acknowledgments : [],
     servicesWith: (resources) => [

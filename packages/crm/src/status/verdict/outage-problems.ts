@@ -105,6 +105,7 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
         ...facts.attemptFor(id),
         services: facts.servicesWith(idsOf(all)),
         nodes: cause && 'node' in cause ? [cause.node] : [],
+        ...(cause?.type === 'replica-frozen' && { code: 'NYX_CLUSTER_DATA_FROZEN' satisfies NyxErrorCode }),
         ...(cause?.type === 'failed' && { failure: cause }),
       };
     }),

@@ -186,7 +186,7 @@ export class ServicesRecover implements ManagedChecker {
       }
       case 'warning':
         return statuses.length > 0 &&
-          statuses.every(({ warnings }) => warnings.some(({ code }) => code === demand.code))
+          statuses.every(({ verdict }) => verdict.problems.some(({ code }) => code === demand.code))
           ? undefined
           : `the status lacks the warning ${demand.code}`;
       case 'fenced':

@@ -156,7 +156,7 @@ class SickRun implements ManagedChecker {
           !hasTakenPart ||
           manager?.core
             .status()
-            .warnings.some(({ code, message }) => code === 'NYX_CLUSTER_NODE_UNFIT' && message.includes(name)),
+            .verdict.problems.some(({ code, summary }) => code === 'NYX_CLUSTER_NODE_UNFIT' && summary.includes(name)),
       );
     for (let waitedMs = 0; ; waitedMs += REST_MS) {
       const missed = this.#sick.find((host) => host.manager && !host.isFit && !isNamed(host));

@@ -184,7 +184,7 @@ export class Operators {
 
   #isStopBlocked({ manager }: ManagedHost): boolean {
     if (!manager?.core.state.settled || this.#cluster.hosts.some(({ answers }) => !answers)) return false;
-    return manager.core.status().warnings.some(({ code }) => code === 'NYX_CLUSTER_STOP_BLOCKED');
+    return manager.core.status().verdict.problems.some(({ code }) => code === 'NYX_CLUSTER_STOP_BLOCKED');
   }
 
   #changed(random: SeededRandom): DocumentTerms {

@@ -144,7 +144,7 @@ function place({ hosts }: ManagedCluster, resource: string, word: string, id: st
 }
 
 function warning(cluster: ManagedCluster, node: number, code: string | undefined): string | null {
-  const { warnings = [] } = cluster.host(nameOfNode(node)).manager?.core.status() ?? {};
-  const codes = warnings.map((each): string => each.code);
+  const { problems = [] } = cluster.host(nameOfNode(node)).manager?.core.status().verdict ?? {};
+  const codes = problems.flatMap((each) => each.code ?? []);
   return codes.some((each) => each === code) ? null : `the warnings are: ${codes.join(' ') || 'none'}`;
 }

@@ -396,10 +396,9 @@ function commit(context: ApplyContext, proposal: Proposal): void {
   const { state } = context;
   const priorLocations = locationsBeforeCommand(context);
   const held = context.configuration ? effectiveOverrides(state, context.configuration) : state.committed.overrides;
-  const { document, documentDigest } = state.committed;
+  const { document } = state.committed;
   retireKeysOnReplacement(state, proposal);
   const version = commitVersion(state, proposal, context.environment.digest);
-  if (state.committed.documentDigest !== documentDigest) expectFileUpdates(state, documentDigest);
   noteStoredVersion(state, proposal.durableOn);
   trimLineage(state);
   if (proposal.requester.isSelfService) return acceptSelfService(context, proposal, version.sequence);
@@ -422,11 +421,6 @@ function commit(context: ApplyContext, proposal: Proposal): void {
   const acceptance = { seq, version: version.sequence, summary: proposal.summary };
   const { commandId } = proposal;
   context.consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: 'now' });
-}
-
-/** Each node updates its file after a change, unless the file differs from the `previous` configuration too. */
-function expectFileUpdates({ nodes }: ClusterState, previous: string): void {
-  for (const node of nodes) if (node.file?.digest === previous) node.file = { ...node.file, isFollowing: true };
 }
 
 /** Puts the deferred part of the committed configuration into effect, as far as the retired resources have stopped. */

@@ -44,9 +44,6 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (node) noteFitness(context, node, observed);
   if (observed.recoveredAfterMs !== undefined) repeatFailedStops(context, writer.epochMs - observed.recoveredAfterMs);
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
-  if (node && observed.alertError !== undefined) node.alertError = observed.alertError;
-  if (node && observed.fullDisk !== undefined) node.fullDisk = observed.fullDisk;
-  if (node && observed.addressConflicts !== undefined) node.addressConflicts = observed.addressConflicts;
   if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
   if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
   if (node && observed.keys !== undefined) node.keys = observed.keys;

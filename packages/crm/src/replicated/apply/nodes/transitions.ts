@@ -39,8 +39,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
   switch (condition) {
     case 'joining':
       // The node reports these again once it has caught up.
-      update(node, { diskError: null, launchError: null, exitedResources: [] });
-      update(node, { networkFailure: null, alertError: null, fullDisk: null, addressConflicts: [] });
+      update(node, { diskError: null, launchError: null, exitedResources: [], networkFailure: null });
       sendAccessEvent(node, 'UNFENCING_ABANDONED');
       return endFencingOfMember(state, name);
     case 'online':

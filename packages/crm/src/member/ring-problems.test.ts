@@ -2,7 +2,7 @@ import { readConfiguration } from '@nyx/config';
 import { nodeName } from '@nyx/foundation';
 import type { LinkView } from '@nyx/membership/client';
 import { describe, expect, test } from 'vitest';
-import { peersOnOtherLinks } from './link-warnings.ts';
+import { peersOnOtherLinks } from './ring-problems.ts';
 
 const read = readConfiguration(
   'cluster: a\nnodes: { one: { id: 1, links: [10.0.0.1, "fd00::1"] }, two: { id: 2, links: [10.0.0.2, "fd00::2"] } }\nfencing: unfenced\n',
@@ -32,6 +32,6 @@ describe('finds the peers whose links differ from the current configuration', ()
     ['this node has a different address', [link(0, '10.0.0.7', '10.0.0.2'), second], ['two']],
     ['there is an extra link', [first, second, link(2, '10.2.0.1', '10.2.0.2')], ['two']],
   ])('when %s', (_, links, peers) => {
-    expect(peersOnOtherLinks({ self: { name: 'one', id: 1 }, configuration, links })).toEqual(peers);
+    expect(peersOnOtherLinks({ self: 'one', configuration, links })).toEqual(peers);
   });
 });

@@ -1,0 +1,39 @@
+/** The problems of a secret whose current value is missing on this node, or is in doubt. */
+import { type NodeProblem, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
+import { t } from '@nyx/foundation';
+import { hasVersion, type SecretEntry } from './secret-versions.ts';
+
+/** `own` is the entry of `node` after it has asked the online nodes for the value. `online` are their entries. */
+export function secretProblems(
+  node: string,
+  own: SecretEntry,
+  online: readonly SecretEntry[],
+  isUsed: boolean,
+): NodeProblem[] {
+  const { name, version, isRemoved, state } = own;
+  if (version === '') return [];
+  const command = name === SITE_CERTIFICATE_SECRET ? 'nyxctl certificate install' : `nyxctl secret set ${name}`;
+  // A new version ends an acknowledgment.
+  const problem = (nodes: readonly string[], message: string, remedy = t`Set the value again: ${command}`) => [
+    { code: 'NYX_HOST_SECRET_OUTDATED', message, remedy, nodes, subject: `${name} ${version}` },
+  ];
+  if (own.isContested) {
+    const message = isRemoved
+      ? t`the secret ${name} was changed on nodes that could not reach each other, and its removal has won`
+      : t`the secret ${name} was changed on nodes that could not reach each other, and one of the changes was discarded`;
+    return problem([], message, t`Remove it again, or set the correct value: ${command}`);
+  }
+  // A file that was written by hand after a removal is an ordinary local file.
+  if (isRemoved)
+    return isUsed && state !== 'manual' ? problem([], t`the secret ${name} was removed, but is still in use`) : [];
+  if (state === 'current') return [];
+  if (state === 'manual')
+    return problem([node], t`the file of the secret ${name} was changed or deleted by hand on ${node}`);
+  return problem(
+    [node],
+    t`the current value of the secret ${name} is missing on ${node}, so agents there get an older value or none`,
+    hasVersion(online, own)
+      ? t`If this lasts, look in the log of ${node} for the reason: journalctl -u nyxd`
+      : t`No online node has the value. Start a node that has it, or set it again: ${command}`,
+  );
+}
