@@ -30,6 +30,8 @@ const PIN_FILE = join(import.meta.dirname, 'pinned-commit');
 const SCENES = 'packages/simulator/test/replay/replay.test.ts';
 /** Each gets fresh seeds, besides the fully random clusters. */
 const SCENARIOS = ['witness', 'settings', 'shapes', 'recoveries', 'migrations'];
+/** CI gives this run only idle processor time, so it can stand still for minutes. Each simulation has a limit in virtual time. */
+const NO_TIMEOUTS = ['--testTimeout', '0', '--hookTimeout', '0'];
 const SEEDS_PER_SCENARIO = 10;
 
 const git = (...words: string[]): string => execFileSync('git', words, { cwd: REPOSITORY, encoding: 'utf8' }).trim();
@@ -88,7 +90,17 @@ function compareWith(commit: string, options: { readonly from: string; readonly 
   const checkout = checkOut(commit);
   const seeds = ['sim', '--cluster', '--from', options.from, '--seeds', String(Math.ceil(SEEDS_PER_SCENARIO / parts))];
   const commands = [
-    ['vitest', 'run', '--project', 'simulator', '--bail', '1', SCENES, ...testsFor(commit, part, parts)],
+    [
+      'vitest',
+      'run',
+      '--project',
+      'simulator',
+      '--bail',
+      '1',
+      ...NO_TIMEOUTS,
+      SCENES,
+      ...testsFor(commit, part, parts),
+    ],
     seeds,
     ...SCENARIOS.map((scenario) => [...seeds, '--scenario', scenario]),
   ];

@@ -58,6 +58,13 @@ const CAUGHT: readonly Case[] = [
   ['import-table', 'an import() type', 'packages/crm/src/a.ts', "type X = import('@nyx/agents').X;"],
   ['layers', 'a status view in replicated code', REPLICA, "import type { X } from '../../status/a.ts';"],
   ['layers', 'a handler in the state', 'packages/crm/src/replicated/state/a.ts', "import '../apply/a.ts';"],
+  [
+    'layers',
+    'a decision that reads events',
+    'packages/crm/src/dc/a.ts',
+    "import '../replicated/reporting/journal.ts';",
+  ],
+  ['layers', 'a decision that reads incidents', 'packages/crm/src/dc/a.ts', "import '../health/services.ts';"],
   ['layers', 'a file above its folders', 'packages/crm/src/dc/planning/a.ts', "import '../cycle.ts';"],
   ['layers', 'a folder that is not in the table', 'packages/crm/src/shared/a.ts', 'x();'],
   ['core-rule', 'a Node.js module', CORE, "import { readFileSync } from 'node:fs';"],

@@ -1,7 +1,7 @@
 /** Ties the table of waits to the code, so that a new wait needs a row with a deadline or an exception. */
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { GATES } from '../../packages/crm/src/dc/cycle.ts';
+import { GATES } from '../../packages/crm/src/dc/gates.ts';
 import { FENCING_PHASES } from '../../packages/crm/src/replicated/machines/fencing-region.ts';
 import { NODE_CONDITIONS } from '../../packages/crm/src/replicated/machines/node-machine.ts';
 import { repositoryFiles } from './repository.ts';

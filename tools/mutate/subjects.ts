@@ -16,7 +16,11 @@ export const SUBJECTS: Readonly<Record<string, readonly string[]>> = {
     `${CRM}/replicated/rules/replacement.ts`,
   ],
   gates: [
+    `${CRM}/dc/controller.ts`,
     `${CRM}/dc/cycle.ts`,
+    `${CRM}/dc/cycle-memory.ts`,
+    `${CRM}/dc/gates.ts`,
+    `${CRM}/dc/settling.ts`,
     `${CRM}/replicated/rules/removal.ts`,
     `${CRM}/dc/planning/reprobe-waits.ts`,
     `${CRM}/replicated/rules/access.ts`,

@@ -44,8 +44,6 @@ export interface ProblemDraft {
   readonly kind: (typeof PROBLEM_KINDS)[number];
   /** The values that identify the cause, in any language and on any node. A change ends an acknowledgment. */
   readonly identity: readonly unknown[];
-  /** The event with which the same cause last ended. An earlier acknowledgment does not cover this recurrence. */
-  readonly lastEndedSeq?: number;
   readonly state?: HealthState;
   readonly severity?: HealthSeverity;
   readonly code?: string;

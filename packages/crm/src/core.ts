@@ -36,6 +36,7 @@ export type { Environment } from './replicated/apply/context.ts';
 export { isMember, isOnline } from './replicated/machines/node-machine.ts';
 export { type AttributeChange, deliveryOf, type MessageBody } from './replicated/messages/messages.ts';
 export { Replica } from './replicated/replica.ts';
+export { reportingOf } from './replicated/reporting/journal.ts';
 export { findAttribute } from './replicated/state/agent-attributes.ts';
 export type { ClusterState } from './replicated/state/cluster-state.ts';
 export { documentRevisions } from './replicated/state/document-revisions.ts';
@@ -49,6 +50,8 @@ export {
 } from './replicated/state/instance.ts';
 export { instanceHistory, mayRun, operationsInFlight } from './replicated/state/instance-queries.ts';
 export { mayTakeOver, unmanagedBy } from './replicated/state/overrides.ts';
+export type { ReportingData } from './replicated/state/reporting-data.ts';
+export { withLatestEvents } from './replicated/state/reporting-data.ts';
 export { safetyData } from './replicated/state/state-digest.ts';
 export { ticketChanges } from './replicated/state/tickets.ts';
 export { messageOf, type StoredEntry } from './reporting/catalog.ts';

@@ -25,6 +25,7 @@ import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages
 import type { AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
 import type { ArmedWatchdog } from './replicated/messages/witness-messages.ts';
 import type { Membership } from './replicated/replica.ts';
+import type { ReportingFailure } from './replicated/reporting/isolation.ts';
 import type { ClusterState } from './replicated/state/cluster-state.ts';
 import type { OperationInFlight } from './replicated/state/instance.ts';
 import type { StoredEntry } from './reporting/catalog.ts';
@@ -331,6 +332,8 @@ export interface Effects {
   alerts: readonly AlertEffect[] | null;
   /** New entries of the event log, in order. */
   readonly journal: JournalEntry[];
+  /** An exception in reporting code, for the log. */
+  reportingFailure: ReportingFailure | null;
   /** Bugs in Nyx that the step has survived. The shell logs them, and the simulator fails. */
   readonly bugs: string[];
   /** Warnings for all users who are logged in on this host. */
@@ -362,6 +365,7 @@ export const noEffects = (): Effects => ({
   attributesWritten: [],
   alerts: null,
   journal: [],
+  reportingFailure: null,
   bugs: [],
   broadcasts: [],
   statusChanged: false,

@@ -6,7 +6,7 @@ import { VERSION } from '@nyx/foundation/version';
 import { type Schedule, schedule } from '@nyx/scheduler';
 import type { DocumentReading, Environment } from './replicated/apply/context.ts';
 import { FEATURE_LEVEL } from './replicated/apply/feature-level.ts';
-import { readSnapshot } from './storage/state-reader.ts';
+import { readSnapshot, validReporting } from './storage/state-reader.ts';
 
 export const sha256 = (text: string): string => createHash('sha256').update(text, 'utf8').digest('hex');
 
@@ -62,6 +62,7 @@ export function cachingEnvironment(plan: Environment['schedule'] = schedule): En
     featureLevel: FEATURE_LEVEL,
     digest: sha256,
     readSnapshot,
+    readReporting: (text) => validReporting(JSON.parse(text)),
     schedule: cachingSchedule(plan),
     readDocument(document, origin) {
       const key = `${origin}\n${document}`;

@@ -8,7 +8,8 @@ import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterCommand, CommandOutcome, Recovery, StatusView, TrendSample } from '@nyx/contract';
 import { forAnyReader } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
-import { Controller, type ControllerView, warmUpPlanner } from './dc/cycle.ts';
+import { Controller, warmUpPlanner } from './dc/controller.ts';
+import type { ControllerView } from './dc/cycle-memory.ts';
 import { impairmentOf } from './dc/fencing/delay.ts';
 import type { MissedHeartbeatView } from './dc/fencing/missed-heartbeat-handler.ts';
 import { isGivingUp } from './dc/fencing/ranking.ts';
@@ -24,7 +25,9 @@ import { Freeze } from './member/freeze.ts';
 import { LocalRole } from './member/local-role.ts';
 import { LocalWorkHandler } from './member/local-work-handler.ts';
 import { MemberReports } from './member/member-reports.ts';
-import { OwnProblems } from './member/own-problems.ts';
+import { CommandOutcomes } from './member/reporting/command-outcomes.ts';
+import { OwnProblems } from './member/reporting/own-problems.ts';
+import { ReportingRepair } from './member/reporting/reporting-repair.ts';
 import { RingWatch } from './member/ring-watch.ts';
 import { Shutdown } from './member/shutdown.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './member/submissions.ts';
@@ -35,12 +38,13 @@ import type { ApplyContext, Consequence, ConsequenceOf } from './replicated/appl
 import { reportingUnexpectedEvents } from './replicated/machines/machine.ts';
 import { type Envelope, isNote, type Note } from './replicated/messages/messages.ts';
 import { Replica } from './replicated/replica.ts';
+import { isolated } from './replicated/reporting/isolation.ts';
+import { entriesAfter, reportingOf } from './replicated/reporting/journal.ts';
 import { may } from './replicated/rules/authority.ts';
 import { owesPowerOn } from './replicated/rules/departure.ts';
 import { isMembershipDurableFor } from './replicated/rules/durability.ts';
 import { type ClusterState, isNodeOnline, plannedRevision } from './replicated/state/cluster-state.ts';
 import { mayRunSomething } from './replicated/state/instance-queries.ts';
-import { entriesAfter } from './replicated/state/journal.ts';
 import { renderEntry } from './reporting/catalog.ts';
 import { clusterModel, wallClock } from './scheduling/cluster-model.ts';
 import { localStatus, type StatusSources, statusInputOf } from './status/local-status.ts';
@@ -63,6 +67,8 @@ export class ManagerCore {
   readonly #reports: MemberReports;
   readonly #fitness: FitnessTests;
   readonly #freeze: Freeze;
+  readonly #repair: ReportingRepair;
+  readonly #outcomes = new CommandOutcomes();
   readonly #witness: WitnessHandler;
   readonly #checkpoint: Checkpoint;
   readonly #writeHold: WriteHold;
@@ -93,8 +99,9 @@ export class ManagerCore {
       reports: this.#reports,
       launchRetries: this.#localWork.launchRetries,
     });
-    this.#problems = new OwnProblems(options.self, this.#replica, this.#ring, this.#unsent);
-    this.#freeze = new Freeze(this.#replica);
+    this.#freeze = new Freeze(this.#replica, () => this.#repair.digest());
+    this.#repair = new ReportingRepair(this.#replica, options.environment);
+    this.#problems = new OwnProblems(options.self, this.#replica, this.#ring, [this.#unsent, this.#repair]);
     this.#witness = new WitnessHandler({
       ...options,
       replica: this.#replica,
@@ -111,14 +118,17 @@ export class ManagerCore {
       disk: this.#disk,
       witness: this.#witness,
       submit: (input) => this.#submit(input),
-      status: () => this.status(),
+      isReached: () => this.#ring.links.some(({ state }) => state === 'up'),
       isSwept: () => this.#reports.isSwept,
       mayExit: () => !this.#owesPowerOn,
     });
-    this.#reportedSeq = this.#replica.state.lastSeq;
+    this.#reportedSeq = reportingOf(this.#replica.state).lastSeq;
   }
 
-  /** Takes one input and returns the work that it leads to. An exception freezes the cluster instead of ending the manager. */
+  /**
+   * Takes one input and returns the work that it leads to. Never throws: an exception in reporting code becomes a problem,
+   * and any other freezes the cluster.
+   */
   step(input: Input): Effects {
     this.#nowMs = input.nowMs;
     this.#epochMs = input.epochMs;
@@ -140,6 +150,8 @@ export class ManagerCore {
       this.#checkpoint.finishStep(conditions, this.#nowMs, this.#effects);
     });
     this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
+    this.#repair.finishStep(this.#nowMs, this.#effects);
+    isolated(this.state, 'reporting the problems', () => this.#problems.follow(this.#effects));
     return this.#effects;
   }
 
@@ -152,14 +164,15 @@ export class ManagerCore {
     this.#followWriteHold();
     if (this.#replica.state !== state || plannedRevision(state) !== planned) this.#noteChange();
     else if (state.revision !== revision) this.#disk.noteChange(state, this.#effects);
-    this.#publishJournal();
-    this.#alerting.follow(this.#replica, this.#isDc(), this.#epochMs, this.#effects);
+    isolated(this.state, 'publishing the events', () => this.#publishJournal());
+    isolated(this.state, 'sending alerts', () =>
+      this.#alerting.follow(this.#replica, this.#isDc(), this.#epochMs, this.#effects),
+    );
     this.#reports.reportRingVotes(this.#effects);
     this.#reports.reach.follow(this.#effects);
     this.#reports.probes.follow(this.#effects);
     this.#fitness.take(input, this.#effects);
     this.#reports.failUnfinishedWrites(this.#effects);
-    this.#problems.follow(this.#effects);
   }
 
   /** A manager that resumes has missed the announcements, so it takes their deadlines from the state. */
@@ -205,7 +218,8 @@ export class ManagerCore {
       case 'group':
         return this.#takeGroup(input);
       case 'message':
-        return this.#takeMessage({ sender: input.sender, epochMs: input.sentEpochMs, body: input.body });
+        this.#takeMessage({ sender: input.sender, epochMs: input.sentEpochMs, body: input.body });
+        return this.#repair.takeMessage(input.body, this.#isDc(), this.#nowMs, this.#effects);
       case 'persisted':
         return this.#reports.takeWritten(input.token, null, this.#effects);
       case 'persist-failed':
@@ -363,6 +377,8 @@ export class ManagerCore {
         this.#bootstrapper.noteRefused(consequence.commandId, this.#effects);
         return this.#submissions.take(consequence, view, this.#effects);
       case 'accepted':
+        isolated(view.state, 'following a command', () => this.#outcomes.noteAccepted(view.state, consequence));
+        return this.#submissions.take(consequence, view, this.#effects);
       case 'written':
       case 'state-written':
         return this.#submissions.take(consequence, view, this.#effects);
@@ -397,11 +413,12 @@ export class ManagerCore {
   /** Every component sees every timer, and ignores those that it has not armed. */
   #takeTimer(id: string): void {
     this.#freeze.takeTimer(id, this.#isDc(), this.#effects);
+    this.#repair.takeTimer(id, this.#effects);
     this.#localRole.takeTimer(id, this.#replica, this.#nowMs, this.#effects);
     this.#disk.takeTimer(id, this.#replica, this.#effects);
     this.#localWork.takeTimer(id, this.#replica, this.#effects);
     this.#submissions.takeTimer(id, this.#effects);
-    this.#problems.takeTimer(id, this.#effects);
+    isolated(this.state, 'reporting the problems', () => this.#problems.takeTimer(id, this.#effects));
     this.#unsent.takeTimer(id, this.#effects);
     this.#reports.reach.takeTimer(id);
     this.#reports.probes.takeTimer(id);
@@ -474,7 +491,7 @@ export class ManagerCore {
     };
   }
 
-  /** Runs the planner and discards the result; see `dc/cycle.ts`. */
+  /** Runs the planner and discards the result; see `dc/controller.ts`. */
   warmUpPlanner(): void {
     const view = this.#planningView();
     if (view) warmUpPlanner(view);
@@ -530,8 +547,7 @@ export class ManagerCore {
 
   #publishJournal(): void {
     const fresh = entriesAfter(this.#replica.state, this.#reportedSeq);
-    if (fresh.length === 0) return;
-    this.#reportedSeq = this.#replica.state.lastSeq;
+    this.#reportedSeq = reportingOf(this.#replica.state).lastSeq;
     this.#effects.journal.push(...fresh.map(renderEntry));
   }
 
@@ -599,7 +615,7 @@ export class ManagerCore {
   /** The outcome of the command whose event log entry is `seq`. */
   outcomeOf(seq: number, isUnchanged = false, command?: ClusterCommand): CommandOutcome {
     const isDefeated = this.#witness.view.defeat !== null;
-    return this.#submissions.outcomeOf(seq, { ...this.#memberView(), isDefeated }, isUnchanged, command);
+    return this.#outcomes.outcomeOf(seq, { ...this.#memberView(), isDefeated }, isUnchanged, command);
   }
 
   /** The current configuration, or `null` while this member does not know it. */

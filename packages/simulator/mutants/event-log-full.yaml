@@ -1,8 +1,8 @@
 description: Once the event log is full, new entries are dropped instead of old ones.
 caught-by: --script packages/simulator/test/clusters/event-log-full.txt
 edits:
-  - file: packages/crm/src/replicated/state/journal.ts
+  - file: packages/crm/src/replicated/reporting/journal.ts
     find: |
-      state.journal.splice(0, state.journal.length - JOURNAL_MAX)
+      journal.splice(0, journal.length - JOURNAL_MAX)
     replace: |
-      state.journal.splice(JOURNAL_MAX)
+      journal.splice(JOURNAL_MAX)

@@ -1,7 +1,7 @@
 description: An action begins that is planned only because a running instance is being probed again.
 caught-by: --script packages/simulator/test/clusters/replica-of-unprobed-primary-keeps-its-monitor.txt
 edits:
-  - file: packages/crm/src/dc/cycle.ts
+  - file: packages/crm/src/dc/gates.ts
     find: |
       !waits(action)
     replace: |

@@ -1,7 +1,7 @@
 description: A node shuts down although it may run resources that the plan does not stop.
 caught-by: --script packages/simulator/test/clusters/shutdown-during-a-probe.txt
 edits:
-  - file: packages/crm/src/dc/cycle.ts
+  - file: packages/crm/src/dc/gates.ts
     find: |
       hasStoppedAll(input, node, unconfirmed)
     replace: |

@@ -13,12 +13,12 @@ const LAYERS: Readonly<Record<string, string>> = {
   'packages/config/src': 'model schema document checks * joining editing index.ts',
   'packages/crm/src': `schema-parts.ts reporting replicated scheduling storage ports.ts effects.ts health dc member history status
     * agent-programs query-worker io core.ts index.ts`,
-  'packages/crm/src/replicated': 'machines messages state agreement rules model apply *',
+  'packages/crm/src/replicated': 'machines messages state agreement rules model reporting apply *',
   'packages/crm/src/replicated/apply': '* instances nodes commands',
   'packages/crm/src/dc': 'planning fencing alerts *',
   'packages/scheduler/src': `model rules plan history state replay cib constraints assign actions ordering graph report
     run.ts schedule.ts status simulate explain index.ts`,
-  'packages/crm/src/member': 'alerts fencing witness * checkpoint',
+  'packages/crm/src/member': 'alerts fencing witness * checkpoint reporting',
 };
 
 /** Returns the entry of `directory` that contains `path`, and its position in the table: -1 if it is not listed. */
@@ -28,7 +28,59 @@ function layerOf(directory: string, path: string): { readonly name: string; read
   return { name, rank: order.indexOf(order.includes(name) || below.length > 0 ? name : '*') };
 }
 
-export function layers({ path, source }: RepositoryFile): readonly Violation[] {
+const CRM = 'packages/crm/src/';
+
+/** The code that reads events, incidents or alerts. These and the following paths are prefixes below {@link CRM}. */
+const REPORTING = [
+  'replicated/reporting/',
+  'health/services.ts',
+  'health/client-probes.ts',
+  'health/routine-work.ts',
+  'dc/alerts/',
+  'member/alerts/',
+  'member/reporting/',
+  'history/',
+  'status/',
+];
+
+/** Any code may write through these. They return no reporting data, and never throw. */
+const WRITERS = ['replicated/reporting/record.ts', 'replicated/reporting/isolation.ts'];
+
+/** The code that only passes reporting data on, with the reporting code that it may import. */
+const CARRIERS: Readonly<Record<string, readonly string[]>> = {
+  'replicated/replica.ts': ['replicated/reporting/summary.ts'],
+  'dc/cycle-memory.ts': ['dc/alerts/'],
+  'member/disk-handler.ts': ['replicated/reporting/journal-cursor.ts'],
+  'member/member-reports.ts': ['replicated/reporting/link-outages.ts'],
+  'storage/state-log.ts': ['replicated/reporting/journal.ts'],
+  'manager-core.ts': REPORTING,
+  'io/': REPORTING,
+  'core.ts': REPORTING,
+  'index.ts': REPORTING,
+};
+
+const isAmong = (prefixes: readonly string[], path: string): boolean =>
+  prefixes.some((prefix) => path.startsWith(CRM + prefix));
+
+/** Keeps decisions from reading the reporting part of the state, which may differ between members. */
+function readersOfReporting({ path, source }: RepositoryFile): readonly Violation[] {
+  if (!source || isTest(path) || !path.startsWith(CRM) || isAmong(REPORTING, path)) return [];
+  const carried = Object.entries(CARRIERS).flatMap(([carrier, imports]) => (isAmong([carrier], path) ? imports : []));
+  return moduleReferences(source).flatMap(({ specifier, offset }) => {
+    const target = posix.join(posix.dirname(path), specifier);
+    if (!isAmong(REPORTING, target) || isAmong([...WRITERS, ...carried], target)) return [];
+    const message = `code that decides may not import ${specifier}, which reads the reporting part of the state`;
+    const remedy = 'Make the fact that it needs safety data, or write through replicated/reporting/record.ts.';
+    return [{ path, line: source.lineAt(offset), rule: 'layers', message, remedy }];
+  });
+}
+
+export function layers(file: RepositoryFile): readonly Violation[] {
+  const upward = upwardImports(file);
+  return upward.length > 0 ? upward : readersOfReporting(file);
+}
+
+function upwardImports({ path, source }: RepositoryFile): readonly Violation[] {
   if (!source || isTest(path)) return [];
   return Object.keys(LAYERS)
     .filter((directory) => path.startsWith(`${directory}/`))

@@ -4,6 +4,7 @@
  * Most actions of such a plan are not ready yet: a start follows a stop or fencing. So the gates get the state in which
  * all earlier work has succeeded. An action that they still hold back waits for something that the plan cannot change.
  */
+
 import type { InjectedNodeState, Injection } from '@nyx/scheduler';
 import { sendNodeEvent } from '../replicated/apply/nodes/transitions.ts';
 import { type ConditionEvent, isMember, isOnline } from '../replicated/machines/node-machine.ts';
@@ -11,7 +12,7 @@ import { unfencingError } from '../replicated/rules/access.ts';
 import { may, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { type ClusterState, findNode } from '../replicated/state/cluster-state.ts';
 import { instanceRecord } from '../replicated/state/instance.ts';
-import { GATES, type GateInput, type GateResult } from './cycle.ts';
+import { GATES, type GateInput, type GateResult } from './gates.ts';
 
 /** The other gates only put the actions of a plan in order. */
 const LASTING_GATES = ['authority', 'launch', 'exclusivity', 'unfencing'] as const;

@@ -1,7 +1,9 @@
 /** Compares the state of a service's resources with the results of its client probe on the online nodes. */
 
 import type { ProbeFinding } from '../replicated/messages/alert-messages.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import { type ClusterState, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { LONG_SILENCE_MS } from '../replicated/state/probe-results.ts';
 
 /** A probe counts as silent after this long without a response. It can miss a shorter interruption. */
 export const PROBE_GAP_MS = 1000;
@@ -11,7 +13,7 @@ export const PROBE_GAP_MS = 1000;
  * a moment to notice a failure.
  */
 export const FINDING_DELAY_MS: Readonly<Record<ProbeFinding, number>> = {
-  unanswered: 5000,
+  unanswered: LONG_SILENCE_MS,
   'partly-answered': 5000,
   served: 2500,
 };
@@ -31,13 +33,15 @@ export function compareProbes(state: ClusterState, service: string, isRunning: b
   if (isRunning ? silentOn.length === 0 : !isAnswered || silentOn.length > 0) return null;
   const finding = !isRunning ? 'served' : isAnswered ? 'partly-answered' : 'unanswered';
   // An outage that only the probes have found goes on after a restart of a manager, or a change of the address.
-  const isOngoing = state.alerting.incidents.some(
+  const isOngoing = reportingOf(state).incidents.some(
     ({ subject, isSudden, causeSeq, endedMs }) =>
       subject === service && isSudden && causeSeq === null && endedMs === null,
   );
   // A confirmed silence stays confirmed when it spreads to more nodes, or fewer.
   const isConfirmed =
     (finding === 'unanswered' && isOngoing) ||
-    state.alerting.probeFindings.some((each) => each.service === service && (each.finding === 'served') === !isRunning);
+    reportingOf(state).probeFindings.some(
+      (each) => each.service === service && (each.finding === 'served') === !isRunning,
+    );
   return { finding, isConfirmed, silentOn };
 }

@@ -4,6 +4,7 @@ import { namesInState, type PlacedPrimitive } from '@nyx/config';
 import type { ClusterModel } from '@nyx/scheduler';
 import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
 import { assumingUnchanged } from '../replicated/model/instance-model.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { instancesOf } from '../replicated/state/instance.ts';
 
@@ -25,7 +26,7 @@ export function awaitsFirstStart(
   placed: PlacedPrimitive,
   node?: string,
 ): boolean {
-  if (!state.transition.added.includes(placed.primitive.id)) return false;
+  if (!reportingOf(state).work.added.includes(placed.primitive.id)) return false;
   const names = namesInState(configuration, placed);
   const own = instancesOf(state, names).filter((each) => each.node === (node ?? each.node));
   if (own.some(({ failures }) => failures.length > 0)) return false;
@@ -36,4 +37,4 @@ export function awaitsFirstStart(
 
 /** Whether all members of a top-level resource were just added. It then has no clients yet. */
 export const isNewResource = ({ state }: ConfiguredState, members: readonly PlacedPrimitive[]): boolean =>
-  members.every(({ primitive }) => state.transition.added.includes(primitive.id));
+  members.every(({ primitive }) => reportingOf(state).work.added.includes(primitive.id));

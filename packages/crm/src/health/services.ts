@@ -21,12 +21,13 @@ import type { ClusterModel } from '@nyx/scheduler';
 import type { PartitionRole } from '../replicated/agreement/primary-component.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { PrimitiveActivity } from '../replicated/model/activity.ts';
+import { isFault, originOf, unfitSeq } from '../replicated/reporting/causes.ts';
+import { entriesAbout, entriesOfKind, findEntry, reportingOf, seqAt } from '../replicated/reporting/journal.ts';
 import { awaitsProbe } from '../replicated/rules/discovery.ts';
 import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { isCatchingUpUncertain } from '../replicated/rules/safety.ts';
 import { suspendedVolume } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
-import { isFault, originOf } from '../replicated/state/causes.ts';
 import {
   type ClusterState,
   type ConfiguredState,
@@ -36,7 +37,7 @@ import {
   type NodeRecord,
 } from '../replicated/state/cluster-state.ts';
 import { listFailures } from '../replicated/state/failures.ts';
-import { hasExitedUnmonitored, isUnfit, unfitSeq } from '../replicated/state/fitness.ts';
+import { hasExitedUnmonitored, isUnfit } from '../replicated/state/fitness.ts';
 import type { ServiceIncident } from '../replicated/state/incidents.ts';
 import { findInstance } from '../replicated/state/instance.ts';
 import {
@@ -46,10 +47,10 @@ import {
   mayRunAt,
   operationsOf,
 } from '../replicated/state/instance-queries.ts';
-import { entriesAbout, entriesOfKind, findEntry } from '../replicated/state/journal.ts';
 import { effectiveOverrides, maintenanceOf, stopOf } from '../replicated/state/overrides.ts';
 import { probeResultOf } from '../replicated/state/probe-results.ts';
 import { detachedIn } from '../replicated/state/removal.ts';
+import type { ReportingData } from '../replicated/state/reporting-data.ts';
 import { isInAttempt } from '../replicated/state/retries.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
@@ -123,9 +124,11 @@ export function assessServices(
   { state }: ServiceView,
   assessments: ReadonlyMap<string, ResourceAssessment>,
 ): ReadonlyMap<string, ServiceHealth> {
-  const changes = new Map(state.transition.changes.map((change) => [change.service, change]));
+  const changes = new Map(reportingOf(state).work.changes.map((change) => [change.service, change]));
   const ongoing = new Set(
-    state.alerting.incidents.flatMap(({ subject, isSudden, endedMs }) => (isSudden && endedMs === null ? subject : [])),
+    reportingOf(state).incidents.flatMap(({ subject, isSudden, endedMs }) =>
+      isSudden && endedMs === null ? subject : [],
+    ),
   );
   const justStopped = new Set(state.transition.stopped.map(({ resource }) => resource));
   const healthOf = (
@@ -149,7 +152,7 @@ export function assessServices(
 function withCause(
   state: ClusterState,
   health: ServiceHealth & { readonly is: 'down' },
-  change: ClusterState['transition']['changes'][number] | undefined,
+  change: ReportingData['work']['changes'][number] | undefined,
 ): ServiceHealth {
   const causeSeq = originOf(state, health.causeSeq) ?? change?.causeSeq ?? null;
   const entry = findEntry(state, causeSeq);
@@ -159,7 +162,7 @@ function withCause(
   }
   // An orderly stop is unplanned too if a fault caused it, such as the loss of quorum.
   if (change?.wasRunning) return { ...health, causeSeq, isSudden: entry !== undefined && isFault(entry) };
-  return { ...health, causeSeq: causeSeq ?? originOf(state, state.transition.triggerSeq), lastUpAgoMs: null };
+  return { ...health, causeSeq: causeSeq ?? originOf(state, seqAt(state, 'trigger')), lastUpAgoMs: null };
 }
 
 /** Assesses each top-level resource, by id in configuration order. `model` is the scheduler's current input. */
@@ -170,7 +173,9 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
   const stops = intendedStops(view, healths);
   inheritOutages(view, healths, stops);
   const unplanned = new Set(
-    state.alerting.incidents.filter(({ isSudden, isAlerted }) => isSudden || isAlerted).map(({ subject }) => subject),
+    reportingOf(state)
+      .incidents.filter(({ isSudden, isAlerted }) => isSudden || isAlerted)
+      .map(({ subject }) => subject),
   );
   const assess = (id: string, members: readonly PlacedPrimitive[]): ResourceAssessment => {
     const unstopped = members.filter(({ primitive }) => !stops.has(primitive.id));
@@ -380,7 +385,7 @@ function assessMember(
       remedy: frozen.remedy,
       lostNode: frozen.lostNode,
     };
-    const causeSeq = findNode(state, frozen.lostNode ?? '')?.conditionSeq ?? null;
+    const causeSeq = seqAt(state, `node ${frozen.lostNode ?? ''}`);
     return { ...OUTAGE, node: frozen.node, causeSeq, isSudden: false, cause };
   }
   const running = (activity?.instances ?? [])
@@ -465,7 +470,7 @@ function assessDownMember(
   const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
   const record = node === null ? undefined : findNode(state, node);
   const isLostOrFenced = record !== undefined && wasLostWithNode(state, names, record);
-  const ranBefore = names.some((name) => state.transition.ranBefore.includes(name));
+  const ranBefore = names.some((name) => reportingOf(state).work.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
   const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(failure);
   const restartSeq = ranBefore
@@ -477,7 +482,7 @@ function assessDownMember(
   return {
     is: 'down',
     node,
-    causeSeq: isLostOrFenced ? record.conditionSeq : (failure?.seq ?? restartSeq),
+    causeSeq: isLostOrFenced ? seqAt(state, `node ${record.name}`) : (failure?.seq ?? restartSeq),
     isSudden: isFailed || isLostOrFenced || ranBefore,
     isUncertain: mayRunElsewhere || (lost !== undefined && configuration.fencing.enabled),
     lastUpAgoMs: isLostOrFenced ? silenceOf(state, record) : sinceStopMs,
@@ -496,9 +501,9 @@ function wasLostWithNode(state: ClusterState, names: readonly string[], { name, 
 }
 
 /** Returns how long a node had been unreachable when it was declared lost. The result of fencing can come before that. */
-function silenceOf(state: ClusterState, { name, conditionSeq }: NodeRecord): number | null {
+function silenceOf(state: ClusterState, { name }: NodeRecord): number | null {
   const last = entriesOfKind(state, 'node-lost', 'node-joined').findLast(({ node }) => node === name);
-  const fencing = findEntry(state, conditionSeq);
+  const fencing = findEntry(state, seqAt(state, `node ${name}`));
   const silentMs = last?.kind === 'node-lost' ? last.data.silentMs : fencing?.data.agentMs;
   return typeof silentMs === 'number' ? silentMs : null;
 }

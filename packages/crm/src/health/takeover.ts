@@ -23,15 +23,13 @@ import { isDurable } from '../replicated/rules/durability.ts';
 import { unpromotableVolumes } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode, onlineNames } from '../replicated/state/cluster-state.ts';
-import { effectiveOverrides } from '../replicated/state/overrides.ts';
-import { usesFenceRace, usesWitness } from '../replicated/state/witness-terms.ts';
+import { usesFenceRace } from '../replicated/state/witness-terms.ts';
 import { phrase } from '../reporting/phrases.ts';
-import { isUncertainGap, type Obstacle, type RecordedGap } from '../reporting/service-events.ts';
+import type { Obstacle, RecordedGap } from '../reporting/service-events.ts';
 import { endedResources } from '../scheduling/ended-resources.ts';
 import { planWithFutureScores } from './future-scores.ts';
-import { arbitrationObstacle, fencingObstacle, isRuledOutWhenReady, needsFencing } from './readiness.ts';
-import type { ResourceAssessment } from './services.ts';
-import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
+import { arbitrationObstacle, fencingObstacle, needsFencing } from './readiness.ts';
+import { unavailableNodes } from './unavailable-nodes.ts';
 
 export interface TakeoverView extends ConfiguredState {
   readonly schedule: Environment['schedule'];
@@ -143,63 +141,6 @@ export function successorsOf(view: TakeoverView, model: ClusterModel, plan: Sche
     found.set(resource, { resource, from: node, to: nextNode });
   }
   return [...found.values()];
-}
-
-export interface TakeoverOutlook {
-  /** They name only resources that are running. */
-  readonly gaps: readonly RecordedGap[];
-  /** The top-level resources whose takeover depends on a promotion score that an agent has yet to set. */
-  readonly uncertain: readonly string[];
-  /** The node that would take over, by top-level resource. */
-  readonly successors: ReadonlyMap<string, string>;
-}
-
-/**
- * Returns the DC's last result, corrected by the checks that need no scheduler run, because that result is a second or
- * more behind the state. Without `isChecked`, only those checks apply and no takeover is promised.
- */
-export function currentTakeovers(
-  view: ConfiguredState,
-  assessments: ReadonlyMap<string, ResourceAssessment>,
-  isChecked: boolean,
-): TakeoverOutlook {
-  const { state, configuration } = view;
-  const overrides = effectiveOverrides(state, configuration);
-  const available = state.nodes
-    .filter((node) => unavailability(state, node) === null)
-    .map(({ name }) => name)
-    .filter((name) => !overrides.some(({ kind, node }) => kind === 'maintenance' && node === name));
-  const recorded = new Map(state.alerting.successors.map((each) => [`${each.resource} ${each.from}`, each.to]));
-  const running = [...assessments].filter(
-    ([, { health, fault, nodes }]) => health.is === 'up' && !fault && nodes.length === 1,
-  );
-  const isRechecked = (gap: Obstacle): boolean =>
-    gap.cause === 'nodes-unavailable' || gap.cause === 'quorum' || (!usesWitness(state) && isRuledOutWhenReady(gap));
-  const gaps: RecordedGap[] = [];
-  const uncertain: string[] = [];
-  const successors = new Map<string, string>();
-  for (const [node, entries] of Map.groupBy(running, ([, { nodes }]) => nodes[0] ?? '')) {
-    const held = entries.map(([id]) => id);
-    const obstacle = obstacleTo(view, node) ?? (usesWitness(state) ? null : fencingObstacle(view, node));
-    if (obstacle) gaps.push({ node, resources: held, ...obstacle });
-    if (obstacle || !isChecked) continue;
-    const gap = state.alerting.takeoverGaps?.find((each) => each.node === node);
-    const heldAmong = (ids?: readonly string[]): string[] => {
-      const listed = new Set(ids);
-      return held.filter((id) => listed.has(id));
-    };
-    const resources = heldAmong(gap?.resources);
-    const doubtful = gap && isUncertainGap(gap) ? resources : heldAmong(gap?.uncertain);
-    if (gap && resources.length > 0 && !isRechecked(gap) && !isUncertainGap(gap)) gaps.push({ ...gap, resources });
-    uncertain.push(...doubtful);
-    const stranded = new Set([...resources, ...doubtful]);
-    const others = available.filter((name) => name !== node);
-    for (const id of held) {
-      const to = recordsSuccessors(view) ? recorded.get(`${id} ${node}`) : others.length === 1 && others[0];
-      if (to && others.includes(to) && !stranded.has(id)) successors.set(id, to);
-    }
-  }
-  return { gaps, uncertain, successors };
 }
 
 /** Returns the floating addresses in `held` that the plan `then` moves to a node that clients cannot reach. */

@@ -1,8 +1,10 @@
 /** Answers queries about the history of the cluster from the replicated state and the outages that this node saved. */
+
 import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterHistory, EventLevel, Incident, IncidentOutage, IncidentQuery } from '@nyx/contract';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
-import { isoTime } from '../replicated/state/journal.ts';
+import { isoTime } from '../replicated/state/writer.ts';
 import { messageOf, renderEntry, type StoredEntry, withActualTime } from '../reporting/catalog.ts';
 import { conditionHolds } from './conditions.ts';
 import { type EventGroup, groupEvents } from './event-groups.ts';
@@ -44,35 +46,46 @@ interface Grouped {
 }
 
 /** Where both have a number, the log is right: the saved event may be from a partition whose log was discarded. */
-function allEntries({ journal }: ClusterState, saved: Saved): StoredEntry[] {
+function allEntries(state: ClusterState, saved: Saved): StoredEntry[] {
+  const { journal } = reportingOf(state);
   const older = saved.flat().filter(({ seq }) => seq < (journal[0]?.seq ?? Number.POSITIVE_INFINITY));
   const distinct = [...new Map(older.map((entry) => [entry.seq, entry])).values()];
   return [...distinct.sort((one, other) => one.seq - other.seq), ...journal].map(withActualTime);
 }
 
 /** Stands for the outages that have no event, as on a node that waits for its peer and cannot write to the log. */
-function unloggedOutage({ lastSeq, dc }: ClusterState, outages: readonly ServiceOutage[]): StoredEntry[] {
+function unloggedOutage(state: ClusterState, outages: readonly ServiceOutage[]): StoredEntry[] {
   const unexplained = outages.filter(({ causeSeq }) => causeSeq === null);
   if (unexplained.length === 0) return [];
   const services = unexplained.map(({ service }) => service);
   const at = isoTime(Math.min(...unexplained.map(({ startMs }) => startMs)));
   const parameters = { services, uncertain: services, cause: null, situation: '' };
   const about = { node: null, resource: null, cause: null, data: {} };
-  return [{ seq: lastSeq + 1, at, by: dc ?? '', kind: 'service-down', code: 'service-down', parameters, ...about }];
+  return [
+    {
+      seq: reportingOf(state).lastSeq + 1,
+      at,
+      by: state.dc ?? '',
+      kind: 'service-down',
+      code: 'service-down',
+      parameters,
+      ...about,
+    },
+  ];
 }
 
 /** Every open console asks after each change, and the grouping runs on the manager's thread. */
 const CACHE = new WeakMap<ClusterState, { readonly inputs: readonly unknown[]; readonly all: readonly Grouped[] }>();
 
 function grouped({ state, configuration }: Source, saved: Saved): readonly Grouped[] {
-  const inputs = [state.journal.at(-1), state.alerting.incidents, configuration, saved];
+  const inputs = [reportingOf(state).journal.at(-1), reportingOf(state).incidents, configuration, saved];
   const cached = CACHE.get(state);
   if (cached?.inputs.every((input, index) => input === inputs[index])) return cached.all;
   const serviceOf = (resource: string): string => topLevelName(configuration, resource);
   const entries = allEntries(state, saved);
-  const outages = serviceOutages(entries, state.alerting.incidents);
+  const outages = serviceOutages(entries, reportingOf(state).incidents);
   const unlogged = unloggedOutage(state, outages);
-  const explained = outages.map((each) => ({ ...each, causeSeq: each.causeSeq ?? state.lastSeq + 1 }));
+  const explained = outages.map((each) => ({ ...each, causeSeq: each.causeSeq ?? reportingOf(state).lastSeq + 1 }));
   const groups = groupEvents([...entries, ...unlogged], explained, serviceOf);
   const all = groups.map((group): Grouped => {
     const [events, outage] = [orderedEvents(group), combinedOutage(group.outages)];

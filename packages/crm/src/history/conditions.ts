@@ -5,6 +5,7 @@
 
 import type { ClusterConfiguration } from '@nyx/config';
 import type { LaterKind } from '@nyx/contract/event-kinds';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import { type ClusterState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { isUnfit } from '../replicated/state/fitness.ts';
 import { nodesOfSubject } from '../replicated/state/incidents.ts';
@@ -180,6 +181,6 @@ export function conditionHolds(key: string, state: ClusterState, configuration: 
     case 'launch':
       return state.instances.some((each) => each.node === first && each.resource === rest[0] && each.launchFailure);
     default:
-      return state.alerting.incidents.some(({ subject, endedMs }) => subject === key && endedMs === null);
+      return reportingOf(state).incidents.some(({ subject, endedMs }) => subject === key && endedMs === null);
   }
 }

@@ -2,7 +2,7 @@
 
 import type { IncidentOutage, IncidentPhase, IncidentStep } from '@nyx/contract';
 import { assert, toEnglish } from '@nyx/foundation';
-import { isoTime } from '../replicated/state/journal.ts';
+import { isoTime } from '../replicated/state/writer.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { linkEnds } from './conditions.ts';
 import type { EventGroup } from './event-groups.ts';

@@ -43,9 +43,10 @@ import { ManagerCore } from '../manager-core.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { nameOfId } from '../replicated/apply/names.ts';
+import { isolated } from '../replicated/reporting/isolation.ts';
+import { entriesAfter, reportingOf } from '../replicated/reporting/journal.ts';
 import { goneNames } from '../replicated/state/cluster-state.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
-import { entriesAfter } from '../replicated/state/journal.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { LocalServices } from '../status/local-services.ts';
 import { monitoringView } from '../status/monitoring-view.ts';
@@ -289,6 +290,8 @@ class Manager implements RunningManager {
     if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
     for (const bug of effects.bugs) this.#options.log.log('error', 'found a bug in Nyx; please report it', { bug });
+    if (effects.reportingFailure)
+      this.#options.log.log('error', 'found a bug in Nyx; please report it', { ...effects.reportingFailure });
     for (const text of effects.broadcasts) this.#options.broadcast?.(text);
     this.#localSync.apply(this.#core.configuration, () => this.#revisions());
     if (effects.planWanted) void this.#queuePlan();
@@ -303,7 +306,8 @@ class Manager implements RunningManager {
     const { seq, kind, node, resource, cause } = entry;
     this.#options.log.log('info', entry.message, { event: seq, kind, about: node, resource, cause });
     this.#promotionClaims.take(entry);
-    for (const listener of this.#eventListeners) listener(entry);
+    for (const listener of this.#eventListeners)
+      isolated(this.#core.state, 'publishing an event', () => listener(entry));
   }
 
   /** Schedules one scheduler run after pending messages and events, so that a burst of results causes only one run. */
@@ -323,7 +327,7 @@ class Manager implements RunningManager {
     setImmediate(() => {
       this.#statusQueued = false;
       if (this.#over) return;
-      for (const listener of this.#statusListeners) listener();
+      for (const listener of this.#statusListeners) isolated(this.#core.state, 'publishing the status', listener);
     });
   }
 
@@ -424,7 +428,7 @@ class Manager implements RunningManager {
   readonly history: ClusterService['history'] = (saved) => clusterHistory(this.#core, saved);
 
   oldestEvent(): number {
-    const { journal, lastSeq } = this.#core.state;
+    const { journal, lastSeq } = reportingOf(this.#core.state);
     return journal[0]?.seq ?? lastSeq + 1;
   }
 

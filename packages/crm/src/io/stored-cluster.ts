@@ -7,6 +7,7 @@ import { translatedResponse } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { readDocument } from '../environment.ts';
 import { configurationOf } from '../replicated/apply/commands/changes.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
@@ -30,7 +31,7 @@ export async function readStoredCluster(directory: string): Promise<StoredCluste
   const state = translatedResponse(new StateLog().recover(log, path)?.state);
   if (!state) throw unreadable(`${path} contains no state yet`);
   return {
-    events: state.journal.map(renderEntry),
+    events: reportingOf(state).journal.map(renderEntry),
     revisions: [...documentRevisions(state.committed)],
     credentials: state.committed.users
       .flatMap((user) => [user.passwordDigest, user.sessionSecret])

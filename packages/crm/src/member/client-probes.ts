@@ -2,8 +2,8 @@
 
 import { serviceLayout } from '@nyx/config';
 import type { Effects, InputOf } from '../effects.ts';
-import { FINDING_DELAY_MS } from '../health/client-probes.ts';
 import type { Replica } from '../replicated/replica.ts';
+import { LONG_SILENCE_MS } from '../replicated/state/probe-results.ts';
 import { instancesOfTops } from '../scheduling/avoided-nodes.ts';
 
 /** More than one incident of a flapping service produces. */
@@ -81,7 +81,7 @@ export class ClientProbes {
     const services = silent.filter((service) => !this.#isStarting(service));
     this.#silences = new Map(services.map((service) => [service, before.get(service) ?? false]));
     for (const service of services.filter((each) => !before.has(each)))
-      effects.timers.push({ type: 'arm', id: SILENCE_TIMER + service, delayMs: FINDING_DELAY_MS.unanswered });
+      effects.timers.push({ type: 'arm', id: SILENCE_TIMER + service, delayMs: LONG_SILENCE_MS });
     return services.filter((service) => before.get(service));
   }
 

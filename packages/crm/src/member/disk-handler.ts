@@ -1,18 +1,12 @@
-/**
- * Decides when this member writes the state and the event log to disk, and what happens when a write finishes.
- *
- * Only the primary partition writes. So a disk never contains changes that a minority made alone, and its record of the
- * last primary partition is accurate.
- */
-
 import { neededSecrets } from '@nyx/config';
 import { t } from '@nyx/foundation';
 import type { Effects, InputOf } from '../effects.ts';
 import type { ApplyContext, ConsequenceOf } from '../replicated/apply/context.ts';
 import type { Snapshot } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
+import { JournalCursor } from '../replicated/reporting/journal-cursor.ts';
 import { type ClusterState, versionOf } from '../replicated/state/cluster-state.ts';
-import { entriesAfter, reusableSeq } from '../replicated/state/journal.ts';
+import { withLatestEvents } from '../replicated/state/reporting-data.ts';
 import { hasConfirmedVote, unstoredId } from '../replicated/state/witness-terms.ts';
 import { type Phrase, phraseText } from '../reporting/phrases.ts';
 
@@ -74,16 +68,13 @@ export class DiskHandler {
   #pending: 'soon' | 'later' | null = null;
   /** The state's revision, not counting changes to transient and private attributes. */
   #urgentRevision = 0;
-  /** The state object whose event log is on disk up to `#writtenSeq`. */
-  #state: ClusterState;
-  #writtenSeq: number;
+  readonly #journal: JournalCursor;
 
   /** `recovered` is the state that was read from disk. For `isHeld`, see `checkpoint/write-hold.ts`. */
   constructor({ self, divergedDirectory }: DiskOptions, recovered: ClusterState, isHeld: () => boolean) {
     this.#isHeld = isHeld;
     this.#divergedDirectory = divergedDirectory;
-    this.#state = recovered;
-    this.#writtenSeq = recovered.lastSeq;
+    this.#journal = new JournalCursor(recovered);
     this.storedGeneration = recovered.arbitration?.generation ?? 0;
     this.#self = self;
     this.#voteToken = hasConfirmedVote(recovered, self) ? 0 : null;
@@ -200,18 +191,9 @@ export class DiskHandler {
 
   #writeState(replica: Replica, token: string | null, effects: Effects): void {
     if (hasConfirmedVote(replica.state, this.#self)) this.#voteToken = this.#tokens;
-    this.#writeJournal(replica, effects);
-    effects.writes.push({ type: 'state', text: JSON.stringify({ ...replica.state, journal: [] }), token });
-  }
-
-  #writeJournal({ state }: Replica, effects: Effects): void {
-    // After another member's state was adopted, the same numbers may refer to different entries.
-    if (this.#state !== state)
-      this.#writtenSeq = Math.min(this.#writtenSeq, reusableSeq(this.#state.journal, state.journal));
-    const entries = entriesAfter(state, this.#writtenSeq);
+    const entries = this.#journal.advance(replica.state);
     if (entries.length > 0) effects.writes.push({ type: 'journal', entries });
-    this.#state = state;
-    this.#writtenSeq = state.lastSeq;
+    effects.writes.push({ type: 'state', text: JSON.stringify(withLatestEvents(replica.state, 0)), token });
   }
 
   /** Schedules a delayed write after a state change, so that one write also covers the changes that follow. */

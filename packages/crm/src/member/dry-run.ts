@@ -17,8 +17,8 @@ import {
   schedule,
   whyNot,
 } from '@nyx/scheduler';
-import type { GateInput } from '../dc/cycle.ts';
 import { forecastGates } from '../dc/forecast.ts';
+import type { GateInput } from '../dc/gates.ts';
 import { planWithFutureScores } from '../health/future-scores.ts';
 import { adoptConfiguration, commitProposals } from '../replicated/apply/commands/changes.ts';
 import { recoveryRefusal } from '../replicated/apply/commands/requests.ts';
@@ -26,7 +26,8 @@ import type { ApplyContext, Environment } from '../replicated/apply/context.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { applyCommand } from '../replicated/apply-message.ts';
 import { type ClusterState, withCommitted } from '../replicated/state/cluster-state.ts';
-import type { WallClock } from '../replicated/state/journal.ts';
+import { withLatestEvents } from '../replicated/state/reporting-data.ts';
+import type { WallClock } from '../replicated/state/writer.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
@@ -56,7 +57,7 @@ export function dryRunBasisOf(context: ApplyContext, member: MemberCondition): D
   const { by: _, ...clock } = context.writer;
   const { quorate, ready, reason, isRecovered, isWaiting, frozenBy } = member;
   const condition = { quorate, ready, reason, isRecovered, isWaiting, frozenBy };
-  return { ...condition, state: { ...state, journal: [] }, partitionRole, members, sender, ...clock };
+  return { ...condition, state: withLatestEvents(state, 0), partitionRole, members, sender, ...clock };
 }
 
 function contextOf(basis: DryRunBasis, environment: Environment) {

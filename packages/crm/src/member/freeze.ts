@@ -8,10 +8,12 @@
 
 import type { ClusterCommand, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
-import { type FrozenView, mayRunWhileFrozen } from '../dc/cycle.ts';
+import { type FrozenView, mayRunWhileFrozen } from '../dc/gates.ts';
 import type { AgentWork, Effects } from '../effects.ts';
 import type { Envelope } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
+import { replySeq } from '../replicated/reporting/record.ts';
+import { versionOf } from '../replicated/state/cluster-state.ts';
 import { isFencingRequested } from '../replicated/state/fencing-operation.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import type { Refusal } from '../reporting/refusals.ts';
@@ -42,12 +44,15 @@ function isSafeWithFault(view: FrozenView, work: AgentWork): boolean {
 
 export class Freeze {
   readonly #replica: Replica;
+  readonly #reportingDigest: () => string;
   /** The faults that members have reported in this epoch, by node name. */
   readonly #reported = new Map<string, string>();
   #announcedIn: string | null = null;
   #isDigestDue = false;
 
-  constructor(replica: Replica) {
+  /** `reportingDigest` only travels with the digest of the safety data. See `reporting/reporting-repair.ts`. */
+  constructor(replica: Replica, reportingDigest: () => string) {
+    this.#reportingDigest = reportingDigest;
     this.#replica = replica;
   }
 
@@ -78,10 +83,10 @@ export class Freeze {
       effects.replies.push({ commandId, refusal });
       return true;
     }
-    const { lastSeq: seq, committed } = this.#replica.state;
+    const { state } = this.#replica;
     const summary = messageOf({ code: 'resync-requested', parameters: {} });
     effects.send.push({ type: 'resync' });
-    effects.replies.push({ commandId, acceptance: { seq, version: committed.version?.sequence ?? 0, summary } });
+    effects.replies.push({ commandId, acceptance: { seq: replySeq(state), version: versionOf(state), summary } });
     return true;
   }
 
@@ -89,7 +94,8 @@ export class Freeze {
     const { integrity, state, epoch } = this.#replica;
     if (id === RESTART_TIMER) effects.restart = t`an operator asked to resynchronize the cluster state`;
     if (id !== DIGEST_TIMER) return;
-    if (this.#wantsDigest(isDc)) effects.send.push(integrity.digestMessage(state, epoch));
+    if (this.#wantsDigest(isDc))
+      effects.send.push({ ...integrity.digestMessage(state, epoch), reportingDigest: this.#reportingDigest() });
     this.#isDigestDue = false;
   }
 

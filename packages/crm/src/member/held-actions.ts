@@ -2,7 +2,7 @@
 
 import { t } from '@nyx/foundation';
 import type { GraphAction } from '@nyx/scheduler';
-import type { GateInput, GateName, GateResult } from '../dc/cycle.ts';
+import type { GateInput, GateName, GateResult } from '../dc/gates.ts';
 import { startDenialOf } from '../replicated/rules/safety.ts';
 import { lostNames } from '../replicated/state/cluster-state.ts';
 import { denialReason } from '../reporting/denials.ts';

@@ -12,7 +12,7 @@ import {
   useOf,
 } from '@nyx/config';
 import { assertNever, t } from '@nyx/foundation';
-import type { Controller } from '../dc/cycle.ts';
+import type { Controller } from '../dc/controller.ts';
 import type { Effects, InheritedCheckpoint, Input, InputOf } from '../effects.ts';
 import type { Consequence, ConsequenceOf } from '../replicated/apply/context.ts';
 import { changedMetadata } from '../replicated/apply/instances/agent-metadata.ts';

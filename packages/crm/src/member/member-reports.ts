@@ -4,10 +4,11 @@ import { t } from '@nyx/foundation';
 import type { Effects, InputOf } from '../effects.ts';
 import type { Observed } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
+import { isolated } from '../replicated/reporting/isolation.ts';
+import { unrecordedLinks } from '../replicated/reporting/link-outages.ts';
 import { votesOf } from '../replicated/rules/authority.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import type { Fitness } from '../replicated/state/fitness.ts';
-import { unrecordedLinks } from '../replicated/state/link-outages.ts';
 import { ClientProbes } from './client-probes.ts';
 import { ClientReach } from './client-reach.ts';
 import type { DiskHandler } from './disk-handler.ts';
@@ -102,7 +103,9 @@ export class MemberReports {
   /** Reports the links whose recorded state is out of date. A report that is in transit is not repeated in its epoch. */
   reportLinks(effects: Effects): void {
     const { state, epoch, inSync } = this.#replica;
-    const links = inSync ? unrecordedLinks(state, this.#self, this.#ring.links) : [];
+    const links =
+      (inSync && isolated(state, 'comparing the links', () => unrecordedLinks(state, this.#self, this.#ring.links))) ||
+      [];
     const report = JSON.stringify([epoch, links]);
     if (links.length > 0 && report !== this.#sentLinks) this.observe({ links }, effects);
     this.#sentLinks = report;
@@ -141,7 +144,7 @@ export class MemberReports {
       epoch: this.#replica.epoch,
       revision,
       diskError,
-      operations: this.#operations.all.map(({ startedSeq: _, ...operation }) => operation),
+      operations: [...this.#operations.all],
       ...(this.#isLeaving() && { isLeaving: true }),
     });
     this.#operations.noteCaughtUp(effects);

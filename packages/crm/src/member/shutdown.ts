@@ -6,13 +6,12 @@
  * as lost, and fence it before they take over.
  */
 
-import type { StatusView } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
-import { areAllMembersLeaving } from '../dc/alerts/shutdown-alert.ts';
 import type { Effects, Input, InputOf } from '../effects.ts';
 import type { ConsequenceOf } from '../replicated/apply/context.ts';
 import { isLeaving } from '../replicated/machines/node-machine.ts';
 import type { Replica } from '../replicated/replica.ts';
+import { areAllMembersLeaving } from '../replicated/rules/departure.ts';
 import { mayReceiveMigration } from '../replicated/rules/safety.ts';
 import { awaitsManager, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { failedStopsOn, hasFailedStop } from '../replicated/state/failures.ts';
@@ -61,7 +60,8 @@ interface ShutdownParts {
   readonly disk: DiskHandler;
   readonly witness: WitnessHandler;
   readonly submit: (input: InputOf<'submit'>) => void;
-  readonly status: () => StatusView;
+  /** Whether a heartbeat link to any peer is up. */
+  readonly isReached: () => boolean;
   /** Whether the agents of the previous manager have ended. */
   readonly isSwept: () => boolean;
   /** False while this node has work to finish first. That work must have a deadline of its own. */
@@ -152,11 +152,9 @@ export class Shutdown {
 
   /** Whether no peer would fence this node for an unclean exit, no watchdog would reset it, and it runs no resource. */
   #hasNothingToLose(): boolean {
-    const { self, replica, status } = this.#parts;
+    const { self, replica, isReached } = this.#parts;
     if (!replica.round?.agreement || replica.configuration?.watchdog) return false;
-    const { nodes, resources } = status();
-    const isReached = nodes.some(({ links }) => links.some(({ state }) => state === 'up'));
-    return !isReached && resources.every(({ node }) => node !== self);
+    return !isReached() && mayRunOn(replica.state, self).length === 0;
   }
 
   #ask(): void {

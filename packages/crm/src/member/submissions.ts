@@ -4,7 +4,7 @@
  */
 
 import { primitiveOf } from '@nyx/config';
-import type { ClusterCommand, CommandAcceptance, CommandOutcome, HealthProblem } from '@nyx/contract';
+import type { ClusterCommand, CommandAcceptance, HealthProblem } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
@@ -13,14 +13,14 @@ import { arbitrationObstacle } from '../health/readiness.ts';
 import { takeoverGap } from '../health/takeover.ts';
 import { acknowledgmentRefusal } from '../replicated/apply/commands/acknowledgments.ts';
 import { namedNodes } from '../replicated/apply/commands/changes.ts';
-import { locationsIn, withoutRetried } from '../replicated/apply/commands/locations.ts';
 import { decideMove, peerRestartRefusal } from '../replicated/apply/commands/requests.ts';
 import type { Consequence, ConsequenceOf, Environment } from '../replicated/apply/context.ts';
 import { commandLevel, featureLevelRefusal } from '../replicated/apply/feature-level.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { isMember } from '../replicated/machines/node-machine.ts';
 import { activityIn, activityOf } from '../replicated/model/activity.ts';
-import { commitRefusal, denialOf, type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
+import { isolated } from '../replicated/reporting/isolation.ts';
+import { commitRefusal, type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { isDurable } from '../replicated/rules/durability.ts';
 import {
   type ConfiguredState,
@@ -30,7 +30,6 @@ import {
   withCommitted,
 } from '../replicated/state/cluster-state.ts';
 import { isUnfit, unfitReason } from '../replicated/state/fitness.ts';
-import { selfFencingMs } from '../replicated/state/witness-terms.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
@@ -39,8 +38,6 @@ import { joinWithCommas } from '../reporting/template.ts';
 import { avoidingNodes } from '../scheduling/avoided-nodes.ts';
 import { clusterModel, wallClock } from '../scheduling/cluster-model.ts';
 import { type EndedResources, endedResources } from '../scheduling/ended-resources.ts';
-import { type Baseline, baselineOf, withErrors } from './command-errors.ts';
-import { outcomeSince } from './outcome.ts';
 import { targetRefusal, unfitRefusal } from './unfit-refusals.ts';
 
 export interface SubmissionView extends Partition {
@@ -56,16 +53,9 @@ export interface SubmissionView extends Partition {
   readonly problems: () => readonly HealthProblem[];
 }
 
-interface OutcomeView extends SubmissionView {
-  /** This member has lost its peer, and cannot win at the witness in time. */
-  readonly isDefeated: boolean;
-}
-
 type ConfiguredView = SubmissionView & ConfiguredState;
 
 type Answer = { readonly acceptance: CommandAcceptance } | { readonly refusal: Refusal };
-/** The number of recent commands whose outcome can still be computed. */
-const BASELINES_MAX = 200;
 const DEADLINE_TIMER = 'submissions/deadline/';
 /**
  * How long a pending command may stay unanswered after a member is lost. A majority decides it well within this time. One
@@ -96,7 +86,8 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   }
   if (command.type === 'leave' && !command.stopServices)
     return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(configured, self);
-  if (command.type === 'acknowledge') return acknowledgmentRefusal(view.problems(), command.id);
+  if (command.type === 'acknowledge')
+    return acknowledgmentRefusal(isolated(view.state, 'listing the problems', view.problems) ?? [], command.id);
   if (command.type === 'move') return moveRefusal(configured, command.resource, command.node);
   if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
   if (command.type === 'measure-fencing') return measurementRefusal(configured, self, command.node);
@@ -112,7 +103,7 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
   const outcome = decideMove(context, command);
   // These refusals are reported when the command is delivered.
   if ('code' in outcome && !mayBeLeaving(view, resource, to)) return null;
-  if (!('code' in outcome)) outcome.then(assumed.lastSeq);
+  if (!('code' in outcome)) outcome.then();
   const model = clusterModel({ ...view, state: assumed });
   // Only the plan for the move shows that an instance is pinned or blocked, so the replicas cannot refuse it.
   const planned = decideMove(context, command, activityIn(model, configuration));
@@ -273,13 +264,9 @@ function reply(commandId: string, { answer }: Unwritten, refusal: Refusal | null
   else effects.replies.push(refusal === null ? { commandId, ...answer } : { commandId, refusal });
 }
 
-/** A command that changed nothing has no event of its own, so it can share `seq` with another command. */
-const keyOf = (seq: number, isUnchanged = false): string => `${seq} ${isUnchanged}`;
-
 export class Submissions {
   readonly #open = new Set<string>();
   readonly #unwritten = new Map<string, Unwritten>();
-  readonly #baselines = new Map<string, Baseline>();
   /** The commands whose deadline timer is running. */
   readonly #deadlines = new Set<string>();
 
@@ -320,11 +307,7 @@ export class Submissions {
         }
         return;
       case 'accepted': {
-        const { acceptance: accepted, priorLocations } = consequence;
-        if (priorLocations) {
-          const baseline = baselineOf(view.state, accepted.seq, withoutRetried(priorLocations, view.state));
-          this.#remember(keyOf(accepted.seq, accepted.isUnchanged), baseline);
-        }
+        const accepted = consequence.acceptance;
         const acceptance = { ...accepted, summary: messageOf(accepted.summary) };
         return this.#answer(consequence, { acceptance }, view, effects);
       }
@@ -410,33 +393,6 @@ export class Submissions {
     if (request) reply(commandId, request, outcomeUnknown(), effects);
     else if (this.#open.has(commandId)) effects.replies.push({ commandId, refusal: outcomeUnknown() });
     for (const pending of [this.#deadlines, this.#open, this.#unwritten]) pending.delete(commandId);
-  }
-
-  #remember(key: string, baseline: Baseline): void {
-    this.#baselines.set(key, baseline);
-    const oldest = this.#baselines.keys().next().value;
-    if (this.#baselines.size > BASELINES_MAX && oldest !== undefined) this.#baselines.delete(oldest);
-  }
-
-  /** The outcome of the command whose event log entry is `seq`. It can have errors only if `command` is given. */
-  outcomeOf(seq: number, view: OutcomeView, isUnchanged: boolean, command?: ClusterCommand): CommandOutcome {
-    const { state, configuration, epochMs } = view;
-    const since = state.journal.findLast((entry) => entry.kind === 'settled');
-    // The DC has nothing to do while a watchdog counts down, but the requested fencing is not over.
-    const awaitsReset = state.nodes.some(
-      ({ name, fenceRequests }) =>
-        fenceRequests.some((each) => each.seq === seq) && selfFencingMs(state, name) !== null,
-    );
-    // Nor has it while this node is asking the witness.
-    const awaitsWin = !view.isDefeated && denialOf(view, { kind: 'commit' }) === 'witness-not-won';
-    const isIdle = state.settled && !awaitsReset && !awaitsWin;
-    const settled = isIdle && (isUnchanged || (since !== undefined && since.seq > seq));
-    const before = this.#baselines.get(keyOf(seq, isUnchanged));
-    if (!configuration || !before) return { settled, moved: [], restarted: [], blocked: [] };
-    const now = locationsIn(state, configuration, wallClock(configuration, epochMs));
-    const changes = outcomeSince(seq, before.locations, state, now);
-    const outcome = { settled, ...changes, blocked: settled ? changes.blocked : [] };
-    return command ? withErrors({ command, isUnchanged, before, state, now, outcome }) : outcome;
   }
 }
 

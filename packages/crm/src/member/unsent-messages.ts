@@ -7,7 +7,7 @@
 
 import type { NodeProblem } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import type { Controller } from '../dc/cycle.ts';
+import type { Controller } from '../dc/controller.ts';
 import type { Effects, InputOf } from '../effects.ts';
 import type { Dispatch, MessageBody } from '../replicated/messages/messages.ts';
 import { warning } from '../reporting/warning.ts';

@@ -39,8 +39,8 @@ import type {
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { assume, type ClusterModel, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
-import { runGates } from '../dc/cycle.ts';
 import { forecastGates } from '../dc/forecast.ts';
+import { runGates } from '../dc/gates.ts';
 import { cachingEnvironment, readDocument } from '../environment.ts';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
 import { heldActionSentences } from '../member/held-actions.ts';

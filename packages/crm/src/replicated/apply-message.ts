@@ -11,14 +11,15 @@
  * Nothing here decides where a resource runs or whether a node is fenced. The DC does that in `dc/cycle.ts`, and its
  * decisions arrive here as messages.
  *
- * The same state and the same message must give the same new state on every member, also while two releases share a
- * cluster. So an edit under `replicated/` that changes the resulting state, or the form of a message, needs a feature
+ * The same state and the same message must give the same safety data on every member, also while two releases share a
+ * cluster. So an edit under `replicated/` that changes that data, or the form of a message, needs a feature
  * level (`docs/internals/crm/feature-levels.md`). `pnpm compare:build` notices such an edit if a simulation reaches it.
+ * Events, incidents and alerts may differ: handlers write them through `reporting/record.ts`, and never read them.
  */
 
 import type { ClusterCommand } from '@nyx/contract';
 import type { Refusal } from '../reporting/refusals.ts';
-import { decideAcknowledgment } from './apply/commands/acknowledgments.ts';
+import { decideAcknowledgment, endAcknowledgments } from './apply/commands/acknowledgments.ts';
 import {
   applyBootstrap,
   applyChange,
@@ -53,7 +54,6 @@ import {
 import { decideRestart, followRestarts } from './apply/commands/restarts.ts';
 import { acceptUnchanged, changesNothing } from './apply/commands/unchanged.ts';
 import type { ApplyContext, CommandContext, CommandMessage, CommandOf, RequestOutcome } from './apply/context.ts';
-import { applyAlertsDelivered, applyIncidentUpdate, applyProblems, queueAlerts } from './apply/incident-alerts.ts';
 import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
 import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
@@ -72,6 +72,13 @@ import { applyUnfencing } from './apply/nodes/unfencing.ts';
 import { noteRecorded } from './enter-partition.ts';
 import { isFencingDecision } from './messages/fencing-messages.ts';
 import type { MessageOf, OrderedBody } from './messages/messages.ts';
+import {
+  recordDeliveries,
+  recordDifference,
+  recordDueAlerts,
+  recordIncidents,
+  recordProblems,
+} from './reporting/record.ts';
 import { findNode } from './state/cluster-state.ts';
 import { operationsInFlight } from './state/instance-queries.ts';
 
@@ -88,13 +95,21 @@ export function applyMessage(context: ApplyContext, body: OrderedBody): void {
   probeAfterSenders(context, senders);
   followRemoval(context);
   followRestarts(context);
-  queueAlerts(context);
+  recordDueAlerts(context);
 }
+
+const IGNORED_BY_PLANS: readonly OrderedBody['type'][] = [
+  'incidents',
+  'alerts-delivered',
+  'probed',
+  'reporting-differs',
+  'problems',
+];
 
 function handle(context: ApplyContext, body: OrderedBody): void {
   // These messages are about the replicas, not about the cluster.
   if (body.type === 'digest' || body.type === 'resync') return;
-  if (['incidents', 'alerts-delivered', 'probed'].includes(body.type)) context.state.minorRevisions.alerts += 1;
+  if (IGNORED_BY_PLANS.includes(body.type)) context.state.minorRevisions.alerts += 1;
   if (!isAdmitted(context, body)) {
     // The message still counts as a revision, so that the DC plans again instead of waiting for its effect.
     context.state.revision += 1;
@@ -140,6 +155,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   witness: inThisEpoch,
   // Replicas that differ may also disagree about the DC.
   digest: inThisEpoch,
+  'reporting-differs': inThisEpoch,
   fault: inThisEpoch,
   resync: always,
   // Only the target itself can prove that it is running.
@@ -189,9 +205,14 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   overdue: applyOverdue,
   retry: applyRetry,
   dampened: applyDampened,
-  incidents: applyIncidentUpdate,
+  incidents: (context, update) => {
+    if (update.takeoverGaps !== undefined) context.state.takeoverGaps = update.takeoverGaps;
+    if (update.successors) context.state.successors = update.successors;
+    endAcknowledgments(context, update.endedAcknowledgments);
+    recordIncidents(context, update);
+  },
   // The node that ran an agent reports its result, which is recorded in the instance's state and history. No
-  // recovery is decided here. After a failed stop, the DC's next plan asks for the fencing (`#fence` in `dc/cycle.ts`).
+  // recovery is decided here. After a failed stop, the DC's next plan asks for the fencing (`fence` in `dc/cycle.ts`).
   result: (context, body) => {
     if (body.sent) noteSent(context, body.sent);
     applyResult(context, body);
@@ -225,9 +246,10 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   described: applyDescribed,
   diverged: applyDiverged,
   fault: applyFault,
-  'alerts-delivered': applyAlertsDelivered,
+  'alerts-delivered': recordDeliveries,
+  'reporting-differs': recordDifference,
   probed: applyProbed,
-  problems: applyProblems,
+  problems: recordProblems,
 };
 
 /** Applies or refuses a command. One whose declared state already holds is accepted without a version or an event. */

@@ -1,13 +1,7 @@
-/**
- * Updates the state when the members of a new epoch have agreed. Every member that is in sync records the same facts:
- * which nodes are present, the condition of the absent nodes, and the new primary partition, if there is one.
- */
-
 import { type Agreed, isMajority, nextComponent, votersOf } from './agreement/primary-component.ts';
 import { commitProposals, decideProposals } from './apply/commands/changes.ts';
 import { forgetFencingSpeedOf } from './apply/commands/obsolete-records.ts';
 import type { ApplyContext } from './apply/context.ts';
-import { markAlertsShared, mergeAlertedIncidents } from './apply/incident-alerts.ts';
 import { endInstancesOn, noteReboot } from './apply/instances/node-events.ts';
 import { confirmVote, enterArbitration } from './apply/nodes/arbitration.ts';
 import { applyArrival, beginFromDisk } from './apply/nodes/manager-restart.ts';
@@ -24,12 +18,19 @@ import { carryOverUnknownAccess, sendAccessEvent } from './apply/nodes/unfencing
 import { isMember, isOnline } from './machines/node-machine.ts';
 import { mergeRevocations } from './merge-revocations.ts';
 import type { Summary } from './messages/messages.ts';
+import {
+  recordAlertsOfOthers,
+  recordAlertsShared,
+  recordBookmark,
+  recordUsedNumbers,
+  writeEntry,
+  writeTrigger,
+} from './reporting/record.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
 import { expireOwnership } from './rules/ownership.ts';
 import { mergeNotifications } from './rules/post-notifications.ts';
-import { type ClusterState, findNode, isNodeFabricFenced } from './state/cluster-state.ts';
-import { writeEntry, writeTrigger } from './state/journal.ts';
+import { type ClusterState, findNode, isNodeFabricFenced, unsettle } from './state/cluster-state.ts';
 
 export interface PartitionEntry {
   readonly agreement: Agreed;
@@ -54,8 +55,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
     ({ cameFrom, name, component: { members } }) => cameFrom === null && members.length === 1 && members[0] === name,
   );
   if (sole) state.primary.survivorOnDisk = sole.name;
-  // Never reuse an event number that a member has seen, on either side of a partition.
-  state.lastSeq = Math.max(...summaries.map((summary) => summary.lastSeq));
+  recordUsedNumbers(state, summaries);
   // The witness's record may rely on a member having stored a generation that the source has not seen.
   if (state.arbitration) state.arbitration.generation = Math.max(...summaries.map(({ generation }) => generation));
   markDivergedUncertain(context, agreement);
@@ -86,7 +86,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   dropStaleInstances(state, entry);
   expireOwnership(state);
   announceConditions(state, writer, source.silentMs);
-  mergeAlertedIncidents(context, summaries, agreement.live);
+  recordAlertsOfOthers(context, summaries, agreement.live);
   if (agreement.partitionRole === 'primary') becomePrimary(context, names, recoveries);
   // Commit the stored proposals without waiting for disks. They may have been acknowledged, so a member that cannot
   // write must not reject them now. The partition's role was determined above, from the node list before them.
@@ -122,12 +122,13 @@ function logClusterRestart(
       ({ name, boot }) => boot !== null && summaries.some((summary) => summary.name === name && summary.boot !== boot),
     )
     .map(({ name }) => name);
-  const seq = writeEntry(state, writer, {
+  writeEntry(state, writer, {
     code: booted.length > 0 ? 'cluster-rebooted' : 'cluster-restarted',
     parameters: { nodes: booted.length > 0 ? booted : members.map(({ name }) => name), areOthersOff },
     data: { fromDisk: true },
+    bookmark: 'origin',
   });
-  for (const member of members) member.conditionSeq = seq;
+  for (const { name } of members) recordBookmark(state, `node ${name}`, 'origin');
 }
 
 /** A node that has been a member, and now has no stored state, may have a new host. */
@@ -214,7 +215,7 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
   );
   state.primary.recordedOn = [];
   enterArbitration(context, members, recoveries > 0);
-  markAlertsShared(state);
+  recordAlertsShared(state);
   // Pending proposals must be written again, together with the new record. After a crash, a disk without that record
   // would still count toward the previous primary partition.
   for (const proposal of state.proposals) proposal.durableOn.length = 0;
@@ -229,6 +230,7 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
     for (const name of members)
       if (canBeFabricFenced(configuration, name)) sendAccessEvent(findNode(state, name), 'FABRIC_FENCED');
     const event = { code: 'partition-allowed', parameters: { nodes: [...members] } } as const;
+    unsettle(state);
     writeTrigger(state, context.writer, { ...event, data: { recovered: true } });
   }
   decideProposals(context);

@@ -1,5 +1,5 @@
 /**
- * Detects that this member's replica cannot be trusted: it violates an invariant, differs from the DC's replica, or
+ * Detects that this member's safety data cannot be trusted: it violates an invariant, differs from the DC's replica, or
  * made the code throw. Such a *fault* is a bug in Nyx.
  *
  * All replicas apply the same messages, so a crash would repeat on every node. The manager keeps running instead, and
@@ -60,12 +60,16 @@ export class Integrity {
     this.#position += 1;
   }
 
+  get position(): number {
+    return this.#position;
+  }
+
   /** Whether the replicas were compared after the last applied message. */
   get isCompared(): boolean {
     return this.#comparedPosition === this.#position;
   }
 
-  digestMessage(state: ClusterState, epoch: string): MessageOf<'digest'> {
+  digestMessage(state: ClusterState, epoch: string): Omit<MessageOf<'digest'>, 'reportingDigest'> {
     return { type: 'digest', epoch, position: this.#position, digest: stateDigest(state, this.#digest) };
   }
 

@@ -10,6 +10,7 @@ import { withoutOrphans } from './apply/commands/grants.ts';
 import type { ApplyContext } from './apply/context.ts';
 import type { AccessSummary, Clock } from './messages/access-summary.ts';
 import type { Summary } from './messages/messages.ts';
+import { writeEntry } from './reporting/record.ts';
 import {
   accessOf,
   covers,
@@ -24,7 +25,6 @@ import {
   withHistory,
 } from './state/access-history.ts';
 import type { ClusterState } from './state/cluster-state.ts';
-import { writeEntry } from './state/journal.ts';
 import type { Digest } from './state/lineage.ts';
 
 /** The fields of a member's summary from which the others learn its revocations. */

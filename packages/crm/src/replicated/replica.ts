@@ -30,7 +30,6 @@ import {
   refuseCommand,
 } from './apply/context.ts';
 import { requiredFeatureLevel } from './apply/feature-level.ts';
-import { queueAlerts } from './apply/incident-alerts.ts';
 import { probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
 import { nameOfId } from './apply/names.ts';
 import { isAlone, type Presence } from './apply/nodes/presence.ts';
@@ -40,12 +39,14 @@ import { Integrity } from './integrity.ts';
 import { summarizeAccess } from './merge-revocations.ts';
 import type { Envelope, MessageOf, OrderedBody, Snapshot, Summary } from './messages/messages.ts';
 import { isNote } from './messages/messages.ts';
+import { recordDueAlerts, replySeq, writeEntry } from './reporting/record.ts';
+import { summarizeReporting } from './reporting/summary.ts';
 import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
 import { openNotificationsOf } from './rules/post-notifications.ts';
 import { type ClusterState, emptyState, findNode, isNodeOnline, versionOf } from './state/cluster-state.ts';
-import { type WallClock, type Writer, writeEntry } from './state/journal.ts';
 import { dependsOnWitness, hasCastingVote } from './state/witness-terms.ts';
+import type { WallClock, Writer } from './state/writer.ts';
 
 /** A member's identity and local settings, mostly from its own configuration file. */
 export interface Membership {
@@ -284,8 +285,7 @@ export class Replica {
       survivorOnDisk: state.primary.survivorOnDisk,
       revision: state.revision,
       primaryRevision: state.primary.lastRevision,
-      lastSeq: state.lastSeq,
-      lastEventAt: state.journal.at(-1)?.at ?? null,
+      ...summarizeReporting(state, canBeOverruled),
       proposals: state.proposals.map((proposal) => proposal.commandId),
       bootstrap: state.committed.bootstrap,
       lineage: state.committed.lineage,
@@ -308,9 +308,6 @@ export class Replica {
       ...(dependsOnWitness(state, [name]) && { witness: { hasCastingVote: hasCastingVote(state, name) } }),
       generation: state.arbitration?.generation ?? 0,
       requiredLevel: requiredFeatureLevel(state, this.#environment),
-      alertedOutsidePrimary: state.alerting.incidents
-        .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))
-        .map(({ subject }) => subject),
       notifications: this.#historyId === null ? [] : openNotificationsOf(state, name),
     };
   }
@@ -409,7 +406,7 @@ export class Replica {
       });
       probeAfterSenders(context, senders);
       followRemoval(context);
-      queueAlerts(context);
+      recordDueAlerts(context);
     });
     if (!agreement.live || source.hasFault) this.consequences.push({ type: 'adopted' });
     if (agreement.source === this.#self.name && agreement.behind.length > 0) {
@@ -503,8 +500,8 @@ export class Replica {
     this.isRecovered = true;
     const { state } = this;
     const summary = { code: 'recovery-confirmed', parameters: {} } as const;
-    const seq = writeEntry(state, writer, { ...summary, data: { command: 'recover' } });
-    const acceptance = { seq, version: versionOf(state), summary };
+    writeEntry(state, writer, { ...summary, data: { command: 'recover' } });
+    const acceptance = { seq: replySeq(state), version: versionOf(state), summary };
     const { commandId } = recovery;
     this.consequences.push(
       { type: 'accepted', commandId, acceptance, priorLocations, answer: 'written' },

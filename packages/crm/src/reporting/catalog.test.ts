@@ -1,6 +1,7 @@
 import { expect, expectTypeOf, it } from 'vitest';
+import { reportingOf } from '../replicated/reporting/journal.ts';
+import { writeEntry } from '../replicated/reporting/record.ts';
 import { emptyState } from '../replicated/state/cluster-state.ts';
-import { writeEntry } from '../replicated/state/journal.ts';
 import { CATALOG_PARTS, type ClusterEvent, messageOf, renderEntry } from './catalog.ts';
 import { attributed } from './command-events.ts';
 import { type Phrase, phrase } from './phrases.ts';
@@ -16,8 +17,8 @@ it('replicates the code and parameters, and adds the text for clients', () => {
   const state = emptyState();
   const event = { code: 'resource-moved', parameters: { resource: 'web', from: 'alpha', to: 'beta' } } as const;
   writeEntry(state, writer, event);
-  expect(state.journal[0]).not.toHaveProperty('message');
-  expect(state.journal.map(renderEntry)).toMatchObject([
+  expect(reportingOf(state).journal[0]).not.toHaveProperty('message');
+  expect(reportingOf(state).journal.map(renderEntry)).toMatchObject([
     { ...event, kind: 'failover', message: 'web is now running on beta (previously on alpha)' },
   ]);
 });

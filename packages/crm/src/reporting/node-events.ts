@@ -121,6 +121,10 @@ export const NODE_EVENTS = {
     ({ node, versions, file }) =>
       t`${node} changed the configuration while separated from the other nodes (${renderPhrase(versions)}); its configuration is saved in ${file}`,
   ),
+  'reporting-copied': event<{ node: string }>(
+    'dc',
+    ({ node }) => t`${node} copies the events and alerts from the DC, because its own differ`,
+  ),
   'state-inconsistent': event<{ node: string; reason: string }>(
     'divergence',
     ({ node, reason }) =>

@@ -2,11 +2,12 @@
  * The scheduler's input for a plan. It refines the model of the replicated state by asking the scheduler what would happen,
  * so no replica may depend on it.
  */
+
 import type { ClusterConfiguration } from '@nyx/config';
 import { type ClusterModel, utcOffsetMs } from '@nyx/scheduler';
 import { withoutDrainingNodes } from '../replicated/model/draining.ts';
 import { type ModelInput, wholeModel } from '../replicated/model/whole-model.ts';
-import type { WallClock } from '../replicated/state/journal.ts';
+import type { WallClock } from '../replicated/state/writer.ts';
 import { withAvoidedNodes } from './avoided-nodes.ts';
 import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';

@@ -5,11 +5,12 @@ import { t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { eventMs } from '../history/event-subjects.ts';
+import { findEntry, seqAt } from '../replicated/reporting/journal.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { mayRunSomething } from '../replicated/state/instance-queries.ts';
-import { findEntry, isoTime } from '../replicated/state/journal.ts';
 import { isInAttempt, nextAttemptMs } from '../replicated/state/retries.ts';
 import { selfFencingMs } from '../replicated/state/witness-terms.ts';
+import { isoTime } from '../replicated/state/writer.ts';
 import type { StatusInput } from './view-input.ts';
 import { awaitsWatchdogOf } from './witness-status.ts';
 
@@ -17,7 +18,7 @@ import { awaitsWatchdogOf } from './witness-status.ts';
 export function countdownFor(input: StatusInput, name: string): Countdown | null {
   const { state, configuration, isCurrent } = input;
   const node = findNode(state, name);
-  const absence = node && findEntry(state, node.conditionSeq);
+  const absence = node && findEntry(state, seqAt(state, `node ${node.name}`));
   if (!node || !absence || !configuration || !isCurrent) return null;
   const noticedMs = eventMs(absence);
   if (node.condition === 'manager-gone' && mayRunSomething(state, configuration, name)) {

@@ -2,6 +2,7 @@ import { readConfiguration } from '@nyx/config';
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import type { Ending } from '../effects.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import { emptyState } from '../replicated/state/cluster-state.ts';
 import type { OperationInFlight } from '../replicated/state/instance.ts';
 import { DETECTION_SUSPENDED } from '../replicated/state/instance.ts';
@@ -50,6 +51,6 @@ it.each([
   const report = { ...MONITOR, ...SUCCESS, expectedExitCode: 0, detection: null };
   services.noteInput({ type: 'recurring-report', trigger: 'interval', ...report }, 0);
   const state = emptyState();
-  state.transition.added = added;
+  reportingOf(state).work.added = added;
   expect(services.isRunning({ ...read, state, self: 'alpha' }, { id, acceptsUnmonitored: true }, 0)).toBe(expected);
 });

@@ -10,6 +10,9 @@ import type { WitnessHandler } from '../member/witness/witness-handler.ts';
 import type { Environment } from '../replicated/apply/context.ts';
 import { requiredFeatureLevel } from '../replicated/apply/feature-level.ts';
 import type { Membership, Replica } from '../replicated/replica.ts';
+import { isolated } from '../replicated/reporting/isolation.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { emptyReporting, sealed } from '../replicated/state/reporting-data.ts';
 import { statusView } from './status-view.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -30,14 +33,17 @@ export interface StatusSources {
   readonly ownProblems: StatusInput['ownProblems'];
 }
 
+/** If the whole status cannot be computed, returns as much as can, and the exception becomes a problem. */
 export function localStatus(sources: StatusSources): StatusView {
-  try {
-    return statusView(statusInputOf(sources));
-  } catch (error) {
-    if (!sources.freeze.isFrozen) throw error;
-    // The status must report the fault even if the scheduler fails on this state.
-    return statusView({ ...inputWithoutPlan(sources), configuration: null, isCurrent: false });
-  }
+  const { state } = sources.replica;
+  const attempt = (input: () => StatusInput) => isolated(state, 'computing the status', () => statusView(input()));
+  const withoutEvents = (): ClusterState => ({ ...state, reporting: sealed(emptyReporting()) });
+  return (
+    attempt(() => statusInputOf(sources)) ??
+    attempt(() => ({ ...statusInputOf(sources), state: withoutEvents() })) ??
+    // The status must report a fault even if the scheduler fails on this state.
+    statusView({ ...inputWithoutPlan(sources), state: withoutEvents(), configuration: null, isCurrent: false })
+  );
 }
 
 export function statusInputOf(sources: StatusSources): StatusInput {

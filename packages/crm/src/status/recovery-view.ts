@@ -12,9 +12,10 @@ import { t } from '@nyx/foundation';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { Summary } from '../replicated/messages/messages.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import { isNodeOnline, type NodeRecord, versionOf } from '../replicated/state/cluster-state.ts';
 import { mayRunAt } from '../replicated/state/instance-queries.ts';
-import { isoTime } from '../replicated/state/journal.ts';
+import { isoTime } from '../replicated/state/writer.ts';
 import { messageOf } from '../reporting/catalog.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeClusterWait, describeRecoveryRisk, resourcesAtRiskOn } from './waits.ts';
@@ -62,12 +63,12 @@ function departureOf(
   { state, self }: StatusInput,
   { name, condition }: NodeRecord,
 ): Pick<UnconfirmedNode, 'how' | 'at'> {
-  const last = state.journal.findLast((entry) => entry.node === name && DEPARTURES.includes(entry.kind));
+  const last = reportingOf(state).journal.findLast((entry) => entry.node === name && DEPARTURES.includes(entry.kind));
   if (condition === 'never-seen' || !last) return { how: t`${self.name} has never seen ${name}`, at: null };
   if (last.kind !== 'node-joined') return { how: messageOf(last), at: last.at };
   return {
     how: t`${name} was online when ${self.name} last saved the cluster state`,
-    at: state.journal.at(-1)?.at ?? null,
+    at: reportingOf(state).journal.at(-1)?.at ?? null,
   };
 }
 
@@ -118,7 +119,7 @@ function diskOf(
       node: name,
       version: versionOf(state),
       decidedWith: [...state.primary.component.members],
-      lastEventAt: state.journal.at(-1)?.at ?? null,
+      lastEventAt: reportingOf(state).journal.at(-1)?.at ?? null,
     };
   }
   const { lineage, component, lastEventAt } = summary;

@@ -34,6 +34,7 @@ import {
 import { resourceWait } from '../health/resource-waits.ts';
 import { awaitsFirstStart, reportedActivity } from '../health/routine-work.ts';
 import type { PrimitiveActivity } from '../replicated/model/activity.ts';
+import { entriesAbout, entriesOfKind } from '../replicated/reporting/journal.ts';
 import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
 import { type ClusterState, findBlocked, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
@@ -51,8 +52,8 @@ import {
   isRestartedByHost,
   operationsOf,
 } from '../replicated/state/instance-queries.ts';
-import { entriesAbout, entriesOfKind, isoTime } from '../replicated/state/journal.ts';
 import { effectiveOverrides, maintenanceOf, stopOf } from '../replicated/state/overrides.ts';
+import { isoTime } from '../replicated/state/writer.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';

@@ -6,15 +6,16 @@
 import type { NodeState, NodeStatus, StatusView, WitnessStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import { isRuledOutWhenReady } from '../health/readiness.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
+import { linkOutages } from '../replicated/reporting/link-outages.ts';
 import { findNode, isInStandby, type NodeRecord, versionOf } from '../replicated/state/cluster-state.ts';
 import { listFailures } from '../replicated/state/failures.ts';
 import { isUnfit } from '../replicated/state/fitness.ts';
 import { knownNodes } from '../replicated/state/instance-queries.ts';
-import { isoTime } from '../replicated/state/journal.ts';
-import { linkOutages } from '../replicated/state/link-outages.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { ticketModels } from '../replicated/state/tickets.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
+import { isoTime } from '../replicated/state/writer.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { isUncertainGap } from '../reporting/service-events.ts';
 import { fencingStatus } from './fencing-status.ts';
@@ -77,7 +78,7 @@ export function statusView(input: StatusInput): StatusView {
     failures: listFailures(state)
       .slice(-FAILURES_SHOWN)
       .map(({ intervalMs: _, ...failure }) => failure),
-    lastEvent: state.lastSeq,
+    lastEvent: reportingOf(state).lastSeq,
   };
   return withVerdict(collectHealthFacts(input, status));
 }
@@ -87,7 +88,7 @@ function takeoverGaps(
   witness: WitnessStatus | null,
 ): StatusView['takeoverGaps'] {
   // A frozen cluster must not claim that failover is ready.
-  const gaps = isCurrent && !isFrozen ? state.alerting.takeoverGaps : null;
+  const gaps = isCurrent && !isFrozen ? state.takeoverGaps : null;
   // The DC updates the gaps a second after a change. Until then, they must not contradict the state of the witness.
   const isOutdated =
     witness?.state === 'ready'
@@ -105,8 +106,9 @@ function takeoverGaps(
 
 /** The replicated state keeps the field names that are on disk; the API has its own. */
 function lastFailoverTest({ state }: StatusInput): StatusView['lastFailoverTest'] {
-  if (!state.lastFailoverTest) return null;
-  const { failure, ...rest } = state.lastFailoverTest;
+  const test = reportingOf(state).lastFailoverTest;
+  if (!test) return null;
+  const { failure, ...rest } = test;
   return { ...rest, ...(failure ? { failure: renderPhrase(failure) } : {}) };
 }
 

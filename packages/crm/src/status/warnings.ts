@@ -6,6 +6,7 @@ import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
 import { joinSentences, listed, t, translated } from '@nyx/foundation';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import { describeFailedStops, unfencingError } from '../replicated/rules/access.ts';
 import { describeLaunchFailure, reportedLaunchFailures } from '../replicated/rules/launch-reports.ts';
 import { bansIn } from '../replicated/state/agent-attributes.ts';
@@ -54,7 +55,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
 
 /** Merges the lists of the online nodes in the order of their names, so that all members show the same. */
 function reportedProblems({ state, self, isCurrent, ownProblems }: StatusInput): DetailedWarning[] {
-  const peers = state.alerting.nodeProblems.filter(
+  const peers = reportingOf(state).nodeProblems.filter(
     ({ node }) => isCurrent && node !== self.name && isNodeOnline(state, node),
   );
   const lists = [...peers, { node: self.name, problems: ownProblems }].sort((one, other) =>

@@ -4,10 +4,10 @@ import type { WitnessStatus } from '@nyx/contract';
 import { formatDuration, t } from '@nyx/foundation';
 import { isSpared } from '../dc/fencing/targets.ts';
 import { witnessReadiness } from '../health/readiness.ts';
+import { findEntry, seqAt } from '../replicated/reporting/journal.ts';
 import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { findNode, isNodeOnline, type NodeRecord, onlineNames } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
-import { findEntry } from '../replicated/state/journal.ts';
 import {
   type Arbitration,
   dependsOnWitness,
@@ -133,7 +133,7 @@ export function describeSelfFenced(
   node: NodeRecord | undefined,
 ): string | null {
   if (!isCurrent || !usesWitness(state) || node?.condition !== 'fenced') return null;
-  const entry = findEntry(state, node.conditionSeq);
+  const entry = findEntry(state, seqAt(state, `node ${node.name}`));
   // The event may have left the journal. The text is true of any fenced node that has not rejoined.
   if (entry && entry.code !== 'self-fenced') return null;
   return configuration?.resources.some(({ kind }) => kind === 'clone')

@@ -26,10 +26,8 @@ const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // A fence device that has lied stays untrusted.
   'devices',
   // The event log, and the alerts that are still to be sent.
-  'journal',
-  'lastSeq',
-  'alerting',
-  'lastFailoverTest',
+  'reporting',
+  'acknowledgments',
 ];
 
 const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof Whole)[]): Partial<Whole> =>
@@ -40,19 +38,10 @@ export function salvageState(stored: Partial<ClusterState>): ClusterState {
   // An unknown part stays, so that the result is refused: probes may be unable to discover it again.
   const state = { ...stored, ...emptyState(), ...pick(stored, KEPT_FIELDS) };
   salvageNodes(state, stored.nodes ?? []);
-  state.alerting.takeoverGaps = null;
   return state;
 }
 
-const KEPT_NODE_FIELDS = [
-  'condition',
-  'conditionSeq',
-  'incarnation',
-  'boot',
-  'installation',
-  'isOnRecord',
-  'lastFenced',
-] as const;
+const KEPT_NODE_FIELDS = ['condition', 'incarnation', 'boot', 'installation', 'isOnRecord', 'lastFenced'] as const;
 
 /** Adds the stored nodes to `state`. A fabric-fenced node stays so, because it must stop its resources before it is unfenced. */
 function salvageNodes(state: ClusterState, nodes: readonly NodeRecord[]): void {

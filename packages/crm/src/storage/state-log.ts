@@ -8,9 +8,11 @@
 
 import { crc32 } from 'node:zlib';
 import { NyxError } from '@nyx/foundation';
-import { type ClusterState, JOURNAL_MAX } from '../replicated/state/cluster-state.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { JOURNAL_MAX } from '../replicated/state/reporting-data.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
-import { readStoredState } from './state-reader.ts';
+import { readStoredState, validReporting } from './state-reader.ts';
 
 const MAGIC = 'nyxstate';
 export const STATE_FORMAT = 5;
@@ -83,12 +85,12 @@ export class StateLog {
       else this.#keepEntries(record.entries);
     }
     if (!state) return { state, convertedBecause: null };
-    const { lastSeq } = state;
+    const { lastSeq } = reportingOf({ reporting: validReporting(state.reporting) });
     // Drop event log entries that are newer than the last stored state, because the state changes that they describe
     // were lost.
     const journal = this.#journal.filter((entry) => entry.seq <= lastSeq);
     try {
-      return readStoredState({ ...state, journal });
+      return readStoredState({ ...state, reporting: { ...state.reporting, journal } });
     } catch (error) {
       throw unreadable(`${name} contains an unusable state: ${String(error)}`, error);
     }

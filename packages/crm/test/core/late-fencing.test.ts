@@ -2,7 +2,7 @@
 
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
-import { Controller } from '../../src/dc/cycle.ts';
+import { Controller } from '../../src/dc/controller.ts';
 import { noEffects } from '../../src/effects.ts';
 import { cachingEnvironment } from '../../src/environment.ts';
 import { LocalWorkHandler } from '../../src/member/local-work-handler.ts';
@@ -36,11 +36,9 @@ const operationOn = (incarnation: number): FencingOperation => ({
   action: 'reboot',
   by: 'alpha',
   reason: 'it was lost',
-  causeSeq: null,
   sinceMs: 0,
   delayMs: 0,
   lastError: null,
-  startedSeq: null,
 });
 
 /**

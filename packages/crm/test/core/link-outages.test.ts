@@ -1,13 +1,16 @@
 /** Tests the recorded state of links over more events than the event log holds. */
+
 import { nodeName } from '@nyx/foundation';
 import type { LinkView } from '@nyx/membership/client';
 import { expect, test } from 'vitest';
 import { clusterHistory } from '../../src/history/cluster-history.ts';
 import type { ApplyContext } from '../../src/replicated/apply/context.ts';
 import { applyObserved } from '../../src/replicated/apply/nodes/observations.ts';
-import { JOURNAL_MAX } from '../../src/replicated/state/cluster-state.ts';
-import { isoTime, writeEntry } from '../../src/replicated/state/journal.ts';
-import { linkDownSince, unrecordedLinks } from '../../src/replicated/state/link-outages.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
+import { linkDownSince, unrecordedLinks } from '../../src/replicated/reporting/link-outages.ts';
+import { writeEntry } from '../../src/replicated/reporting/record.ts';
+import { JOURNAL_MAX } from '../../src/replicated/state/reporting-data.ts';
+import { isoTime } from '../../src/replicated/state/writer.ts';
 import { settledState } from './two-nodes.ts';
 
 const ring = (...states: readonly LinkView['state'][]): LinkView[] =>
@@ -25,7 +28,7 @@ const ring = (...states: readonly LinkView['state'][]): LinkView[] =>
 
 test('a link outage keeps its start while the event log turns over', () => {
   const state = settledState();
-  for (let epochMs = 0; state.lastSeq < 2 * JOURNAL_MAX; epochMs += 400) {
+  for (let epochMs = 0; reportingOf(state).lastSeq < 2 * JOURNAL_MAX; epochMs += 400) {
     const writer = { by: 'alpha', epochMs };
     const context = { state, sender: 'alpha', members: ['alpha', 'beta'], writer } as unknown as ApplyContext;
     const links = unrecordedLinks(state, 'alpha', ring('up', 'down'));

@@ -5,6 +5,7 @@ import type { ApplyContext } from '../../src/replicated/apply/context.ts';
 import { applyArrival } from '../../src/replicated/apply/nodes/manager-restart.ts';
 import { applyObserved } from '../../src/replicated/apply/nodes/observations.ts';
 import type { ReplicatedCopy } from '../../src/replicated/messages/agent-messages.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
 import { messageOf } from '../../src/reporting/catalog.ts';
 import { settledState } from './two-nodes.ts';
 
@@ -36,7 +37,7 @@ function journalOf(copies: readonly (ReplicatedCopy | typeof RESTART)[]): readon
       copies: [each],
     });
   }
-  return state.journal.map(messageOf);
+  return reportingOf(state).journal.map(messageOf);
 }
 
 test('logs that a replica is outdated, synchronizing and up to date, but not its progress', () => {

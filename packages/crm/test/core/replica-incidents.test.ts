@@ -1,10 +1,12 @@
 /** A fault and the outdated replica that it leaves behind are one incident, whichever the DC sees first. */
+
 import { completeProblem, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { reviewIncidents } from '../../src/dc/alerts/incidents.ts';
 import { assessProblems } from '../../src/dc/alerts/problem-review.ts';
 import { cachingEnvironment } from '../../src/environment.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
 import { document, settledState } from './two-nodes.ts';
 
 const problem = (summary: string, draft: Pick<ProblemDraft, 'kind'> & Partial<ProblemDraft>) =>
@@ -26,17 +28,17 @@ function alertsOf(...phases: readonly Phase[]): readonly string[] {
   const reading = cachingEnvironment().readDocument(document(), 'test');
   assert(reading.ok, 'the configuration is valid');
   const view = { state: { ...settledState(), settled: true }, configuration: reading.configuration };
-  const { alerting } = view.state;
+  const reporting = reportingOf(view.state);
   const alerts: string[] = [];
   let nowMs = 0;
   for (const [phase, [seconds, ...names]] of [...phases, [30] as Phase].entries()) {
     for (const endMs = nowMs + seconds * 1000; nowMs < endMs; nowMs += 5000) {
       const problems = names.map((name) => PROBLEMS[name]);
       const { healths, alertable } = assessProblems(view, problems);
-      const review = reviewIncidents(alerting.incidents, healths, nowMs, (notedMs) => nowMs - notedMs);
+      const review = reviewIncidents(reporting.incidents, healths, nowMs, (notedMs) => nowMs - notedMs);
       const replaced = [...review.ended, ...review.incidents].map(({ subject }) => subject);
-      const kept = alerting.incidents.filter(({ subject }) => !replaced.includes(subject));
-      alerting.incidents = [...kept, ...review.incidents];
+      const kept = reporting.incidents.filter(({ subject }) => !replaced.includes(subject));
+      reporting.incidents = [...kept, ...review.incidents];
       alerts.push(...review.outagesToReport.map(({ subject }) => `${phase}: ${alertable.get(subject)?.summary}`));
       alerts.push(...review.recoveriesToReport.map(() => `${phase}: resolved`));
     }

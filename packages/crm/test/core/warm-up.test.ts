@@ -1,7 +1,7 @@
 import { type ClusterModel, schedule } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
-import type { ControllerView } from '../../src/dc/cycle.ts';
-import { warmUpPlanner } from '../../src/dc/cycle.ts';
+import { warmUpPlanner } from '../../src/dc/controller.ts';
+import type { ControllerView } from '../../src/dc/cycle-memory.ts';
 import { readDocument } from '../../src/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 

@@ -28,7 +28,6 @@ const PROBE: OperationInFlight = {
   migration: null,
   clone: null,
   notify: null,
-  startedSeq: 1,
 };
 
 /** Creates an agent runner whose operations all end with `status` and the exit code for "not running". */

@@ -4,10 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { sha256 } from '../../src/environment.ts';
 import { eventLevel } from '../../src/history/event-subjects.ts';
 import { readRecord, recordText } from '../../src/member/witness/record.ts';
-import { eventOf } from '../../src/replicated/apply/alert-selection.ts';
 import { nodeRecord } from '../../src/replicated/apply/nodes/presence.ts';
+import { eventOf } from '../../src/replicated/reporting/alert-selection.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
+import { writeEntry } from '../../src/replicated/reporting/record.ts';
 import type { ClusterState } from '../../src/replicated/state/cluster-state.ts';
-import { writeEntry } from '../../src/replicated/state/journal.ts';
+import { withLatestEvents } from '../../src/replicated/state/reporting-data.ts';
 import { stateDigest } from '../../src/replicated/state/state-digest.ts';
 import { FENCING_TERMS } from '../../src/replicated/state/witness-terms.ts';
 import { renderEntry } from '../../src/reporting/catalog.ts';
@@ -39,11 +41,11 @@ function filledState(): ClusterState {
     checkDurationsMs: [],
   };
   state.blocked = [{ resource: 'disk', why, awaits: { node: 'beta', event: 'fencing' } }];
-  state.divergences = [{ node: 'beta', versions: why, file: '', seq: 1 }];
-  state.lastFailoverTest = { node: 'beta', at, downtimeMs: null, rejoined: true };
-  state.alerting.takeoverGaps = [{ node: 'alpha', resources: [], cause: 'other', why }];
-  state.alerting.pendingAlerts = [{ alert: 'mail', seq: 1, atMs: 0 }];
-  state.alerting.acknowledgments = [{ ...author, id: 'a', summary: '', seq: 1 }];
+  state.divergences = [{ node: 'beta', versions: why, file: '' }];
+  reportingOf(state).lastFailoverTest = { node: 'beta', at, downtimeMs: null, rejoined: true };
+  state.takeoverGaps = [{ node: 'alpha', resources: [], cause: 'other', why }];
+  reportingOf(state).pendingAlerts = [{ alert: 'mail', seq: 1, atMs: 0 }];
+  state.acknowledgments = [{ ...author, id: 'a', summary: '' }];
   nodeRecord(state, 'beta', 2).fencing = {
     id: 1,
     steps: 0,
@@ -60,11 +62,9 @@ function filledState(): ClusterState {
     isFailoverTest: false,
     replacesPowerOn: false,
     isOfUnfitNode: false,
-    causeSeq: null,
     sinceMs: 0,
     delayMs: 0,
     lastError: null,
-    startedSeq: null,
     triedDevices: [],
     lateResponsesMs: {},
     unsettled: null,
@@ -87,30 +87,30 @@ function stateWith(path: string): ClusterState {
 
 function afterRestart(state: ClusterState) {
   const log = new StateLog();
-  log.journal(state.journal);
-  const bytes = Buffer.concat([StateLog.header(), log.state(JSON.stringify({ ...state, journal: [] })).bytes]);
+  log.journal(reportingOf(state).journal);
+  const bytes = Buffer.concat([StateLog.header(), log.state(JSON.stringify(withLatestEvents(state, 0))).bytes]);
   return new StateLog().recover(bytes, 'state.log');
 }
 
 describe('informational data', () => {
   it.each([
-    'journal.0.kind',
-    'journal.0.code',
-    'journal.0.later',
-    'journal.0.data.later',
-    'journal.0.parameters.later',
+    'reporting.journal.0.kind',
+    'reporting.journal.0.code',
+    'reporting.journal.0.later',
+    'reporting.journal.0.data.later',
+    'reporting.journal.0.parameters.later',
     'committed.documentRevision.later',
     'committed.earlierRevisions.0.later',
-    'alerting.later',
-    'alerting.takeoverGaps.0.cause',
-    'alerting.takeoverGaps.0.later',
-    'alerting.pendingAlerts.0.later',
-    'alerting.acknowledgments.0.later',
+    'reporting.later',
+    'takeoverGaps.0.cause',
+    'takeoverGaps.0.later',
+    'reporting.pendingAlerts.0.later',
+    'acknowledgments.0.later',
     'blocked.0.later',
     'blocked.0.awaits.event',
     'blocked.0.why.code',
     'divergences.0.later',
-    'lastFailoverTest.later',
+    'reporting.lastFailoverTest.later',
     'devices.power.failure.code',
     'nodes.1.fencing.reason.code',
     'nodes.1.fencing.reason.later',
@@ -121,7 +121,7 @@ describe('informational data', () => {
   });
 
   it.each(['fencing-postponed-forever', 'constructor'])('shows an event of the kind %s, without an alert', (kind) => {
-    const [entry] = stateWith('journal.0.code').journal;
+    const [entry] = reportingOf(stateWith('reporting.journal.0.code')).journal;
     if (!entry) throw new Error('the state has no event');
     Object.assign(entry, { kind });
     expect(renderEntry(entry)).toMatchObject({ kind, message: expect.stringContaining('from-a-later-release') });

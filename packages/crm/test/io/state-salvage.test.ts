@@ -4,10 +4,12 @@ import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { readDocument, sha256 } from '../../src/environment.ts';
 import { conditionAfter, nodeRecord } from '../../src/replicated/apply/nodes/presence.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
+import { writeEntry } from '../../src/replicated/reporting/record.ts';
 import type { RequestedFencing } from '../../src/replicated/state/fencing-operation.ts';
 import { mayRunSomething } from '../../src/replicated/state/instance-queries.ts';
 import { invariantViolation } from '../../src/replicated/state/invariants.ts';
-import { writeEntry } from '../../src/replicated/state/journal.ts';
+import { emptyReporting } from '../../src/replicated/state/reporting-data.ts';
 import { stateDigest } from '../../src/replicated/state/state-digest.ts';
 import { StateLog } from '../../src/storage/state-log.ts';
 import { applyRuns, document, settledState } from '../core/two-nodes.ts';
@@ -36,8 +38,8 @@ writeEntry(STORED, { by: 'alpha', epochMs: 0 }, { code: 'user-deleted', paramete
 
 function logOf(state: object): Buffer {
   const log = new StateLog();
-  log.journal(STORED.journal);
-  return Buffer.concat([StateLog.header(), log.state(JSON.stringify({ ...state, journal: [] })).bytes]);
+  log.journal(reportingOf(STORED).journal);
+  return Buffer.concat([StateLog.header(), log.state(JSON.stringify(state)).bytes]);
 }
 
 function recover(bytes: Buffer) {
@@ -49,8 +51,8 @@ function recover(bytes: Buffer) {
 const { state: converted } = recover(logOf({ ...STORED, dc: 'node-9' }));
 
 it('keeps the configuration, users, attributes, fence devices and events, but no resource records', () => {
-  const { committed, primary, agentAttributes, devices, journal } = STORED;
-  expect(converted).toMatchObject({ committed, primary, agentAttributes, devices, journal, instances: [] });
+  const { committed, primary, agentAttributes, devices, reporting } = STORED;
+  expect(converted).toMatchObject({ committed, primary, agentAttributes, devices, reporting, instances: [] });
   expect(invariantViolation(converted)).toBeNull();
 });
 
@@ -82,9 +84,9 @@ it('has a digest that ignores key order and wording, but not facts', () => {
       { ...converted, nodes: converted.nodes.map((node) => ({ ...node, fenceRequests: [request] })) },
       sha256,
     );
-  const digest = digestWith({ seq: 1, reason: 'requested', isFailoverTest: false });
-  expect(digestWith({ isFailoverTest: false, reason: 'asked for', seq: 1 })).toBe(digest);
-  expect(digestWith({ seq: 2, reason: 'requested', isFailoverTest: false })).not.toBe(digest);
+  const digest = digestWith({ reason: 'requested', isFailoverTest: false });
+  expect(digestWith({ isFailoverTest: false, reason: 'asked for' })).toBe(digest);
+  expect(digestWith({ reason: 'requested', isFailoverTest: true })).not.toBe(digest);
 });
 
 it('keeps nodes fabric-fenced, and does not trust the access of the others', () => {
@@ -92,3 +94,11 @@ it('keeps nodes fabric-fenced, and does not trust the access of the others', () 
   expect(converted.nodes[1]?.lastFenced).toEqual(beta.lastFenced);
   expect(converted.formerNodes).toEqual(STORED.formerNodes);
 });
+
+it.each([null, 7, { lastSeq: -1, incidents: [null], bookmarks: [] }])(
+  'keeps all safety data if the reporting part is %j',
+  (reporting) => {
+    const { state, convertedBecause } = recover(logOf({ ...STORED, reporting }));
+    expect([state, convertedBecause]).toEqual([{ ...STORED, reporting: emptyReporting() }, null]);
+  },
+);

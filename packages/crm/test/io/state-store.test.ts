@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { StateStore } from '../../src/io/state-store.ts';
+import { reportingOf, reusableSeq } from '../../src/replicated/reporting/journal.ts';
 import { type ClusterState, emptyState } from '../../src/replicated/state/cluster-state.ts';
-import { reusableSeq } from '../../src/replicated/state/journal.ts';
+import { emptyReporting, sealed } from '../../src/replicated/state/reporting-data.ts';
 import type { StoredEntry } from '../../src/reporting/catalog.ts';
 import { areaStart, compactionWrites, labelErasure, readStateFile } from '../../src/storage/state-file.ts';
 import { type Recovered, STATE_FORMAT, StateLog } from '../../src/storage/state-log.ts';
@@ -30,7 +31,12 @@ const entry = (seq: number): StoredEntry => ({
   cause: null,
   data: {},
 });
-const stateWith = (revision: number): ClusterState => ({ ...emptyState(), revision, lastSeq: revision });
+const stateWith = (revision: number): ClusterState => ({
+  ...emptyState(),
+  revision,
+  reporting: sealed({ ...emptyReporting(), lastSeq: revision }),
+});
+const journalOf = (state?: ClusterState | null) => (state ? reportingOf(state).journal : []);
 const textOf = (revision: number): string => JSON.stringify(stateWith(revision));
 
 function endOfLog(): number {
@@ -53,7 +59,7 @@ describe('the state directory', () => {
     await store.close();
     const { state } = await recovered();
     expect(state?.revision).toBe(2);
-    expect(state?.journal.map(({ seq }) => seq)).toEqual([1, 2]);
+    expect(journalOf(state).map(({ seq }) => seq)).toEqual([1, 2]);
   });
 
   it("ignores another member's entries for good if the state that they belong to was not written", async () => {
@@ -67,7 +73,7 @@ describe('the state directory', () => {
     await again.store.writeState(textOf(3));
     await again.store.close();
     for (const { state } of [again.recovered, await recovered()])
-      expect(state?.journal.map(({ by }) => by)).toEqual(['alpha', 'alpha', 'alpha']);
+      expect(journalOf(state).map(({ by }) => by)).toEqual(['alpha', 'alpha', 'alpha']);
   });
 
   it('recovers exactly the adopted event log, whichever numbers it or the previous log skips', () => {
@@ -84,7 +90,7 @@ describe('the state directory', () => {
           new StateLog().state(textOf(5)),
         ];
         const bytes = Buffer.concat([StateLog.header(), ...records.map((record) => record.bytes)]);
-        expect(new StateLog().recover(bytes, 'log')?.state?.journal.map(({ seq }) => seq)).toEqual(adopted);
+        expect(journalOf(new StateLog().recover(bytes, 'log')?.state).map(({ seq }) => seq)).toEqual(adopted);
       }
     }
   });
@@ -142,7 +148,7 @@ describe('the state directory', () => {
       copy[at] = (copy[at] ?? 0) ^ 0x55;
       writeFileSync(log(), copy);
       const { state, damagedBytes } = await recovered();
-      expect([state?.revision, state?.journal.map(({ seq }) => seq)]).toEqual([3, [3]]);
+      expect([state?.revision, journalOf(state).map(({ seq }) => seq)]).toEqual([3, [3]]);
       expect(damagedBytes).toBe(damaged - whole);
     }
   });
@@ -154,7 +160,7 @@ describe('the state directory', () => {
     known.journal([entry(2)]);
     const second = known.state(textOf(2));
     const read = new StateLog().recover(Buffer.concat([StateLog.header(), first.bytes, second.bytes]), 'a log');
-    expect(read?.state?.journal.map(({ seq }) => seq)).toEqual([2]);
+    expect(journalOf(read?.state).map(({ seq }) => seq)).toEqual([2]);
   });
 
   it('opens on an unwritable disk, and fails each write', async () => {
@@ -176,7 +182,7 @@ describe('the state directory', () => {
     expect(readFileSync(log()).length).toBeLessThan(11_000_000);
     const { state } = await recovered();
     expect(state?.revision).toBe(20);
-    expect(state?.journal.map(({ seq }) => seq)).toEqual([1]);
+    expect(journalOf(state).map(({ seq }) => seq)).toEqual([1]);
   });
 
   it('ignores a record of which only the end was written', async () => {

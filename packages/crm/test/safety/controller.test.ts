@@ -1,6 +1,9 @@
-/** Tables for the controller of `dc/cycle.ts`: when the DC plans, and which decisions a plan sends. */
+/** Tables for the controller of `dc/controller.ts`: when the DC plans, and which decisions a plan sends. */
+
 import { expect, it } from 'vitest';
-import { Controller, type ControllerView, mayRunWhileFrozen, warmUpPlanner } from '../../src/dc/cycle.ts';
+import { Controller, warmUpPlanner } from '../../src/dc/controller.ts';
+import type { ControllerView } from '../../src/dc/cycle-memory.ts';
+import { mayRunWhileFrozen } from '../../src/dc/gates.ts';
 import { type Effects, noEffects } from '../../src/effects.ts';
 import { fencingStep } from '../../src/replicated/messages/fencing-messages.ts';
 import type { Dispatch, MessageBody } from '../../src/replicated/messages/messages.ts';

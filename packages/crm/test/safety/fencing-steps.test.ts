@@ -1,15 +1,18 @@
 /** Tables for the steps of a fencing operation: which one the DC sends (`fencing-reconciler.ts`), and its effect on the state. */
+
 import { describe, expect, it } from 'vitest';
 import { FencingReconciler, type FencingView } from '../../src/dc/fencing/fencing-reconciler.ts';
 import { PowerStatusHandler } from '../../src/dc/fencing/power-status-handler.ts';
 import { type Effects, noEffects } from '../../src/effects.ts';
 import { applyFencing, disproveFencing } from '../../src/replicated/apply/nodes/fencing.ts';
 import { type Fencing, fencingStep } from '../../src/replicated/messages/fencing-messages.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
 import type { NodeRecord } from '../../src/replicated/state/cluster-state.ts';
 import type { FencingOperation } from '../../src/replicated/state/fencing-operation.ts';
 import { rules } from './rules.ts';
 import {
   access,
+  bookmarked,
   cluster,
   eventsOf,
   FAILOVER_TEST,
@@ -219,7 +222,7 @@ describe('a delivered step', () => {
         'succeeded',
         { action: 'status', isLost: true },
         lost(DELAYED, { lateFencingMs: 5 }),
-        { ...FENCED, lateFencingMs: 0, conditionSeq: 1 },
+        { ...FENCED, lateFencingMs: 0, isNewlyAbsent: false },
         'found-powered-off fenced',
       ],
     ],
@@ -328,7 +331,7 @@ describe('a delivered step', () => {
         lost(RUNNING, UNFENCED),
         {
           access: { phase: 'unverified' },
-          fencing: { phase: 'retrying', by: null, lastError: 'why', unsettled: null, startedSeq: 1 },
+          fencing: { phase: 'retrying', by: null, lastError: 'why', unsettled: null },
         },
         'fencing-failed',
       ],
@@ -455,29 +458,34 @@ describe('a delivered step', () => {
 
   rules<[Fencing['step'], Partial<Fencing>, FencingOperation | null, number | null]>({
     'the event of an attempt or of the status "off" has the cause of the operation': [
-      ['started', {}, { ...DELAYED, causeSeq: 7 }, 7],
-      ['succeeded', { action: 'status', isLost: true }, { ...DELAYED, causeSeq: 7 }, 7],
+      ['started', {}, DELAYED, 7],
+      ['succeeded', { action: 'status', isLost: true }, DELAYED, 7],
     ],
     'without an operation, the event of the status "off" is caused by the loss of the node': [
       ['succeeded', { action: 'status', isLost: true }, null, 6],
     ],
     'the event of a result is caused by the start of its attempt, if that is known': [
-      ['succeeded', {}, { ...RUNNING, startedSeq: 8 }, 8],
-      ['failed', {}, { ...RUNNING, startedSeq: 8 }, 8],
+      ['succeeded', {}, RUNNING, 8],
+      ['failed', {}, RUNNING, 8],
       ['failed', {}, null, null],
     ],
   })((step, changes, operation, cause) => {
-    expect(applied(step, changes, lost(operation, { conditionSeq: 6 })).state.journal[0]?.cause).toBe(cause);
+    const causes = bookmarked({ 'node beta': 6, 'fence-reason beta': 7, 'fence-attempt beta': 8 });
+    const { state } = applied(step, changes, { ...lost(operation), ...causes });
+    expect(reportingOf(state).journal[0]?.cause).toBe(cause);
   });
 
   it('names the cause of the operation when it orders a member to reset itself', () => {
-    const situation = { ...member({ ...DELAYED, causeSeq: 7 }), ...promisedBy('beta'), fencing: NO_DEVICE };
-    expect(applied('no-device', {}, situation).state.journal[0]?.cause).toBe(7);
+    const situation = { ...member(DELAYED), ...promisedBy('beta'), fencing: NO_DEVICE };
+    expect(
+      reportingOf(applied('no-device', {}, { ...situation, ...bookmarked({ 'fence-reason beta': 7 }) }).state)
+        .journal[0]?.cause,
+    ).toBe(7);
   });
 
   it('records an aborted failover test, but not an aborted measurement, and replaces a fenced DC', () => {
     const tests = [TESTED, MEASURED].map(
-      (requests) => applied('failed', {}, member(RUNNING, requests)).state.lastFailoverTest,
+      (requests) => reportingOf(applied('failed', {}, member(RUNNING, requests)).state).lastFailoverTest,
     );
     expect(tests).toMatchObject([{ node: 'beta', rejoined: false }, null]);
     expect(applied('succeeded', {}, { ...member(RUNNING), state: { dc: 'beta' } }).state.dc).toBe('alpha');
@@ -528,7 +536,7 @@ class Dc {
     this.do((view, effects) =>
       this.reconciler.reconcile(
         view,
-        targets.map((target) => ({ target, reason: 'needed', causeSeq: 1 })),
+        targets.map((target) => ({ target, reason: 'needed', ground: 'plan' })),
         effects,
       ),
     );

@@ -1,7 +1,8 @@
 /** Tables for the checks that an action passes before it is dispatched: `rules/safety.ts` and the gates of the DC. */
+
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
-import { GATES, type GateInput, mayRunWhileFrozen, runGates } from '../../src/dc/cycle.ts';
+import { GATES, type GateInput, mayRunWhileFrozen, runGates } from '../../src/dc/gates.ts';
 import { awaitsReprobe } from '../../src/dc/planning/reprobe-waits.ts';
 import { NODE_CONDITIONS } from '../../src/replicated/machines/node-machine.ts';
 import {

@@ -1,4 +1,5 @@
 /** Tables for the beginning of an operation, its result, and the reports of monitors: `apply/instances`. */
+
 import { describe, expect, it } from 'vitest';
 import {
   beginOperation,
@@ -8,10 +9,12 @@ import {
 } from '../../src/replicated/apply/instances/operations.ts';
 import { applyReport, applyResult } from '../../src/replicated/apply/instances/results.ts';
 import type { Report, Result } from '../../src/replicated/messages/messages.ts';
+import { reportingOf, seqAt, setBookmark } from '../../src/replicated/reporting/journal.ts';
 import { noTransition } from '../../src/replicated/state/cluster-state.ts';
 import { type Instance, instanceRecord, type OperationInFlight } from '../../src/replicated/state/instance.ts';
 import { rules } from './rules.ts';
 import {
+  bookmarked,
   cluster,
   DUMMY,
   eventsOf,
@@ -74,7 +77,7 @@ describe('an operation', () => {
     ],
   })((kind, situation, current, pending) => {
     const context = cluster({ ...situation, state: { settled: true } });
-    beginOperation(context, operation(kind, TO_BETA), null);
+    beginOperation(context, operation(kind, TO_BETA));
     expect([webIn(context).state, webIn(context).pending.map((each) => each.kind)]).toEqual([
       current ?? 'stopped',
       pending,
@@ -96,7 +99,7 @@ describe('an operation', () => {
       resources: `site: { group: { disk: { ${DUMMY} }, ${WEB} } }, mail: { ${DUMMY} }`,
       state: { transition },
     });
-    beginOperation(context, operation('start'), null);
+    beginOperation(context, operation('start'));
     expect(context.state.transition.stopped).toEqual([KEY, { resource: 'mail', node: 'beta' }]);
   });
 
@@ -132,8 +135,8 @@ describe('a result', () => {
   ) {
     const context = withWeb(before, situation);
     const begun = typeof run === 'string' ? operation(run, { parameters: { new: '1' } }) : run;
-    beginOperation(context, begun, null);
-    context.state.journal.length = 0;
+    beginOperation(context, begun);
+    reportingOf(context.state).journal.length = 0;
     context.consequences.length = 0;
     applyResult(context, { type: 'result', operationId: begun.operationId, ...ENDING, ...changes });
     return context;
@@ -326,9 +329,9 @@ describe('a result', () => {
 
   it('of a probe that finds a second instance triggers a plan', () => {
     const { state } = ended('unknown', 'probe', {}, RUNS_ON_BETA);
-    expect(state.journal[0]).toMatchObject({
+    expect(reportingOf(state).journal[0]).toMatchObject({
       code: 'probe-found-duplicate',
-      seq: state.transition.triggerSeq,
+      seq: seqAt(state, 'trigger'),
       data: { alsoOn: 'beta' },
     });
     expect(state.lastNode).toEqual({});
@@ -351,10 +354,9 @@ describe('a result', () => {
   );
 
   it('of a migration begins its second half, with the cause of the transition', () => {
-    const causes = [5, null].map((transitionSeq) => {
-      const transition = { ...noTransition(), transitionSeq, triggerSeq: 4 };
-      return ended('started', operation('migrateTo', TO_BETA), {}, { state: { transition } }).state.journal.at(-1)
-        ?.cause;
+    const causes = [{ transition: 5 }, {}].map((announced) => {
+      const { state } = ended('started', operation('migrateTo', TO_BETA), {}, bookmarked({ ...announced, trigger: 4 }));
+      return reportingOf(state).journal.at(-1)?.cause;
     });
     expect(causes).toEqual([5, 4]);
   });
@@ -373,7 +375,7 @@ describe('a result', () => {
     ['start', 1, false],
     ['stop', 0, false],
   ])('of a %s with the exit code %i names its origin: %s', (kind, exitCode, hasOrigin) => {
-    const [entry] = ended('stopped', kind, { exitCode }, PROMOTABLE).state.journal;
+    const [entry] = reportingOf(ended('stopped', kind, { exitCode }, PROMOTABLE).state).journal;
     expect(['originSeq', 'alsoOn'].map((key) => key in (entry?.data ?? {}))).toEqual([hasOrigin, false]);
   });
 });
@@ -399,6 +401,7 @@ describe('the report of a monitor', () => {
       intervalMs: 10_000,
       expectedExitCode: 0,
     };
+    if (before.pending?.length) setBookmark(context.state, 'operation monitor', 1);
     applyReport(context, { type: 'report', ...fields, ...ENDING, trigger: 'interval', digest: null, ...changes });
     return context;
   }
@@ -480,7 +483,10 @@ describe('the report of a monitor', () => {
   })((before, status, cause) => {
     const context = reported(before, { status }, {});
     expect(webIn(context)).toMatchObject({ launchFailure: {}, failures: [] });
-    expect([context.consequences, context.state.journal]).toMatchObject([[{ type: 'cancel-recurring' }], [{ cause }]]);
+    expect([context.consequences, reportingOf(context.state).journal]).toMatchObject([
+      [{ type: 'cancel-recurring' }],
+      [{ cause }],
+    ]);
   });
 
   rules<[Partial<Instance>, number, Record<string, string>, object]>({
@@ -509,7 +515,7 @@ describe('the report of a monitor', () => {
     "after a package stop does not replace an operator's pending move": [[{}, 'web', ['web beta']]],
     'after a package stop ties no clone to a node': [[CLONE, 'mail', ['mail beta']]],
   })((situation, resource, expected) => {
-    const moves = [{ resource, to: 'beta', from: 'alpha', seq: 1 }];
+    const moves = [{ resource, to: 'beta', from: 'alpha' }];
     const { state } = reported(HEALTHY, PACKAGE_STOP, {
       ...situation,
       state: { transition: { ...noTransition(), moves } },
@@ -521,7 +527,7 @@ describe('the report of a monitor', () => {
     ['interval', FIRST, 1],
     ['kernel event', HEALTHY, null],
   ] as const)('names the trigger %s and the cause in its event', (trigger, before, cause) => {
-    const [entry] = reported(before, { exitCode: 7, trigger }, {}).state.journal;
+    const [entry] = reportingOf(reported(before, { exitCode: 7, trigger }, {}).state).journal;
     expect(entry).toMatchObject({
       cause,
       parameters: { isKernelEvent: trigger === 'kernel event' },

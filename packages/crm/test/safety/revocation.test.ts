@@ -1,10 +1,12 @@
 /** Tables for the commands that give and end access, and for the merge of the revocations of two partitions. */
+
 import type { AccessState, StoredInvitation, StoredToken, UserCredentials } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import type { Agreed } from '../../src/replicated/agreement/primary-component.ts';
 import { type AccessCommand, accessAfter } from '../../src/replicated/apply/commands/users.ts';
 import { mergeRevocations, summarizeAccess } from '../../src/replicated/merge-revocations.ts';
 import type { Summary } from '../../src/replicated/messages/messages.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
 import { recordChange } from '../../src/replicated/state/access-history.ts';
 import type { ClusterState } from '../../src/replicated/state/cluster-state.ts';
 import { refusalFor } from '../../src/reporting/refusals.ts';
@@ -244,7 +246,8 @@ describe('a merge', () => {
       [[], [use('gamma')], '-join', 'invitation-withdrawn'],
     ],
   })((ours, theirs, changes, events) => {
-    const { committed, journal } = merged(ours, theirs);
+    const state = merged(ours, theirs);
+    const [{ committed }, { journal }] = [state, reportingOf(state)];
     const logged = journal.map(({ parameters }) => (parameters as unknown as { change: { code: string } }).change.code);
     expect([changesIn(committed), logged.join(' ')]).toEqual([changes, events]);
   });

@@ -2,6 +2,7 @@
  * Builds replicated states for the table tests of the safety code. A row names only what differs from a healthy cluster,
  * in which every node is online and every resource is confirmed stopped.
  */
+
 import type { ClusterConfiguration } from '@nyx/config';
 import { assert } from '@nyx/foundation';
 import type { GraphAction, Schedule } from '@nyx/scheduler';
@@ -13,6 +14,7 @@ import { type AccessRecord, NO_ACCESS } from '../../src/replicated/machines/acce
 import type { InstanceState } from '../../src/replicated/machines/instance-machine.ts';
 import type { NodeCondition } from '../../src/replicated/machines/node-machine.ts';
 import type { ArmedWatchdog, NodeReport, Terms } from '../../src/replicated/messages/witness-messages.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
 import {
   type ClusterState,
   type DeviceRecord,
@@ -27,6 +29,7 @@ import {
   type StartParameters,
 } from '../../src/replicated/state/instance.ts';
 import { instanceNames } from '../../src/replicated/state/instance-queries.ts';
+import { emptyReporting, sealed } from '../../src/replicated/state/reporting-data.ts';
 import { type Arbitration, FENCING_TERMS } from '../../src/replicated/state/witness-terms.ts';
 
 export const environment = cachingEnvironment();
@@ -188,7 +191,7 @@ export function operation(
     ...parameters,
     ...{ operationId: kind, kind, resource: 'web', node: 'alpha', operation: AGENT_ACTIONS[kind] ?? kind },
     ...{ intervalMs: kind === 'monitor' ? 10_000 : 0, timeoutMs: 20_000, expectedExitCode: kind === 'probe' ? 7 : 0 },
-    ...{ checkLevel: null, asStarted: false, migration: null, notify: null, startedSeq: 1, ...changes },
+    ...{ checkLevel: null, asStarted: false, migration: null, notify: null, ...changes },
   };
 }
 
@@ -243,11 +246,9 @@ export const fencing = (
     isOfUnfitNode: false,
   },
   ...{
-    causeSeq: null,
     sinceMs: 0,
     delayMs: 0,
     lastError: null,
-    startedSeq: null,
     triedDevices: [],
     lateResponsesMs: {},
   },
@@ -255,8 +256,8 @@ export const fencing = (
   ...changes,
 });
 
-export const REQUESTED = [{ seq: 3, reason: 'requested', isFailoverTest: false }];
-export const FAILOVER_TEST = [{ seq: 4, reason: 'tested', isFailoverTest: true }];
+export const REQUESTED = [{ reason: 'requested', isFailoverTest: false }];
+export const FAILOVER_TEST = [{ reason: 'tested', isFailoverTest: true }];
 
 export const access = (phase: AccessRecord['phase'], changes: Partial<AccessRecord> = {}): Partial<NodeRecord> => ({
   access: { ...NO_ACCESS, phase, incarnation: 1, ...changes },
@@ -267,4 +268,9 @@ export const codeOf = (value: unknown): unknown =>
   typeof value === 'object' && value !== null && 'code' in value ? value.code : value;
 
 export const eventsOf = ({ state }: { readonly state: ClusterState }): readonly string[] =>
-  state.journal.map(({ code }) => code);
+  reportingOf(state).journal.map(({ code }) => code);
+
+/** A situation whose reporting part has these bookmarks. */
+export const bookmarked = (bookmarks: Record<string, number>) => ({
+  state: { reporting: sealed({ ...emptyReporting(), bookmarks }) },
+});

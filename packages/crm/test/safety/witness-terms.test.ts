@@ -1,9 +1,11 @@
 /** Tables for the arbitration terms, their changes, the witness's record, and the resources that a loser must stop. */
+
 import { describe, expect, it } from 'vitest';
 import { mayRunExclusive, stopsWithoutWin } from '../../src/health/exclusive.ts';
 import { readRecord, recordKey, recordText } from '../../src/member/witness/record.ts';
 import { applyWitness, configureArbitration, enterArbitration } from '../../src/replicated/apply/nodes/arbitration.ts';
 import type { Terms, WitnessMessage } from '../../src/replicated/messages/witness-messages.ts';
+import { reportingOf } from '../../src/replicated/reporting/journal.ts';
 import type { Proposal } from '../../src/replicated/state/cluster-state.ts';
 import {
   awaitsWatchdog,
@@ -18,6 +20,7 @@ import {
 } from '../../src/replicated/state/witness-terms.ts';
 import { rules } from './rules.ts';
 import {
+  bookmarked,
   CACHE,
   cluster,
   codeOf,
@@ -263,14 +266,14 @@ describe('a witness message', () => {
   });
 
   it("changes nothing without a witness, and names the peer's loss as the cause of a win", () => {
-    const [plain, won] = [cluster(), cluster({ terms: {}, alpha: { conditionSeq: 2 }, beta: { conditionSeq: 3 } })];
+    const [plain, won] = [cluster(), cluster({ terms: {}, ...bookmarked({ 'node alpha': 2, 'node beta': 3 }) })];
     for (const context of [plain, won])
       applyWitness(context, {
         type: 'witness',
         epoch: 'epoch',
         step: { kind: 'written', generation: 6, members: ['alpha'] },
       });
-    expect([plain.state, won.state.journal[0]?.cause]).toEqual([cluster().state, 3]);
+    expect([plain.state, reportingOf(won.state).journal[0]?.cause]).toEqual([cluster().state, 3]);
   });
 });
 

@@ -279,6 +279,12 @@ export const CLUSTER_ERRORS = {
     remedy:
       'Make the differing setting the same in the configuration files of both nodes, and restart nyxd. If one of the two hosts was removed from the cluster, run on it: systemctl disable --now nyxd',
   },
+  NYX_CLUSTER_REPORTING_FAILED: {
+    meaning:
+      'A bug in Nyx has interrupted the logging of events or the review of alerts. Some may be missing. Resources, fencing and failover are not affected.',
+    remedy:
+      'The problem ends ten minutes after the last error. To collect the logs for a bug report, run: nyxctl report',
+  },
   NYX_CLUSTER_STATE_INCONSISTENT: {
     meaning:
       'A node cannot trust its replica of the cluster state, because of a bug in Nyx or a configuration that its release cannot read. Resources keep running, but are not recovered, and changes are refused.',

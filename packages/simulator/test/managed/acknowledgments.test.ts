@@ -1,4 +1,5 @@
 /** Tests that an acknowledgment is durable, covers one cause, and ends with it. */
+import { reportingOf } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -86,9 +87,9 @@ it.each<[string, typeof ON_DISK, Act, Act]>([
   expect(verdictOf(scene).severity).toBe('ok');
   change(scene);
   expect(verdictOf(scene)).toMatchObject({ severity: 'warning', problems: [{ acknowledgment: null }] });
-  const { alerting, journal } = scene.core('node-2').state;
-  expect(alerting.acknowledgments).toEqual([]);
-  expect(journal).toContainEqual(expect.objectContaining({ code: 'acknowledgment-ended' }));
+  const { state } = scene.core('node-2');
+  expect(state.acknowledgments).toEqual([]);
+  expect(reportingOf(state).journal).toContainEqual(expect.objectContaining({ code: 'acknowledgment-ended' }));
 });
 
 it('does not hide the alert about a further loss of redundancy', () => {

@@ -1,5 +1,7 @@
 /** Tests the guarantees for node attributes written by agents, under node and manager failures. */
+
 import type { AttributeChange } from '@nyx/crm/core';
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 
@@ -98,7 +100,8 @@ describe('attributes written by agents', () => {
     cluster.settle();
     // Wait for the device checks and state writes that follow startup.
     cluster.runFor(10_000);
-    const { revision, lastSeq } = cluster.core('node-1').state;
+    const { revision } = cluster.core('node-1').state;
+    const { lastSeq } = reportingOf(cluster.core('node-1').state);
     const { plans } = cluster;
     for (let run = 0; run < 20; run++) cluster.write('node-1', score);
     expect(cluster.core('node-1').state.revision).toBe(revision);
@@ -108,7 +111,7 @@ describe('attributes written by agents', () => {
     cluster.write('node-1', { ...score, value: '11' });
     cluster.runFor(1000);
     expect(cluster.plans).toBeGreaterThan(plans);
-    expect(cluster.core('node-1').state).toMatchObject({ settled: true, lastSeq });
+    expect(cluster.core('node-1').state).toMatchObject({ settled: true, reporting: { lastSeq } });
   });
 
   it('do not cause a disk write for every change if they are transient', () => {

@@ -1,5 +1,5 @@
 /** Tests cluster bootstrap and the conditions that prevent it. */
-import { messageOf } from '@nyx/crm/core';
+import { messageOf, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -60,7 +60,7 @@ describe('a newly created two-node cluster', () => {
   it('probes each resource on every node before starting it, and starts the group in order on one node', () => {
     const cluster = Scene.started();
     cluster.expectService('node-1');
-    const journal = cluster.core('node-2').state.journal;
+    const journal = reportingOf(cluster.core('node-2').state).journal;
     for (const resource of GROUP) {
       const mine = journal.filter((entry) => entry.resource === resource);
       const firstStart = mine.findIndex(

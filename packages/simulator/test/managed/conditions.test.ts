@@ -4,7 +4,7 @@
  */
 
 import type { TicketState } from '@nyx/contract';
-import { findInstance } from '@nyx/crm/core';
+import { findInstance, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { WITNESS } from '../../src/managed/world/documents.ts';
 import { document } from './documents.ts';
@@ -19,7 +19,7 @@ const connected = (node: string, value: string) =>
 const LATER_MS = 600_000;
 /** Returns the timestamp `LATER_MS` after a test cluster has started, in the format used in conditions. */
 function later(): string {
-  const clock = Scene.started().core('node-1').state.journal.at(-1)?.at ?? '';
+  const clock = reportingOf(Scene.started().core('node-1').state).journal.at(-1)?.at ?? '';
   return new Date(Date.parse(clock) + LATER_MS).toISOString().replace(/\.\d+Z/, 'Z');
 }
 

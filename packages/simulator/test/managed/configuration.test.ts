@@ -1,5 +1,5 @@
 /** Tests that a configuration change is applied on all members or on none. */
-import { documentRevisions } from '@nyx/crm/core';
+import { documentRevisions, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { codedProblems, Scene } from './scene.ts';
@@ -97,7 +97,7 @@ describe('the configuration', () => {
     const [first, second] = [cluster.core('node-1'), cluster.core('node-2')];
     expect(first.configurationDocument()).toEqual(second.configurationDocument());
     expect(cluster.warnings('node-1')).toContain('NYX_CLUSTER_DIVERGED');
-    expect(first.state.journal.some((entry) => entry.kind === 'divergence')).toBe(true);
+    expect(reportingOf(first.state).journal.some((entry) => entry.kind === 'divergence')).toBe(true);
     expect(cluster.diverged.length).toBe(1);
     const kept = cluster.diverged[0]?.document;
     expect([changed, other]).toContain(kept);

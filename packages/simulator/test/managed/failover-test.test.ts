@@ -2,6 +2,7 @@
  * Tests the failover test command: the node comes back automatically, and the test is refused if it would endanger a
  * service.
  */
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -37,7 +38,7 @@ describe('a failover test', () => {
     cluster.ask('node-2', failoverTest);
     cluster.runUntil(() => cluster.fenced.length > 0);
     cluster.settle();
-    const fenced = cluster.core('node-2').state.journal.find(({ kind }) => kind === 'fencing-succeeded');
+    const fenced = reportingOf(cluster.core('node-2').state).journal.find(({ kind }) => kind === 'fencing-succeeded');
     expect(fenced?.data.action).toBe('off');
   });
 
@@ -61,7 +62,7 @@ describe('a failover test', () => {
     works = false;
     cluster.ask('node-2', failoverTest);
     cluster.settle();
-    const failed = cluster.core('node-2').state.journal.filter(({ kind }) => kind === 'fencing-failed');
+    const failed = reportingOf(cluster.core('node-2').state).journal.filter(({ kind }) => kind === 'fencing-failed');
     expect(failed.map(({ data }) => data.device)).toEqual(['power-1', 'outlet']);
     cluster.crash('web');
     cluster.runUntil(() => cluster.placeOf('web') !== null);

@@ -1,4 +1,5 @@
 /** Tests how long a node of a two-node cluster delays fencing to let its peer win the fence race. */
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA } from '../../src/managed/world/documents.ts';
 import { document, GROUP } from './documents.ts';
@@ -38,5 +39,5 @@ it('a manager that resumes during a partition reports no outage of the instance 
   scene.restartManager('node-1');
   scene.runFor(30_000);
   expect(scene.fenced).toEqual(['fenced node-2 by node-1']);
-  expect(scene.core('node-1').state.journal.filter(({ kind }) => kind.startsWith('service-'))).toEqual([]);
+  expect(reportingOf(scene.core('node-1').state).journal.filter(({ kind }) => kind.startsWith('service-'))).toEqual([]);
 });

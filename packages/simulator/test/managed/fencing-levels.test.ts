@@ -1,4 +1,5 @@
 /** Tests the choice among a node's fencing levels, the announced wait, and the measurement of a device. */
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -10,7 +11,9 @@ function sceneWithPdus(nodeCount = 2, change = (text: string) => text): Scene {
 }
 
 const attemptsOf = (scene: Scene, node: string) =>
-  scene.core(node).state.journal.flatMap(({ kind, data }) => (kind === 'fencing-started' ? data.device : []));
+  reportingOf(scene.core(node).state).journal.flatMap(({ kind, data }) =>
+    kind === 'fencing-started' ? data.device : [],
+  );
 
 /** Freezes a host. Returns the virtual time until `survivor` starts its first fence agent. */
 function waitAfterFreezing(scene: Scene, frozen: string, survivor: string): number {

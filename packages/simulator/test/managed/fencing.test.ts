@@ -1,5 +1,5 @@
 /** Tests that a lost node is always fenced before its resources start elsewhere. */
-import { fencingOperations } from '@nyx/crm/core';
+import { fencingOperations, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { codedProblems, Scene } from './scene.ts';
@@ -150,7 +150,7 @@ describe('a node dies', () => {
     cluster.expectService('node-2');
     expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
     expect(cluster.log.indexOf('fenced node-1 by node-2')).toBeLessThan(cluster.log.indexOf('start disk node-2'));
-    const kinds = cluster.core('node-2').state.journal.map(({ kind }) => kind);
+    const kinds = reportingOf(cluster.core('node-2').state).journal.map(({ kind }) => kind);
     expect(kinds.filter((kind) => kind === 'fencing-started')).toEqual(orders);
   });
 

@@ -1,5 +1,5 @@
 /** Tests how the events of real managers are grouped into incidents. Simulated rings report no links, so the tests do. */
-import { clusterHistory, type JournalEntry } from '@nyx/crm/core';
+import { clusterHistory, type JournalEntry, reportingOf, withLatestEvents } from '@nyx/crm/core';
 import { nodeName } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { DETECTION_SKEW_MS } from '../../src/managed/scenario/ring-scenario.ts';
@@ -122,7 +122,7 @@ describe('an outage', () => {
     scene.kill('node-1');
     scene.runFor(300_000);
     expect(problemsOf(scene)).toMatchObject([{ ongoing: true, outage: { endedAt: null, certain: false } }]);
-    const [saved, savedSeq] = [historyOf(scene).outagesToSave(1), scene.core('node-2').state.lastSeq];
+    const [saved, savedSeq] = [historyOf(scene).outagesToSave(1), reportingOf(scene.core('node-2').state).lastSeq];
     scene.ask('node-2', { type: 'recover', confirm: ['node-1'] });
     scene.runFor(30_000);
     const [outage, ...others] = outagesOf(scene);
@@ -138,8 +138,10 @@ describe('an outage', () => {
     expect(Math.abs(timeOf('service-back') - timeOf('resource-moved'))).toBeLessThan(1000);
 
     const { state, configuration } = scene.core('node-2');
-    const journal = state.journal.filter(({ seq }) => seq > savedSeq);
-    const restored = clusterHistory({ state: { ...state, journal }, configuration }, saved).incident(outage?.id ?? 0);
+    const journal = reportingOf(state).journal.filter(({ seq }) => seq > savedSeq);
+    const restored = clusterHistory({ state: withLatestEvents(state, journal.length), configuration }, saved).incident(
+      outage?.id ?? 0,
+    );
     expect(restored).toMatchObject({ outage: outage?.outage, steps: outage?.steps });
   });
 

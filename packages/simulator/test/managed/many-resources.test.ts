@@ -1,10 +1,12 @@
 /** Tests that the work of a manager grows linearly with the resources. They count work, and measure no time. */
+
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { reportingOf } from '@nyx/crm/core';
 import { expect, it, vi } from 'vitest';
 import { LIMITS } from '../../../config/src/model/limits.ts';
 import { PlanSpacing } from '../../../crm/src/dc/planning/plan-spacing.ts';
-import { JOURNAL_MAX } from '../../../crm/src/replicated/state/cluster-state.ts';
+import { JOURNAL_MAX } from '../../../crm/src/replicated/state/reporting-data.ts';
 import type { ScanCounts } from './count-scans.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -54,9 +56,9 @@ it('the DC of a large cluster plans for batches of results, and a hung start doe
 
 it('the event log outlasts the failover of as many resources as a configuration may have', () => {
   const scene = Scene.started({ document: dummies(0) });
-  const before = scene.core('node-2').state.lastSeq;
+  const before = reportingOf(scene.core('node-2').state).lastSeq;
   scene.lose('node-1');
-  const events = scene.core('node-2').state.journal.filter(({ seq }) => seq > before);
+  const events = reportingOf(scene.core('node-2').state).journal.filter(({ seq }) => seq > before);
   const perResource = events.filter(({ resource }) => resource === 'web').length;
   expect(perResource).toBeGreaterThan(0);
   expect(events.length + perResource * LIMITS.resources).toBeLessThan(JOURNAL_MAX);

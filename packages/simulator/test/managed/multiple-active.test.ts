@@ -2,6 +2,7 @@
  * Tests multiple-active handling: when an exclusive resource is found on several nodes, an alert is sent and the
  * configured policy applies.
  */
+import { reportingOf } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -90,7 +91,7 @@ it.each(['single', 'its node'])(
     cluster.host(to).agents?.startByHand('single');
     cluster.ask('node-1', { ...CLEANUP, node: to });
     cluster.settle();
-    expect(cluster.core(to).state.journal.filter(({ kind }) => kind === 'multiply-active')).toEqual([]);
+    expect(reportingOf(cluster.core(to).state).journal.filter(({ kind }) => kind === 'multiply-active')).toEqual([]);
   },
 );
 

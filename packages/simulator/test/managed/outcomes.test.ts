@@ -1,7 +1,7 @@
 /** Tests that the reported outcome of any command matches what happened to the resources. */
 
 import type { ClusterCommand } from '@nyx/crm/core';
-import { fencingOperations, messageOf } from '@nyx/crm/core';
+import { fencingOperations, messageOf, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { codedProblems, Scene } from './scene.ts';
@@ -166,9 +166,8 @@ it('the event log describes a pending probe as a probe, not as a start', () => {
     cluster.ask('node-1', { type: 'cleanup', resource, node: null }),
   );
   cluster.settle();
-  const messages = cluster
-    .core('node-1')
-    .state.journal.filter(({ seq, kind }) => seq > (first?.acceptance?.seq ?? 0) && kind === 'transition-started')
+  const messages = reportingOf(cluster.core('node-1').state)
+    .journal.filter(({ seq, kind }) => seq > (first?.acceptance?.seq ?? 0) && kind === 'transition-started')
     .map(messageOf);
   expect(messages).toEqual([expect.stringMatching(/^start single on node-[12], probe cache$/)]);
 });

@@ -2,7 +2,7 @@
  * Tests `nyxctl recover`, with which an operator confirms that absent nodes are off: its warnings, its rejections and
  * its effect.
  */
-import { messageOf } from '@nyx/crm/core';
+import { messageOf, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { codedProblems, Scene } from './scene.ts';
 
@@ -221,7 +221,7 @@ describe('the survivor of two nodes, after its reboot', () => {
     expect(delay.origin).toBe('this node is not an active cluster member');
     cluster.runFor(60_000);
     cluster.expectService('node-2');
-    const { journal } = cluster.core('node-2').state;
+    const { journal } = reportingOf(cluster.core('node-2').state);
     const joined = journal.findLast(({ kind }) => kind === 'node-joined');
     expect(journal.filter(({ seq }) => seq === joined?.cause).map(messageOf)[0]).toBe(
       'the cluster is starting again after a reboot of node-2; all other nodes are powered off',

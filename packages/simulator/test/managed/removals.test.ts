@@ -1,5 +1,7 @@
 /** Tests that a removed or renamed resource keeps its definition and its constraints until it has stopped everywhere. */
+
 import type { ClusterCommand } from '@nyx/crm/core';
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA } from '../../src/managed/world/documents.ts';
 import { renamed } from '../../src/managed/world/things.ts';
@@ -74,7 +76,7 @@ describe('a rename', () => {
 
   it('of a group does not end its outage before it runs again', () => {
     const { scene, idle, apply } = started();
-    const endings = () => scene.core(idle).state.journal.filter(({ code }) => code === 'outage-ended');
+    const endings = () => reportingOf(scene.core(idle).state).journal.filter(({ code }) => code === 'outage-ended');
     apply(rename(WHOLE, 'service', 'disk'));
     scene.runUntil(() => endings().length > 0, 30_000);
     expect(scene.placeOf('web')).toBeTruthy();
@@ -101,7 +103,7 @@ describe('a rename', () => {
     const { scene, idle, apply } = started(WHOLE, ({ kind }) => (kind === 'stop' ? { durationMs: 4000 } : null));
     apply(RENAMED);
     scene.runFor(3000);
-    expect(scene.core(idle).state.alerting.takeoverGaps).toEqual([]);
+    expect(scene.core(idle).state.takeoverGaps).toEqual([]);
     scene.settle();
     expect(scene.alerts).toEqual([]);
   });

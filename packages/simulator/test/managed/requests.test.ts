@@ -2,7 +2,7 @@
  * Tests operator commands: the durability of acknowledgments, the explanations for rejections, and graceful shutdown.
  */
 
-import { listFailures, messageOf, operationsInFlight, renderPhrase } from '@nyx/crm/core';
+import { listFailures, messageOf, operationsInFlight, renderPhrase, reportingOf } from '@nyx/crm/core';
 import { listed } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
@@ -171,8 +171,10 @@ describe('an acknowledged request', () => {
       const { acceptance } = cluster.ask('node-1', command);
       for (const name of ['node-1', 'node-2']) {
         const state = cluster.onDisk(name);
-        expect(state?.lastSeq, `${command.type} on ${name}`).toBeGreaterThanOrEqual(acceptance?.seq ?? Infinity);
-        expect(state?.journal.some((entry) => entry.seq === acceptance?.seq)).toBe(true);
+        expect(state && reportingOf(state).lastSeq, `${command.type} on ${name}`).toBeGreaterThanOrEqual(
+          acceptance?.seq ?? Infinity,
+        );
+        expect(state && reportingOf(state).journal.some((entry) => entry.seq === acceptance?.seq)).toBe(true);
         expect(state && listFailures(state)).toEqual([]);
       }
     }
@@ -246,7 +248,7 @@ describe('a graceful shutdown during a start operation', () => {
       const { state } = cluster.core('node-2');
       expect(listFailures(state)).toEqual([]);
       expect(state.nodes[0]?.condition).toBe('left');
-      expect(state.journal.filter((entry) => entry.kind === 'failure')).toEqual([]);
+      expect(reportingOf(state).journal.filter((entry) => entry.kind === 'failure')).toEqual([]);
     }
   });
 
@@ -258,9 +260,8 @@ describe('a graceful shutdown during a start operation', () => {
     cluster.ask('node-2', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-2').hasLeft, 30_000, 'node-2 gone');
     expect(
-      cluster
-        .core('node-1')
-        .state.journal.map(messageOf)
+      reportingOf(cluster.core('node-1').state)
+        .journal.map(messageOf)
         .filter((message) => /cancell?ed/.test(message)),
     ).toEqual([]);
     cluster.settle();

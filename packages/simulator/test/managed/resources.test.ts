@@ -1,5 +1,5 @@
 /** Tests resource placement and the order of starts and stops. */
-import { instanceHistory, messageOf, operationsInFlight, type StoredEntry } from '@nyx/crm/core';
+import { instanceHistory, messageOf, operationsInFlight, reportingOf, type StoredEntry } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -78,7 +78,7 @@ describe('resources', () => {
     cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: 'node-2' });
     cluster.settle();
     cluster.expectService('node-1');
-    const { journal } = cluster.core('node-1').state;
+    const { journal } = reportingOf(cluster.core('node-1').state);
     expect(journal.filter(({ kind }) => kind === 'failover')).toEqual([]);
     const causeOf = (entry?: StoredEntry) => journal.find(({ seq }) => seq === entry?.cause);
     const [stop, start] = journal.filter(({ kind }) => kind === 'transition-started').slice(-2);
@@ -151,7 +151,7 @@ describe('a slow probe', () => {
     cluster.boot('node-2');
     cluster.settle();
     cluster.expectService('node-1');
-    const journal = cluster.core('node-1').state.journal;
+    const journal = reportingOf(cluster.core('node-1').state).journal;
     const isOf = (entry: (typeof journal)[number], operation: string, kind: (typeof journal)[number]['kind']) =>
       entry.kind === kind && entry.data.operation === operation;
     const probes = journal.flatMap((entry, at) => (isOf(entry, 'monitor', 'operation-finished') ? [at] : []));

@@ -1,4 +1,5 @@
 /** Tests operations that are in flight while their node loses its manager. */
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import type { AgentRun } from '../../src/managed/world/host-agents.ts';
 import { document } from './documents.ts';
@@ -30,7 +31,8 @@ function during(type: 'start' | 'stop', run: Partial<AgentRun>) {
   cluster.runFor(100);
   const from = cluster.log.length;
   const later = () => cluster.log.slice(from);
-  const failures = () => cluster.core('node-2').state.journal.filter(({ code }) => code === 'resource-failed');
+  const failures = () =>
+    reportingOf(cluster.core('node-2').state).journal.filter(({ code }) => code === 'resource-failed');
   return { cluster, later, failures };
 }
 

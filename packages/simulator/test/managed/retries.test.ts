@@ -1,5 +1,7 @@
 /** Tests that failures decide where a service runs, not whether. */
+
 import type { ClusterCommand } from '@nyx/crm/core';
+import { reportingOf } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { why } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
@@ -130,9 +132,9 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
   it('logs nothing for a start that fails as before', () => {
     const { scene, workIn } = failing(/start disk/);
     workIn(2);
-    const { lastSeq } = scene.core('node-1').state;
+    const { lastSeq } = reportingOf(scene.core('node-1').state);
     expect(workIn(5)).toContain('start disk node-1');
-    expect(scene.core('node-1').state.journal.filter(({ seq }) => seq > lastSeq)).toEqual([]);
+    expect(reportingOf(scene.core('node-1').state).journal.filter(({ seq }) => seq > lastSeq)).toEqual([]);
   });
 
   it('is one incident, even if each attempt runs for a while', () => {
@@ -150,7 +152,7 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
     }
     expect(scene.alerts.slice(before)).toEqual([]);
     workIn(2);
-    const kinds = scene.core('node-1').state.journal.map(({ kind }) => kind);
+    const kinds = reportingOf(scene.core('node-1').state).journal.map(({ kind }) => kind);
     expect(kinds.filter((kind) => kind.startsWith('service-'))).toEqual(['service-down', 'service-back']);
   });
 });
@@ -224,6 +226,8 @@ constraints: [{ colocate: web, with: disk }, { colocate: queue, with: disk }]`);
     const { scene, fault, workIn } = failing(/start web/, { document: text });
     fault.pattern = /(start|stop) web/;
     workIn(12);
-    expect(scene.core('node-1').state.journal.filter(({ kind }) => kind === 'fencing-succeeded')).toHaveLength(1);
+    expect(
+      reportingOf(scene.core('node-1').state).journal.filter(({ kind }) => kind === 'fencing-succeeded'),
+    ).toHaveLength(1);
   });
 });

@@ -2,8 +2,9 @@
  * A revocation is never undone (docs/reference/guarantees.md). Each cell of the table has its own user, so one merge of two
  * histories decides all cells.
  */
+
 import { hash } from 'node:crypto';
-import { type ClusterCommand, messageOf } from '@nyx/crm/core';
+import { type ClusterCommand, messageOf, reportingOf } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
 import { StateDisk } from '../../src/managed/world/state-disk.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
@@ -193,7 +194,7 @@ it('two nodes keep the revocations of both, although a manager restarts during t
   scene.restartManager('node-2');
   scene.runFor(10_000);
   expectTable(scene, 'node-1', 'node-2');
-  expect(scene.core('node-1').state.journal.map(messageOf)).toContain(
+  expect(reportingOf(scene.core('node-1').state).journal.map(messageOf)).toContain(
     'the revocations of node-1 were merged: user removal.loser was deleted',
   );
   scene.kill('node-1', 'node-2');

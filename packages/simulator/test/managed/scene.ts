@@ -38,6 +38,8 @@ export interface Answer {
 
 export interface SceneOptions {
   readonly nodeCount?: number;
+  /** Leaves out the checkers of events, alerts and the verdict. */
+  readonly damagesReporting?: boolean;
   readonly document?: string;
   /** The configuration file of each host whose file differs from `document`. */
   readonly documents?: Readonly<Record<string, string>>;
@@ -144,13 +146,14 @@ export class Scene {
     cluster.ring.watchdogs.begin(cluster.ring.hosts);
     for (const host of cluster.hosts) host.document = documents[host.name] ?? text;
     if (!isUnjudged)
-      for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster)]) cluster.addChecker(checker);
+      for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster)])
+        if (!(options.damagesReporting && checker.isAboutReporting)) cluster.addChecker(checker);
     cluster.addChecker(this.#operationLog);
   }
 
   /** Returns the code of the event that is recorded as the cause of the resource's last move. */
   causeOfMove(resource: string): string | undefined {
-    const { journal = [] } = this.cluster.hosts.find(({ answers }) => answers)?.manager?.core.state ?? {};
+    const { journal = [] } = this.cluster.hosts.find(({ answers }) => answers)?.manager?.reporting ?? {};
     const move = journal.findLast((entry) => entry.kind === 'failover' && entry.resource === resource);
     const cause = journal.find(({ seq }) => seq === move?.data.originSeq);
     return cause?.code;

@@ -103,7 +103,7 @@ describe.each(Object.keys(SHAPES) as Shape[])('with %s, a shutdown', (shape) => 
         instances: expect.not.arrayContaining([
           expect.objectContaining({ state: expect.not.stringMatching('stopped') }),
         ]),
-        alerting: expect.objectContaining({
+        reporting: expect.objectContaining({
           incidents: expect.arrayContaining([expect.objectContaining({ subject: 'service' })]),
         }),
       }),

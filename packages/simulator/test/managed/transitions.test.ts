@@ -1,5 +1,7 @@
 /** Tests how a transition continues after each result, a failure, the loss of the DC or an operator's command. */
+
 import type { ClusterCommand } from '@nyx/crm/core';
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -10,7 +12,7 @@ describe('the next action of a plan', () => {
   it('is logged with its node and the plan that caused it', () => {
     const cluster = Scene.started();
     cluster.lose('node-1');
-    const { journal } = cluster.core('node-2').state;
+    const { journal } = reportingOf(cluster.core('node-2').state);
     const plan = journal.findLast(({ kind }) => kind === 'transition-started');
     const begun = journal.filter(({ kind, cause, data }) => {
       return kind === 'operation-started' && cause === plan?.seq && data.operation === 'start';
@@ -65,7 +67,7 @@ describe('an operator command during a plan', () => {
       cluster.runFor(20);
       cluster.submit('node-2', command);
       cluster.runFor(1000);
-      const { journal } = cluster.core('node-2').state;
+      const { journal } = reportingOf(cluster.core('node-2').state);
       const accepted = journal.findLast(({ kind }) => kind === 'command' || kind === 'configuration');
       const after = journal.filter(
         ({ kind, seq, resource, data }) =>

@@ -1,5 +1,7 @@
 /** Tests the rules for unfit nodes that the table of sick hosts does not reach (decision 0092). */
+
 import type { ClusterCommand } from '@nyx/crm/core';
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { UnfitHosts } from '../../src/managed/checkers/unfit-hosts.ts';
 import { ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
@@ -155,7 +157,7 @@ describe('an active node that cannot launch agents', () => {
     scene.runFor(620_000);
     failOver();
     expect(host.isPowered).toBe(false);
-    expect(scene.core('node-2').state.journal.map(({ code }) => code)).toContain('unfit-node-stays-off');
+    expect(reportingOf(scene.core('node-2').state).journal.map(({ code }) => code)).toContain('unfit-node-stays-off');
   });
 });
 

@@ -1,6 +1,8 @@
 /** Tests the verdict and the states of the services. The golden file holds the sentences of each situation. */
+
 import type { StatusView } from '@nyx/contract';
 import type { ClusterCommand } from '@nyx/crm/core';
+import { reportingOf } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
 import { WITNESS } from '../../src/managed/world/documents.ts';
 import { document, GROUP } from './documents.ts';
@@ -284,7 +286,7 @@ it.each([
   scene.runUntil(() => first()?.countdown !== undefined);
   const problem = first();
   expect(problem).toMatchObject({ cause: null, nextStep: null, details: expect.any(String) });
-  const end = () => scene.core('node-2').state.journal.find((entry) => entry.code === code);
+  const end = () => reportingOf(scene.core('node-2').state).journal.find((entry) => entry.code === code);
   scene.runUntil(() => end() !== undefined);
   expect(Date.parse(end()?.at ?? '')).toBeCloseTo(Date.parse(problem?.countdown?.endsAt ?? ''), -3.3);
 });

@@ -1,5 +1,5 @@
 /** Tests that the status, the alerts and `what-if` tell the truth about a cluster with a witness. */
-import { whatIfQuestion } from '@nyx/crm/core';
+import { reportingOf, whatIfQuestion } from '@nyx/crm/core';
 import { assert, ERROR_CATALOGUE } from '@nyx/foundation';
 import { whatIf } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
@@ -51,7 +51,7 @@ describe('the status with a witness', () => {
     );
     scene.expectService('node-2');
     expect(reach(scene, 'node-2', 'alone').nodes[0]?.pending).toContain('is off or has stopped its services');
-    const { journal } = scene.core('node-2').state;
+    const { journal } = reportingOf(scene.core('node-2').state);
     const idle = journal
       .slice(journal.findLastIndex(({ kind }) => kind === 'node-lost'))
       .filter(({ kind }) => kind === 'settled');
@@ -65,7 +65,7 @@ describe('the status with a witness', () => {
     scene.awaitWitness();
     scene.lose('node-1');
     scene.runFor(5000);
-    const codes = scene.core('node-2').state.journal.map(({ code }) => code);
+    const codes = reportingOf(scene.core('node-2').state).journal.map(({ code }) => code);
     expect(codes).toEqual(expect.arrayContaining(['fencing-started', 'self-fenced']));
     expect(codes).not.toContain('fencing-canceled');
   });

@@ -1,4 +1,5 @@
 /** Two nodes with a witness: shutdowns, recoveries and failed writes that coincide with a change of the terms. */
+import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
 import { document, GROUP } from './documents.ts';
@@ -205,9 +206,9 @@ it('a winner does not trust a stored fencing result that may predate the return 
   scene.kill(HOLDER, STANDBY);
   const state = scene.onDisk(STANDBY);
   const nodes = state?.nodes.map((node) => (node.name === HOLDER ? { ...node, condition: 'fenced' } : node));
-  const text = JSON.stringify({ ...state, nodes, instances: [], journal: [] });
+  const text = JSON.stringify({ ...state, nodes, instances: [] });
   scene.host(STANDBY).disk.write({ type: 'state', text, token: null }, () => scene.boot(STANDBY));
   scene.cluster.devices.disconnect(null, HOLDER);
   scene.runUntil(() => scene.placeOf('web') === STANDBY);
-  expect(scene.core(STANDBY).state.journal.map((entry) => entry.code)).toContain('self-fenced');
+  expect(reportingOf(scene.core(STANDBY).state).journal.map((entry) => entry.code)).toContain('self-fenced');
 });

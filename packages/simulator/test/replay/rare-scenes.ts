@@ -117,7 +117,7 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
   'requested fencing': {
     options: {},
     play(scene) {
-      scene.runUntil(() => scene.core('node-2').state.alerting.takeoverGaps !== null);
+      scene.runUntil(() => scene.core('node-2').state.takeoverGaps !== null);
       accept(scene, 'node-2', { type: 'test-failover', node: 'node-1' });
       scene.runFor(20_000);
       accept(scene, 'node-2', {

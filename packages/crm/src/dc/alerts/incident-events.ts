@@ -5,9 +5,10 @@ import { kindOfProblem } from '@nyx/contract/problems';
 import { joinSentences, t } from '@nyx/foundation';
 import type { ServiceHealth } from '../../health/services.ts';
 import type { IncidentUpdate } from '../../replicated/messages/alert-messages.ts';
+import { findEntry } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import type { ServiceIncident } from '../../replicated/state/incidents.ts';
-import { findEntry, isoTime } from '../../replicated/state/journal.ts';
+import { isoTime } from '../../replicated/state/writer.ts';
 import { messageOf } from '../../reporting/catalog.ts';
 import type { OutageCause, OutagePeriod } from '../../reporting/service-events.ts';
 

@@ -13,6 +13,9 @@ import { assessResources, assessServices, type ServiceView } from '../../health/
 import { holdersIn, recordsSuccessors, successorsOf, takeoverGap } from '../../health/takeover.ts';
 import type { Environment } from '../../replicated/apply/context.ts';
 import type { IncidentUpdate, Successor } from '../../replicated/messages/alert-messages.ts';
+import { isolated } from '../../replicated/reporting/isolation.ts';
+import { reportingOf } from '../../replicated/reporting/journal.ts';
+import { areAllMembersLeaving } from '../../replicated/rules/departure.ts';
 import { plannedRevision } from '../../replicated/state/cluster-state.ts';
 import { isService, type ServiceIncident } from '../../replicated/state/incidents.ts';
 import { instancesOf } from '../../replicated/state/instance.ts';
@@ -23,7 +26,7 @@ import { type MeasuringView, reportsOf } from './incident-reports.ts';
 import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
 import { ProbeReview } from './probe-review.ts';
 import { assessProblems, endedAcknowledgments, isInFlux } from './problem-review.ts';
-import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
+import { SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
 
 const REVIEW_TIMER = 'alerts/review';
 const PROBLEMS_TIMER = 'alerts/problems';
@@ -105,7 +108,7 @@ export class IncidentReconciler {
   /** Reviews all services and, from time to time, the problems. `model` and `plan` must belong to the current state. */
   reviewServices(view: IncidentView, model: ClusterModel, plan: Schedule, effects: Effects): void {
     const { state, epochMs, epoch, nowMs } = view;
-    const { alerting } = state;
+    const alerting = reportingOf(state);
     this.#firstReviewMs ??= nowMs;
     this.#isReviewPending = this.#isInTransit;
     if (this.#isInTransit) return;
@@ -113,13 +116,13 @@ export class IncidentReconciler {
     const assessments = assessResources(view, model);
     const { findings: probeFindings, waitsMs } = this.#probes.review(assessments, nowMs);
     const inputs = {
-      ...(takeoverGaps !== undefined && differs(takeoverGaps, alerting.takeoverGaps) && { takeoverGaps }),
+      ...(takeoverGaps !== undefined && differs(takeoverGaps, state.takeoverGaps) && { takeoverGaps }),
       ...(differs(probeFindings, alerting.probeFindings) && { probeFindings }),
     };
     // The assessment and the verdict read these from the state, so another review follows their delivery.
     this.#isReviewPending = Object.keys(inputs).length > 0;
     const isRoundSettled = takeoverGaps !== undefined && this.#round?.beganSettled === true;
-    if (isRoundSettled && alerting.acknowledgments.length > 0) this.#verdict = 'due';
+    if (isRoundSettled && state.acknowledgments.length > 0) this.#verdict = 'due';
     const isVerdictDue = this.#verdict === 'due' && !this.#isReviewPending;
     const problems = isVerdictDue ? problemsOrNull(view) : null;
     const { healths: ofProblems, alertable } = assessProblems(view, problems);
@@ -166,7 +169,7 @@ export class IncidentReconciler {
   /** Any plan may follow a new problem. The reviews stop once a verdict has left no alert to wait for. */
   #planVerdict(view: IncidentView, hasVerdict: boolean, hasUpdate: boolean, effects: Effects): void {
     if (hasVerdict) this.#verdict = 'idle';
-    const isWaiting = view.state.alerting.incidents.some(
+    const isWaiting = reportingOf(view.state).incidents.some(
       ({ subject, isAlerted, endedMs }) => !isService(subject) && (!isAlerted || endedMs !== null),
     );
     if (this.#verdict !== 'idle' || (hasVerdict && !hasUpdate && !isWaiting)) return;
@@ -177,7 +180,7 @@ export class IncidentReconciler {
   #changedSuccessors(view: IncidentView): Pick<IncidentUpdate, 'successors'> {
     if (this.#round?.left.length !== 0 || !recordsSuccessors(view)) return {};
     const { successors } = this.#round;
-    return differs(successors, view.state.alerting.successors) ? { successors } : {};
+    return differs(successors, view.state.successors) ? { successors } : {};
   }
 
   #forgetAllBut(incidents: readonly ServiceIncident[]): void {
@@ -252,11 +255,6 @@ const pauseMs = ({ configuration }: IncidentView): number =>
 
 const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
 
-/** An exception in the core freezes the cluster. A bug in the verdict must not, and a status request logs it. */
-function problemsOrNull({ problems }: IncidentView): readonly HealthProblem[] | null {
-  try {
-    return problems();
-  } catch {
-    return null;
-  }
-}
+/** A bug in the verdict must not keep the alerts about outages from being sent. */
+const problemsOrNull = ({ state, problems }: IncidentView): readonly HealthProblem[] | null =>
+  isolated(state, 'listing the problems', problems);

@@ -5,6 +5,7 @@ import type { HealthProblem } from '@nyx/contract';
 import { PROBE_GAP_MS } from '../../health/client-probes.ts';
 import type { ServiceHealth } from '../../health/services.ts';
 import type { IncidentUpdate } from '../../replicated/messages/alert-messages.ts';
+import { reportingOf } from '../../replicated/reporting/journal.ts';
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
 import { isOutage, isService, outagePeriodOf, type ServiceIncident } from '../../replicated/state/incidents.ts';
 import {
@@ -55,7 +56,9 @@ export function reportsOf(view: MeasuringView, review: IncidentReview, facts: Fa
     summary === null &&
     healths.get(subject)?.is === 'down' &&
     problemBehind(problems ?? [], [subject])?.nextStep != null;
-  const down = [...review.outagesToReport, ...view.state.alerting.incidents.filter(isEscalated)].filter(isOfService);
+  const down = [...review.outagesToReport, ...reportingOf(view.state).incidents.filter(isEscalated)].filter(
+    isOfService,
+  );
   if (down.length > 0) {
     const subjects = new Set(down.map(({ subject }) => subject));
     const services = serviceLayout(view.configuration).services.flatMap(({ id, parts }) =>
@@ -76,7 +79,9 @@ export function reportsOf(view: MeasuringView, review: IncidentReview, facts: Fa
 }
 
 function beginnings({ state }: ConfiguredState, review: IncidentReview, healths: Facts['healths']): Entries {
-  const open = new Set(state.alerting.incidents.flatMap(({ subject, endedMs }) => (endedMs === null ? subject : [])));
+  const open = new Set(
+    reportingOf(state).incidents.flatMap(({ subject, endedMs }) => (endedMs === null ? subject : [])),
+  );
   return review.incidents.flatMap((incident) => {
     const health = healths.get(incident.subject);
     const cause = !open.has(incident.subject) && incident.causeSeq === null && health?.is === 'down' && health.cause;

@@ -5,6 +5,7 @@ import { kindOfProblem } from '@nyx/contract/problems';
 import type { NyxErrorCode } from '@nyx/foundation';
 import { OUTAGE, type ServiceHealth } from '../../health/services.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
+import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
 import { findIncident, isService, nodesOfSubject, problemSubject } from '../../replicated/state/incidents.ts';
 import { isRestartedByHost } from '../../replicated/state/instance-queries.ts';
@@ -18,7 +19,7 @@ export const isInFlux = ({ settled, nodes, instances }: ClusterState): boolean =
 /** Returns the ids of the acknowledgments whose problems have ended. */
 export function endedAcknowledgments(state: ClusterState, problems: readonly HealthProblem[]): readonly string[] {
   const current = new Set(problems.flatMap(({ id, acknowledgment }) => (acknowledgment ? id : [])));
-  return state.alerting.acknowledgments.map(({ id }) => id).filter((id) => !current.has(id));
+  return state.acknowledgments.map(({ id }) => id).filter((id) => !current.has(id));
 }
 
 /** Unlike the id of a problem, its subject stays the same while the fault develops, as from a lost node to a fenced one. */
@@ -39,10 +40,11 @@ const isAboutOutdatedReplica = (problem: HealthProblem): boolean => kindOfProble
  * its node was absent, its disk has failed or its replication has stopped. It then belongs to the incident of that
  * fault, and keeps it open until the replica has been synchronized.
  */
-function problemsBySubject({ alerting, nodes }: ClusterState, problems: readonly HealthProblem[]) {
+function problemsBySubject(state: ClusterState, problems: readonly HealthProblem[]) {
+  const { nodes } = state;
   const outdated = problems.filter(isAboutOutdatedReplica);
   const others = problems.filter((problem) => !isAboutOutdatedReplica(problem));
-  const alerted = alerting.incidents.flatMap(({ subject, isAlerted }) => (isAlerted ? subject : []));
+  const alerted = reportingOf(state).incidents.flatMap(({ subject, isAlerted }) => (isAlerted ? subject : []));
   const subjects = [...alerted, ...others.map(subjectOf)];
   const subjectOfCause = (problem: HealthProblem): string | undefined => {
     const peers = nodes.filter(({ name }) => !problem.nodes.includes(name));
@@ -70,12 +72,14 @@ export const problemBehind = (problems: readonly HealthProblem[], services: read
   problems.find((problem) => isOutage(problem) && problem.services.some((id) => services.includes(id)));
 
 /** Whether an operator must act on the problem, and learns that from no other alert. */
-function needsAlert({ alerting }: ClusterState, problem: HealthProblem): boolean {
+function needsAlert(state: ClusterState, problem: HealthProblem): boolean {
   const kind = kindOfProblem(problem);
   if (problem.nextStep === null || problem.code === ('NYX_CLUSTER_MULTIPLY_ACTIVE' satisfies NyxErrorCode))
     return false;
   if (isOutage(problem))
-    return problem.services.map((id) => findIncident(alerting.incidents, id)).every((each) => !each || each.isStopped);
+    return problem.services
+      .map((id) => findIncident(reportingOf(state).incidents, id))
+      .every((each) => !each || each.isStopped);
   // An operator has chosen these states, and Nyx has recovered from a remembered failure.
   if (kind === 'stop' || kind === 'maintenance' || kind === 'unfenced') return false;
   return (kind !== 'standby' && kind !== 'failure') || problem.state === 'no-redundancy';
@@ -102,7 +106,7 @@ export function assessProblems(view: ConfiguredState, problems: readonly HealthP
   const isVisible = problems?.every((each) => kindOfProblem(each) !== 'quorum') && !isInFlux(state);
   const isBlocked = problems?.some((each) => kindOfProblem(each) === 'fencing' && each.nextStep !== null);
   const hasOutage = problems?.some(isOutage) ?? false;
-  for (const { subject, isAlerted } of state.alerting.incidents) {
+  for (const { subject, isAlerted } of reportingOf(state).incidents) {
     if (isService(subject)) continue;
     // A problem that the blocked fencing has covered gets a new grace period, and not an alert during the recovery.
     const hasEnded = isAlerted ? isVisible && !mayBeHidden(view, subject, hasOutage) : isVisible || isBlocked;

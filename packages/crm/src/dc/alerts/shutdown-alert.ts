@@ -2,19 +2,18 @@
  * Delays the shutdown of the last member until the alert that the services are down has been delivered, because no node
  * can send it afterward. An unresponsive recipient delays the shutdown by at most ten seconds.
  */
+
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Effects } from '../../effects.ts';
 import { assessResources, assessServices, type ServiceView } from '../../health/services.ts';
-import { isLeaving, isOnline } from '../../replicated/machines/node-machine.ts';
-import type { ClusterState } from '../../replicated/state/cluster-state.ts';
+import { reportingOf } from '../../replicated/reporting/journal.ts';
+import { areAllMembersLeaving } from '../../replicated/rules/departure.ts';
 
 export const SHUTDOWN_ALERT_TIMER = 'alerts/shutdown';
 const DELAY_MAX_MS = 10_000;
 /** The time for a delivery to be recorded on disk, so that the alert is not repeated after a restart. */
 const WRITTEN_MS = 1000;
 const CHECK_INTERVAL_MS = 200;
-
-export const areAllMembersLeaving = ({ nodes }: ClusterState): boolean => nodes.filter(isOnline).every(isLeaving);
 
 export class ShutdownAlert {
   /** When the delay began, and when an alert was last seen pending. */
@@ -31,10 +30,10 @@ export class ShutdownAlert {
       ([id, health]) =>
         health.is === 'down' &&
         !health.isUncertain &&
-        !state.alerting.incidents.some(({ subject, isAlerted }) => subject === id && isAlerted),
+        !reportingOf(state).incidents.some(({ subject, isAlerted }) => subject === id && isAlerted),
     );
     this.#delay ??= { sinceMs: nowMs, pendingMs: nowMs };
-    if (hasUnreportedOutage || state.alerting.pendingAlerts.length > 0) this.#delay.pendingMs = nowMs;
+    if (hasUnreportedOutage || reportingOf(state).pendingAlerts.length > 0) this.#delay.pendingMs = nowMs;
     if (nowMs >= Math.min(this.#delay.sinceMs + DELAY_MAX_MS, this.#delay.pendingMs + WRITTEN_MS)) return false;
     effects.timers.push({ type: 'arm', id: SHUTDOWN_ALERT_TIMER, delayMs: CHECK_INTERVAL_MS });
     return true;

@@ -207,13 +207,13 @@ export class FencingReconciler {
     return isCurrent ? Math.max(0, restart.untilMs - nowMs) : 0;
   }
 
-  #begin(view: FencingView, { target, reason, causeSeq }: FencingNeed, effects: Effects): void {
+  #begin(view: FencingView, { target, reason, ground }: FencingNeed, effects: Effects): void {
     this.#observe(view, target, effects);
     if (this.#conclude(view, target, effects)) return;
     const operation = fencingOf(view.state, target);
     if (this.#awaitsDelivery(target) || (operation && isPending(operation))) return;
     const delay = firstAttempt(view, target, this.#restartLeftMs(view, target));
-    const step = { delayMs: delay.ms, reason: delay.ms > 0 ? delay.origin : reason, causeSeq };
+    const step = { delayMs: delay.ms, reason: delay.ms > 0 ? delay.origin : reason, ground };
     this.#send(view, target, { step: 'wanted', ...step }, effects);
   }
 

@@ -5,6 +5,7 @@ import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect, weakRequirement
 import { reasonWords, type Schedule } from '@nyx/scheduler';
 import { mayRunExclusive } from '../../health/exclusive.ts';
 import { hasDeadline, isLeaving, isOnline } from '../../replicated/machines/node-machine.ts';
+import type { Fencing } from '../../replicated/messages/fencing-messages.ts';
 import { hasAccess, isFabricDevice, mayUnfenceItself } from '../../replicated/rules/access.ts';
 import { restartsInPlace } from '../../replicated/rules/safety.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
@@ -19,11 +20,11 @@ import { mayTakeOver } from '../../replicated/state/overrides.ts';
 import { selfFencingMs, usesFenceRace } from '../../replicated/state/witness-terms.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 
-/** A node that must be fenced, with the reason and the event that caused it. */
+/** A node that must be fenced, with the reason. */
 export interface FencingNeed {
   readonly target: string;
   readonly reason: Phrase;
-  readonly causeSeq: number | null;
+  readonly ground: NonNullable<Fencing['ground']>;
 }
 
 interface TargetView extends ConfiguredState {
@@ -32,7 +33,7 @@ interface TargetView extends ConfiguredState {
 
 const requestedTargets = ({ nodes }: ClusterState): readonly FencingNeed[] =>
   nodes.flatMap(({ name, fenceRequests }) =>
-    fenceRequests.map(({ reason, seq }) => ({ target: name, reason, causeSeq: seq })),
+    fenceRequests.map(({ reason }) => ({ target: name, reason, ground: 'request' })),
   );
 
 /** The lost nodes, whose resources cannot be taken over until they are fenced. */
@@ -45,7 +46,7 @@ export function lostTargets({ state, configuration }: TargetView): readonly Fenc
     .map((node) => ({
       target: node.name,
       reason: phrase('target-lost', { target: node.name }),
-      causeSeq: node.conditionSeq,
+      ground: 'loss',
     }));
 }
 
@@ -93,7 +94,7 @@ function plannedTargets({ state, configuration }: TargetView, plan: Schedule): r
           {
             target: node,
             reason: reason === null ? phrase('target-planned') : reasonWords(reason),
-            causeSeq: state.transition.triggerSeq,
+            ground: 'plan',
           },
         ],
   );

@@ -20,7 +20,7 @@ import {
 } from '../../replicated/state/cluster-state.ts';
 import { failedStopsOn } from '../../replicated/state/failures.ts';
 import { isFencingRequested, isUnderFencingOrder, pendingFencing } from '../../replicated/state/fencing-operation.ts';
-import { isFit, isUnfit, isUnfitForAny, unfitSeq } from '../../replicated/state/fitness.ts';
+import { isFit, isUnfit, isUnfitForAny } from '../../replicated/state/fitness.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
 import { curedByFencing, type ObstructionView, obstructionsBy } from './obstructions.ts';
 import type { FencingNeed } from './targets.ts';
@@ -149,7 +149,7 @@ function unfitNeed(view: ObstructionView, node: NodeRecord, tested: TestedSucces
   const obstructions = obstructionsBy(view, node);
   const expected = curedByFencing(view, node, obstructions, successorsOf(state, target));
   const cured = expected && curedByFencing(view, node, obstructions, tested(target, GRACE_MS, expected.unlaunchable()));
-  return cured ? { target, reason: cured.reason, causeSeq: unfitSeq(state, target) } : null;
+  return cured ? { target, reason: cured.reason, ground: 'unfit' } : null;
 }
 
 /** A stop times out on a hung disk before either node has noticed the hang, so that fencing waits for the tests too. */

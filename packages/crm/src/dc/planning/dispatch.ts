@@ -70,8 +70,7 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
   if (parts.every((part) => part.length === 0) && !notificationsChanged) return null;
   const announce = announcement(input, operations);
   // If another event triggered this plan, that event is a better cause to show than the attribute changes.
-  const isTriggered =
-    state.transition.triggerSeq !== null && state.transition.triggerSeq !== state.transition.announcedTriggerSeq;
+  const isTriggered = state.transition.triggers !== state.transition.announcedTriggers;
   return { ...dispatch, announce, because: announce === null || isTriggered ? null : input.attributeChanges };
 }
 
@@ -80,8 +79,8 @@ function announcement(
   { state, plan, configuration, attributeChanges }: DispatchInput,
   operations: readonly DispatchedOperation[],
 ): PlanAnnouncement | null {
-  const { triggerSeq, announcedTriggerSeq } = state.transition;
-  const isNew = attributeChanges !== null || announcedTriggerSeq === null || announcedTriggerSeq !== triggerSeq;
+  const { triggers, announcedTriggers } = state.transition;
+  const isNew = attributeChanges !== null || triggers === 0 || announcedTriggers !== triggers;
   const changes = operations.some(({ kind }) => kind !== 'probe' && kind !== 'monitor');
   if (!isNew || !changes) return null;
   return announcementOf(plan, configuration);

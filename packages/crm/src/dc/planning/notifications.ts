@@ -150,13 +150,13 @@ function advanceRound(part: CloneWork, known: NotificationProgress, round: Round
 
 function beginNext(part: CloneWork, known: NotificationProgress | null): CloneStep {
   const { state, configuration, plan, clone, names, wanted, recipients } = part;
-  const { triggerSeq } = state.transition;
-  const before = known?.triggerSeq === triggerSeq ? known : null;
+  const { triggers } = state.transition;
+  const before = known?.triggers === triggers ? known : null;
   const late = dueNotifications(part);
   if (late[0]) {
     const round: Round = { operation: late[0].operation, phase: 'after', instances: [] };
     const lists = before?.lists ?? listsOf(configuration, clone, plan);
-    return { notice: { clone: clone.id, triggerSeq, lists, round }, toSend: late, begun: [] };
+    return { notice: { clone: clone.id, triggers, lists, round }, toSend: late, begun: [] };
   }
   const fencedAs = (kind: 'demote' | 'stop'): InstanceKey[] =>
     recipients.length === 0 ? [] : instancesWhere(state, names, (each) => each.fencingNotifications.includes(kind));
@@ -168,11 +168,11 @@ function beginNext(part: CloneWork, known: NotificationProgress | null): CloneSt
   const now = listsOf(configuration, clone, plan);
   const lists = before ? continueLists(before.lists, now) : now;
   if (fenced.length > 0 || operation === undefined) {
-    const notice = { clone: clone.id, triggerSeq, lists: { ...lists, [implied]: [...lists[implied], ...fenced] } };
+    const notice = { clone: clone.id, triggers, lists: { ...lists, [implied]: [...lists[implied], ...fenced] } };
     const round: Round = { operation: implied, phase: 'after', instances: fenced };
     return { notice: { ...notice, round }, toSend: notifyAll(part, 'post', implied, notice.lists), begun: [] };
   }
-  const notice = { clone: clone.id, triggerSeq, lists };
+  const notice = { clone: clone.id, triggers, lists };
   const actions = wanted.filter(({ kind }) => kind === operation);
   if (recipients.length === 0) return carryOut(notice, operation, actions);
   const round: Round = { operation, phase: 'before', instances: placesOfActions(actions) };

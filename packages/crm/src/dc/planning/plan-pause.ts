@@ -15,14 +15,14 @@ const PAUSE_MAX_MS = 100;
 const isStartOrStop = ({ kind }: DispatchedOperation): boolean => kind === 'start' || kind === 'stop';
 
 export class PlanPause {
-  #pause: { readonly operationIds: readonly string[]; readonly triggerSeq: number | null } | null = null;
+  #pause: { readonly operationIds: readonly string[]; readonly triggers: number } | null = null;
 
   /** Begins a pause if the dispatch starts or stops a resource. */
   begin(state: ClusterState, { operations }: Dispatch, effects: Effects): void {
     if (!operations.some(isStartOrStop)) return;
     const awaited = [...operationsInFlight(state), ...operations].filter(({ kind }) => kind !== 'monitor');
-    const { triggerSeq } = state.transition;
-    this.#pause = { operationIds: awaited.map(({ operationId }) => operationId), triggerSeq };
+    const { triggers } = state.transition;
+    this.#pause = { operationIds: awaited.map(({ operationId }) => operationId), triggers };
     effects.timers.push({ type: 'arm', id: TIMER, delayMs: PAUSE_MAX_MS });
   }
 
@@ -33,9 +33,9 @@ export class PlanPause {
   /** Whether a due plan has to wait. The pause ends with a result, with a new trigger such as a failure, or with its timer. */
   holdsPlan(state: ClusterState, effects: Effects): boolean {
     if (this.#pause === null) return false;
-    const { operationIds, triggerSeq } = this.#pause;
+    const { operationIds, triggers } = this.#pause;
     const inFlight = new Set(operationsInFlight(state).map(({ operationId }) => operationId));
-    if (triggerSeq === state.transition.triggerSeq && operationIds.every((id) => inFlight.has(id))) return true;
+    if (triggers === state.transition.triggers && operationIds.every((id) => inFlight.has(id))) return true;
     this.end(effects);
     return false;
   }

@@ -5,16 +5,19 @@
  * claims. So an attempt cannot override any of them. All services share the trials, because one fault can stop hundreds.
  */
 
-import { type PlacedPrimitive, primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
+import { type PlacedPrimitive, primitiveOf, topLevelOf, withoutNumber } from '@nyx/config';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
-import { assessResources, type ServiceView } from '../../health/services.ts';
+import type { PartitionRole } from '../../replicated/agreement/primary-component.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
 import { isHardError } from '../../replicated/rules/waivers.ts';
-import { onlineNames } from '../../replicated/state/cluster-state.ts';
+import { type ConfiguredState, onlineNames } from '../../replicated/state/cluster-state.ts';
 import type { Instance, InstanceKey } from '../../replicated/state/instance.ts';
 import { makesRun } from '../../replicated/state/instance-queries.ts';
+import { workingResources } from './working-resources.ts';
 
-export interface TrialView extends ServiceView {
+export interface TrialView extends ConfiguredState {
+  readonly epochMs: number;
+  readonly partitionRole: PartitionRole;
   readonly model: ClusterModel;
   /** The plan for `model`. */
   readonly plan: Schedule;
@@ -53,7 +56,7 @@ export function chooseAttempts<Service extends StrandedService>(
   services: readonly Service[],
 ): readonly Attempt<Service>[] {
   if (services.length === 0) return [];
-  const trial = { ...view, working: workingResources(view) };
+  const trial = { ...view, working: workingResources(view, view.model) };
   const possible = onlineNames(view.state).flatMap((node) =>
     usefulAttempts(
       trial,
@@ -98,17 +101,6 @@ const lastFailure = ({ instances }: Attempt<StrandedService>): number =>
       .flatMap(({ failures, history }) => [...failures.map(({ latest }) => latest), ...history.filter(isHardError)])
       .map(({ callId }) => callId),
   );
-
-/** Returns the top-level resources of the services that clients may be using. */
-function workingResources(view: TrialView): ReadonlySet<string> {
-  const assessments = assessResources(view, view.model);
-  return new Set(
-    serviceLayout(view.configuration).services.flatMap(({ id, parts }) => {
-      const health = assessments.get(id)?.health.is;
-      return health === 'down' || health === 'stopped' ? [] : parts;
-    }),
-  );
-}
 
 type Trial = TrialView & { readonly working: ReadonlySet<string> };
 

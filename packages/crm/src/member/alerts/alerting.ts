@@ -9,9 +9,10 @@ import type { AlertPayload } from '@nyx/agents/contract';
 import type { ClusterConfiguration } from '@nyx/config';
 import { joinClauses, listed, t } from '@nyx/foundation';
 import type { Effects } from '../../effects.ts';
-import { eventOf } from '../../replicated/apply/alert-selection.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { Replica } from '../../replicated/replica.ts';
+import { eventOf } from '../../replicated/reporting/alert-selection.ts';
+import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { ALERT_MAX_AGE_MS, type AlertKey, hasAlert, type PendingAlert } from '../../replicated/state/incidents.ts';
 import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
@@ -56,7 +57,7 @@ export class Alerting {
     if (effects.alerts !== null) this.#handedOver = null;
     if (!inSync) return;
     if (this.#reportedInEpoch !== epoch) this.#reportDeliveries(state, epoch, effects);
-    const pending = isSender(state, this.#self, isDc) ? state.alerting.pendingAlerts : NOTHING;
+    const pending = isSender(state, this.#self, isDc) ? reportingOf(state).pendingAlerts : NOTHING;
     if (pending === this.#handedOver || configuration === null) return;
     this.#handedOver = pending;
     effects.alerts = pending
@@ -70,7 +71,8 @@ export class Alerting {
   /**
    * Reports the deliveries again in each epoch, because the previous epoch may have ended before the report arrived.
    */
-  #reportDeliveries({ alerting: { pendingAlerts } }: ClusterState, epoch: string, effects: Effects): void {
+  #reportDeliveries(state: ClusterState, epoch: string, effects: Effects): void {
+    const { pendingAlerts } = reportingOf(state);
     this.#delivered = this.#delivered.filter((each) => hasAlert(pendingAlerts, each));
     this.#reportedInEpoch = epoch;
     if (this.#delivered.length === 0) return;
@@ -85,7 +87,7 @@ export function alertPayloadOf(
   { cluster }: ClusterConfiguration,
   { seq }: Pick<PendingAlert, 'seq'>,
 ): AlertPayload | null {
-  const { journal } = state;
+  const { journal } = reportingOf(state);
   const index = journal.findLastIndex((entry) => entry.seq === seq);
   const entry = journal[index];
   if (!entry) return null;

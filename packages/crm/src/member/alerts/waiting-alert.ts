@@ -8,10 +8,11 @@ import { placedPrimitives, topLevelOf } from '@nyx/config';
 import { joinSentences, listed, t } from '@nyx/foundation';
 import type { AlertEffect, Effects } from '../../effects.ts';
 import type { Replica } from '../../replicated/replica.ts';
+import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { alertedElsewhere } from '../../replicated/state/incidents.ts';
-import { isoTime } from '../../replicated/state/journal.ts';
 import { isKeptStopped } from '../../replicated/state/overrides.ts';
 import { usesWitness } from '../../replicated/state/witness-terms.ts';
+import { isoTime } from '../../replicated/state/writer.ts';
 
 const TIMER = 'alerts/waiting';
 /** After a power failure, the boot times of the hosts can differ by more than half a minute. */
@@ -42,7 +43,7 @@ export class WaitingAlert {
     const services = [...new Set(wanted.map(topLevelOf))];
     if (!replica.isLowestMember || services.length === 0 || absent.length === 0) return;
     // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
-    const known = new Map(state.alerting.incidents.map((incident) => [incident.subject, incident]));
+    const known = new Map(reportingOf(state).incidents.map((incident) => [incident.subject, incident]));
     for (const subject of services) {
       const open = known.get(subject)?.endedMs === null ? known.get(subject) : undefined;
       known.set(subject, {
@@ -52,7 +53,7 @@ export class WaitingAlert {
         isAlertedOutsidePrimary: true,
       });
     }
-    state.alerting.incidents = [...known.values()];
+    reportingOf(state).incidents = [...known.values()];
     const [here, away] = [listed(present), listed(absent)];
     const wait = present.length === 1 ? t`${here} is waiting for ${away}.` : t`${here} are waiting for ${away}.`;
     const text = joinSentences([
@@ -74,7 +75,7 @@ export class WaitingAlert {
             cluster: configuration.cluster,
             kind: 'service',
             event: 'service-down',
-            seq: state.lastSeq + 1,
+            seq: reportingOf(state).lastSeq + 1,
             at: isoTime(epochMs),
             text,
             node: null,

@@ -7,7 +7,9 @@
 
 import type { Effects, ManagerCoreOptions } from '../../effects.ts';
 import type { Replica } from '../../replicated/replica.ts';
-import { type ClusterState, isNodeOnline, JOURNAL_MAX } from '../../replicated/state/cluster-state.ts';
+import { recordEarlierEvents } from '../../replicated/reporting/record.ts';
+import { type ClusterState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
+import { withLatestEvents } from '../../replicated/state/reporting-data.ts';
 import type { LocalWorkHandler } from '../local-work-handler.ts';
 import type { RingWatch } from '../ring-watch.ts';
 import { type CheckpointNote, EMPTY_NOTE, readNote } from './checkpoint-note.ts';
@@ -101,8 +103,8 @@ export class Checkpoint {
   #readCopy(text: string): ClusterState | null {
     try {
       const copy = this.#options.environment.readSnapshot(text);
-      const older = this.#replica.state.journal.filter(({ seq }) => seq < (copy.journal[0]?.seq ?? 0));
-      return { ...copy, journal: [...older, ...copy.journal].slice(-JOURNAL_MAX) };
+      recordEarlierEvents(copy, this.#replica.state);
+      return copy;
     } catch {
       return null;
     }
@@ -169,7 +171,7 @@ export class Checkpoint {
     const isCurrent =
       copied?.state === state && copied.agentAttributes === agentAttributes && copied.fencing === fencing;
     if (isCurrent && !effects.writes.some(({ type }) => type === 'state')) return;
-    const text = JSON.stringify({ ...state, journal: state.journal.slice(-COPIED_EVENTS) });
+    const text = JSON.stringify(withLatestEvents(state, COPIED_EVENTS));
     this.#copied = { state, agentAttributes, fencing };
     effects.checkpoint.push({ file: 'state', text });
   }

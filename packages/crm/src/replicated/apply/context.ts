@@ -14,8 +14,9 @@ import type { Fencing } from '../messages/fencing-messages.ts';
 import type { AttributeChange, Dispatch, MessageBody, MessageOf, Snapshot } from '../messages/messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { OperationInFlight } from '../state/instance.ts';
-import type { Writer } from '../state/journal.ts';
 import type { Digest } from '../state/lineage.ts';
+import type { SealedReporting } from '../state/reporting-data.ts';
+import type { Writer } from '../state/writer.ts';
 
 /** Pure functions that are injected into the core. */
 export interface Environment {
@@ -29,6 +30,8 @@ export interface Environment {
   readonly readDocument: (document: string, origin: string) => DocumentReading;
   /** Parses and validates a snapshot. Throws if the text is not a state. */
   readonly readSnapshot: (text: string) => ClusterState;
+  /** Parses a reporting part. Its malformed fields start empty. Throws if the text is not JSON. */
+  readonly readReporting: (text: string) => SealedReporting;
   /** The scheduler. */
   readonly schedule: (model: ClusterModel) => Schedule;
 }
@@ -54,7 +57,7 @@ export type RequestOutcome =
       /** Whether the request, once acknowledged, must survive a crash of all members. */
       readonly durable: boolean;
       readonly details?: Pick<Acceptance, 'interruptsServices'>;
-      then(seq: number): void;
+      then(): void;
     }
   | Refusal;
 

@@ -46,7 +46,8 @@ export const Fencing = Type.Object({
   agentMs: Type.Number({ minimum: 0 }),
   /** With `succeeded`: the duration of the `off` alone, or `null` if the host may have had no power to cut. */
   offMs: Nullable(Type.Number({ minimum: 0 })),
-  causeSeq: Nullable(Count),
+  /** With `wanted`: whether an operator, the target's loss, its unfitness or a plan calls for the fencing. */
+  ground: Nullable(OneOf('request', 'loss', 'unfit', 'plan')),
   /**
    * With `started` in a fence race: the order is sent only if the device has answered a query by this time. It is
    * on the sender's monotonic clock. The sender is the only member then, so it runs the agent itself.
@@ -76,7 +77,7 @@ export const fencingStep = (fields: Pick<Fencing, 'epoch' | 'step' | 'target'> &
   durationMs: 0,
   agentMs: 0,
   offMs: null,
-  causeSeq: null,
+  ground: null,
   orderByMs: null,
   isRevocable: false,
   mayTakeEffect: false,

@@ -258,8 +258,8 @@ export const NotDurable = Type.Object({ type: Type.Literal('not-durable'), comma
 /** The progress of a clone's notifications; see `dc/planning/notifications.ts`. */
 export const NotificationProgress = Type.Object({
   clone: Name,
-  /** The event log entry that triggered the work. The lists are rebuilt when the trigger changes. */
-  triggerSeq: Nullable(Count),
+  /** The transition's `triggers` when the lists were built. They are rebuilt after a new trigger. */
+  triggers: Count,
   lists: InstanceLists,
   round: Nullable(
     Type.Object({
@@ -496,13 +496,20 @@ const Dampened = Type.Object({ type: Type.Literal('dampened'), epoch: Epoch, nam
 /** The sender has saved a diverged configuration history to a file. */
 export const Diverged = Type.Object({ type: Type.Literal('diverged'), versions: Phrase, file: Type.String() });
 
-/** The digest of the DC's replica after `position` messages of the epoch. */
+/** The digests of the DC's safety data and of its reporting part, after `position` messages of the epoch. */
 const DigestMessage = Type.Object({
   type: Type.Literal('digest'),
   epoch: Epoch,
   position: Count,
   digest: Type.String(),
+  reportingDigest: Type.String(),
 });
+
+/** The sender's reporting part differs from the DC's, and has used the event numbers up to `lastSeq`. */
+const ReportingDiffers = Type.Object({ type: Type.Literal('reporting-differs'), epoch: Epoch, lastSeq: Count });
+
+/** One piece of the DC's reporting part, as it was after `position` messages of the epoch. */
+const ReportingCopy = Type.Object({ ...Snapshot.properties, type: Type.Literal('reporting-copy'), position: Count });
 
 /** The sender cannot trust its replica. Sent once in each epoch. */
 const FaultMessage = Type.Object({
@@ -522,6 +529,8 @@ export const MESSAGE_SCHEMAS = {
   recorded: Recorded,
   continue: ContinueMessage,
   digest: DigestMessage,
+  'reporting-differs': ReportingDiffers,
+  'reporting-copy': ReportingCopy,
   fault: FaultMessage,
   resync: ResyncMessage,
   overdue: Overdue,
@@ -561,7 +570,7 @@ export type MessageType = keyof typeof MESSAGE_SCHEMAS;
 export type MessageBody = { [Kind in MessageType]: Static<(typeof MESSAGE_SCHEMAS)[Kind]> }[MessageType];
 export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonly type: Kind }>;
 
-const NOTES = ['holder-seen', 'contact', 'fitness-query', 'fitness-reply'] as const;
+const NOTES = ['holder-seen', 'contact', 'fitness-query', 'fitness-reply', 'reporting-copy'] as const;
 
 /** A message from member to member that no replica records. */
 export type Note = MessageOf<(typeof NOTES)[number]>;

@@ -7,7 +7,7 @@ import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import type { ClusterModel, ResourceActivity } from '@nyx/scheduler';
 import { resourceActivity } from '@nyx/scheduler/replay';
 import type { ClusterState } from '../state/cluster-state.ts';
-import type { WallClock } from '../state/journal.ts';
+import type { WallClock } from '../state/writer.ts';
 import { withoutDrainingNodes } from './draining.ts';
 import { wholeModel } from './whole-model.ts';
 

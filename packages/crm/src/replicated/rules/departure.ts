@@ -1,6 +1,6 @@
 /** Decides what a node that is shutting down still does about the fencing of other nodes. */
 
-import { isLeaving } from '../machines/node-machine.ts';
+import { isLeaving, isOnline } from '../machines/node-machine.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { fencingOperations } from '../state/fencing-operation.ts';
 import { mayRunOn } from '../state/instance-queries.ts';
@@ -21,3 +21,5 @@ export const owesPowerOn = (partition: Partition, node: string): boolean =>
     const isRebooting = phase === 'powered-off' || (phase === 'running' && action === 'reboot');
     return isRebooting && target !== node && may(partition, 'fence');
   });
+
+export const areAllMembersLeaving = ({ nodes }: ClusterState): boolean => nodes.filter(isOnline).every(isLeaving);

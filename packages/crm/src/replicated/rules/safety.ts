@@ -126,7 +126,7 @@ export function isExclusive(
   return elsewhere.length < maxNodesFor(configuration, activation);
 }
 
-/** The checks above, for an operation that begins without passing `dc/cycle.ts`, such as the end of a live migration. */
+/** The checks above, for an operation that begins without passing `dc/gates.ts`, such as the end of a live migration. */
 export const maySafelyBegin = (partition: Partition, action: CheckedAction): boolean =>
   !isWithheld(partition.state, action) && startDenialOf(partition, action) === null && isExclusive(partition, action);
 

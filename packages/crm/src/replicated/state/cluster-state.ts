@@ -1,5 +1,5 @@
 /**
- * The replicated state, which is identical on every caught-up member.
+ * The replicated state. Its safety data, which is all but `reporting`, is identical on every caught-up member.
  *
  * It changes only when the functions in `replica/` apply a message or a group change in the agreed order. So equal
  * histories give equal states, and any member can become the DC immediately. It is plain data, which is sent as a
@@ -10,7 +10,6 @@ import type { ClusterConfiguration } from '@nyx/config';
 import { Grants, NO_GRANTS, Override, UserCredentials } from '@nyx/contract';
 import { indexBy } from '@nyx/foundation';
 import Type, { type Static } from 'typebox';
-import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { CommandSummary } from '../../reporting/command-events.ts';
 import { Phrase } from '../../reporting/phrases.ts';
 import { RecordedGap } from '../../reporting/service-events.ts';
@@ -31,7 +30,7 @@ import { AccessRecord } from '../machines/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
 import { AccessHistory } from '../messages/access-summary.ts';
 import { Described, ReplicatedCopy } from '../messages/agent-messages.ts';
-import { ConfirmedFinding, PROBE_RESULTS, ProblemList, Successor } from '../messages/alert-messages.ts';
+import { PROBE_RESULTS, Successor } from '../messages/alert-messages.ts';
 import {
   BlockedResource,
   BootstrapRecord,
@@ -42,9 +41,11 @@ import {
 import { AgentAttribute } from './agent-attributes.ts';
 import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
-import { PendingAlert, ServiceIncident, StoredAcknowledgment } from './incidents.ts';
+import { StoredAcknowledgment } from './incidents.ts';
 import { Instance } from './instance.ts';
 import { Removal } from './removal.ts';
+import type { SealedReporting } from './reporting-data.ts';
+import { EVENT, emptyReporting, sealed } from './reporting-data.ts';
 import { Retry } from './retries.ts';
 import { Arbitration } from './witness-terms.ts';
 
@@ -73,22 +74,6 @@ export const AttributesByNode = Table(
   }),
 );
 export type AttributesByNode = Static<typeof AttributesByNode>;
-
-/** Kinds, codes and parameters are not checked against the catalog, because a newer release may have written them. */
-const EVENT = { code: Text, parameters: Table(Type.Unknown()) };
-const Entry = Informational(
-  Type.Object({
-    ...EVENT,
-    seq: Num,
-    at: Text,
-    by: Text,
-    kind: Text,
-    node: TextOrNull,
-    resource: TextOrNull,
-    cause: NumOrNull,
-    data: Table(Type.Unknown()),
-  }),
-);
 
 /** A change that waits until every present member has it on disk. */
 export const Proposal = ReadonlyFields({
@@ -131,8 +116,8 @@ export const NodeRecord = Type.Object({
   incarnation: NumOrNull,
   /** The order in which the node caught up. The node with the lowest rank is the DC. 0 while it is not caught up. */
   memberSince: Num,
-  /** The event log entry for the last change of `condition`. */
-  conditionSeq: NumOrNull,
+  /** It has entered an absent `condition`, which has yet to trigger a plan. */
+  isNewlyAbsent: Flag,
   /** Why the node cannot write its state, and why it cannot launch agents, as it reported. See `fitness.ts`. */
   diskError: TextOrNull,
   launchError: TextOrNull,
@@ -225,7 +210,6 @@ const MoveRequest = ReadonlyFields({
   /** The target node, or null for any node except `from`. */
   to: TextOrNull,
   from: Text,
-  seq: Num,
 });
 
 /** A restart in its first phase, in which the resource is stopped. */
@@ -235,12 +219,11 @@ export const RestartRequest = ReadonlyFields({
   top: Text,
   /** The node to start it on again, or null for any node. */
   from: TextOrNull,
-  seq: Num,
 });
 export type RestartRequest = Static<typeof RestartRequest>;
 
 /** A diverged configuration history that was detected and saved. */
-const DivergenceRecord = Informational(ReadonlyFields({ node: Text, versions: Phrase, file: Text, seq: Num }));
+const DivergenceRecord = Informational(ReadonlyFields({ node: Text, versions: Phrase, file: Text }));
 
 /** The versioned state. It changes when a proposal is committed (`lineage.ts`), and when revocations are merged. */
 export const CommittedState = Type.Object({
@@ -280,51 +263,20 @@ const PrimaryRecord = Type.Object({
 
 /** The work in progress. All of it ends together, when the cluster settles or all managers restart. */
 const Transition = Type.Object({
-  /** The event log entry that triggered the current work. */
-  triggerSeq: NumOrNull,
-  /** The trigger of the transition that was announced last. */
-  announcedTriggerSeq: NumOrNull,
-  /** The event log entry of the last announced plan, while its work is in progress. */
-  transitionSeq: NumOrNull,
-  /** The top-level resources that are being started, stopped or moved, with the event that caused that. See `causes.ts`. */
-  changes: Informational(Type.Array(ReadonlyFields({ service: Text, causeSeq: NumOrNull, wasRunning: Flag }))),
+  /** How many faults and commands have called for new work. See {@link unsettle}. */
+  triggers: Num,
+  /** The value of `triggers` when a plan was last announced. */
+  announcedTriggers: Num,
   /** The progress of clone notifications. */
   notifications: Type.Array(NotificationProgress),
   moves: Type.Array(MoveRequest),
   restarts: ReadonlyList(RestartRequest),
   /** Where resources have stopped. Each keeps its stickiness until it or its group starts elsewhere, or the cluster settles. */
   stopped: ReadonlyList(ReadonlyFields({ resource: Text, node: Text })),
-  /**
-   * The resources that were recorded as running when all members restarted from disk. If one is stopped now, the stop
-   * was unplanned.
-   */
-  ranBefore: ReadonlyList(Text),
-  /** The primitives that were added to the configuration, unless they replace members of their group. For the status. */
-  added: ReadonlyList(Text),
   /** Only a retry has caused the work. Its routine events are not logged, or they would displace all others. */
   isAttempt: Flag,
 });
 type Transition = Static<typeof Transition>;
-
-/** The incidents and alerts, which a new DC continues with. Plans ignore them. */
-const AlertingState = Informational(
-  Type.Object({
-    /** The current outages, and the problems for which alerts have been or will be sent; see `alerts/`. */
-    incidents: ReadonlyList(ServiceIncident),
-    /** The problems that each node has last reported. They count only while it is online. */
-    nodeProblems: ReadonlyList(ReadonlyFields({ node: Text, problems: ProblemList })),
-    probeFindings: ReadonlyList(ConfirmedFinding),
-    /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
-    takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
-    /** Computed with the gaps, for more than two nodes. */
-    successors: ReadonlyList(Successor),
-    acknowledgments: ReadonlyList(StoredAcknowledgment),
-    /** The alerts that are still to be delivered, in event log order. */
-    pendingAlerts: ReadonlyList(PendingAlert),
-    /** The last event log entry that has been checked for alerts. */
-    alertedSeq: Num,
-  }),
-);
 
 export const ClusterState = Type.Object({
   /** Increases with each applied message. Members that have stayed together have the same revision. */
@@ -338,7 +290,6 @@ export const ClusterState = Type.Object({
   primary: PrimaryRecord,
   arbitration: Type.Optional(Arbitration),
   transition: Transition,
-  alerting: AlertingState,
   /** The latest results of each node's client probes. Decisions about unfit nodes read them. */
   probes: ReadonlyList(ReadonlyFields({ node: Text, ...PROBE_RESULTS })),
   /** The attributes that agents have written. Each change replaces the whole array. */
@@ -370,33 +321,27 @@ export const ClusterState = Type.Object({
   settled: Flag,
   /** The resources that were blocked when the cluster last settled, with the reasons. */
   blocked: Type.Array(BlockedResource),
-  lastFailoverTest: Informational(
-    Nullable(
-      ReadonlyFields({ node: Text, at: Text, downtimeMs: NumOrNull, rejoined: Flag, failure: Type.Optional(Phrase) }),
-    ),
-  ),
+  /** The nodes whose loss would leave a resource with no node to run on, as the DC last found. `null` until then. */
+  takeoverGaps: Informational(Nullable(ReadonlyList(RecordedGap))),
+  /** Computed with the gaps, for more than two nodes. */
+  successors: Informational(ReadonlyList(Successor)),
+  acknowledgments: Informational(ReadonlyList(StoredAcknowledgment)),
   dc: TextOrNull,
-  journal: Type.Array(Type.Unsafe<StoredEntry>(Entry)),
-  lastSeq: Num,
+  /** Everything above is safety data. This part is not, and is validated separately. */
+  reporting: Informational(Type.Unsafe<SealedReporting>(Type.Unknown())),
 });
 export type ClusterState = Static<typeof ClusterState>;
 
 export const LINEAGE_MAX = 256;
-/** A failover logs four events for each resource. Its cause must outlast them, also in the largest permitted cluster. */
-export const JOURNAL_MAX = 5000;
 
 /** The transition of a cluster that has no work in progress. */
 export const noTransition = (): Transition => ({
-  triggerSeq: null,
-  announcedTriggerSeq: null,
-  transitionSeq: null,
-  changes: [],
+  triggers: 0,
+  announcedTriggers: 0,
   notifications: [],
   moves: [],
   restarts: [],
   stopped: [],
-  ranBefore: [],
-  added: [],
   isAttempt: false,
 });
 
@@ -425,16 +370,6 @@ export function emptyState(): ClusterState {
       survivorOnDisk: null,
     },
     transition: noTransition(),
-    alerting: {
-      incidents: [],
-      nodeProblems: [],
-      probeFindings: [],
-      takeoverGaps: null,
-      successors: [],
-      acknowledgments: [],
-      pendingAlerts: [],
-      alertedSeq: 0,
-    },
     probes: [],
     agentAttributes: [],
     proposals: [],
@@ -452,11 +387,19 @@ export function emptyState(): ClusterState {
     agents: {},
     settled: false,
     blocked: [],
-    lastFailoverTest: null,
+    takeoverGaps: null,
+    successors: [],
+    acknowledgments: [],
     dc: null,
-    journal: [],
-    lastSeq: 0,
+    reporting: sealed(emptyReporting()),
   };
+}
+
+/** Notes a fault or a command that calls for new work, so that the cluster is not settled until that work has ended. */
+export function unsettle(state: ClusterState): void {
+  state.transition.triggers += 1;
+  state.transition.isAttempt = false;
+  state.settled = false;
 }
 
 /** A revision counter that increases only with changes that can affect a plan. */

@@ -3,8 +3,8 @@
 import { judgeResult, resultWords } from '@nyx/scheduler/replay';
 import { type ClusterState, isNodeOnline } from './cluster-state.ts';
 import { clearFailures, findInstance, type Instance, type InstanceKey, sendEvent } from './instance.ts';
-import { isoTime } from './journal.ts';
 import { forgetRetries } from './retries.ts';
+import { isoTime } from './writer.ts';
 
 /** The latest failure of one operation and interval of an instance. */
 export interface ListedFailure extends InstanceKey {

@@ -57,12 +57,10 @@ export const FencingOperation = Type.Object({
   replacesPowerOn: Flag,
   /** Its target was an unfit member, and no operator had requested it. */
   isOfUnfitNode: Flag,
-  causeSeq: Type.Readonly(NumOrNull),
   /** When the operation began, by the DC's wall clock. */
   sinceMs: Type.Readonly(Num),
   delayMs: Num,
   lastError: Nullable(Phrase),
-  startedSeq: NumOrNull,
   /** The first devices of the levels that the current round of attempts has used. */
   triedDevices: ReadonlyList(Text),
   /** For each device that has responded too late for this node's turn, how long it took. */
@@ -72,7 +70,6 @@ export const FencingOperation = Type.Object({
 export type FencingOperation = Static<typeof FencingOperation>;
 
 export const RequestedFencing = ReadonlyFields({
-  seq: Num,
   reason: Phrase,
   /** This is a failover test: the node is powered on again once other nodes may take over. */
   isFailoverTest: Flag,

@@ -7,7 +7,6 @@ import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isOnline } from '../machines/node-machine.ts';
 import { type ClusterState, findNode, type NodeRecord } from './cluster-state.ts';
 import { type Instance, instancesOn } from './instance.ts';
-import { entriesOfKind } from './journal.ts';
 
 export type Fitness = Pick<NodeRecord, 'name' | 'diskError' | 'launchError'>;
 
@@ -39,12 +38,3 @@ export const hasExitedUnmonitored = (state: ClusterState, instance: Instance | u
   instance !== undefined &&
   findNode(state, instance.node)?.exitedResources.includes(instance.resource) === true &&
   isUnlaunchable(state, instance);
-
-/** The event with which the node last became unfit, or else the last failure to launch an agent there. */
-export function unfitSeq(state: ClusterState, node: string): number | null {
-  const kind = isUnfit(findNode(state, node)) ? 'node-unfit' : 'launch-failed';
-  return (
-    entriesOfKind(state, kind).findLast((entry) => entry.node === node && entry.code !== 'unfit-fencing-decided')
-      ?.seq ?? null
-  );
-}

@@ -7,7 +7,7 @@
 import { indexBy } from '@nyx/foundation';
 import type { Static } from 'typebox';
 import type { OutagePeriod } from '../../reporting/service-events.ts';
-import { Count, Flag, Num, ReadonlyFields, Text } from '../../schema-parts.ts';
+import { Flag, Num, ReadonlyFields, Text } from '../../schema-parts.ts';
 import { INCIDENT } from '../messages/alert-messages.ts';
 
 /** The subject of an outage is the id of a top-level resource. That of a problem contains a space, which no id does. */
@@ -92,8 +92,6 @@ export const StoredAcknowledgment = ReadonlyFields({
   by: Text,
   reason: Text,
   at: Text,
-  /** The latest event at that time. */
-  seq: Count,
 });
 export type StoredAcknowledgment = Static<typeof StoredAcknowledgment>;
 

@@ -28,8 +28,8 @@ export interface InstanceKey {
   readonly node: string;
 }
 
-/** An operation that was dispatched and has no result yet. `startedSeq` is its `operation-started` event, or that of its retry. */
-export const OperationInFlight = ReadonlyFields({ ...Operation.properties, startedSeq: Num });
+/** An operation that was dispatched and has no result yet. */
+export const OperationInFlight = ReadonlyFields(Operation.properties);
 export type OperationInFlight = Static<typeof OperationInFlight>;
 
 /** The scheduler's `OperationRecord`. */

@@ -2,7 +2,7 @@
  * The invariants of the replicated state. A replica checks them after each message, and when it adopts a snapshot or
  * the stored state. A violation is a bug in Nyx; `replicated/integrity.ts` describes the response.
  *
- * They run hundreds of times during a takeover, so each must be cheap: no scheduling, parsing or pass over the journal.
+ * They run hundreds of times during a takeover, so each must be cheap: no scheduling and no parsing.
  */
 
 import { changesResource } from '@nyx/scheduler/replay';
@@ -31,8 +31,6 @@ const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
     (version === null) === (bootstrap === null),
   'pending changes are in the order of their revisions': ({ proposals, revision }) =>
     proposals.every((proposal, index) => proposal.revision <= (proposals[index + 1]?.revision ?? revision)),
-  'no event has a number above the last one': ({ journal, lastSeq, alerting }) =>
-    (journal.at(-1)?.seq ?? 0) <= lastSeq && alerting.alertedSeq <= lastSeq,
 };
 
 const ENTRIES = Object.entries(INVARIANTS);

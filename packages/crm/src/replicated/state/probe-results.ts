@@ -12,3 +12,6 @@ export function probeResultOf(state: ClusterState, service: string): 'answered' 
 /** Whether an online node has had no response for longer than the service needs after a start. */
 export const isLongSilent = (state: ClusterState, service: string): boolean =>
   state.probes.some(({ node, longSilent }) => longSilent.includes(service) && isNodeOnline(state, node));
+
+/** A running service that has not answered for this long is down. It needs a moment to answer after its start. */
+export const LONG_SILENCE_MS = 5000;

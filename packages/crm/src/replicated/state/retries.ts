@@ -3,14 +3,12 @@
 import { withoutNumber } from '@nyx/config';
 import { memoized } from '@nyx/foundation';
 import type { Static } from 'typebox';
-import { Flag, Num, ReadonlyFields } from '../../schema-parts.ts';
+import { Flag, ReadonlyFields } from '../../schema-parts.ts';
 import { RETRY_PROGRESS } from '../messages/retry-messages.ts';
 import { type Instance, instancesOn } from './instance.ts';
 
 export const Retry = ReadonlyFields({
   ...RETRY_PROGRESS,
-  /** The `retries-began` event, which is the cause of every attempt. */
-  seq: Num,
   /** A node has been fenced over a failed stop since the first attempt. */
   hasFenced: Flag,
 });

@@ -6,7 +6,7 @@ import type { Digest } from './lineage.ts';
 const PROSE_FIELDS: ReadonlySet<string> = new Set(['reason', 'exitReason', 'lastError', 'distrustReason', 'failure']);
 
 /** JSON with sorted keys, because the order of keys may also differ between releases. */
-function canonicalText(value: unknown): string {
+export function canonicalText(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null);
   if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
   const fields: string[] = [];
@@ -20,10 +20,10 @@ function canonicalText(value: unknown): string {
 }
 
 /**
- * Returns all fields that decisions depend on, as JSON that is the same on all members. The event log and the earlier
- * configurations are large, and are represented by `lastSeq` and `lineage`.
+ * Returns all fields that decisions depend on, as JSON that is the same on all members. The earlier configurations are
+ * large, and are represented by `lineage`.
  */
 export const safetyData = (state: ClusterState): string =>
-  canonicalText({ ...state, journal: [], committed: { ...state.committed, earlierRevisions: [] } });
+  canonicalText({ ...state, reporting: undefined, committed: { ...state.committed, earlierRevisions: [] } });
 
 export const stateDigest = (state: ClusterState, digest: Digest): string => digest(safetyData(state));

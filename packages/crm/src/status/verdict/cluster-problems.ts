@@ -146,7 +146,7 @@ function managerProblem(facts: HealthFacts, name: string): Pick<ProblemDraft, 's
 }
 
 function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
-  const { status, absenceOf, standbyEndOf, conditionOf } = facts;
+  const { status, absenceOf, conditionOf } = facts;
   const { name, state, pending } = node;
   const about = { kind: 'node', identity: [state, absenceOf(name)], nodes: [name], causes: [pending] } as const;
   const start = nextStepOf(t`Make sure that ${name} is powered on and connected, and run there: systemctl start nyxd`);
@@ -185,7 +185,7 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
       const summary = t`${name} is in standby.`;
       const request = facts.standbyRequestOf(name);
       const causes = [request && describeRequest(request), pending];
-      return [{ ...about, kind: 'standby', identity: [], lastEndedSeq: standbyEndOf(name), summary, causes, nextStep }];
+      return [{ ...about, kind: 'standby', identity: [request?.at], summary, causes, nextStep }];
     }
   }
 }

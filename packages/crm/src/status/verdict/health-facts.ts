@@ -5,15 +5,15 @@ import type { Countdown, FailureStatus, Override, StatusView } from '@nyx/contra
 import type { DetailedWarning } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
 import { assessResources, type ResourceAssessment } from '../../health/services.ts';
-import { currentTakeovers, type TakeoverOutlook } from '../../health/takeover.ts';
-import { namedIn } from '../../history/event-subjects.ts';
 import type { NodeCondition } from '../../replicated/machines/node-machine.ts';
+import { seqAt } from '../../replicated/reporting/journal.ts';
+import { type LinkOutage, linkOutages } from '../../replicated/reporting/link-outages.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
-import { type LinkOutage, linkOutages } from '../../replicated/state/link-outages.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
+import { currentTakeovers, type TakeoverOutlook } from '../takeover-outlook.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 import { hasPeerWon } from '../witness-status.ts';
@@ -45,8 +45,6 @@ export interface HealthFacts {
   readonly standbyRequestOf: (node: string) => Pick<Override, 'by' | 'reason' | 'at'> | undefined;
   /** The floating address of each primitive that has one. */
   readonly addresses: ReadonlyMap<string, string>;
-  /** Returns the event that last ended a standby of the node, or 0 if the event log has none. */
-  readonly standbyEndOf: (node: string) => number;
 }
 
 /** The last report of a node that has stopped responding does not show that its resources still run. */
@@ -83,7 +81,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     failures: isCurrent ? listFailures(state) : [],
     links: view ? linkOutages(view) : [],
     unresponsive: input.unresponsive,
-    acknowledgments: isCurrent ? state.alerting.acknowledgments : [],
+    acknowledgments: isCurrent ? state.acknowledgments : [],
     servicesWith: (resources) => [
       ...new Set(resources.flatMap((each) => layout?.usersOf.get(tops.get(each) ?? each) ?? [])),
     ],
@@ -91,13 +89,10 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     hasPeerWon: hasPeerWon(input),
     countdownFor: (node) => countdownFor(input, node),
     attemptFor: (id) => attemptFor(input, layout?.members.get(id)?.at(-1)?.primitive.id ?? id),
-    absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
+    absenceOf: (node) => seqAt(state, `node ${node}`),
     addresses: new Map(
       (configuration ? floatingAddresses(configuration) : []).map(({ resource, address }) => [resource, address]),
     ),
     standbyRequestOf: (node) => state.committed.attributes[node]?.request,
-    standbyEndOf: (node) =>
-      state.journal.findLast((entry) => entry.code === 'standby-ended' && namedIn(entry, 'node').includes(node))?.seq ??
-      0,
   };
 }

@@ -46,7 +46,7 @@ function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
   return [...drafts, ...progressProblems(facts, drafts)].map((draft) => {
     const problem = completeProblem(draft, names);
     const found = problem.acknowledgeable && acknowledged.get(problem.id);
-    if (!found || found.seq < (draft.lastEndedSeq ?? 0)) return problem;
+    if (!found) return problem;
     return { ...problem, acknowledgment: { by: found.by, reason: found.reason, at: found.at } };
   });
 }

@@ -26,6 +26,7 @@ interface Wait {
 
 export class AnnouncedWaitsAreTrue implements ManagedChecker {
   readonly property = 'fencing begins after the announced wait, with a level that answers';
+  readonly isAboutReporting = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #waits = new Map<ManagedHost, Map<string, Wait>>();

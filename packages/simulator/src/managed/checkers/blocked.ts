@@ -9,6 +9,7 @@ import {
   type InputBody,
   type JournalEntry,
   type OperationInFlight,
+  reportingOf,
 } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor } from '../world/documents.ts';
@@ -66,7 +67,7 @@ export class BlockedResourcesAreNotTouched implements ManagedChecker {
     if (resource === null || isProbe || !this.#blocks(operation) || !manager?.core.mayStartNewResources) return;
     if (!managedResources(manager.core, name).includes(resource)) return;
     // Restoring a snapshot emits old failures again. Ignore those.
-    if (manager.core.state.lastSeq !== seq) return;
+    if (reportingOf(manager.core.state).lastSeq !== seq) return;
     const atMs = this.#cluster.queue.nowMs;
     this.#standing = [...this.#standing, { host, incarnation: ring.incarnation, resource, operation, seq, atMs }];
   }
@@ -87,7 +88,8 @@ export class BlockedResourcesAreNotTouched implements ManagedChecker {
     return answeredMs ?? (startedMs > askedMs ? startedMs : Number.POSITIVE_INFINITY);
   }
 
-  onOperation(host: ManagedHost, { operation, resource, startedSeq }: OperationInFlight): void {
+  onOperation(host: ManagedHost, { operation, resource, operationId }: OperationInFlight): void {
+    const startedSeq = host.manager?.reporting.bookmarks[`operation ${operationId}`] ?? Infinity;
     const { requests, queue } = this.#cluster;
     const isSeenTo = ({ atMs }: Block): boolean =>
       requests.some((request) => ENDS_BLOCKS.includes(request.command.type) && this.#endMs(request) >= atMs);

@@ -51,6 +51,8 @@ export interface ManagedChecker {
    * peers that may have newer state.
    */
   readonly needsOneHistory?: boolean;
+  /** True if the property is about events, alerts or the verdict, and so cannot hold while a test damages them. */
+  readonly isAboutReporting?: boolean;
   /** True if the property does not hold when the configuration fences nodes for resource failures. */
   readonly needsNoFencingOnFailure?: boolean;
   /** How many times the checker has tested its property in a situation where the property applied. */

@@ -2,7 +2,9 @@
  * Checks that an acknowledged change is durable: on the disks of all current members or on a majority, depending on the
  * command.
  */
-import { isMember, messageOf } from '@nyx/crm/core';
+
+import type { InputBody } from '@nyx/crm/core';
+import { isMember, messageOf, reportingOf } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -39,9 +41,21 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
   readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
+  /** The revision with which each command was first applied. It is the evidence if the event log is damaged. */
+  readonly #revisions = new Map<string, number>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
+  }
+
+  onStep({ manager }: ManagedHost, input: InputBody): void {
+    if (
+      manager &&
+      input.type === 'message' &&
+      input.body.type === 'command' &&
+      !this.#revisions.has(input.body.commandId)
+    )
+      this.#revisions.set(input.body.commandId, manager.core.state.revision);
   }
 
   onAnswer({ id, host: name, command, answer }: OperatorRequest): void {
@@ -61,9 +75,14 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
         this.#fail(name, id, `it is not on the disk of ${without.map((host) => host.name).join(' and ')}`);
     } else if (NEEDS_MAJORITY_OF_DISKS.includes(command.type)) {
       this.evaluations++;
-      const isWritten = ({ disk }: ManagedHost): boolean =>
-        disk.read()?.journal.some((entry) => entry.seq === acceptance.seq && messageOf(entry) === acceptance.summary) ??
-        false;
+      const isWritten = ({ disk }: ManagedHost): boolean => {
+        const state = disk.read();
+        if (!state || this.#cluster.host(name).manager?.toleratesDamagedReporting)
+          return (state?.revision ?? 0) >= (this.#revisions.get(id) ?? 1);
+        return reportingOf(state).journal.some(
+          (entry) => entry.seq === acceptance.seq && messageOf(entry) === acceptance.summary,
+        );
+      };
       const disks = hosts.filter(isWritten);
       const configuration = this.#cluster.host(name).manager?.core.configuration;
       const isEnough = configuration?.quorum.twoNode

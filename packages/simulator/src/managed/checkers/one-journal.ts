@@ -14,6 +14,7 @@ type Summary = Extract<Effects['send'][number], { type: 'summary' }>;
 export class TheJournalOnlyGrows implements ManagedChecker {
   readonly property = 'the event log is a single append-only sequence';
   readonly needsOneHistory = true;
+  readonly isAboutReporting = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   /** The event log entries on each host's disk, as text, keyed by sequence number. */
@@ -66,7 +67,7 @@ export class TheJournalOnlyGrows implements ManagedChecker {
    */
   #discountOverruled(restarted: ManagedHost, live: ManagedHost): void {
     const disk = this.#disks.get(restarted) ?? new Map<number, string>();
-    const lastCommon = live.manager?.core.state.journal.findLast((entry) => disk.get(entry.seq) === textOf(entry));
+    const lastCommon = live.manager?.reporting.journal.findLast((entry) => disk.get(entry.seq) === textOf(entry));
     if (!lastCommon) return;
     for (const [seq, text] of disk) {
       if (seq <= lastCommon.seq) continue;
@@ -77,7 +78,7 @@ export class TheJournalOnlyGrows implements ManagedChecker {
 
   atRest(): void {
     for (const host of this.#cluster.hosts) {
-      const entries = host.manager?.core.state.journal ?? [];
+      const entries = host.manager?.reporting.journal ?? [];
       const journal = new Map(entries.map((entry) => [entry.seq, textOf(entry)]));
       const [oldest = Number.POSITIVE_INFINITY] = journal.keys();
       const orphan = entries.find(({ cause }) => cause !== null && cause >= oldest && !journal.has(cause));

@@ -1,4 +1,5 @@
 /** Checks that the managers of one ring converge on one DC and one state. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterState } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -102,7 +103,7 @@ export class ARingHasOneState implements ManagedChecker {
       // Compare two managers' states only at the same revision. Different revisions just mean that a message is still
       // in flight.
       const part = other?.revision === state.revision ? differingPart(state, other) : null;
-      if (part === null) continue;
+      if (part === null || (part === 'reporting' && manager?.toleratesDamagedReporting)) continue;
       throw new Violation(this.property, `${first.name} and ${name} have the same revision but differ in "${part}"`);
     }
   }
@@ -114,7 +115,8 @@ const takesPart = ({ manager }: ManagedHost): boolean =>
   ['member', 'dc'].includes(manager?.core.status().manager.state ?? '');
 
 function differingPart(one: Readonly<ClusterState>, other: Readonly<ClusterState>): string | null {
-  const parts = Object.keys(one) as (keyof ClusterState)[];
+  // A difference in the reporting part must not hide one in the safety data.
+  const parts = [...Object.keys(one).filter((key) => key !== 'reporting'), 'reporting'] as (keyof ClusterState)[];
   return parts.find((part) => !isDeepStrictEqual(one[part], other[part])) ?? null;
 }
 
@@ -124,8 +126,5 @@ function markOf({ manager }: ManagedHost): string {
   if (!state) return 'nothing';
   const nodes = state.nodes.map(({ name, condition }) => `${name} ${condition}`);
   const attributes = JSON.stringify(state.agentAttributes);
-  return (
-    `revision ${state.revision}, entry ${state.lastSeq}, DC ${state.dc ?? 'none'}, ${nodes.join(', ')}, ` +
-    `${attributes}`
-  );
+  return `revision ${state.revision}, DC ${state.dc ?? 'none'}, ${nodes.join(', ')}, ` + `${attributes}`;
 }

@@ -63,7 +63,7 @@ export class OtherBuildAgrees implements ManagedChecker {
 
   #compare(own: Core.ClusterState, other: Core.ClusterState): string | null {
     // Most states are equal as they are. Extracting the safety data of each would double the time of a simulation.
-    if (JSON.stringify({ ...own, journal: [] }) === JSON.stringify({ ...other, journal: [] })) return null;
+    if (JSON.stringify({ ...own, reporting: null }) === JSON.stringify({ ...other, reporting: null })) return null;
     const [ours, theirs] = [safetyData(own), this.#build.safetyData(other)];
     return ours === theirs ? null : differenceOf(JSON.parse(ours), JSON.parse(theirs));
   }

@@ -44,7 +44,7 @@ export class RecipientsGetTheirEvents implements ManagedChecker {
 
   atRest(): void {
     const required = this.#events.flatMap((event) => REQUIRED_KINDS[event] ?? []);
-    const { journal = [] } = this.#cluster.hosts[0]?.manager?.core.state ?? {};
+    const { journal = [] } = this.#cluster.hosts[0]?.manager?.reporting ?? {};
     // No recipient exists before the first configuration is committed.
     const configured = journal.findIndex((entry) => entry.code === 'cluster-created');
     let hasRetries = false;

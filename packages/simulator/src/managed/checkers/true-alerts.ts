@@ -2,7 +2,9 @@
  * Checks that alerts are true and not duplicated, and that every alert about an outage is followed by a recovery alert
  * once the cluster is healthy.
  */
+
 import type { AlertEffect, Effects, InputBody } from '@nyx/crm/core';
+import { reportingOf } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { ON_ITS_WAY_MS } from '../world/alert-sender.ts';
 import { nodesAllowedFor, PAGER } from '../world/documents.ts';
@@ -24,6 +26,7 @@ const isProblem = (subject: string): boolean => subject.startsWith('problem ');
 
 export class AlertsAreTrue implements ManagedChecker {
   readonly property = 'alerts are true and sent once';
+  readonly isAboutReporting = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #read = new Map<string, Reading>();
@@ -71,7 +74,7 @@ export class AlertsAreTrue implements ManagedChecker {
     if (managers.length === 0) this.#last.clear();
     for (const [subject, { from }] of this.#last) {
       const isKnown = managers.some(({ core }) =>
-        core.state.alerting.incidents.some((incident) => incident.isAlerted && incident.subject === subject),
+        reportingOf(core.state).incidents.some((incident) => incident.isAlerted && incident.subject === subject),
       );
       if (from?.isOver !== false && !isKnown) this.#last.delete(subject);
     }
@@ -113,7 +116,8 @@ export class AlertsAreTrue implements ManagedChecker {
       if (!isProblem(subject) && wasRemoved) continue;
       // An acknowledgment closes the incident of a problem without a recovery alert.
       if (isProblem(subject) && this.#cluster.requests.some(({ command }) => command.type === 'acknowledge')) continue;
-      const hasOpenIncident = state?.alerting.incidents.some((incident) => incident.subject === subject) ?? false;
+      const hasOpenIncident =
+        state !== undefined && reportingOf(state).incidents.some((incident) => incident.subject === subject);
       this.evaluations++;
       if ((event === 'service-down' || event === 'problem') && !hasOpenIncident && !this.#isOnItsWay(subject))
         throw new Violation(

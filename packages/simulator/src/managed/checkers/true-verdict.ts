@@ -95,7 +95,7 @@ function isDetectablyDown(sample: Sample, host: ManagedHost, placed: PlacedPrimi
 
 /** Clients cannot depend on a member that was just added to their service, so its first start is no outage. */
 const isBeingAdded = ({ host }: Sample, { primitive: { id } }: PlacedPrimitive): boolean =>
-  Boolean(host.manager?.core.state.transition.added.includes(id) && !host.manager.core.state.lastNode[id]);
+  Boolean(host.manager?.reporting.work.added.includes(id) && !host.manager.core.state.lastNode[id]);
 
 function* outagesAreReported(sample: Sample) {
   const { cluster, history, host, status } = sample;
@@ -241,6 +241,7 @@ export function verdictCheckers(cluster: ManagedCluster, checks = CHECKS): reado
   const checkers = Object.entries(checks).map(
     ([property, check]): ManagedChecker => ({
       property,
+      isAboutReporting: true,
       evaluations: 0,
       onStatuses(statuses) {
         for (const [host, status] of statuses)

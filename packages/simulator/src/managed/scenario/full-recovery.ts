@@ -1,5 +1,5 @@
 /** Decides whether a simulated cluster has fully recovered after all faults were repaired. */
-import { isOnline, mayTakeOver } from '@nyx/crm/core';
+import { isOnline, mayTakeOver, reportingOf } from '@nyx/crm/core';
 import { hasRoleOn } from '../checkers/world-history.ts';
 import type { DocumentTerms } from '../world/documents.ts';
 import {
@@ -166,7 +166,7 @@ export function describeIncompleteRecovery(
     subject === DATA
       ? cluster.hosts.some(({ agents }) => agents?.promoted.has(DATA))
       : (subject === SERVICE ? SERVICE_MEMBERS : [subject]).every(isFound);
-  const staleAlert = state.alerting.incidents.find(
+  const staleAlert = reportingOf(state).incidents.find(
     ({ subject, isAlerted }) => !subject.includes(' ') && isAlerted && isThere(subject),
   );
   if (staleAlert) return `the last alert reported ${staleAlert.subject} as down, but it is running`;

@@ -100,6 +100,8 @@ export interface ManagedScenario {
   readonly hasRecoveries: boolean;
   /** True if operations sometimes end before their agent runs. */
   readonly hasLaunchFaults?: boolean;
+  /** True if the reporting part of one member is damaged again and again. */
+  readonly damagesReporting?: boolean;
   /** True if the cluster is left without an operator between the fault phase and the repair. */
   readonly isUnattended?: boolean;
   /** True if an operator replaces hosts during the fault phase. */
@@ -493,6 +495,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   settings: withSettings,
   shapes: withShape,
   verdicts: withVerdicts,
+  'damaged-reporting': (drawn) => ({ ...drawn, damagesReporting: true }),
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   unattended: (drawn) => ({ ...drawn, terms: { ...drawn.terms, fencing: 'devices' }, isUnattended: true }),
   tickets: withTickets,

@@ -13,6 +13,7 @@ import { ReplacedHostsStayPassive } from '../checkers/replaced-hosts.ts';
 import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
 import { TicketsAreEnforced } from '../checkers/tickets.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
+import { keepDamagingReporting } from '../world/corruption.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
 import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
@@ -137,7 +138,13 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     cluster.devices.disconnect(requester, null, kind);
   if (scenario.hasProcedures) shareStateDisks(cluster);
   else if (!isScripted) drawDifferingSettings(cluster, random.stream('differing settings'));
-  const isWanted = ({ property, needsOneHistory, needsNoFencingOnFailure }: ManagedChecker): boolean =>
+  const isWanted = ({
+    property,
+    needsOneHistory,
+    needsNoFencingOnFailure,
+    isAboutReporting,
+  }: ManagedChecker): boolean =>
+    !(isAboutReporting && scenario.damagesReporting) &&
     !(needsOneHistory && scenario.hasRecoveries) &&
     !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
     !except.some((word) => property.includes(word));
@@ -227,6 +234,7 @@ function runPhases(
     );
     failovers.perform(faultsEndMs);
   } else nemesis.begin();
+  if (scenario.damagesReporting) keepDamagingReporting(cluster, random.stream('reporting'), faultsEndMs);
   if (scenario.hasLaunchFaults) injectLaunchFaults(cluster, random.stream('launch faults'), faultsEndMs);
   if (scenario.hasReplacements) new Replacements(cluster, oldHosts, random.stream('replacements'), faultsEndMs).begin();
   const { tickets } = scenario.terms;

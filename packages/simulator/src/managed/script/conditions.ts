@@ -120,7 +120,7 @@ function oneDc({ hosts }: ManagedCluster): string | null {
 }
 
 function findLogEntry({ hosts }: ManagedCluster, what: string): string | null {
-  const entries = hosts.flatMap(({ manager }) => manager?.core.state.journal ?? []);
+  const entries = hosts.flatMap(({ manager }) => manager?.reporting.journal ?? []);
   const entry = entries.find(({ kind }) => kind === what);
   return entry ? messageOf(entry) : null;
 }

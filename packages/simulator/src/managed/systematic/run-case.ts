@@ -5,7 +5,7 @@
  * boundaries. The simulator is deterministic, so each case replays that run up to one boundary and injects one fault
  * there. All checkers apply throughout, and once the fault is repaired the cluster must recover without an operator.
  */
-import { isOnline } from '@nyx/crm/core';
+import { isOnline, reportingOf } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
@@ -227,10 +227,10 @@ class Run {
    */
   #hasSettledAgain(): () => boolean {
     const { hosts } = this.cluster;
-    const lastSeq = Math.max(...hosts.map(({ manager }) => manager?.core.state.lastSeq ?? 0));
+    const lastSeq = Math.max(...hosts.map(({ manager }) => manager?.reporting.lastSeq ?? 0));
     const hasSettled = ({ manager }: ManagedHost): boolean => {
       const state = manager?.core.state;
-      if (!state?.settled || state.lastSeq <= lastSeq) return false;
+      if (!state?.settled || reportingOf(state).lastSeq <= lastSeq) return false;
       return hosts.every(({ name, isPowered }) => {
         const node = state.nodes.find((each) => each.name === name);
         return isPowered ? isOnline(node) : node?.condition === 'fenced';

@@ -2,6 +2,8 @@
  * One manager process: the production state machine, with an I/O shell that runs in virtual time. While the process is
  * stalled, its inputs are queued. On resuming, it handles them and then the expired timers.
  */
+
+import type { ReportingData } from '@nyx/crm/core';
 import {
   type AlertEffect,
   decodeMessage,
@@ -12,6 +14,7 @@ import {
   MANAGER_GROUP,
   type ManagerCore,
   type MessageBody,
+  reportingOf,
   sendingError,
   type WitnessAnswer,
   type WitnessWork,
@@ -62,6 +65,8 @@ export class ManagerProcess {
   conflictingPeers: readonly ConflictingPeer[] = [];
   /** True if a test has corrupted a state on purpose. Otherwise a manager with a fault is a violation. */
   toleratesFaults = false;
+  /** A test has damaged a reporting part, so exceptions in reporting code and copies are expected. */
+  toleratesDamagedReporting = false;
   /** Changes the messages that this manager sends. Unless a test sets it, a message that cannot be sent is a violation. */
   damage: ((body: MessageBody) => MessageBody) | null = null;
   readonly #ports: ManagerPorts;
@@ -182,7 +187,12 @@ export class ManagerProcess {
       throw new Violation('no manager finds its state inconsistent or throws', `${fault.reason}\n${fault.stack}`);
     if (effects.bugs.length > 0 && input.type !== 'unsent')
       throw new Violation('state machines get only events that they expect', effects.bugs.join('; '));
+    if (!this.toleratesFaults && !this.toleratesDamagedReporting) checkReporting(effects);
     this.#carryOut(effects);
+  }
+
+  get reporting(): ReportingData {
+    return reportingOf(this.core.state);
   }
 
   /** Handles a delivery from the ring daemon. */
@@ -285,4 +295,11 @@ export class ManagerProcess {
     if (!this.#timers.delete(id)) return;
     this.take({ type: 'timer', id });
   }
+}
+
+/** A cluster survives both of these, so no other check would notice them. */
+function checkReporting({ reportingFailure: failure, send }: Effects): void {
+  if (failure) throw new Violation('reporting code does not throw', `${failure.reason}\n${failure.stack}`);
+  if (send.some(({ type }) => type === 'reporting-differs'))
+    throw new Violation('equal builds derive the same reporting part', 'a member asks for a copy');
 }

@@ -2,8 +2,9 @@
 
 import type { HealthProblem } from '@nyx/contract';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
-import { isoTime } from '../../state/journal.ts';
-import type { CommandContext, CommandOf, RequestOutcome } from '../context.ts';
+import { writeEntry } from '../../reporting/record.ts';
+import { isoTime } from '../../state/writer.ts';
+import type { ApplyContext, CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 
 /** Checked before the command is sent, because the verdict also depends on what only the sender knows. */
 export function acknowledgmentRefusal(problems: readonly HealthProblem[], id: string): Refusal | null {
@@ -16,16 +17,24 @@ export function decideAcknowledgment(
   command: CommandOf<'acknowledge' | 'unacknowledge'>,
 ): RequestOutcome {
   const { id } = command;
-  const known = state.alerting.acknowledgments;
+  const known = state.acknowledgments;
   const isAdded = command.type === 'acknowledge';
   if (isAdded && reason.trim() === '') return refusalFor('reason-missing', { id });
   const summary = isAdded ? command.summary : (known.find((each) => each.id === id)?.summary ?? '');
-  const added = isAdded ? [{ id, summary, by, reason, at: isoTime(writer.epochMs), seq: state.lastSeq }] : [];
+  const added = isAdded ? [{ id, summary, by, reason, at: isoTime(writer.epochMs) }] : [];
   return {
     summary: { code: isAdded ? 'problem-acknowledged' : 'acknowledgment-withdrawn', parameters: { id, summary } },
     durable: true,
     then() {
-      state.alerting.acknowledgments = [...known.filter((each) => each.id !== id), ...added];
+      state.acknowledgments = [...known.filter((each) => each.id !== id), ...added];
     },
   };
+}
+
+/** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */
+export function endAcknowledgments({ state, writer }: ApplyContext, ids: readonly string[] = []): void {
+  const known = state.acknowledgments;
+  for (const { id, summary } of known)
+    if (ids.includes(id)) writeEntry(state, writer, { code: 'acknowledgment-ended', parameters: { id, summary } });
+  state.acknowledgments = known.filter(({ id }) => !ids.includes(id));
 }

@@ -15,6 +15,7 @@ import { votersOf } from '../../agreement/primary-component.ts';
 import { isMember } from '../../machines/node-machine.ts';
 import type { MessageOf, Summary } from '../../messages/messages.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
+import { replySeq, writeTrigger } from '../../reporting/record.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
 import { effectiveConfiguration } from '../../rules/effective-configuration.ts';
 import { removalRefusal, removalTowards } from '../../rules/removal.ts';
@@ -25,15 +26,16 @@ import {
   goneNames,
   LINEAGE_MAX,
   type Proposal,
+  unsettle,
   versionOf,
   withCommitted,
 } from '../../state/cluster-state.ts';
 import { mayRunOn } from '../../state/instance-queries.ts';
-import { isoTime, writeTrigger } from '../../state/journal.ts';
 import { commitVersion } from '../../state/lineage.ts';
 import { effectiveOverrides, mayTakeOver } from '../../state/overrides.ts';
 import { retireKeysOnReplacement } from '../../state/retired-keys.ts';
 import { usesWitness } from '../../state/witness-terms.ts';
+import { isoTime } from '../../state/writer.ts';
 import {
   type ApplyContext,
   type CommandContext,
@@ -107,6 +109,7 @@ function endsMaintenance(
 function announceFencing({ state, writer }: ApplyContext, { summary }: Draft, requester: Requester): void {
   const node = state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null;
   const parameters = { node, change: summary, requester };
+  unsettle(state);
   writeTrigger(state, writer, { code: 'change-awaits-fencing', parameters, node, data: { ...requester } });
 }
 
@@ -414,11 +417,12 @@ function commit(context: ApplyContext, proposal: Proposal): void {
     updateDeviceRecords(state, before, after);
   }
   if (before) applyToInstances(state, before, after, held);
-  const seq = writeTrigger(state, context.writer, {
+  unsettle(state);
+  writeTrigger(state, context.writer, {
     ...attributed(proposal.summary, { version: version.sequence, requester: proposal.requester }),
     data: { version: version.sequence, digest: version.digest, author: proposal.author, ...proposal.requester },
   });
-  const acceptance = { seq, version: version.sequence, summary: proposal.summary };
+  const acceptance = { seq: replySeq(state), version: version.sequence, summary: proposal.summary };
   const { commandId } = proposal;
   context.consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: 'now' });
 }

@@ -9,12 +9,20 @@ import { phrase } from '../../../reporting/phrases.ts';
 import { refusalFor } from '../../../reporting/refusals.ts';
 import { isUncertainGap } from '../../../reporting/service-events.ts';
 import { isMember, isOnline } from '../../machines/node-machine.ts';
+import { recordBookmark, recordFailoverTestResult } from '../../reporting/record.ts';
 import { canResetItself } from '../../rules/self-reset.ts';
+import type { ClusterState } from '../../state/cluster-state.ts';
 import { findNode } from '../../state/cluster-state.ts';
+import type { RequestedFencing } from '../../state/fencing-operation.ts';
 import { mayRunSomething } from '../../state/instance-queries.ts';
-import { isoTime } from '../../state/journal.ts';
+import { isoTime } from '../../state/writer.ts';
 import type { CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 import { unknownNode } from '../names.ts';
+
+function addRequest(state: ClusterState, name: string, request: RequestedFencing): void {
+  findNode(state, name)?.fenceRequests.push(request);
+  recordBookmark(state, `fence-request ${name}`, 'trigger');
+}
 
 export function decideFence(
   { state, configuration }: CommandContext,
@@ -31,9 +39,7 @@ export function decideFence(
     summary: { code: 'fencing-requested', parameters: { node: name } },
     node: name,
     durable: true,
-    then(seq) {
-      findNode(state, name)?.fenceRequests.push({ seq, reason: phrase('target-requested'), isFailoverTest: false });
-    },
+    then: () => addRequest(state, name, { reason: phrase('target-requested'), isFailoverTest: false }),
   };
 }
 
@@ -53,15 +59,13 @@ export function decideFailoverTest(
     return refusalFor('test-from-target', { name, other: other?.name ?? null });
   }
   if (!state.settled) return refusalFor('test-unsettled', {});
-  const gap = state.alerting.takeoverGaps?.find(({ node }) => node === name);
+  const gap = state.takeoverGaps?.find(({ node }) => node === name);
   if (gap && !isUncertainGap(gap)) return refusalFor('test-without-takeover', gap);
-  if (state.alerting.takeoverGaps === null) return refusalFor('test-takeover-unknown', {});
+  if (state.takeoverGaps === null) return refusalFor('test-takeover-unknown', {});
   return {
     ...fencing,
     summary: { code: 'failover-test-started', parameters: { node: name } },
-    then(seq) {
-      findNode(state, name)?.fenceRequests.push({ seq, reason: phrase('failover-test'), isFailoverTest: true });
-    },
+    then: () => addRequest(state, name, { reason: phrase('failover-test'), isFailoverTest: true }),
   };
 }
 
@@ -86,9 +90,8 @@ export function decideMeasurement(
   return {
     ...fencing,
     summary: { code: 'measurement-started', parameters: { node: name, device } },
-    then(seq) {
-      node?.fenceRequests.push({ seq, reason: phrase('device-measurement', { device }), isFailoverTest: true, device });
-    },
+    then: () =>
+      addRequest(state, name, { reason: phrase('device-measurement', { device }), isFailoverTest: true, device }),
   };
 }
 
@@ -104,13 +107,13 @@ export function recordFailoverTest(
     node,
     durable: true,
     then() {
-      state.lastFailoverTest = {
+      recordFailoverTestResult(state, {
         node,
         at: isoTime(writer.epochMs),
         downtimeMs,
         rejoined,
         ...(failure ? { failure } : {}),
-      };
+      });
     },
   };
 }

@@ -11,8 +11,8 @@ import { activityOf, type PrimitiveActivity } from '../../model/activity.ts';
 import { type ClusterState, findBlocked, onlineNames } from '../../state/cluster-state.ts';
 import { instancesOf } from '../../state/instance.ts';
 import { mayRunAt, stateOf } from '../../state/instance-queries.ts';
-import type { WallClock } from '../../state/journal.ts';
 import { isKeptStopped, unmanagedBy } from '../../state/overrides.ts';
+import type { WallClock } from '../../state/writer.ts';
 import type { ApplyContext, IdleReason, ResourceLocation, ResourceLocations } from '../context.ts';
 
 /** Returns the resource locations before a command takes effect, or `null` if there is no configuration. */

@@ -9,6 +9,7 @@ import { attributed } from '../../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { isLeaving, isOnline } from '../../machines/node-machine.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
+import { replySeq, writeTrigger } from '../../reporting/record.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
 import { withChange, withoutBan } from '../../state/agent-attributes.ts';
 import {
@@ -18,11 +19,12 @@ import {
   isInStandby,
   type NodeRecord,
   onlineNames,
+  unsettle,
   versionOf,
 } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
-import { type WallClock, writeTrigger } from '../../state/journal.ts';
 import { ticketChanges } from '../../state/tickets.ts';
+import type { WallClock } from '../../state/writer.ts';
 import {
   type ApplyContext,
   type CommandContext,
@@ -64,16 +66,17 @@ export function applyRequest<Command>(
     (configuration ? decide({ ...context, configuration, requester }, command) : NOT_BOOTSTRAPPED);
   if ('code' in outcome) return refuseCommand(context, message.commandId, outcome);
   const priorLocations = locationsBeforeCommand(context);
-  const seq = writeTrigger(state, writer, {
+  unsettle(state);
+  writeTrigger(state, writer, {
     ...attributed(outcome.summary, isSelfRequested(requester, context.sender) ? {} : { requester }),
     node: outcome.node ?? null,
     resource: outcome.resource ?? null,
     data: { command: command.type, ...requester },
   });
-  outcome.then(seq);
+  outcome.then();
   // Members write nothing to disk until they may commit.
   const durable = outcome.durable && may(context, 'commit');
-  const acceptance = { seq, version: versionOf(state), summary: outcome.summary, ...outcome.details };
+  const acceptance = { seq: replySeq(state), version: versionOf(state), summary: outcome.summary, ...outcome.details };
   const { commandId } = message;
   consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: durable ? 'written' : 'now' });
   if (durable) consequences.push({ type: 'write', commandId });
@@ -116,7 +119,7 @@ export function decideMove(
     summary: { code: 'move-requested', parameters: { resource: moved, from, to } },
     resource: moved,
     durable: true,
-    then: (seq) => setMove(state, { resource: moved, to, from, seq }),
+    then: () => setMove(state, { resource: moved, to, from }),
   };
 }
 
@@ -225,6 +228,7 @@ export function resumeLeave(context: ApplyContext): void {
   const { state, writer, sender } = context;
   const node = findNode(state, sender);
   if (node?.condition !== 'online') return;
+  unsettle(state);
   writeTrigger(state, writer, {
     code: 'node-leaving',
     parameters: { node: sender },

@@ -6,6 +6,7 @@
 import { isPromotable, namesInState, weakRequirementOf } from '@nyx/config';
 import { refusalFor } from '../../../reporting/refusals.ts';
 import { activityOf } from '../../model/activity.ts';
+import { recordBookmark } from '../../reporting/record.ts';
 import { lostNames, type RestartRequest } from '../../state/cluster-state.ts';
 import { mayRunAt, operationsInFlight } from '../../state/instance-queries.ts';
 import type { ApplyContext, CommandContext, CommandOf, RequestOutcome } from '../context.ts';
@@ -32,9 +33,10 @@ export function decideRestart(
     summary: { code: 'restart-requested', parameters: { resource } },
     resource,
     durable: true,
-    then(seq) {
+    then() {
       const others = state.transition.restarts.filter((restart) => restart.resource !== resource);
-      state.transition.restarts = [...others, { resource, top, from: places?.[0] ?? null, seq }];
+      state.transition.restarts = [...others, { resource, top, from: places?.[0] ?? null }];
+      recordBookmark(state, `restart ${resource}`, 'trigger');
     },
   };
 }

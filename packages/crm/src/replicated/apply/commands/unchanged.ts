@@ -7,6 +7,7 @@ import type { ClusterCommand, StoredToken } from '@nyx/contract';
 import { assertNever } from '@nyx/foundation';
 import { parseMoment } from '@nyx/scheduler/replay';
 import { activityOf } from '../../model/activity.ts';
+import { replySeq } from '../../reporting/record.ts';
 import { may } from '../../rules/authority.ts';
 import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitted } from '../../state/cluster-state.ts';
 import { hasTicketState } from '../../state/tickets.ts';
@@ -37,7 +38,7 @@ export function changesNothing(context: ApplyContext, command: ClusterCommand): 
 export function acceptUnchanged(context: ApplyContext, commandId: string): void {
   const { state, consequences } = context;
   const summary = { code: 'unchanged', parameters: {} } as const;
-  const acceptance = { seq: state.lastSeq, version: versionOf(state), summary, isUnchanged: true } as const;
+  const acceptance = { seq: replySeq(state), version: versionOf(state), summary, isUnchanged: true } as const;
   consequences.push(
     { type: 'accepted', commandId, acceptance, priorLocations: locationsBeforeCommand(context), answer: 'written' },
     { type: 'write', commandId },
@@ -63,15 +64,10 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
       const after = overridesAfter(configuration, state, command, { by: '', reason: '', at: '' });
       return !('code' in after) && scopesOf(after) === scopesOf(state.committed);
     }
-    case 'acknowledge': {
-      // The acknowledgment of an earlier standby has no effect, but is stored until the DC ends it.
-      const end = command.id.startsWith('standby')
-        ? state.journal.findLast((entry) => entry.code === 'standby-ended')
-        : undefined;
-      return state.alerting.acknowledgments.some(({ id, seq }) => id === command.id && seq >= (end?.seq ?? 0));
-    }
+    case 'acknowledge':
+      return state.acknowledgments.some(({ id }) => id === command.id);
     case 'unacknowledge':
-      return !state.alerting.acknowledgments.some(({ id }) => id === command.id);
+      return !state.acknowledgments.some(({ id }) => id === command.id);
     case 'move':
       return isAtDestination(context, command);
     case 'ticket':

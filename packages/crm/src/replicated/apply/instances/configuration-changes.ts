@@ -9,6 +9,7 @@ import {
   topLevelOf,
   withoutNumber,
 } from '@nyx/config';
+import { recordAdditions } from '../../reporting/record.ts';
 import { type ClusterState, type CommittedState, withCommitted } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
 import { instancesOf } from '../../state/instance.ts';
@@ -53,10 +54,13 @@ export function retryRetired(state: ClusterState, before: Removal | null): void 
 }
 
 /** A member that replaces another one is left out, because its service is incomplete until it has started. */
-function noteAdditions({ transition }: ClusterState, before: ClusterConfiguration, after: ClusterConfiguration): void {
+function noteAdditions(state: ClusterState, before: ClusterConfiguration, after: ClusterConfiguration): void {
   const reduced = new Set(removedFrom(before, after).map(topLevelOf));
   const added = removedFrom(after, before).filter((placed) => !reduced.has(topLevelOf(placed)));
-  transition.added = [...transition.added, ...added.map(({ primitive }) => primitive.id)];
+  recordAdditions(
+    state,
+    added.map(({ primitive }) => primitive.id),
+  );
 }
 
 /** Cleans up each failed resource whose definition has changed: the change may be the fix. */

@@ -3,11 +3,10 @@
 import { primitiveOf } from '@nyx/config';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { Dispatch, MessageOf, NotificationProgress } from '../../messages/messages.ts';
-import { networkFailureBehind, noteDecided } from '../../state/causes.ts';
-import { type ClusterState, noTransition, plannedRevision, versionOf } from '../../state/cluster-state.ts';
+import { recordPlan, recordTransitionEnd, writeEntry } from '../../reporting/record.ts';
+import { type ClusterState, noTransition, plannedRevision, unsettle, versionOf } from '../../state/cluster-state.ts';
 import { clearFailures, instanceRecord, removeBlankInstances, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
-import { writeEntry, writeTrigger } from '../../state/journal.ts';
 import { isRetried } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
 import { suspectUnprobed } from './launch-failures.ts';
@@ -17,7 +16,7 @@ import { beginOperation, cancelMonitor } from './operations.ts';
 /** Begins the next actions of a plan. */
 export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
   const { state, configuration } = context;
-  const cause = announce(context, dispatch);
+  announce(context, dispatch);
   for (const key of dispatch.clearFailCounts) clearFailures(instanceRecord(state, key));
   for (const key of dispatch.reprobes) sendEvent(instanceRecord(state, key), 'REPROBE');
   for (const cancel of dispatch.cancels) cancelMonitor(context, cancel);
@@ -25,7 +24,7 @@ export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
   for (const { round } of dispatch.notifications) if (round) dropFencingNotifications(state, round);
   for (const operation of dispatch.operations) {
     // The removal of a stopped resource can take effect between the DC's plan and this delivery.
-    if (configuration && primitiveOf(configuration, operation.resource)) beginOperation(context, operation, cause);
+    if (configuration && primitiveOf(configuration, operation.resource)) beginOperation(context, operation);
   }
   for (const node of dispatch.shutdowns) {
     suspectUnprobed(context, node);
@@ -45,26 +44,16 @@ function dropFencingNotifications(
   }
 }
 
-/** Writes the `transition-started` event, if there is a new one. Returns the event that causes the operations. */
-function announce(
-  { state, writer, configuration }: ApplyContext,
-  { announce: plan, because }: Dispatch,
-): number | null {
+/** Notes that a new plan has begun, unless it is only another attempt of a retry. */
+function announce(context: ApplyContext, { announce: plan, because }: Dispatch): void {
+  const { state } = context;
   const { transition } = state;
   if (plan?.steps.some(({ resource }) => resource === null || !isRetried(state, resource)))
     transition.isAttempt = false;
-  if (plan === null || transition.isAttempt) return transition.transitionSeq ?? transition.triggerSeq;
-  if (because !== null)
-    writeTrigger(state, writer, {
-      code: 'attributes-changed',
-      parameters: because,
-      cause: networkFailureBehind(state, because) ?? transition.triggerSeq,
-    });
-  if (configuration) noteDecided(state, configuration, plan);
-  const cause = transition.triggerSeq;
-  transition.announcedTriggerSeq = cause;
-  transition.transitionSeq = writeEntry(state, writer, { code: 'transition-started', parameters: plan, cause });
-  return transition.transitionSeq;
+  if (plan === null || transition.isAttempt) return;
+  if (because !== null) unsettle(state);
+  transition.announcedTriggers = transition.triggers;
+  recordPlan(context, plan, because);
 }
 
 /** Ends the transition: the DC has no more actions that can run. Moves end too, even if they did not complete. */
@@ -74,18 +63,19 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   if (operationsOnOnlineNodes(state).length > 0) return;
   // A restart whose stop is blocked must not leave the resource stopped later: the operator wants it to run.
   if (state.transition.restarts.length > 0) return startAgain(context, state.transition.restarts);
-  const { triggerSeq: cause, isAttempt } = state.transition;
+  const { isAttempt } = state.transition;
   state.settled = true;
   state.blocked = settled.blocked;
   state.transition = noTransition();
   for (const instance of state.instances) instance.fencingNotifications = [];
   removeBlankInstances(state);
-  if (isAttempt) return;
-  writeEntry(state, context.writer, {
-    ...settledEvent(settled.blocked),
-    cause,
-    data: { version: versionOf(state), blocked: settled.blocked.length },
-  });
+  if (!isAttempt)
+    writeEntry(state, context.writer, () => ({
+      ...settledEvent(settled.blocked),
+      cause: 'trigger',
+      data: { version: versionOf(state), blocked: settled.blocked.length },
+    }));
+  recordTransitionEnd(state);
 }
 
 /** The DC is also idle in the middle of a normal failover with a witness. "Blocked" would suggest that an operator must act. */

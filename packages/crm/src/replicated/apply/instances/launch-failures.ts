@@ -10,8 +10,10 @@
 
 import { judgeResult } from '@nyx/scheduler/replay';
 import type { Result } from '../../messages/messages.ts';
+import { writeTrigger } from '../../reporting/record.ts';
 import { isDiscoveryDisabled } from '../../rules/discovery.ts';
 import { launchFailureEvent } from '../../rules/launch-reports.ts';
+import { unsettle } from '../../state/cluster-state.ts';
 import {
   findInstance,
   type Instance,
@@ -22,7 +24,6 @@ import {
   sendEvent,
   setStartParameters,
 } from '../../state/instance.ts';
-import { writeTrigger } from '../../state/journal.ts';
 import type { ApplyContext } from '../context.ts';
 import { cancelMonitor } from './operations.ts';
 
@@ -59,12 +60,12 @@ export function recordLaunchFailure(
   instance.launchFailure = { reason, probe: kind === 'probe' ? operation : null };
   if (!isNew || (configuration && isDiscoveryDisabled(state, configuration, resource, node) && kind === 'probe'))
     return;
-  const cause = operation?.startedSeq ?? null;
+  unsettle(state);
   writeTrigger(state, writer, {
     ...launchFailureEvent(instance),
     node,
     resource,
-    cause,
+    cause: 'result',
     data: { operation: kind, reason },
   });
 }
@@ -75,6 +76,7 @@ export function applyLaunchable({ state, writer, sender: node }: ApplyContext, r
   if (!instance?.launchFailure) return;
   instance.launchFailure = null;
   const parameters = { resource, node };
+  unsettle(state);
   writeTrigger(state, writer, { code: 'launch-recovered', parameters, node, resource });
 }
 

@@ -125,7 +125,7 @@ function allowForArrival(state: ClusterState, key: InstanceKey, sent: StartParam
  */
 export function receptionOf(
   { state, configuration, partitionRole }: ApplyContext,
-  { startedSeq: _, ...sent }: OperationInFlight,
+  sent: OperationInFlight,
 ): DispatchedOperation | null {
   const { resource, migration } = sent;
   const placed = configuration && primitiveOf(configuration, resource);

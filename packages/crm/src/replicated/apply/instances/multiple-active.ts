@@ -7,10 +7,10 @@ import { placesOf, primitiveOf, restartsIfTwice } from '@nyx/config';
 import type { EndedOperation } from '@nyx/scheduler';
 import { hasSurelyStopped, OCF } from '@nyx/scheduler/replay';
 import { isOnline } from '../../machines/node-machine.ts';
+import { writeEntry } from '../../reporting/record.ts';
 import { type ClusterState, isNodeFabricFenced, type NodeRecord } from '../../state/cluster-state.ts';
 import { findInstance, type Instance } from '../../state/instance.ts';
 import { hasMigratedAway, isPromoted, mayRun } from '../../state/instance-queries.ts';
-import { writeEntry } from '../../state/journal.ts';
 import type { ApplyContext } from '../context.ts';
 
 /** The result of a probe or a monitor. */
@@ -64,32 +64,29 @@ function isConclusive(state: ClusterState, resource: string, node: NodeRecord, m
 
 /**
  * Writes the `multiply-active` event and, if `multiple-active` says so, requests a restart. A plan alone would not stop
- * every instance: once one has stopped, the next plan sees the other as the only one. `cause` is the finding's event.
+ * every instance: once one has stopped, the next plan sees the other as the only one.
  */
 export function reportMultipleActive(
   { state, writer, configuration }: ApplyContext,
   { resource, role, node, alsoOn }: MultipleActive,
   isManagedOn: (node: string) => boolean,
-  cause: number,
 ): void {
   const nodes = state.nodes
     .filter(({ name }) => name === node || alsoOn.includes(name))
     .filter((each) => isConclusive(state, resource, each, each.name !== node && !isManagedOn(each.name)))
     .map(({ name }) => name);
   if (nodes.length < 2 || !nodes.includes(node)) return;
-  const seq = writeEntry(state, writer, {
+  writeEntry(state, writer, {
     code: 'multiple-active',
     parameters: { resource, role, nodes },
     node,
     resource,
-    cause,
+    cause: 'result',
+    bookmark: `restart ${resource}`,
     data: { nodes: nodes.join(', ') },
   });
   const placed = configuration && primitiveOf(configuration, resource);
   if (!placed || !isManagedOn(node) || !restartsIfTwice(configuration, placed)) return;
   if (state.transition.restarts.some((restart) => restart.resource === resource)) return;
-  state.transition.restarts = [
-    ...state.transition.restarts,
-    { resource, top: placed.group ?? resource, from: null, seq },
-  ];
+  state.transition.restarts = [...state.transition.restarts, { resource, top: placed.group ?? resource, from: null }];
 }

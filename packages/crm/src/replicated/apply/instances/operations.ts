@@ -14,6 +14,7 @@ import type { OperationParameters } from '../../../reporting/resource-events.ts'
 import type { InstanceEvent } from '../../machines/instance-machine.ts';
 import { isLeaving, isOnline } from '../../machines/node-machine.ts';
 import type { Dispatch, DispatchedOperation, Result } from '../../messages/messages.ts';
+import { recordBookmark, writeEntry } from '../../reporting/record.ts';
 import { isIgnored, leavesUnpromoted, noteVerifiedEffect } from '../../rules/ignored-failures.ts';
 import { operationModels } from '../../rules/operation-settings.ts';
 import { updateOwnership } from '../../rules/ownership.ts';
@@ -32,7 +33,6 @@ import {
   setStartParameters,
 } from '../../state/instance.ts';
 import { makesRun } from '../../state/instance-queries.ts';
-import { writeEntry } from '../../state/journal.ts';
 import { isInAttempt } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
 
@@ -52,9 +52,9 @@ const BEGIN_EVENTS: Readonly<Record<DispatchedOperation['kind'], InstanceEvent |
 
 /**
  * Begins an operation, unless the state has changed since the DC decided on it, so that its node is offline or the
- * instance already has an operation in flight. `cause` is the event that led to it.
+ * instance already has an operation in flight.
  */
-export function beginOperation(context: ApplyContext, dispatched: DispatchedOperation, cause: number | null): void {
+export function beginOperation(context: ApplyContext, dispatched: DispatchedOperation): void {
   const { state, writer } = context;
   const { kind, operation, resource, intervalMs } = dispatched;
   const node = findNode(state, dispatched.node);
@@ -63,22 +63,23 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   const instance = instanceRecord(state, dispatched);
   if (instance.pending.some((other) => other.kind !== 'monitor')) return;
   state.settled = false;
-  const startedSeq =
-    cause !== null && isInAttempt(state, resource)
-      ? cause
-      : writeEntry(state, writer, {
-          code: 'operation-started',
-          parameters: operationParameters(dispatched),
-          node: node.name,
-          resource,
-          cause,
-          data: { operation, intervalMs },
-        });
-  const inFlight: OperationInFlight = { ...dispatched, startedSeq };
+  const bookmark = `operation ${dispatched.operationId}` as const;
+  const cause = ['transition', 'trigger'] as const;
+  if (isInAttempt(state, resource)) recordBookmark(state, bookmark, cause);
+  else
+    writeEntry(state, writer, () => ({
+      code: 'operation-started',
+      parameters: operationParameters(dispatched),
+      node: node.name,
+      resource,
+      cause,
+      bookmark,
+      data: { operation, intervalMs },
+    }));
   const event = BEGIN_EVENTS[kind];
   // An operation that changes the instance ends its recurring monitors. Their history records stay until its result: a
   // failed monitor is the reason for the operation, and a plan that is made meanwhile must still see it.
-  instance.pending = event === null ? [...instance.pending, inFlight] : [inFlight];
+  instance.pending = event === null ? [...instance.pending, dispatched] : [dispatched];
   if (event !== null) sendEvent(instance, event);
   if (event === 'START') {
     setStartParameters(instance, dispatched);
@@ -86,7 +87,7 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   }
   expectOutcome(instance, dispatched);
   if (kind === 'migrateTo') expectMigration(context, dispatched);
-  context.consequences.push({ type: 'execute', node: node.name, operation: inFlight });
+  context.consequences.push({ type: 'execute', node: node.name, operation: dispatched });
 }
 
 /**
@@ -100,11 +101,12 @@ export function needsResult(state: ClusterState, { operationId, resource, node }
 }
 
 /** Puts an operation in flight again that its node began before it caught up. The instance's probe waits for the result. */
-export function resumeOperation({ state }: ApplyContext, operation: DispatchedOperation, startedSeq: number): void {
+export function resumeOperation({ state }: ApplyContext, operation: DispatchedOperation): void {
   const instance = instanceRecord(state, operation);
   if (instance.pending.length > 0) return;
   const event = BEGIN_EVENTS[operation.kind];
-  instance.pending = [{ ...operation, startedSeq }];
+  instance.pending = [operation];
+  recordBookmark(state, `operation ${operation.operationId}`, `node ${operation.node}`);
   if (event !== null) sendEvent(instance, event);
   // This state may have missed the dispatch.
   if (event === 'START') setStartParameters(instance, operation);

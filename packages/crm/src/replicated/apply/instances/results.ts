@@ -6,10 +6,10 @@ import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { ResultParameters } from '../../../reporting/resource-events.ts';
 import { isLeaving } from '../../machines/node-machine.ts';
 import type { Report, Result } from '../../messages/messages.ts';
+import { recordArrival, recordBookmark, recordResult, writeEntry, writeTrigger } from '../../reporting/record.ts';
 import { noteNotified } from '../../rules/post-notifications.ts';
 import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
-import { noteArrival } from '../../state/causes.ts';
-import { type ClusterState, findNode } from '../../state/cluster-state.ts';
+import { type ClusterState, findNode, unsettle } from '../../state/cluster-state.ts';
 import {
   findInstance,
   type Instance,
@@ -21,7 +21,6 @@ import {
   setStartParameters,
 } from '../../state/instance.ts';
 import { mayRun, operationsInFlight } from '../../state/instance-queries.ts';
-import { trigger, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { unmanagedBy } from '../../state/overrides.ts';
 import { isInAttempt, isRetried } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
@@ -37,10 +36,7 @@ import {
   operationParameters,
   recordEnd,
 } from './operations.ts';
-import { triggerAttempt } from './retries.ts';
-
-/** The fault or command that caused a start, promotion or move. */
-type Origin = { readonly originSeq?: number | null };
+import { unsettleForAttempt } from './retries.ts';
 
 /** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
 export function applyResult(context: ApplyContext, result: Result): void {
@@ -53,6 +49,7 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
   const { state } = context;
   const instance = instanceRecord(state, operation);
   instance.pending = instance.pending.filter((other) => other !== operation);
+  recordResult(state, operation.operationId);
   const { status } = result;
   if (isLaunchFailure(instance, operation.kind, status) && operation.kind !== 'notify')
     return recordLaunchFailure(context, instance, operation, result.exitReason);
@@ -70,13 +67,15 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
   if (isFailedPromotion && context.configuration && claimObstacle(state, context.configuration, instance)) {
     recordEnd(context, instance, ended, 'none');
     sendEvent(instance, 'REPROBE');
-    return trigger(state, writeEnd(context, operation, ended, result, null));
+    writeEnd(context, operation, ended, result, null);
+    return unsettleByResult(state);
   }
   // A resumed operation may have ended long ago, so a probe confirms its success. Until then, the node keeps the resource.
   const needsProbe = result.isResumed && meaning === 'expected';
   if (needsProbe && (operation.kind === 'stop' || operation.kind === 'migrateTo')) {
     sendEvent(instance, 'RESULTS_MISSED');
-    return noteLocation(context, instance, operation, writeEnd(context, operation, ended, result, null), {});
+    writeEnd(context, operation, ended, result, null);
+    return noteLocation(context, instance, operation, false);
   }
   // A reload changes no state, so the instance would stay `unknown`, and its probe would discard the failure.
   if (result.isResumed && meaning === 'failed' && operation.kind === 'reload') sendEvent(instance, 'FOUND_FAILED');
@@ -88,23 +87,23 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
   const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
   const hasArrived =
     meaning === 'expected' && (STARTING_KINDS.includes(operation.kind) || operation.kind === 'promote');
-  const origin = hasArrived ? { originSeq: noteArrival(state, context.configuration, operation) } : {};
-  const seq =
-    isRoutine && multiple === null
-      ? operation.startedSeq
-      : writeEnd(context, operation, ended, result, multiple, origin);
-  if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }), seq);
+  if (hasArrived) recordArrival(context, operation);
+  if (!isRoutine || multiple !== null) writeEnd(context, operation, ended, result, multiple, hasArrived);
+  if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }));
   if (operation.kind !== 'stop') noteSupervision(instance, result);
   if (isCanceled || (isRoutine && meaning === 'failed')) return;
-  if (meaning === 'failed') writeFailure(context, ended, seq, null);
-  else if (multiple === null) noteLocation(context, instance, operation, seq, origin);
-  else trigger(state, seq);
+  if (meaning === 'failed') noteFailure(context, ended, null);
+  else if (multiple === null) noteLocation(context, instance, operation, hasArrived);
+  else unsettleByResult(state);
   if (meaning !== 'expected') return;
   if (needsProbe) sendEvent(instance, 'REPROBE');
   const reception = receptionOf(context, operation);
-  if (reception && isManaged(context, reception)) {
-    beginOperation(context, reception, state.transition.transitionSeq ?? state.transition.triggerSeq);
-  }
+  if (reception && isManaged(context, reception)) beginOperation(context, reception);
+}
+
+function unsettleByResult(state: ClusterState): void {
+  unsettle(state);
+  recordBookmark(state, 'trigger', 'result');
 }
 
 /** Whether a result of a retry only repeats a failed start or probe, or cleans up after a failure. */
@@ -133,6 +132,7 @@ export function applyReport(context: ApplyContext, report: Report): void {
   // The monitor has been canceled since, so its result is out of date.
   if (!instance || (!inFlight && !before)) return;
   instance.pending = instance.pending.filter((other) => other !== inFlight);
+  recordResult(state, report.operationId);
   if (status === 'not-launched' || status === 'not-installed') {
     if (inFlight) context.consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
     return recordLaunchFailure(context, instance, inFlight ?? null, report.exitReason);
@@ -152,10 +152,10 @@ export function applyReport(context: ApplyContext, report: Report): void {
     if (inFlight && ended.exitCode === OCF.promoted) state.lastPromoted[resource] = node;
     return;
   }
-  writeFailure(context, ended, inFlight?.startedSeq ?? null, report.trigger);
+  noteFailure(context, ended, report.trigger);
   const multiple = findMultipleActive(context, ended);
   if (multiple !== null) {
-    reportMultipleActive(context, multiple, (other) => isManaged(context, { resource, node: other }), state.lastSeq);
+    reportMultipleActive(context, multiple, (other) => isManaged(context, { resource, node: other }));
   }
 }
 
@@ -168,13 +168,14 @@ function resumeAfterPackageStop(context: ApplyContext, instance: Instance, { ope
   const { resource, node } = instance;
   context.consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
   sendEvent(instance, 'REPROBE');
+  unsettle(state);
   writeTrigger(state, writer, { code: 'package-stop', parameters: { resource, node }, node, resource, cause: null });
   const placed = configuration && primitiveOf(configuration, resource);
   if (!placed || placed.clone) return;
   // A stopped resource has no stickiness. An operator's pending move takes precedence.
   const top = placed.group ?? placed.primitive.id;
   if (!state.transition.moves.some((move) => move.resource === top))
-    setMove(state, { resource: top, to: node, from: node, seq: state.lastSeq });
+    setMove(state, { resource: top, to: node, from: node });
 }
 
 function updateStartParameters(instance: Instance, operation: OperationInFlight, hasSucceeded: boolean): void {
@@ -215,42 +216,40 @@ function writeEnd(
   ended: Ended,
   result: Result,
   multiple: MultipleActive | null,
-  origin: Origin = {},
-): number {
+  hasOrigin = false,
+): void {
   const failed = judgeResult(ended) === 'failed';
-  return writeEntry(state, writer, {
+  writeEntry(state, writer, () => ({
     ...endEvent(operation, ended, multiple),
     node: operation.node,
     resource: operation.resource,
-    cause: operation.startedSeq,
+    cause: 'result',
+    bookmark: 'result',
+    hasOrigin,
     data: {
       operation: operation.operation,
       intervalMs: operation.intervalMs,
       exitCode: result.exitCode,
       expectedExitCode: operation.expectedExitCode,
       durationMs: result.durationMs,
-      ...origin,
       ...(multiple === null && retryMark(state, ended)),
       ...(multiple === null || failed ? {} : { alsoOn: multiple.alsoOn.join(', ') }),
     },
-  });
+  }));
 }
 
 /**
- * Writes the `failure` event, and makes it the cause of the next transition. `detectedBy` is `null` unless a recurring
+ * Makes a failure the trigger of the next transition. `detectedBy` is `null` unless a recurring
  * monitor reported the failure.
  */
-function writeFailure(
-  context: ApplyContext,
-  ended: Ended,
-  cause: number | null,
-  detectedBy: Report['trigger'] | null,
-): void {
+function noteFailure(context: ApplyContext, ended: Ended, detectedBy: Report['trigger'] | null): void {
   const { state, writer } = context;
   const { resource, node, operation, intervalMs, exitCode, expectedExitCode } = ended;
   const failure = { resource, node, ...resultParameters(ended), isManaged: isManaged(context, ended) };
   const mark = retryMark(state, ended);
-  const seq = writeEntry(state, writer, {
+  if (mark.isRetry) unsettleForAttempt(state);
+  else unsettle(state);
+  writeTrigger(state, writer, {
     ...(detectedBy === null
       ? { code: 'resource-failed', parameters: { ...failure, operation } }
       : {
@@ -259,7 +258,8 @@ function writeFailure(
         }),
     node,
     resource,
-    cause,
+    cause: 'result',
+    bookmark: 'result',
     data: {
       operation,
       intervalMs,
@@ -269,8 +269,6 @@ function writeFailure(
       ...mark,
     },
   });
-  if (mark.isRetry) triggerAttempt(state, seq);
-  else trigger(state, seq);
 }
 
 const STARTING_KINDS: readonly OperationInFlight['kind'][] = ['start', 'migrateFrom'];
@@ -280,8 +278,7 @@ function noteLocation(
   { state, writer, configuration }: ApplyContext,
   instance: Instance,
   { kind }: OperationInFlight,
-  seq: number,
-  origin: Origin,
+  hasOrigin: boolean,
 ): void {
   const { resource, node } = instance;
   if (kind === 'stop') {
@@ -298,8 +295,9 @@ function noteLocation(
       parameters: { resource, from: before, to: node },
       node,
       resource,
-      cause: seq,
-      data: { from: before, to: node, ...origin },
+      cause: 'result',
+      hasOrigin,
+      data: { from: before, to: node },
     });
   };
   if (mayRun(instance)) note(state.lastNode, STARTING_KINDS.includes(kind) && places?.running === 1, 'running');

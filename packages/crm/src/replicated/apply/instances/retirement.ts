@@ -1,6 +1,7 @@
 /** Passes the records of a renamed resource on to its new name, and deletes those of a retired resource that has stopped. */
 
 import { type ClusterConfiguration, primitiveOf, replacementsBetween, topLevelOf, withoutNumber } from '@nyx/config';
+import { recordRenames } from '../../reporting/record.ts';
 import { namesIn } from '../../rules/effective-configuration.ts';
 import { needsRecord } from '../../rules/removal.ts';
 import type { ClusterState, CommittedState } from '../../state/cluster-state.ts';
@@ -25,7 +26,7 @@ export function passOnRecords(context: ApplyContext, before: ClusterConfiguratio
   endInstances(context, ended, newName);
   passOnOverrides(state, after, newName);
   passOnPlacement(state, newName);
-  passOnIncidents(state, renamed);
+  recordRenames(state, renamed);
 }
 
 function endInstances({ state, consequences }: ApplyContext, ended: ReadonlySet<string>, newName: NewName): void {
@@ -76,10 +77,4 @@ function passOnPlacement(state: ClusterState, newName: NewName): void {
     const entries = Object.entries(state[table]);
     state[table] = Object.fromEntries(entries.flatMap(([old, node]) => passedOn(old, (name) => [name, node])));
   }
-}
-
-/** An outage continues under the service's new name. Services that are merged share one incident. */
-function passOnIncidents({ alerting }: ClusterState, renamed: ReadonlyMap<string, string>): void {
-  const incidents = alerting.incidents.map((each) => ({ ...each, subject: renamed.get(each.subject) ?? each.subject }));
-  alerting.incidents = [...new Map(incidents.map((each) => [each.subject, each])).values()];
 }

@@ -1,35 +1,34 @@
 /** Applies the DC's decisions about retries. An attempt only waives bans; the next plan starts the resources. */
 
-import type { RetryProgress, RetryUpdate } from '../../messages/retry-messages.ts';
+import type { RetryUpdate } from '../../messages/retry-messages.ts';
+import { recordBookmark, recordFirstRetry, writeTrigger } from '../../reporting/record.ts';
 import { isHardError, isWaivable } from '../../rules/waivers.ts';
 import type { ClusterState } from '../../state/cluster-state.ts';
+import { unsettle } from '../../state/cluster-state.ts';
 import { findInstance, sendEvent, waiveFailures } from '../../state/instance.ts';
-import { entriesAbout, trigger, writeEntry, writeTrigger } from '../../state/journal.ts';
 import type { ApplyContext } from '../context.ts';
 
 export function applyRetry(context: ApplyContext, { changed, ended, waived }: RetryUpdate): void {
   const { state, writer, configuration } = context;
   const retries = new Map(state.retries.map((retry) => [retry.service, retry]));
-  let attemptSeq: number | null = null;
+  let attempted: string | null = null;
   for (const progress of changed) {
-    const {
-      seq = writeBeginning(context, progress),
-      hasFenced = false,
-      attempts = 0,
-    } = retries.get(progress.service) ?? {};
-    if (progress.attempts > attempts) attemptSeq = seq;
-    retries.set(progress.service, { ...progress, seq, hasFenced });
+    if (!retries.has(progress.service)) recordFirstRetry(context, progress);
+    const { hasFenced = false, attempts = 0 } = retries.get(progress.service) ?? {};
+    if (progress.attempts > attempts) attempted = progress.service;
+    retries.set(progress.service, { ...progress, hasFenced });
   }
   for (const service of ended) {
-    const { attempts = 0, seq: cause = null } = retries.get(service) ?? {};
+    const { attempts = 0 } = retries.get(service) ?? {};
     retries.delete(service);
-    if (attempts > 0)
-      writeTrigger(state, writer, {
-        code: 'retries-ended',
-        parameters: { service, attempts },
-        resource: service,
-        cause,
-      });
+    if (attempts === 0) continue;
+    unsettle(state);
+    writeTrigger(state, writer, {
+      code: 'retries-ended',
+      parameters: { service, attempts },
+      resource: service,
+      cause: `retry ${service}`,
+    });
   }
   state.retries = [...retries.values()];
   for (const { resource, node } of waived) {
@@ -39,17 +38,14 @@ export function applyRetry(context: ApplyContext, { changed, ended, waived }: Re
     // If the software is still missing, the probe says so. A start would fail, and so might the stop after it.
     if (instance.history.some(isHardError)) sendEvent(instance, 'REPROBE');
   }
-  if (attemptSeq !== null) triggerAttempt(state, attemptSeq);
+  if (attempted === null) return;
+  unsettleForAttempt(state);
+  recordBookmark(state, 'trigger', `retry ${attempted}`);
 }
 
-function writeBeginning({ state, writer }: ApplyContext, { service, resources }: RetryProgress): number {
-  const cause = entriesAbout(state, resources).findLast(({ kind }) => kind === 'failure')?.seq ?? null;
-  return writeEntry(state, writer, { code: 'retries-began', parameters: { service }, resource: service, cause });
-}
-
-/** Like `trigger`, for an event of a retried resource. Work that is in progress for another reason stays logged in full. */
-export function triggerAttempt(state: ClusterState, seq: number): void {
+/** Like `unsettle`, for a retried resource. Work that is in progress for another reason stays logged in full. */
+export function unsettleForAttempt(state: ClusterState): void {
   const isAttempt = state.settled || state.transition.isAttempt;
-  trigger(state, seq);
+  unsettle(state);
   state.transition.isAttempt = isAttempt;
 }

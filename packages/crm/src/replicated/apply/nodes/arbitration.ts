@@ -3,8 +3,8 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import { assertNever } from '@nyx/foundation';
 import type { Terms, WitnessMessage } from '../../messages/witness-messages.ts';
-import { type ClusterState, findNode, type Proposal } from '../../state/cluster-state.ts';
-import { writeEntry, writeTrigger } from '../../state/journal.ts';
+import { writeEntry, writeTrigger } from '../../reporting/record.ts';
+import { type ClusterState, findNode, type Proposal, unsettle } from '../../state/cluster-state.ts';
 import {
   type Arbitration,
   FENCING_TERMS,
@@ -14,7 +14,7 @@ import {
   usesWitness,
 } from '../../state/witness-terms.ts';
 import type { ApplyContext } from '../context.ts';
-import { sendNodeEvent } from './transitions.ts';
+import { noteAbsenceTriggered, sendNodeEvent } from './transitions.ts';
 
 export function applyWitness(context: ApplyContext, { step }: WitnessMessage): void {
   const { state, sender, writer } = context;
@@ -45,9 +45,10 @@ export function applyWitness(context: ApplyContext, { step }: WitnessMessage): v
       delete arbitration.isRecoveryUnrecorded;
       // The winner still has to fence its peer before it becomes primary.
       if (context.partitionRole === 'contender' && usesFenceRace(state)) giveCastingVote(arbitration, sender);
-      const cause = state.nodes.find(({ name }) => name !== sender)?.conditionSeq || null;
-      if (step.members.length > 1) writeEntry(state, writer, { code: 'witness-ready', parameters: {} });
-      else writeTrigger(state, writer, { code: 'witness-won', parameters: { node: sender }, node: sender, cause });
+      if (step.members.length > 1) return writeEntry(state, writer, { code: 'witness-ready', parameters: {} });
+      const cause = `node ${state.nodes.find(({ name }) => name !== sender)?.name}` as const;
+      unsettle(state);
+      writeTrigger(state, writer, { code: 'witness-won', parameters: { node: sender }, node: sender, cause });
       return;
     }
     case 'renewed':
@@ -133,9 +134,10 @@ function applySelfFenced({ state, writer }: ApplyContext, target: string, silent
     parameters: { target, silentMs },
     data: { device: 'watchdog', durationMs: silentMs },
   } as const;
-  const seq = writeTrigger(state, writer, { ...event, node: target, cause: node.conditionSeq });
+  unsettle(state);
+  writeTrigger(state, writer, { ...event, node: target, cause: `node ${node.name}` });
   sendNodeEvent(state, node, 'FENCED');
-  node.conditionSeq = seq;
+  noteAbsenceTriggered(state, node);
 }
 
 /** Applies a new primary partition. Two members report and store everything again. A lone one gets the casting vote. */

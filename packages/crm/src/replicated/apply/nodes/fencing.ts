@@ -8,6 +8,7 @@ import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import { phrase } from '../../../reporting/phrases.ts';
 import { isOnline } from '../../machines/node-machine.ts';
 import type { Fencing } from '../../messages/fencing-messages.ts';
+import { recordFailoverTestResult, recordFenceReason, writeEntry, writeTrigger } from '../../reporting/record.ts';
 import { isFabricDevice } from '../../rules/access.ts';
 import { mustResetItself } from '../../rules/self-reset.ts';
 import {
@@ -16,6 +17,7 @@ import {
   isIncarnationFenced,
   type NodeRecord,
   OFF_DURATIONS_MAX,
+  unsettle,
 } from '../../state/cluster-state.ts';
 import { failedStopsOn } from '../../state/failures.ts';
 import {
@@ -28,15 +30,15 @@ import {
   sendFencingEvent,
 } from '../../state/fencing-operation.ts';
 import { isUnfitForAny } from '../../state/fitness.ts';
-import { isoTime, type Writer, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { interruptProbation } from '../../state/probation.ts';
 import { noteFencedRetries } from '../../state/retries.ts';
 import { selfFencingMs } from '../../state/witness-terms.ts';
+import { isoTime, type Writer } from '../../state/writer.ts';
 import type { ApplyContext } from '../context.ts';
 import { deviceRecord } from './device-checks.ts';
 import { applyPowerOnEnded, applyPowerOnStarted, keptPowerOn, purposeOf, schedulePowerOn } from './power-on.ts';
 import { determineDc } from './presence.ts';
-import { sendNodeEvent } from './transitions.ts';
+import { noteAbsenceTriggered, sendNodeEvent } from './transitions.ts';
 import { recordFencedAccess, sendAccessEvent } from './unfencing.ts';
 
 export function applyFencing(context: ApplyContext, step: Fencing): void {
@@ -87,16 +89,17 @@ function applyNoDevice(context: ApplyContext, step: Fencing, operation: FencingO
     // Like a host that Nyx powers on again, it returns without its failures. Probation keeps two nodes from taking turns.
     node.probation = { joinedMs: null, failedStops: failedStopsOn(state, target) };
     const event = { code: 'self-reset-ordered', parameters: { target } } as const;
-    if (!isRepeated) writeEntry(state, writer, { ...event, node: target, cause: operation?.causeSeq ?? null });
+    if (!isRepeated) writeEntry(state, writer, { ...event, node: target, cause: `fence-reason ${target}` });
   } else if (isOnline(node) || selfFencingMs(state, target) === null) abortFailoverTest(context, step);
 }
 
 /** Creates the target's record. An unsettled order of the previous operation carries over. */
 function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step: Fencing): FencingOperation {
-  const { target, incarnation, action, causeSeq, delayMs } = step;
+  const { target, incarnation, action, delayMs } = step;
   const purpose = purposeOf(node, step);
   // An agent that is still powering the target on leaves an unsettled order.
   endFencing(state, target);
+  recordFenceReason(state, step);
   node.fencing = {
     id: state.revision,
     steps: 0,
@@ -104,7 +107,6 @@ function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step
     incarnation,
     phase: 'ended',
     action,
-    causeSeq,
     delayMs,
     ...purpose,
     isOfUnfitNode: isUnfitForAny(state, node) && node.fenceRequests.length === 0,
@@ -115,7 +117,6 @@ function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step
     switchesPower: true,
     sinceMs: writer.epochMs,
     lastError: null,
-    startedSeq: null,
     triedDevices: [],
     lateResponsesMs: {},
     unsettled: node.fencing?.unsettled ?? null,
@@ -147,14 +148,19 @@ function applyWanted(context: ApplyContext, step: Fencing): void {
   sendFencingEvent(operation, 'FENCING_WANTED');
   if (operation.isOfUnfitNode && step.delayMs === 0) {
     const parameters = { target: step.target, reason: step.reason };
-    writeEntry(state, writer, { code: 'unfit-fencing-decided', parameters, node: step.target, cause: step.causeSeq });
+    writeEntry(state, writer, {
+      code: 'unfit-fencing-decided',
+      parameters,
+      node: step.target,
+      cause: `fence-reason ${step.target}`,
+    });
   }
   if (step.delayMs === 0) return;
   writeEntry(state, writer, {
     code: 'fencing-delayed',
     parameters: { by: context.sender, target: step.target, delayMs: step.delayMs, reason: step.reason },
     node: step.target,
-    cause: step.causeSeq,
+    cause: `fence-reason ${step.target}`,
     data: { delayMs: step.delayMs },
   });
 }
@@ -185,11 +191,12 @@ function applyStarted(context: ApplyContext, step: Fencing, operation: FencingOp
   Object.assign(operation, { attempt, device, agent, action, by });
   operation.triedDevices = operation.triedDevices.includes(device) ? [device] : [...operation.triedDevices, device];
   operation.incarnation = findNode(state, step.target)?.incarnation ?? null;
-  operation.startedSeq = writeEntry(state, writer, {
+  writeEntry(state, writer, {
     code: 'fencing-started',
     parameters: { by, target, device, agent, action, attempt },
     node: step.target,
-    cause: operation.causeSeq,
+    cause: `fence-reason ${target}`,
+    bookmark: `fence-attempt ${target}`,
     data: eventData(step),
   });
   context.consequences.push({ type: 'fence', node: step.by, order: { ...step, incarnation: operation.incarnation } });
@@ -209,6 +216,7 @@ export function disproveFencing(state: ClusterState, node: NodeRecord, writer: W
     device.misreportedNodes = [];
   }
   const event = { code: 'fencing-disproved', parameters: { target: name, device: fencedBy } } as const;
+  unsettle(state);
   writeTrigger(state, writer, { ...event, node: name, data: { device: fencedBy } });
 }
 
@@ -224,18 +232,19 @@ function applyFoundOff(context: ApplyContext, step: Fencing, operation: FencingO
   const { state, writer } = context;
   const node = findNode(state, step.target);
   if (node?.condition !== (step.isLost ? 'lost' : 'left') || node.incarnation !== step.incarnation) return;
-  const seq = writeTrigger(state, writer, {
+  unsettle(state);
+  writeTrigger(state, writer, {
     code: 'found-powered-off',
     parameters: { target: step.target, device: step.device },
     node: step.target,
-    cause: operation?.causeSeq ?? node.conditionSeq,
+    cause: operation ? [`fence-reason ${node.name}`, `node ${node.name}`] : `node ${node.name}`,
     data: resultData(step),
   });
-  markIncarnationFenced(context, node, step, seq);
+  markIncarnationFenced(context, node, step);
 }
 
-/** Marks the node's current incarnation as fenced. */
-function markIncarnationFenced(context: ApplyContext, node: NodeRecord, step: Fencing, seq: number): void {
+/** Marks the node's current incarnation as fenced, by the latest trigger. */
+function markIncarnationFenced(context: ApplyContext, node: NodeRecord, step: Fencing): void {
   const { state, writer } = context;
   node.lastFenced = { incarnation: step.incarnation, device: step.device };
   recordFencedAccess(context, node, step.device);
@@ -248,7 +257,7 @@ function markIncarnationFenced(context: ApplyContext, node: NodeRecord, step: Fe
     context.consequences.push({ type: 'fenced', node: context.sender, id: node.id, incarnation: step.incarnation });
   }
   sendNodeEvent(state, node, 'FENCED');
-  node.conditionSeq = seq;
+  noteAbsenceTriggered(state, node);
   determineDc(state, writer);
 }
 
@@ -260,6 +269,7 @@ function applyLateFabricFencing({ state, writer }: ApplyContext, step: Fencing):
   const { target, device } = step;
   const event = { code: 'fabric-fencing-late', parameters: { target, device } } as const;
   sendAccessEvent(findNode(state, target), 'FENCE_AGENT_ENDED');
+  unsettle(state);
   writeTrigger(state, writer, { ...event, node: target, data: eventData(step) });
 }
 
@@ -275,11 +285,12 @@ function applySucceeded(context: ApplyContext, step: Fencing, operation: Fencing
     if (device.failsDespiteChecks) device.failsDespiteChecks = false;
     if (step.offMs !== null) device.offDurationsMs = [...device.offDurationsMs, step.offMs].slice(-OFF_DURATIONS_MAX);
   }
-  const seq = writeTrigger(state, writer, {
+  unsettle(state);
+  writeTrigger(state, writer, {
     code: 'fencing-succeeded',
     parameters: { target: step.target, device: step.device },
     node: step.target,
-    cause: operation?.startedSeq ?? null,
+    cause: operation ? `fence-attempt ${step.target}` : null,
     data: resultData(step),
   });
   const isTest = failoverTestOf(state, step.target) !== undefined;
@@ -295,7 +306,7 @@ function applySucceeded(context: ApplyContext, step: Fencing, operation: Fencing
     // Attempts can overlap after a partition. The first success schedules the power-on, and the second must not end it.
     if (node.fencing?.phase === 'powered-off') return;
     const kept = keptPowerOn(node, operation);
-    markIncarnationFenced(context, node, step, seq);
+    markIncarnationFenced(context, node, step);
     // An operator's confirmation ends the operation, so a host that was confirmed off is never powered on.
     if (operation && (kept || step.action === 'reboot'))
       schedulePowerOn(context, node, operation, kept?.isTest ?? isTest);
@@ -331,16 +342,16 @@ function applyUnsuccessful(context: ApplyContext, step: Fencing, operation: Fenc
     device.state = 'failing';
     device.failure = step.reason;
   }
-  const seq = writeEntry(state, writer, {
+  writeEntry(state, writer, {
     ...failureEvent(step),
     node: step.target,
-    cause: operation?.startedSeq ?? null,
+    cause: operation ? `fence-attempt ${step.target}` : null,
+    ...(isCurrentAttempt(step, operation) && { bookmark: `fence-attempt ${step.target}` }),
     data: { ...resultData(step), outcomeUnknown: step.mayTakeEffect },
   });
   if (!operation || !isCurrentAttempt(step, operation)) return;
   sendFencingEvent(operation, 'ATTEMPT_FAILED');
   operation.by = null;
-  operation.startedSeq = seq;
   if (step.step === 'late' && step.device !== null)
     operation.lateResponsesMs = { ...operation.lateResponsesMs, [step.device]: step.agentMs };
   if (!hasFailed) return;
@@ -369,11 +380,18 @@ function abortFailoverTest({ state, writer }: ApplyContext, { target, reason }: 
   const failure = phrase('not-powered-off', { target, reason });
   const { device } = request;
   if (device === undefined)
-    state.lastFailoverTest = { node: target, at: isoTime(writer.epochMs), downtimeMs: null, rejoined: false, failure };
+    recordFailoverTestResult(state, {
+      node: target,
+      at: isoTime(writer.epochMs),
+      downtimeMs: null,
+      rejoined: false,
+      failure,
+    });
   const event: ClusterEvent =
     device === undefined
       ? { code: 'failover-test-aborted', parameters: { target, reason } }
       : { code: 'measurement-aborted', parameters: { target, device, reason } };
   const data = { endsFailoverTest: true };
-  writeTrigger(state, writer, { ...event, node: target, cause: request.seq, data });
+  unsettle(state);
+  writeTrigger(state, writer, { ...event, node: target, cause: `fence-request ${target}`, data });
 }

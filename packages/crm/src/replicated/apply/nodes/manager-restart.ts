@@ -6,6 +6,7 @@
  */
 
 import type { DispatchedOperation } from '../../messages/messages.ts';
+import { recordBookmark, recordStartFromDisk, writeTrigger } from '../../reporting/record.ts';
 import { withoutTransientOf } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -13,11 +14,10 @@ import {
   isIncarnationFenced,
   isNodeFabricFenced,
   noTransition,
+  unsettle,
 } from '../../state/cluster-state.ts';
 import { endFencing } from '../../state/fencing-operation.ts';
 import { clearFailures, instancesOn } from '../../state/instance.ts';
-import { mayRun } from '../../state/instance-queries.ts';
-import { writeTrigger } from '../../state/journal.ts';
 import { beginProbation } from '../../state/probation.ts';
 import { noteFencedRetries } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
@@ -46,7 +46,8 @@ export function applyArrival(state: ClusterState, arrival: Presence, boot: strin
     node.replicas = [];
   }
   node.incarnation = arrival.incarnation;
-  node.conditionSeq = 0;
+  node.isNewlyAbsent = false;
+  recordBookmark(state, `node ${node.name}`, null);
   sendNodeEvent(state, node, 'ARRIVED');
 }
 
@@ -64,14 +65,15 @@ export function applyCaughtUp(context: ApplyContext, operations: readonly Dispat
   const open = operations.filter((operation) => needsResult(state, operation));
   sendNodeEvent(state, node, 'CAUGHT_UP');
   beginProbation(node, writer.epochMs);
-  const cause = node.conditionSeq || null;
-  node.conditionSeq = writeTrigger(state, writer, {
+  unsettle(state);
+  writeTrigger(state, writer, {
     code: 'node-joined',
     parameters: { node: name },
     node: name,
-    cause,
+    cause: `node ${name}`,
+    bookmark: `node ${name}`,
   });
-  for (const operation of open) resumeOperation(context, operation, node.conditionSeq);
+  for (const operation of open) resumeOperation(context, operation);
   determineDc(state, writer);
 }
 
@@ -83,10 +85,10 @@ export function applyCaughtUp(context: ApplyContext, operations: readonly Dispat
 export function beginFromDisk(state: ClusterState): void {
   state.transition = noTransition();
   state.blocked = [];
-  state.alerting.takeoverGaps = null;
+  state.takeoverGaps = null;
   state.probes = [];
   state.dc = null;
-  state.transition.ranBefore = [...new Set(state.instances.filter(mayRun).map(({ resource }) => resource))];
+  recordStartFromDisk(state);
   noteStateFromDisk(state);
   for (const node of state.nodes) {
     node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';

@@ -5,30 +5,23 @@ import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import { renderPhrase } from '../../../reporting/phrases.ts';
 import type { ReplicatedCopy } from '../../messages/agent-messages.ts';
 import type { MessageOf, Observed } from '../../messages/messages.ts';
-import { findNode, type NodeRecord } from '../../state/cluster-state.ts';
+import { recordLinks, writeEntry, writeTrigger } from '../../reporting/record.ts';
+import { findNode, type NodeRecord, unsettle } from '../../state/cluster-state.ts';
 import { cleanUpInstances, failedStopsOn, listFailures } from '../../state/failures.ts';
 import { isUnderFencingOrder } from '../../state/fencing-operation.ts';
 import { unfitReason } from '../../state/fitness.ts';
 import { clearFailures, instanceRecord } from '../../state/instance.ts';
 import { instanceHistory } from '../../state/instance-queries.ts';
-import { isoTime, writeEntry, writeTrigger } from '../../state/journal.ts';
-import { linkDownSince } from '../../state/link-outages.ts';
 import { retireKeys } from '../../state/retired-keys.ts';
+import { isoTime } from '../../state/writer.ts';
 import type { ApplyContext } from '../context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
 export function applyObserved(context: ApplyContext, observed: Observed): void {
   const { state, writer, sender } = context;
-  for (const { link, up, peer, localAddress: address, peerAddress } of observed.links) {
-    const since = up ? null : linkDownSince(state, link, sender, peer);
-    writeEntry(state, writer, {
-      code: up ? 'link-up' : 'link-down',
-      parameters: { link, node: sender, address, peer, peerAddress },
-      node: peer,
-      data: { link, from: sender, ...(since === null ? {} : { since }) },
-    });
-  }
+  recordLinks(context, observed.links);
   if (observed.quorum) {
+    unsettle(state);
     writeTrigger(state, writer, {
       code: 'quorum-changed',
       parameters: observed.quorum,
@@ -64,6 +57,7 @@ function noteFitness({ state, writer }: ApplyContext, node: NodeRecord, observed
     reason === null
       ? { code: 'node-fit', parameters: { node: node.name } }
       : { code: 'node-unfit', parameters: { reason } };
+  unsettle(state);
   writeTrigger(state, writer, { ...event, node: node.name });
 }
 
@@ -82,6 +76,7 @@ function repeatFailedStops({ state, configuration, writer, sender: node }: Apply
     state,
     resources.map((resource) => ({ resource, node })),
   );
+  unsettle(state);
   writeTrigger(state, writer, { code: 'failed-stops-cleared', parameters: { node, resources }, node });
 }
 
@@ -94,9 +89,8 @@ function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, fai
   const wasBroken = node.networkFailure !== null;
   node.networkFailure = failure === null ? null : { reason: failure, sinceMs };
   if (wasBroken === (failure !== null)) return;
-  const log = (event: ClusterEvent): void => {
-    writeTrigger(state, writer, { ...event, node: node.name });
-  };
+  unsettle(state);
+  const log = (event: ClusterEvent): void => writeTrigger(state, writer, { ...event, node: node.name });
   if (failure !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: failure } });
   const since = isoTime(sinceMs - FAILED_BEFORE_MS);
   const failed = listFailures(state).filter((failure) => failure.node === node.name && failure.at >= since);
@@ -142,17 +136,18 @@ function replicaEventCode(before: ReplicatedCopy, copy: ReplicatedCopy) {
 /** Records that a member has saved a diverged history. All members warn about it until a configuration is applied. */
 export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverged'>): void {
   const { state, sender } = context;
-  const seq = writeEntry(state, context.writer, {
+  writeEntry(state, context.writer, {
     code: 'configuration-diverged',
     parameters: { node: sender, versions: diverged.versions, file: diverged.file },
     node: sender,
     data: { file: diverged.file, versions: renderPhrase(diverged.versions) },
   });
-  state.divergences.push({ node: sender, versions: diverged.versions, file: diverged.file, seq });
+  state.divergences.push({ node: sender, versions: diverged.versions, file: diverged.file });
 }
 
 /** Logs the fault of a member. `member/freeze.ts` acts on it, outside the replicated state. */
 export function applyFault({ state, sender, writer }: ApplyContext, { reason, stack }: MessageOf<'fault'>): void {
   const data = { code: 'NYX_CLUSTER_STATE_INCONSISTENT', stack };
+  unsettle(state);
   writeTrigger(state, writer, { code: 'state-inconsistent', parameters: { node: sender, reason }, node: sender, data });
 }

@@ -8,10 +8,10 @@
 
 import { phrase } from '../../../reporting/phrases.ts';
 import type { Fencing } from '../../messages/fencing-messages.ts';
+import { writeEntry } from '../../reporting/record.ts';
 import { findNode, type NodeRecord } from '../../state/cluster-state.ts';
 import { endFencing, type FencingOperation, markUnsettled, sendFencingEvent } from '../../state/fencing-operation.ts';
 import { instancesOn } from '../../state/instance.ts';
-import { writeEntry } from '../../state/journal.ts';
 import { PROBATION_MS } from '../../state/probation.ts';
 import type { ApplyContext } from '../context.ts';
 
@@ -30,12 +30,17 @@ export function schedulePowerOn(
   node.wasFencedAsUnfit = operation.isOfUnfitNode && !isUnfitAgain;
   if (isUnfitAgain && !isTest) {
     const parameters = { target: node.name };
-    writeEntry(state, writer, { code: 'unfit-node-stays-off', parameters, node: node.name, cause: node.conditionSeq });
+    writeEntry(state, writer, {
+      code: 'unfit-node-stays-off',
+      parameters,
+      node: node.name,
+      cause: `node ${node.name}`,
+    });
     return;
   }
   if (node.probation !== undefined && !isTest) {
     const parameters = { target: node.name, probationMs: PROBATION_MS };
-    writeEntry(state, writer, { code: 'power-on-withheld', parameters, node: node.name, cause: node.conditionSeq });
+    writeEntry(state, writer, { code: 'power-on-withheld', parameters, node: node.name, cause: `node ${node.name}` });
     return;
   }
   const reason = isTest && !operation.isFailoverTest ? phrase('failover-test') : operation.reason;
@@ -47,10 +52,10 @@ export function schedulePowerOn(
 /** Returns why a new operation on the node begins. If it replaces a scheduled power-on, it inherits that obligation. */
 export function purposeOf(
   { fencing, fenceRequests }: NodeRecord,
-  { reason, causeSeq }: Fencing,
+  { reason, ground }: Fencing,
 ): Pick<FencingOperation, 'reason' | 'isFailoverTest' | 'replacesPowerOn'> {
   if (fencing?.phase !== 'powered-off') {
-    const isFailoverTest = fenceRequests.some((request) => request.seq === causeSeq && request.isFailoverTest);
+    const isFailoverTest = ground === 'request' && fenceRequests[0]?.isFailoverTest === true;
     return { reason, isFailoverTest, replacesPowerOn: false };
   }
   const { isFailoverTest } = fencing;
@@ -101,7 +106,7 @@ export function applyPowerOnEnded(context: ApplyContext, step: Fencing, operatio
         ? { code: 'powered-on', parameters: { target, device } }
         : { code: 'power-on-failed', parameters: { target, device, reason: step.reason } }),
       node: target,
-      cause: operation?.startedSeq ?? null,
+      cause: operation ? `fence-attempt ${target}` : null,
       data: { device, agentMs: step.agentMs },
     });
   }

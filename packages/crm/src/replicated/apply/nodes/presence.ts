@@ -13,12 +13,14 @@ import {
   nextCondition,
 } from '../../machines/node-machine.ts';
 import type { AbsentNode, MessageOf, Summary } from '../../messages/messages.ts';
-import { type ClusterState, findNode, type NodeRecord } from '../../state/cluster-state.ts';
+import type { EventDraft } from '../../reporting/record.ts';
+import { writeEntry, writeTrigger } from '../../reporting/record.ts';
+import { type ClusterState, findNode, type NodeRecord, unsettle } from '../../state/cluster-state.ts';
 import { mayRunOn } from '../../state/instance-queries.ts';
-import { type EntryDraft, type Writer, writeEntry, writeTrigger } from '../../state/journal.ts';
 import { dependsOnWitness } from '../../state/witness-terms.ts';
+import type { Writer } from '../../state/writer.ts';
 import type { ApplyContext } from '../context.ts';
-import { sendNodeEvent } from './transitions.ts';
+import { noteAbsenceTriggered, sendNodeEvent } from './transitions.ts';
 import { sendAccessEvent } from './unfencing.ts';
 
 export interface Presence {
@@ -37,7 +39,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     condition: 'never-seen',
     incarnation: null,
     memberSince: 0,
-    conditionSeq: null,
+    isNewlyAbsent: false,
     diskError: null,
     launchError: null,
     exitedResources: [],
@@ -160,25 +162,27 @@ export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'
   const code = node.condition === 'pending' ? 'node-overdue' : 'manager-overdue';
   node.hasMissedDeadline = true;
   sendNodeEvent(state, node, 'DEADLINE_MISSED');
-  node.conditionSeq = writeTrigger(state, writer, {
+  unsettle(state);
+  writeTrigger(state, writer, {
     code,
     parameters: { node: node.name, waitedMs: overdue.waitedMs },
     node: node.name,
     data: { waitedMs: overdue.waitedMs },
   });
+  noteAbsenceTriggered(state, node);
 }
 
-/** Logs the changes of node conditions that have not been logged yet. */
+/** Makes each new absence a trigger. */
 export function announceConditions(state: ClusterState, writer: Writer, silentMs: Summary['silentMs']): void {
   for (const node of state.nodes) {
-    if (node.conditionSeq !== null) continue;
-    const draft = conditionEntry(state, node, silentMs[node.name]);
-    if (!draft) continue;
-    node.conditionSeq = writeTrigger(state, writer, draft);
+    if (!node.isNewlyAbsent) continue;
+    unsettle(state);
+    writeTrigger(state, writer, () => conditionEntry(state, node, silentMs[node.name]));
+    noteAbsenceTriggered(state, node);
   }
 }
 
-function conditionEntry(state: ClusterState, node: NodeRecord, silentMs: number | undefined): EntryDraft | null {
+function conditionEntry(state: ClusterState, node: NodeRecord, silentMs: number | undefined): EventDraft {
   const about = { parameters: { node: node.name }, node: node.name };
   switch (node.condition) {
     case 'lost':
@@ -193,10 +197,8 @@ function conditionEntry(state: ClusterState, node: NodeRecord, silentMs: number 
       return { ...about, code: 'node-left', parameters: { node: node.name, mayRun: mayRunOn(state, node.name) } };
     case 'pending':
       return { ...about, code: 'node-pending', data: { awaited: true } };
-    case 'manager-gone':
-      return { ...about, code: 'manager-exited', data: { managerOnly: true } };
     default:
-      return null;
+      return { ...about, code: 'manager-exited', data: { managerOnly: true } };
   }
 }
 
@@ -211,8 +213,13 @@ export function determineDc(state: ClusterState, writer: Writer): void {
   const previous = state.dc;
   state.dc = dc;
   if (dc === null) return;
-  const cause = previous ? (findNode(state, previous)?.conditionSeq ?? null) : null;
-  const seq = writeEntry(state, writer, { code: 'dc-changed', parameters: { node: dc, previous }, node: dc, cause });
+  const write = state.transition.triggers === 0 ? writeTrigger : writeEntry;
   state.settled = false;
-  state.transition.triggerSeq ??= seq;
+  state.transition.triggers ||= 1;
+  write(state, writer, {
+    code: 'dc-changed',
+    parameters: { node: dc, previous },
+    node: dc,
+    cause: previous === null ? null : `node ${previous}`,
+  });
 }

@@ -3,6 +3,7 @@
 import { assertNever } from '@nyx/foundation';
 import { phrase } from '../../../reporting/phrases.ts';
 import { type ConditionEvent, isMember, isOnline, nextCondition } from '../../machines/node-machine.ts';
+import { recordBookmark } from '../../reporting/record.ts';
 import { withoutTransientOf } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -29,9 +30,18 @@ export function sendNodeEvent(state: ClusterState, node: NodeRecord, event: Cond
     node.memberSince = 0;
   }
   // `announceConditions` writes the event that explains an absence.
-  if (hasChanged && !isMember(node)) node.conditionSeq = null;
+  if (hasChanged && !isMember(node)) {
+    node.isNewlyAbsent = true;
+    recordBookmark(state, `node ${node.name}`, null);
+  }
   enter(state, node);
   return hasChanged;
+}
+
+/** The latest trigger is the node's absence, so `announceConditions` need not add another. */
+export function noteAbsenceTriggered(state: ClusterState, node: NodeRecord): void {
+  node.isNewlyAbsent = false;
+  recordBookmark(state, `node ${node.name}`, 'trigger');
 }
 
 function enter(state: ClusterState, node: NodeRecord): void {

@@ -6,9 +6,9 @@
 import { type AccessEvent, type AccessRecord, isUnfencing, NO_ACCESS } from '../../machines/access-region.ts';
 import { isOnline, nextAccessPhase } from '../../machines/node-machine.ts';
 import type { Unfencing } from '../../messages/messages.ts';
+import { writeTrigger } from '../../reporting/record.ts';
 import { isFabricDevice } from '../../rules/access.ts';
-import { findNode, isBeingFenced, type NodeRecord } from '../../state/cluster-state.ts';
-import { writeTrigger } from '../../state/journal.ts';
+import { findNode, isBeingFenced, type NodeRecord, unsettle } from '../../state/cluster-state.ts';
 import type { ApplyContext } from '../context.ts';
 import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
 
@@ -54,6 +54,7 @@ function applyEnd(
   const failed = { failure: reason, attempt: record.access.phase === 'contested' ? 0 : attempt };
   if (succeeded) sendAccessEvent(record, 'UNFENCING_SUCCEEDED', { unfencedMs: writer.epochMs, failure: null });
   else sendAccessEvent(record, 'UNFENCING_FAILED', failed);
+  unsettle(state);
   writeTrigger(state, writer, {
     ...(succeeded
       ? { code: 'unfencing-succeeded', parameters: { node } }

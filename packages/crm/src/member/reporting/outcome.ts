@@ -6,11 +6,12 @@
 import { placedPrimitives, primitiveOf, withoutNumber } from '@nyx/config';
 import type { CommandOutcome } from '@nyx/contract';
 import { listedInFull } from '@nyx/foundation';
-import { nodesStillRunning } from '../replicated/apply/commands/locations.ts';
-import type { ResourceLocation, ResourceLocations } from '../replicated/apply/context.ts';
-import type { ClusterState } from '../replicated/state/cluster-state.ts';
-import { messageOf } from '../reporting/catalog.ts';
-import { renderPhrase } from '../reporting/phrases.ts';
+import { nodesStillRunning } from '../../replicated/apply/commands/locations.ts';
+import type { ResourceLocation, ResourceLocations } from '../../replicated/apply/context.ts';
+import { reportingOf } from '../../replicated/reporting/journal.ts';
+import type { ClusterState } from '../../replicated/state/cluster-state.ts';
+import { messageOf } from '../../reporting/catalog.ts';
+import { renderPhrase } from '../../reporting/phrases.ts';
 
 type Move = CommandOutcome['moved'][number];
 
@@ -59,9 +60,9 @@ export function outcomeSince(
 }
 
 /** Each resource's latest failure or multiple-active event since `seq`. The final state may not show these. */
-function incidentsSince(seq: number, { journal }: ClusterState): NonNullable<CommandOutcome['incidents']> {
+function incidentsSince(seq: number, state: ClusterState): NonNullable<CommandOutcome['incidents']> {
   const latest = new Map<string, string>();
-  for (const entry of journal) {
+  for (const entry of reportingOf(state).journal) {
     const { seq: own, kind, resource, data } = entry;
     if (own > seq && resource !== null && (kind === 'failure' || 'alsoOn' in data))
       latest.set(withoutNumber(resource), messageOf(entry));
@@ -90,10 +91,10 @@ function moveOf(
 function restartedSince(
   seq: number,
   before: ResourceLocations,
-  { journal }: ClusterState,
+  state: ClusterState,
   now: ResourceLocations,
 ): CommandOutcome['restarted'] {
-  const starts = journal.filter(
+  const starts = reportingOf(state).journal.filter(
     (entry) => entry.seq > seq && entry.kind === 'operation-finished' && entry.data.operation === 'start',
   );
   return placedPrimitives(now.configuration).flatMap(({ primitive: { id } }) => {

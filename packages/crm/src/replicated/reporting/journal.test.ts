@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isoTime } from './journal.ts';
+import { isoTime } from '../state/writer.ts';
 
 test('isoTime matches Date.toISOString from 1970 to 2200', () => {
   fc.assert(

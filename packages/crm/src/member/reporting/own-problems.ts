@@ -5,13 +5,13 @@
 
 import type { NodeProblem } from '@nyx/contract';
 import { t, toEnglish, truncated } from '@nyx/foundation';
-import type { Effects, InputOf } from '../effects.ts';
-import { NODE_PROBLEMS_MAX, PROBLEM_TEXT_MAX, type ProblemList } from '../replicated/messages/alert-messages.ts';
-import type { Membership, Replica } from '../replicated/replica.ts';
-import { warning } from '../reporting/warning.ts';
-import { linkProblems, type OwnLinks, peerProblems } from './ring-problems.ts';
-import type { RingWatch } from './ring-watch.ts';
-import type { UnsentMessages } from './unsent-messages.ts';
+import type { Effects, InputOf } from '../../effects.ts';
+import { NODE_PROBLEMS_MAX, PROBLEM_TEXT_MAX, type ProblemList } from '../../replicated/messages/alert-messages.ts';
+import type { Membership, Replica } from '../../replicated/replica.ts';
+import { reportingOf } from '../../replicated/reporting/journal.ts';
+import { warning } from '../../reporting/warning.ts';
+import { linkProblems, type OwnLinks, peerProblems } from '../ring-problems.ts';
+import type { RingWatch } from '../ring-watch.ts';
 
 const PAUSE_TIMER = 'problems/pause';
 /** Any host on the network can change the list with forged datagrams, and each report makes all members write to disk. */
@@ -36,6 +36,10 @@ const withinLimits = (problems: readonly NodeProblem[]): ProblemList =>
       isCritical,
     }));
 
+interface CorePart {
+  readonly problems: readonly NodeProblem[];
+}
+
 export class OwnProblems {
   list: ProblemList = [];
   /** The last report about this node's configuration file. */
@@ -43,17 +47,17 @@ export class OwnProblems {
   readonly #self: Membership;
   readonly #replica: Replica;
   readonly #ring: RingWatch;
-  readonly #unsent: UnsentMessages;
+  readonly #parts: readonly CorePart[];
   readonly #bySource = new Map<string, readonly NodeProblem[]>();
   #checkedLinks: OwnLinks | null = null;
   #sent = '';
   #isPaused = false;
 
-  constructor(self: Membership, replica: Replica, ring: RingWatch, unsent: UnsentMessages) {
+  constructor(self: Membership, replica: Replica, ring: RingWatch, parts: readonly CorePart[]) {
     this.#self = self;
     this.#replica = replica;
     this.#ring = ring;
-    this.#unsent = unsent;
+    this.#parts = parts;
   }
 
   take({ source, problems }: InputOf<'problems'>, effects: Effects): void {
@@ -72,7 +76,7 @@ export class OwnProblems {
     if (!effects.statusChanged) return;
     this.#checkLinks();
     this.list = withinLimits([
-      ...this.#unsent.problems,
+      ...this.#parts.flatMap(({ problems }) => problems),
       ...peerProblems(this.#self.name, this.#replica.round?.agreement ?? null, this.#ring),
       ...this.#fileProblems(),
       ...[...this.#bySource.values()].flat(),
@@ -84,7 +88,7 @@ export class OwnProblems {
   #report(effects: Effects): void {
     const { inSync, state, epoch } = this.#replica;
     if (!inSync) return;
-    const recorded = state.alerting.nodeProblems.find(({ node }) => node === this.#self.name)?.problems ?? [];
+    const recorded = reportingOf(state).nodeProblems.find(({ node }) => node === this.#self.name)?.problems ?? [];
     const report = JSON.stringify([epoch, this.list]);
     if (report === JSON.stringify([epoch, recorded])) this.#sent = '';
     else if (report !== this.#sent && !this.#isPaused) {

@@ -4,10 +4,13 @@
  * The last event of a link is its recorded state. Nodes compare that state with their ring at every poll, so a report
  * that was lost in a membership change, or in a partition whose log was discarded, is sent again.
  */
+
 import type { LinkView } from '@nyx/membership/client';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { Observed } from '../messages/messages.ts';
-import { type ClusterState, type ConfiguredState, isNodeOnline, JOURNAL_MAX } from './cluster-state.ts';
+import { type ClusterState, type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
+import { JOURNAL_MAX } from '../state/reporting-data.ts';
+import { reportingOf } from './journal.ts';
 
 export interface LinkOutage {
   readonly link: number;
@@ -25,9 +28,9 @@ const keyOf = (link: unknown, one: string, other: string): string => `${link} ${
 const sinceOf = ({ at, data }: StoredEntry): string => String(data.since ?? at);
 
 /** Returns the last `link-down` event of each link that has not come up since. */
-function downEvents({ journal }: ClusterState): ReadonlyMap<string, StoredEntry> {
+function downEvents(state: ClusterState): ReadonlyMap<string, StoredEntry> {
   const down = new Map<string, StoredEntry>();
-  for (const entry of journal) {
+  for (const entry of reportingOf(state).journal) {
     if (entry.kind === 'link-down') down.set(keyOf(entry.data.link, entry.by, entry.node ?? ''), entry);
     else if (entry.kind === 'link-up') down.delete(keyOf(entry.data.link, entry.by, entry.node ?? ''));
   }
@@ -63,7 +66,7 @@ export function unrecordedLinks(state: ClusterState, self: string, links: readon
   return links.flatMap(({ peer, link, state: actual, localAddress, peerAddress }) => {
     const recorded = down.get(keyOf(link, self, peer));
     const up = actual === 'up';
-    const isRecorded = recorded ? !up && state.lastSeq - recorded.seq < REPEAT_AFTER_ENTRIES : up;
+    const isRecorded = recorded ? !up && reportingOf(state).lastSeq - recorded.seq < REPEAT_AFTER_ENTRIES : up;
     if (isRecorded || !isNodeOnline(state, peer)) return [];
     const isReachable = links.some((other) => other.peer === peer && other.state === 'up');
     return self < peer && isReachable ? [{ peer, link, up, localAddress, peerAddress }] : [];

@@ -6,15 +6,15 @@
 import { namesInState, type PlacedPrimitive, placedPrimitives, primitiveOf } from '@nyx/config';
 import type { ClusterCommand, CommandError, CommandOutcome } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
-import type { ResourceLocations } from '../replicated/apply/context.ts';
-import { primitivesNamed } from '../replicated/apply/names.ts';
-import { awaitsManager, type ClusterState } from '../replicated/state/cluster-state.ts';
-import { hasFailedStop } from '../replicated/state/failures.ts';
-import { pendingFencing } from '../replicated/state/fencing-operation.ts';
-import { type Instance, instancesOf } from '../replicated/state/instance.ts';
-import { entriesAfter } from '../replicated/state/journal.ts';
-import { effectiveOverrides, hasClusterMaintenance } from '../replicated/state/overrides.ts';
-import type { StoredEntry } from '../reporting/catalog.ts';
+import type { ResourceLocations } from '../../replicated/apply/context.ts';
+import { primitivesNamed } from '../../replicated/apply/names.ts';
+import { entriesAfter } from '../../replicated/reporting/journal.ts';
+import { awaitsManager, type ClusterState } from '../../replicated/state/cluster-state.ts';
+import { hasFailedStop } from '../../replicated/state/failures.ts';
+import { pendingFencing } from '../../replicated/state/fencing-operation.ts';
+import { type Instance, instancesOf } from '../../replicated/state/instance.ts';
+import { effectiveOverrides, hasClusterMaintenance } from '../../replicated/state/overrides.ts';
+import type { StoredEntry } from '../../reporting/catalog.ts';
 
 /** The cluster at the time when it accepted a command. */
 export interface Baseline {

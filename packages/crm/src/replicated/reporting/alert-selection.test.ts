@@ -3,6 +3,7 @@ import type { JournalEntry, JournalKind } from '@nyx/contract';
 import { expect, test } from 'vitest';
 import { alertPayloadOf } from '../../member/alerts/alerting.ts';
 import { emptyState } from '../state/cluster-state.ts';
+import { emptyReporting, sealed } from '../state/reporting-data.ts';
 import { alertsCausedBy } from './alert-selection.ts';
 
 const mail = { to: 'mail', recipients: ['root'] } as const;
@@ -72,6 +73,10 @@ test('reports a failover in one alert after the cluster has settled', () => {
   expect(alertsFor(...journal)).toEqual(['curious 1', 'curious 4']);
   expect(alertsFor(entry(1, 'settled'), entry(2, 'settled'))).toEqual([]);
   const configuration = { cluster: 'nyx' } as ClusterConfiguration;
-  const payload = alertPayloadOf({ ...emptyState(), journal }, configuration, { seq: 4 });
+  const payload = alertPayloadOf(
+    { ...emptyState(), reporting: sealed({ ...emptyReporting(), journal }) },
+    configuration,
+    { seq: 4 },
+  );
   expect(payload).toMatchObject({ kind: 'failover', text: 'disk and web moved from alpha to beta', node: 'beta' });
 });

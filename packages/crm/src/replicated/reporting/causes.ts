@@ -8,10 +8,11 @@
 import { type ClusterConfiguration, primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
-import { AVOIDED, UNREACHED } from './agent-attributes.ts';
-import type { ClusterState } from './cluster-state.ts';
-import type { OperationInFlight } from './instance.ts';
-import { entriesAfter, entriesOfKind, findEntry } from './journal.ts';
+import { AVOIDED, UNREACHED } from '../state/agent-attributes.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { isUnfit } from '../state/fitness.ts';
+import type { OperationInFlight } from '../state/instance.ts';
+import { entriesAfter, entriesOfKind, findEntry, reportingOf, seqAt } from './journal.ts';
 
 /** The events that only follow from others. */
 const CONSEQUENCES: readonly string[] = [
@@ -55,9 +56,13 @@ function fencingBefore(state: ClusterState, loss: StoredEntry): StoredEntry | un
 }
 
 /** Returns the network failure for which Nyx itself has changed an attribute, some seconds after that failure. */
-export function networkFailureBehind({ journal }: ClusterState, { changes }: ChangedAttributes): number | null {
+export function networkFailureBehind(state: ClusterState, { changes }: ChangedAttributes): number | null {
   const owner = changes.find(({ name, value }) => (name === AVOIDED || name === UNREACHED) && value !== null)?.owner;
-  return (owner && journal.findLast(({ code, node }) => code === 'network-failed' && node === owner)?.seq) || null;
+  return (
+    (owner &&
+      reportingOf(state).journal.findLast(({ code, node }) => code === 'network-failed' && node === owner)?.seq) ||
+    null
+  );
 }
 
 const serviceOf = (configuration: ClusterConfiguration, resource: string | null): string | null => {
@@ -67,24 +72,24 @@ const serviceOf = (configuration: ClusterConfiguration, resource: string | null)
 
 /** Records the cause for each top-level resource that a new plan changes, unless its change has begun earlier. */
 export function noteDecided(state: ClusterState, configuration: ClusterConfiguration, plan: PlanAnnouncement): void {
-  const { transition } = state;
-  const known = new Set<string | null>([null, ...transition.changes.map(({ service }) => service)]);
+  const { work } = reportingOf(state);
+  const known = new Set<string | null>([null, ...work.changes.map(({ service }) => service)]);
   // Several faults can arrive between two plans, and only the last is the trigger.
-  const faults = entriesAfter(state, transition.announcedTriggerSeq ?? lastSettledSeq(state)).filter(isFault);
+  const faults = entriesAfter(state, seqAt(state, 'announced-trigger') ?? lastSettledSeq(state)).filter(isFault);
   const faultsOf = Map.groupBy(faults, ({ resource }) => serviceOf(configuration, resource));
-  const origin = originOf(state, transition.triggerSeq);
+  const origin = originOf(state, seqAt(state, 'trigger'));
   for (const [service, steps] of Map.groupBy(plan.steps, ({ resource }) => serviceOf(configuration, resource))) {
     if (service === null || known.has(service)) continue;
     const ofNode = faultsOf.get(null)?.find(({ node }) => steps.some(({ from }) => from === node));
     const [ofService] = faultsOf.get(service) ?? [];
     const own = ofNode && ofNode.seq < (ofService?.seq ?? Infinity) ? ofNode : ofService;
     const wasRunning = steps.some(({ from, action }) => from !== null && !['start', 'promote'].includes(action));
-    transition.changes.push({ service, causeSeq: own ? originOf(state, own.seq) : origin, wasRunning });
+    work.changes.push({ service, causeSeq: own ? originOf(state, own.seq) : origin, wasRunning });
   }
 }
 
-const lastSettledSeq = ({ journal }: ClusterState): number =>
-  journal.findLast(({ kind }) => kind === 'settled')?.seq ?? 0;
+const lastSettledSeq = (state: ClusterState): number =>
+  reportingOf(state).journal.findLast(({ kind }) => kind === 'settled')?.seq ?? 0;
 
 /**
  * Returns the cause of a start or promotion of `resource` that has just succeeded. The change of its top-level resource
@@ -96,17 +101,24 @@ export function noteArrival(
   { resource, kind }: Pick<OperationInFlight, 'resource' | 'kind'>,
 ): number | null {
   if (!configuration) return null;
-  const { transition, alerting } = state;
+  const { work, incidents } = reportingOf(state);
   const service = serviceOf(configuration, resource);
-  const change = transition.changes.find((each) => each.service === service);
+  const change = work.changes.find((each) => each.service === service);
   const last = serviceLayout(configuration)
     .members.get(service ?? '')
     ?.at(-1);
   if (last?.primitive.id === withoutNumber(resource) && (kind === 'promote') === (last.clone?.promotion != null))
-    transition.changes = transition.changes.filter((each) => each !== change);
+    work.changes = work.changes.filter((each) => each !== change);
   // An outage outlasts the transition, for example until an operator has repaired the resource and cleared its failures.
-  const outage = alerting.incidents.find(
-    ({ subject, isSudden, endedMs }) => subject === service && isSudden && !endedMs,
-  );
+  const outage = incidents.find(({ subject, isSudden, endedMs }) => subject === service && isSudden && !endedMs);
   return outage?.causeSeq ?? change?.causeSeq ?? null;
+}
+
+/** The event with which the node last became unfit, or else the last failure to launch an agent there. */
+export function unfitSeq(state: ClusterState, node: string): number | null {
+  const kind = isUnfit(findNode(state, node)) ? 'node-unfit' : 'launch-failed';
+  return (
+    entriesOfKind(state, kind).findLast((entry) => entry.node === node && entry.code !== 'unfit-fencing-decided')
+      ?.seq ?? null
+  );
 }

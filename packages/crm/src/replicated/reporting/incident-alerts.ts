@@ -1,0 +1,105 @@
+/** Applies the DC's updates to service incidents, and tracks the alerts that have not been delivered yet. */
+
+import type { ClusterConfiguration } from '@nyx/config';
+import type { PartitionRole } from '../agreement/primary-component.ts';
+import type { MessageOf, Summary } from '../messages/messages.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import {
+  ALERT_MAX_AGE_MS,
+  alertedElsewhere,
+  findIncident,
+  hasAlert,
+  PENDING_ALERTS_MAX,
+  type PendingAlert,
+  type ServiceIncident,
+} from '../state/incidents.ts';
+import type { Writer } from '../state/writer.ts';
+import { alertsCausedBy } from './alert-selection.ts';
+import { appendEntry, entriesAfter, reportingOf } from './journal.ts';
+
+/** What reporting code needs of the context in which a message is applied. */
+export interface ReportingContext {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration | null;
+  readonly partitionRole: PartitionRole;
+  readonly sender: string;
+  readonly writer: Writer;
+}
+
+export function applyIncidentUpdate(context: ReportingContext, update: MessageOf<'incidents'>): void {
+  const { state, partitionRole, writer } = context;
+  const changed = update.incidents.map((incident): ServiceIncident => {
+    const before = findIncident(reportingOf(state).incidents, incident.subject);
+    const isFirstAlert = incident.isAlerted && before?.isAlerted !== true;
+    return {
+      ...incident,
+      isAlertedOutsidePrimary: isFirstAlert ? partitionRole !== 'primary' : (before?.isAlertedOutsidePrimary ?? false),
+    };
+  });
+  const gone = new Set([...update.ended, ...changed.map(({ subject }) => subject)]);
+  reportingOf(state).incidents = [
+    ...reportingOf(state).incidents.filter(({ subject }) => !gone.has(subject)),
+    ...changed,
+  ];
+  if (update.probeFindings) reportingOf(state).probeFindings = update.probeFindings;
+  for (const { event, ...about } of update.entries) appendEntry(state, writer, { ...about, ...event });
+}
+
+export function applyAlertsDelivered({ state }: ReportingContext, { deliveries }: MessageOf<'alerts-delivered'>): void {
+  reportingOf(state).pendingAlerts = reportingOf(state).pendingAlerts.filter(
+    (pending) => !hasAlert(deliveries, pending),
+  );
+}
+
+/**
+ * Merges the incidents for which members sent alerts while they were partitioned, so that each alert is followed by a
+ * recovery alert. If the winning state has no such incident, the service is considered healthy, unless that state was
+ * loaded from disk (`isLive` is false).
+ */
+export function mergeAlertedIncidents(context: ReportingContext, summaries: readonly Summary[], isLive: boolean): void {
+  const { state, writer } = context;
+  for (const subject of new Set(summaries.flatMap(({ alertedOutsidePrimary }) => alertedOutsidePrimary))) {
+    const known = reportingOf(state).incidents.find((incident) => incident.subject === subject);
+    if (known?.isAlerted) continue;
+    const { epochMs } = writer;
+    const unknown = {
+      ...alertedElsewhere(subject, epochMs),
+      ...(isLive && { lastHealthyMs: epochMs, endedMs: epochMs }),
+    };
+    reportingOf(state).incidents = [
+      ...reportingOf(state).incidents.filter((incident) => incident !== known),
+      { ...unknown, ...known, isAlerted: true, isAlertedOutsidePrimary: true },
+    ];
+  }
+}
+
+/**
+ * Marks all alerted incidents as known to the primary partition. Members that join later receive them with the state.
+ */
+export function markAlertsShared(state: ClusterState): void {
+  if (!reportingOf(state).incidents.some(({ isAlertedOutsidePrimary }) => isAlertedOutsidePrimary)) return;
+  reportingOf(state).incidents = reportingOf(state).incidents.map((incident) => ({
+    ...incident,
+    isAlertedOutsidePrimary: false,
+  }));
+}
+
+/** Queues the alerts for the events that were logged since the last call, and drops expired and excess alerts. */
+export function queueAlerts({ state, configuration, writer }: ReportingContext): void {
+  if (reportingOf(state).lastSeq === reportingOf(state).alertedSeq) return;
+  const since = reportingOf(state).alertedSeq;
+  reportingOf(state).alertedSeq = reportingOf(state).lastSeq;
+  const alerts = configuration?.alerts ?? [];
+  if (alerts.length === 0 && reportingOf(state).pendingAlerts.length === 0) return;
+  const fresh = entriesAfter(state, since)
+    .flatMap((entry) => alerts.flatMap((alert) => alertsCausedBy(reportingOf(state).journal, alert, entry)))
+    .map(({ alert, seq }): PendingAlert => ({ alert, seq, atMs: writer.epochMs }));
+  const isConfigured = ({ alert }: PendingAlert): boolean => alerts.some(({ id }) => id === alert);
+  const known = reportingOf(state).pendingAlerts.filter(
+    (pending) => isConfigured(pending) && writer.epochMs - pending.atMs <= ALERT_MAX_AGE_MS,
+  );
+  if (fresh.length === 0 && known.length === reportingOf(state).pendingAlerts.length) return;
+  const counted = Map.groupBy([...known, ...fresh], ({ alert }) => alert);
+  const kept = new Set([...counted.values()].flatMap((pending) => pending.slice(-PENDING_ALERTS_MAX)));
+  reportingOf(state).pendingAlerts = [...known, ...fresh].filter((pending) => kept.has(pending));
+}

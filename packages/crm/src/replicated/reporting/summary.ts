@@ -1,0 +1,29 @@
+/** The fields of a member's summary that come from its reporting part. */
+
+import Type, { type Static } from 'typebox';
+import { Value } from 'typebox/value';
+import { Summary } from '../messages/messages.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import { isolated } from './isolation.ts';
+import { reportingOf } from './journal.ts';
+
+const { lastSeq, lastEventAt, alertedOutsidePrimary } = Summary.properties;
+const ReportingSummary = Type.Object({ lastSeq, lastEventAt, alertedOutsidePrimary });
+
+/**
+ * Always returns valid fields, because the members cannot agree without a summary from each.
+ * `canBeOverruled`: another member's state may win, so even the alerts of a primary partition may be unknown there.
+ */
+export const summarizeReporting = (state: ClusterState, canBeOverruled: boolean): Static<typeof ReportingSummary> =>
+  isolated(state, 'summarizing the events', () => {
+    const reporting = reportingOf(state);
+    const fields = {
+      lastSeq: reporting.lastSeq,
+      lastEventAt: reporting.journal.at(-1)?.at ?? null,
+      alertedOutsidePrimary: reporting.incidents
+        .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))
+        .map(({ subject }) => subject),
+    };
+    if (!Value.Check(ReportingSummary, fields)) throw new Error('a field is malformed');
+    return fields;
+  }) ?? { lastSeq: 0, lastEventAt: null, alertedOutsidePrimary: [] };
