@@ -49,6 +49,14 @@ describe('documents', () => {
     },
   );
 
+  test('Getting started has the same commands in Japanese', () => {
+    const commandsOf = (text: string) => [
+      ...commandLinesIn(text),
+      ...[...text.matchAll(/```sh\n.*?```/gs)].map(([block]) => block.replaceAll(/^#.*/gm, '')),
+    ];
+    expect(commandsOf(pageAt('docs/ja/getting-started.md'))).toEqual(commandsOf(pageAt('docs/getting-started.md')));
+  });
+
   test('the index links to every user page', () => {
     const index = documents.find(({ path }) => path === 'docs/README.md')?.text ?? '';
     const pages = documents.flatMap(
