@@ -7,6 +7,7 @@ import {
   agentParameters,
   isRunByCluster,
   replicationAddresses,
+  requireFencingOrConsent,
   requireMountPoint,
   requireService,
 } from './commands/replicate.ts';
@@ -247,6 +248,13 @@ test('replicates over the specified link and rejects an unknown link', () => {
     'cluster: c\nfencing: unfenced\nnodes: { a: { id: 1, links: [10.0.0.1, 10.0.1.1] }, b: { id: 2, links: [10.0.0.2, 10.0.1.2] } }';
   expect(replicationAddresses(document, '1')).toEqual({ a: '10.0.1.1', b: '10.0.1.2' });
   for (const link of ['2', '', 'eth0']) expect(() => replicationAddresses(document, link)).toThrow('has no link');
+});
+
+test('needs fencing, or consent to the loss of data', () => {
+  const document = 'cluster: c\nnodes: { a: { id: 1, links: [10.0.0.1] } }\nfencing: ';
+  expect(() => requireFencingOrConsent(`${document}unfenced`)).toThrow('Without fencing');
+  for (const rest of ['{}', 'unfenced\ndefaults: { accept-data-loss: true }'])
+    expect(() => requireFencingOrConsent(document + rest)).not.toThrow();
 });
 
 test('a disk that has not seen its peer gets a promotion score only with a witness', () => {

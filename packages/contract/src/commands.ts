@@ -243,6 +243,12 @@ export const CommandAcceptance = Named('CommandAcceptance', {
   }),
   version: Type.Integer({ description: 'The configuration version after the command.' }),
   summary: Type.String({ description: 'One sentence that says what the command changed.' }),
+  mustShutDown: Type.Optional(
+    Type.Boolean({
+      description:
+        'Only for `announce-restart`: true if fencing is disabled. The node has its turn, but must shut down gracefully.',
+    }),
+  ),
   interruptsServices: Type.Optional(
     Type.Boolean({
       description:

@@ -434,6 +434,7 @@ export class ManagerCore {
     this.#disk.noteChange(this.#replica.state, this.#effects);
     if (this.#replica.inSync) this.#localRole.follow(this.#replica.state, this.#options.self.name, this.#effects);
     this.#localWork.follow(this.#replica, this.#effects);
+    this.#controller.takeover.follow(this.#replica.state, this.#nowMs);
     this.#controller.absences.reconcile(this.#replica.state, this.#replica.configuration, this.#nowMs, this.#effects);
     if (!this.#isDc()) return;
     this.#reports.reportAbsent(this.#effects);
@@ -570,11 +571,17 @@ export class ManagerCore {
     return statusInputOf(this.#statusSources());
   }
 
+  #inGracePeriod(): readonly string[] {
+    const view = this.#replica.configuration?.fencing.enabled === false ? this.#planningView() : null;
+    return view ? [...this.#controller.takeover.remaining(view).keys()] : [];
+  }
+
   #statusSources(): StatusSources {
     return {
       ...this.#options,
       epochMs: this.#epochMs,
       model: () => this.schedulerModel(),
+      inGracePeriod: this.#inGracePeriod(),
       unresponsive: this.#ring.unresponsive,
       replica: this.#replica,
       localRole: this.#localRole,

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/short-partitions-cause-no-f
 edits:
   - file: packages/crm/src/dc/fencing/delay.ts
     find: |
-      defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile]
+      defaults.fencingGracePeriodMs ?? defaultMs
     replace: |
       0

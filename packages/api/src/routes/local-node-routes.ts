@@ -32,7 +32,7 @@ export const localNodeRoutes: RoutePlugin = async (app, { service }) => {
         summary: 'Notify the peers that nyxd is about to restart on this node',
         description:
           'Resources keep running during the restart. If this node becomes unreachable within `withinMs`, its peers postpone ' +
-          'fencing it until that time is over. Until then there is no failover, even if the host dies. Refused if fencing is disabled.',
+          'fencing it until that time is over. Until then there is no failover, even if the host dies. Without fencing, the node must shut down gracefully instead; see `mustShutDown`.',
         tags: ['this node'],
         querystring: ChangeQuery,
         body: Type.Object(

@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CommandAnswer } from '@nyx/api/client';
-import { formatDuration, isNyxError, printable } from '@nyx/foundation';
+import { formatDuration, isNyxError, NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -28,6 +28,13 @@ export const announceRestart: Command = {
       throw new UsageError('announce-restart must run on the node itself and does not work with --url.');
     const withinMs = durationOption(options, 'within', WITHIN_DEFAULT_MS);
     const answer = await announceWithRetry(context, withinMs, durationOption(options, 'turn', 0));
+    // Callers kill nyxd if this command succeeds.
+    if (answer.acceptance.mustShutDown)
+      throw new NyxError(
+        'NYX_CLUSTER_RESTART_REFUSED',
+        "It is this node's turn to restart, but without fencing its resources cannot keep running meanwhile.",
+        { remedy: 'Shut it down gracefully. systemctl restart nyxd does that.' },
+      );
     context.result(answer);
     context.terminal.print(
       `${printable(answer.acceptance.summary)}.\nThe peers will wait for this node. Restart nyxd within ${formatDuration(withinMs)}.`,

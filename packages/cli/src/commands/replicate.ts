@@ -120,6 +120,14 @@ export function requireService(document: string, service: string): void {
     throw new UsageError(`Unknown resource "${service}".`, 'List the resources: nyxctl status');
 }
 
+/** Throws if the cluster would refuse the volume for lack of fencing. Called before anything is written to the disk. */
+export function requireFencingOrConsent(document: string): void {
+  const read = readConfiguration(document, 'the current configuration');
+  assert(read.ok, 'the current configuration must be valid');
+  if (!read.configuration.fencing.enabled && !read.configuration.defaults.acceptsDataLoss)
+    throw new NyxError('NYX_CONFIG_UNFENCED_DATA', 'Without fencing, a network partition can destroy replicated data.');
+}
+
 /** Throws if the cluster mounts the volume `name` somewhere other than `directory`. */
 export function requireMountPoint(document: string, name: string, directory: string): void {
   const read = readConfiguration(document, 'the current configuration');
@@ -204,6 +212,7 @@ export const replicate: Command = {
     const service = options.value('for');
     if (service !== null) requireService(document, service);
     requireMountPoint(document, name, directory);
+    requireFencingOrConsent(document);
     const steps: string[] = [];
     const announce = (step: string): void => {
       steps.push(step);

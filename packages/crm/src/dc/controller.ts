@@ -47,6 +47,7 @@ export class Controller {
   readonly #memory = new CycleMemory();
   readonly power = this.#memory.power;
   readonly absences = this.#memory.absences;
+  readonly takeover = this.#memory.takeover;
   readonly fencing = this.#memory.fencing;
   readonly silence = this.#memory.silence;
   readonly unfit = this.#memory.unfit;

@@ -12,6 +12,7 @@ import { DepartureWatch } from './fencing/departure-watch.ts';
 import { FencingReconciler, type FencingView } from './fencing/fencing-reconciler.ts';
 import { MissedHeartbeatHandler } from './fencing/missed-heartbeat-handler.ts';
 import { PowerStatusHandler } from './fencing/power-status-handler.ts';
+import { TakeoverWait } from './fencing/takeover-wait.ts';
 import { UnfencingReconciler } from './fencing/unfencing-reconciler.ts';
 import { UnfitWatch } from './fencing/unfit-watch.ts';
 import { TargetStops } from './planning/migration-stops.ts';
@@ -36,10 +37,11 @@ const RECHECK_TIMER = 'controller/recheck';
 export class CycleMemory {
   /** One per manager, so that the numbers of its power status queries are unique. */
   readonly power = new PowerStatusHandler();
-  // Every member feeds these four, because any member may become the DC.
+  // Every member feeds these five, because any member may become the DC.
   readonly absences = new AbsenceWatch();
   readonly fencing = new FencingReconciler(this.power);
   readonly silence = new MissedHeartbeatHandler(this.power);
+  readonly takeover = new TakeoverWait();
   readonly unfit = new UnfitWatch();
   readonly departures = new DepartureWatch(this.power);
   readonly alerts = new IncidentReconciler();
@@ -56,7 +58,15 @@ export class CycleMemory {
 
   /** Handles a timer. Returns true if a plan has waited for it. */
   takeTimer(id: string): boolean {
-    const waiting = [this.unfit, this.unfencing, this.alerts, this.pause, this.spacing, this.targetStops];
+    const waiting = [
+      this.takeover,
+      this.unfit,
+      this.unfencing,
+      this.alerts,
+      this.pause,
+      this.spacing,
+      this.targetStops,
+    ];
     return id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id));
   }
 

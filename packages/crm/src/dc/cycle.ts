@@ -83,7 +83,9 @@ function decide(cycle: Cycle): void {
 }
 
 const isPlanHeld = ({ view, memory, effects }: Cycle): boolean =>
-  memory.pause.holdsPlan(view.state, effects) || memory.spacing.holdsPlan(view.state, effects);
+  memory.takeover.holdsPlan(view, effects) ||
+  memory.pause.holdsPlan(view.state, effects) ||
+  memory.spacing.holdsPlan(view.state, effects);
 
 /** Agent metadata provides timeouts and monitors. A plan made without it would be outdated immediately. */
 const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfiguration): boolean =>

@@ -34,6 +34,7 @@ import {
   findBlocked,
   findNode,
   isNodeOnline,
+  isRestartingInPlace,
   type NodeRecord,
 } from '../replicated/state/cluster-state.ts';
 import { listFailures } from '../replicated/state/failures.ts';
@@ -82,6 +83,8 @@ export const OUTAGE = { is: 'down', causeSeq: null, isSudden: true, isUncertain:
 export interface ServiceView extends ConfiguredState {
   readonly epochMs: number;
   readonly partitionRole: PartitionRole;
+  /** Without fencing, the lost nodes whose resources are not taken over yet. The DC plans only when there are none. */
+  readonly inGracePeriod?: readonly string[];
 }
 
 /** Why a primitive is stopped on purpose. */
@@ -404,7 +407,9 @@ function assessMember(
   }
   const places = (mustBePromoted ? activity?.promotedOn : activity?.activeOn) ?? [];
   // Maintenance mode pauses monitors, but the loss of a node is still detected.
-  const lost = state.nodes.filter(({ condition, backByMs }) => condition === 'lost' && backByMs <= view.epochMs);
+  const lost = state.nodes.filter(
+    (node) => node.condition === 'lost' && !isRestartingInPlace(node, configuration.fencing.enabled, view.epochMs),
+  );
   const isLost = places.length > 0 && places.every((place) => lost.some(({ name }) => name === place));
   if (!isLost && [null, ...places].some((place) => maintenanceOf(overrides, placed, place)))
     return { is: 'maintenance', lastSeenOn: places };
@@ -447,14 +452,15 @@ function assessDownMember(
   activity: PrimitiveActivity | undefined,
   mustBePromoted: boolean,
 ): ServiceHealth {
-  const { state, configuration, epochMs } = view;
+  const { state, configuration, epochMs, inGracePeriod = [] } = view;
   const names = namesInState(configuration, placed);
   const mayRunThere = ({ name }: NodeRecord): boolean => names.some((each) => mayRunAt(state, each, name));
   const mayHaveWon = (node: NodeRecord): boolean => node.condition === 'lost' && peerWaitOf(view, node) === 'witness';
   const silent = state.nodes.filter((node) => !isOnline(node) && (mayRunThere(node) || mayHaveWon(node)));
   const lost = silent.find(({ condition }) => condition === 'lost');
   // Resources keep running during an announced restart, and while a node's manager is briefly down.
-  if (silent.some((node) => node !== lost || node.backByMs > epochMs)) return { is: 'unknown' };
+  if (silent.some((node) => node !== lost || isRestartingInPlace(node, configuration.fencing.enabled, epochMs)))
+    return { is: 'unknown' };
   const isFailed = activity?.instances.some(({ failure }) => failure !== null && !failure.ignored) ?? false;
   const unprobed = state.nodes.filter(
     (node) => isOnline(node) && names.every((name) => awaitsProbe(state, configuration, name, node.name)),
@@ -484,7 +490,8 @@ function assessDownMember(
     node,
     causeSeq: isLostOrFenced ? seqAt(state, `node ${record.name}`) : (failure?.seq ?? restartSeq),
     isSudden: isFailed || isLostOrFenced || ranBefore,
-    isUncertain: mayRunElsewhere || (lost !== undefined && configuration.fencing.enabled),
+    isUncertain:
+      mayRunElsewhere || (lost !== undefined && (configuration.fencing.enabled || inGracePeriod.includes(lost.name))),
     lastUpAgoMs: isLostOrFenced ? silenceOf(state, record) : sinceStopMs,
     cause: outageCause(view, { placed, names, lost, record, isFailed }),
   };

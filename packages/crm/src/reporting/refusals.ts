@@ -354,11 +354,6 @@ const REFUSALS = {
     message: t`the nodes cannot be changed while both use a witness`,
     remedy: t`Remove the witness first: nyxctl witness remove`,
   }),
-  'restart-without-fencing': ({ node }: With<'node'>) => ({
-    code: 'NYX_CLUSTER_RESTART_REFUSED',
-    message: t`fencing is disabled, so the other nodes would take over the resources of ${node} as soon as it stops responding`,
-    remedy: t`Move the resources away instead: nyxctl leave`,
-  }),
   'last-node-standby': ({ resources, nodes }: { resources: Names; nodes: Names }) => ({
     code: 'NYX_CLUSTER_SERVICE_STOPS',
     message: t`${listed(resources)} would have no node to run on with ${listed(nodes)} in standby`,

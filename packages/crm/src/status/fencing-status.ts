@@ -3,7 +3,14 @@
 import { deviceDefects, devicesFor, type FenceDevice } from '@nyx/config';
 import type { FencingStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
-import { fencingDelay, fencingTimesOf, impairmentOf, withDelayOfDevice, withGracePeriod } from '../dc/fencing/delay.ts';
+import {
+  fencingDelay,
+  fencingGracePeriodOf,
+  fencingTimesOf,
+  impairmentOf,
+  withDelayOfDevice,
+  withGracePeriod,
+} from '../dc/fencing/delay.ts';
 import { isGivingUp, servingWeights } from '../dc/fencing/ranking.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
@@ -66,7 +73,11 @@ function unfencedNodes({ state, configuration }: StatusInput): string[] {
 function currentDelay(input: StatusInput): FencingStatus['delay'] {
   const { state, configuration, self } = input;
   if (!configuration) return { ms: 0, origin: t`the cluster has no configuration yet` };
-  if (!configuration.fencing.enabled) return { ms: 0, origin: t`fencing is disabled in the configuration` };
+  if (!configuration.fencing.enabled)
+    return {
+      ms: fencingGracePeriodOf(configuration),
+      origin: t`fencing is disabled, so a takeover waits only for the grace period`,
+    };
   const peer = configuration.nodes.find((node) => node.name !== self.name);
   if (!peer) return { ms: 0, origin: t`there is no peer` };
   // The resource locations on disk may be out of date, so the holder is unknown.

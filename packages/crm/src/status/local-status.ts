@@ -27,6 +27,7 @@ export interface StatusSources {
   readonly localRole: LocalRole;
   readonly ring: RingWatch;
   readonly unresponsive: StatusInput['unresponsive'];
+  readonly inGracePeriod: readonly string[];
   readonly reports: MemberReports;
   readonly freeze: Freeze;
   readonly witness: WitnessHandler;
@@ -81,6 +82,7 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     membership: ring.membership,
     links: ring.links,
     unresponsive: sources.unresponsive,
+    inGracePeriod: sources.inGracePeriod,
     refusedPeers: ring.refusedPeers,
     plan: null,
     witness: witness.view,

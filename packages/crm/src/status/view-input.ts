@@ -39,6 +39,8 @@ export interface StatusInput {
   readonly links: readonly LinkView[];
   /** The names of the peers that have stopped replying, but are not lost yet. */
   readonly unresponsive: readonly string[];
+  /** Without fencing, the lost nodes whose resources are not taken over yet. */
+  readonly inGracePeriod?: readonly string[];
   /** The peers that the ring has rejected. */
   readonly refusedPeers: RingStatus['refusedPeers'];
   readonly plan: Schedule | null;

@@ -9,6 +9,7 @@ import { isPromotable, placedPrimitives } from '@nyx/config';
 import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
 import { durationInWords, joinSentences, listed, t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
+import { fencingGracePeriodOf } from '../dc/fencing/delay.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
 import { isLeaving, isMember, isOnline } from '../replicated/machines/node-machine.ts';
@@ -89,7 +90,10 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
     return t`the outcome of a canceled order to power off ${name} is unknown, so ${name} may still lose power`;
   if (record.condition === 'lost') {
     const { configuration, state } = input;
-    if (configuration?.fencing.enabled === false) return null;
+    if (configuration?.fencing.enabled === false)
+      return input.inGracePeriod?.includes(name)
+        ? t`${name} has ${durationInWords(fencingGracePeriodOf(configuration))} to return; after that, its resources are taken over without fencing`
+        : null;
     return configuration === null || mayTakeOver(state, configuration)
       ? t`failover is blocked until ${name} is fenced`
       : t`${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: nyxctl node fence ${name} --confirm=${name}`;

@@ -529,6 +529,18 @@ describe('nodes that cannot be a migration target', () => {
     cluster.runUntil(() => cluster.host(target).manager === null, 10_000, 'the shutdown');
   });
 
+  it('survives a short partition when fencing is disabled', () => {
+    const agent = ({ kind }: OperationInFlight) => (kind === 'migrateTo' ? { durationMs: 4000 } : null);
+    const cluster = withGuest({ document: document(`  ${GUEST}\n`, 3, { fencing: 'unfenced' }), agent });
+    const { source, target } = move(cluster);
+    cluster.runUntil(() => cluster.log.includes(`migrate_to guest ${source}`));
+    cluster.cut(source);
+    cluster.runFor(1200);
+    cluster.heal();
+    cluster.runFor(30_000);
+    expect(nodeOf(cluster)).toBe(target);
+  });
+
   it('no resource is attributed to a lost node when fencing is disabled', () => {
     const unfenced = document(`  ${GUEST}\n`, 3).replace(/fencing:\n(?: {2}.*\n)+/, 'fencing: unfenced\n');
     const cluster = withGuest({ document: unfenced, isUnjudged: true });

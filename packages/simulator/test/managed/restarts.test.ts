@@ -63,11 +63,18 @@ describe('an announced restart', () => {
     expect(askAgain()).toBeUndefined();
   });
 
-  it('is refused if fencing is disabled', () => {
-    const cluster = Scene.started({ document: document().replace(/fencing:\n.*\n.*\n/, 'fencing: unfenced\n') });
-    expect(cluster.ask('node-1', { type: 'announce-restart', withinMs: 5000 }).refusal?.code).toBe(
-      'NYX_CLUSTER_RESTART_REFUSED',
-    );
+  it('without fencing, gives a turn that lasts through the shutdown until the node is back', () => {
+    const cluster = Scene.started({ document: document('', 2, { fencing: 'unfenced' }) });
+    const announce = (node: string) => cluster.ask(node, { type: 'announce-restart', withinMs: 5000 });
+    expect(announce('node-1').acceptance?.mustShutDown).toBe(true);
+    expect(announce('node-2').refusal?.code).toBe('NYX_CLUSTER_OTHER_RESTARTS');
+    cluster.ask('node-1', { type: 'leave', stopServices: false });
+    cluster.runUntil(() => cluster.core('node-2').status().nodes[0]?.state === 'left');
+    cluster.kill('node-1');
+    cluster.runFor(20_000);
+    expect(announce('node-2').refusal?.code).toBe('NYX_CLUSTER_OTHER_RESTARTS');
+    cluster.boot('node-1');
+    cluster.runUntil(() => announce('node-2').acceptance !== undefined, 20_000, 'the turn of node-2');
   });
 
   it.each([

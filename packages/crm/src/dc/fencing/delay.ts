@@ -31,6 +31,7 @@ import {
   replicatedDisks,
   stagesOf,
   suspicionTimeoutOf,
+  UNFENCED_GRACE_PERIOD_MS,
 } from '@nyx/config';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
 import type { Partition } from '../../replicated/rules/authority.ts';
@@ -244,9 +245,12 @@ export function withDelayOfDevice(
 /**
  * How long a node must be unreachable before it is fenced, unless its device reports it as off. It is at least the
  * suspicion timeout, because the first turn could otherwise be over before the loss is detected.
+ * Without fencing, the takeover waits that long.
  */
-export const fencingGracePeriodOf = ({ defaults, timing }: ClusterConfiguration): number =>
-  Math.max(defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile], suspicionTimeoutOf(timing));
+export function fencingGracePeriodOf({ defaults, timing, fencing }: ClusterConfiguration): number {
+  const defaultMs = Math.max(FENCING_GRACE_PERIOD_MS[timing.profile], fencing.enabled ? 0 : UNFENCED_GRACE_PERIOD_MS);
+  return Math.max(defaults.fencingGracePeriodMs ?? defaultMs, suspicionTimeoutOf(timing));
+}
 
 /** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the target last responded. */
 export function withGracePeriod(

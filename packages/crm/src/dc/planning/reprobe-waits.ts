@@ -11,7 +11,7 @@ import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { hasDeadline } from '../../replicated/machines/node-machine.ts';
 import { assumingUnchanged } from '../../replicated/model/instance-model.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
-import type { ClusterState } from '../../replicated/state/cluster-state.ts';
+import { type ClusterState, isRestartingInPlace } from '../../replicated/state/cluster-state.ts';
 import { mayRunAt, mayRunOn } from '../../replicated/state/instance-queries.ts';
 
 /** A cancellation of a monitor prepares a change of role. */
@@ -31,7 +31,11 @@ export function awaitsReprobe(
   );
   // The wait is bounded, because each of these nodes is fenced if it does not return in time.
   const returning = state.nodes
-    .filter((node) => hasDeadline(node) || (node.condition === 'lost' && node.backByMs > model.nowMs))
+    .filter(
+      (node) =>
+        hasDeadline(node) ||
+        (node.condition === 'lost' && isRestartingInPlace(node, model.options.fencingEnabled, model.nowMs)),
+    )
     .map(({ name }) => name)
     .filter((name) => mayRunOn(state, name).length > 0);
   if (probed.length + returning.length === 0) return () => false;

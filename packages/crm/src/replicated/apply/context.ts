@@ -56,7 +56,7 @@ export type RequestOutcome =
       readonly resource?: string;
       /** Whether the request, once acknowledged, must survive a crash of all members. */
       readonly durable: boolean;
-      readonly details?: Pick<Acceptance, 'interruptsServices'>;
+      readonly details?: Pick<Acceptance, 'interruptsServices' | 'mustShutDown'>;
       then(): void;
     }
   | Refusal;
@@ -66,6 +66,7 @@ export interface Acceptance {
   readonly version: number;
   readonly summary: CommandSummary;
   readonly interruptsServices?: boolean;
+  readonly mustShutDown?: boolean;
   readonly isUnchanged?: true;
 }
 

@@ -459,3 +459,7 @@ export const lostNames = ({ nodes }: ClusterState): readonly string[] =>
 /** Whether a node responds, but its manager is down or has not caught up yet. */
 export const awaitsManager = ({ nodes }: ClusterState): boolean =>
   nodes.some(({ condition }) => condition === 'joining' || condition === 'manager-gone');
+
+/** Whether the node has announced a restart during which its resources keep running. That needs fencing. */
+export const isRestartingInPlace = ({ backByMs }: NodeRecord, hasFencing: boolean, epochMs: number): boolean =>
+  hasFencing && backByMs > epochMs;

@@ -55,9 +55,9 @@ function withDoubt(assessment: ResourceAssessment, unresponsive: readonly string
 }
 
 export function collectHealthFacts(input: StatusInput, status: HealthFacts['status']): HealthFacts {
-  const { state, configuration, epochMs, isCurrent, partitionRole } = input;
+  const { state, configuration, epochMs, isCurrent, partitionRole, inGracePeriod = [] } = input;
   const layout = configuration && serviceLayout(configuration);
-  const view = configuration && isCurrent ? { state, configuration, epochMs, partitionRole } : null;
+  const view = configuration && isCurrent ? { state, configuration, epochMs, partitionRole, inGracePeriod } : null;
   const assessments = view
     ? assessResources(view, clusterModel({ ...view, quorate: status.quorum.quorate }))
     : new Map<string, ResourceAssessment>();

@@ -268,14 +268,15 @@ function interruptedWithoutVote(
   return primitivesActiveOn(activityOf(state, configuration, writer), others, 'managed');
 }
 
+/** The time for a graceful shutdown before a restart. The turn ends within the 2 minutes that `nyxd-stop` waits for it. */
+const HANDOVER_MS = 90_000;
+
 /**
  * Validates a restart announcement. Only one node may restart at a time, so that another node can still take over.
- * Fencing must be enabled, because without it the peers would take over instead of waiting for the node.
+ * Without fencing, the node gets only its turn, and must shut down gracefully: if it did not return, the peers would take
+ * over resources that still run.
  */
-export function decideAnnouncement(
-  context: CommandContext,
-  { withinMs }: CommandOf<'announce-restart'>,
-): RequestOutcome {
+export function decideAnnouncement(context: CommandContext, command: CommandOf<'announce-restart'>): RequestOutcome {
   const { state, configuration, sender, consequences, writer } = context;
   const node = findNode(state, sender);
   if (!node || !isOnline(node)) return NOT_BOOTSTRAPPED;
@@ -283,13 +284,14 @@ export function decideAnnouncement(
   if (refusal) return refusal;
   const leaving = state.nodes.find((each) => each !== node && isLeaving(each));
   if (leaving) return refusalFor('peer-leaving', { node: leaving.name });
-  if (!configuration.fencing.enabled) return refusalFor('restart-without-fencing', { node: sender });
+  const mustShutDown = !configuration.fencing.enabled;
+  const withinMs = command.withinMs + (mustShutDown ? HANDOVER_MS : 0);
   const interrupted = interruptedWithoutVote(context, configuration);
   return {
     summary: { code: 'node-restarting', parameters: { node: sender, withinMs, interrupted } },
     node: sender,
     durable: false,
-    details: { interruptsServices: interrupted.length > 0 },
+    details: { interruptsServices: interrupted.length > 0, ...(mustShutDown && { mustShutDown }) },
     then() {
       node.backByMs = writer.epochMs + withinMs;
       consequences.push({ type: 'restart-announced', node: sender, incarnation: node.incarnation, withinMs });

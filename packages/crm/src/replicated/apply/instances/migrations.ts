@@ -58,7 +58,7 @@ export function probeAfterSenders(context: ApplyContext, before: Senders): void 
   if (before.migrations.length > 0 || before.unobserved.size > 0) followSenders(context, before);
   const { state } = context;
   for (const instance of state.instances) {
-    if (instance.state !== 'receiving' || !isNodeOnline(state, instance.node) || hasSource(state, instance)) continue;
+    if (instance.state !== 'receiving' || !isNodeOnline(state, instance.node) || hasSource(context, instance)) continue;
     sendEvent(instance, 'REPROBE');
     state.settled = false;
   }
@@ -68,10 +68,12 @@ export function probeAfterSenders(context: ApplyContext, before: Senders): void 
  * Whether the source still has the migration to this target in flight or in its history. The scheduler takes a target
  * without one for stopped, and would start the resource there without a probe or a stop.
  */
-function hasSource(state: ClusterState, { resource, node, history }: Instance): boolean {
+function hasSource({ state, configuration }: ApplyContext, { resource, node, history }: Instance): boolean {
   const sender = history.findLast(({ operation }) => operation === 'migrate_from')?.migrateSource;
   const source = sender === undefined ? undefined : findInstance(state, resource, sender);
   if (!source) return false;
+  // Without fencing, the scheduler ignores the records of a lost node, and no fencing ever ends its migration.
+  if (configuration?.fencing.enabled === false && findNode(state, source.node)?.condition === 'lost') return false;
   return (
     source.pending.some(({ migration }) => migration?.target === node) ||
     source.history.some(({ operation, migrateTarget }) => operation === 'migrate_to' && migrateTarget === node)

@@ -1,0 +1,82 @@
+/** Tests the grace period of a cluster with `fencing: unfenced`. */
+import { expect, it } from 'vitest';
+import { DATA } from '../../src/managed/world/documents.ts';
+import { document, GROUP } from './documents.ts';
+import { Scene, type SceneOptions } from './scene.ts';
+
+const unfenced = ({ nodeCount = 2, ...options }: SceneOptions = {}, extra = ''): Scene =>
+  Scene.started({
+    nodeCount,
+    document: document(extra, nodeCount, { fencing: 'unfenced', resources: [...GROUP, DATA] }),
+    ...options,
+  });
+
+/** A takeover without fencing breaks the checkers' rule that a lost node is fenced first. */
+const TAKES_OVER = { isUnjudged: true };
+
+it.each([
+  [2, 'node-1', 1200],
+  [2, 'node-2', 1200],
+  [2, 'node-1', 6500],
+  [3, 'node-1', 3000],
+  [3, 'node-3', 3000],
+])(
+  'of %i nodes, cutting off the service on %s for %i ms changes nothing, however often',
+  (nodeCount, holder, cutMs) => {
+    const scene = unfenced({ nodeCount });
+    scene.ask('node-1', { type: 'move', resource: 'service', node: holder });
+    scene.settle();
+    const [operations, alerts] = [scene.log.length, scene.alerts.length];
+    for (const pauseMs of [2000, 300, 30_000, 30_000]) {
+      scene.cut(holder);
+      scene.runFor(cutMs);
+      scene.heal();
+      scene.runFor(pauseMs);
+    }
+    expect([scene.log.slice(operations), scene.alerts.slice(alerts)]).toEqual([[], []]);
+    scene.expectService(holder);
+  },
+);
+
+it.each([
+  ['', 7000],
+  ['defaults: { fencing-grace-period: 20s }', 20_000],
+])('with "%s", the status names the wait, and the takeover follows after %i ms', (extra, periodMs) => {
+  const scene = unfenced(TAKES_OVER, extra);
+  scene.expectService('node-1');
+  scene.kill('node-1');
+  scene.runFor(periodMs - 400);
+  const { nodes, verdict, fencing } = scene.core('node-2').status();
+  expect([scene.placeOf('web'), verdict.state, fencing.delay.ms]).toEqual([null, 'unknown', periodMs]);
+  expect(nodes[0]?.pending).toContain('taken over without fencing');
+  scene.runUntil(() => scene.placeOf('web') === 'node-2', 2000, 'the takeover');
+});
+
+it('a minority stops the service before the majority starts it', () => {
+  const scene = unfenced({ nodeCount: 3, ...TAKES_OVER });
+  scene.expectService('node-1');
+  scene.cut('node-1');
+  scene.runUntil(() => GROUP.every((resource) => scene.placeOf(resource) === null), 6000, 'the stop');
+  scene.runUntil(() => scene.placeOf('web') !== null, 6000, 'the takeover');
+});
+
+it('a node that dies in its turn to restart gets only the grace period', () => {
+  const scene = unfenced(TAKES_OVER);
+  scene.ask('node-1', { type: 'announce-restart', withinMs: 15_000 });
+  scene.kill('node-1');
+  scene.runUntil(() => scene.placeOf('web') === 'node-2', 9000, 'the takeover');
+});
+
+it('a node that keeps responding without rejoining does not delay the takeover forever', () => {
+  const scene = unfenced(TAKES_OVER);
+  scene.cut('node-1');
+  scene.runFor(1000);
+  scene.cluster.ring.losesFrame = ({ type }) => type === 'join' || type === 'announcement';
+  for (let round = 0; round < 16; round++) {
+    scene.heal();
+    scene.runFor(1000);
+    scene.cut('node-1');
+    scene.runFor(1000);
+  }
+  expect(scene.log).toContain('start web node-2');
+});
