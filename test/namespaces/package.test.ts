@@ -152,6 +152,16 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.must(`NYX_UPGRADE_ALONE=1 ${INSTALL}`);
   });
 
+  it('refuses through apt before any other package is unpacked', async () => {
+    await host.must(`mkdir -p /tmp/other/DEBIAN
+      printf 'Package: other\\nVersion: 1\\nArchitecture: all\\nMaintainer: test\\nDescription: test\\n' >/tmp/other/DEBIAN/control
+      dpkg-deb --build /tmp/other`);
+    const install = 'apt-get install --yes --reinstall /tmp/other.deb /mnt/shared/nyx.deb';
+    expect((await host.run(install)).stderr).toMatch(/not in the cluster.*apt-mark hold/s);
+    await host.must('! dpkg --status other');
+    await host.must(`NYX_UPGRADE_ALONE=1 ${install} && test ! -e /run/nyx-upgrade-checked`);
+  });
+
   it("refuses to be purged while the host's policy keeps nyxd running", async () => {
     writeFileSync(join(site().shared, 'policy-rc.d'), '#!/bin/sh\nexit 101\n', { mode: 0o755 });
     const { stderr } = await host.run(
