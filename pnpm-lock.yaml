@@ -130,6 +130,9 @@ importers:
       '@nyx/scheduler':
         specifier: workspace:*
         version: link:../scheduler
+      '@nyx/secrets':
+        specifier: workspace:*
+        version: link:../secrets
       diff:
         specifier: 9.0.0
         version: 9.0.0
@@ -289,6 +292,9 @@ importers:
       '@nyx/report':
         specifier: workspace:*
         version: link:../report
+      '@nyx/secrets':
+        specifier: workspace:*
+        version: link:../secrets
       '@nyx/witness':
         specifier: workspace:*
         version: link:../witness
@@ -362,6 +368,9 @@ importers:
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
+      typebox:
+        specifier: 1.4.3
+        version: 1.4.3
 
   packages/report:
     dependencies:
@@ -404,6 +413,24 @@ importers:
       saxes:
         specifier: 6.0.0
         version: 6.0.0
+
+  packages/secrets:
+    dependencies:
+      '@nyx/config':
+        specifier: workspace:*
+        version: link:../config
+      '@nyx/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@nyx/foundation':
+        specifier: workspace:*
+        version: link:../foundation
+      '@nyx/membership':
+        specifier: workspace:*
+        version: link:../membership
+      typebox:
+        specifier: 1.4.3
+        version: 1.4.3
 
   packages/simulator:
     dependencies:

@@ -19,6 +19,7 @@ const packages = [
   'crm',
   'import',
   'witness',
+  'secrets',
   'doctor',
   'api',
   'report',

@@ -58,7 +58,7 @@ async function withHostChecks<Result>(
   check: (look: Omit<HostCheckContext, 'ringStatus'>) => Promise<Result>,
 ): Promise<Result> {
   const { createAgentInspection } = await import('@nyx/agents');
-  const { secretsIn } = await import('@nyx/doctor');
+  const { secretsIn } = await import('@nyx/secrets');
   const { VERSION } = await import('@nyx/foundation/version');
   const inspection = createAgentInspection({ ...clocks, log: silentLog });
   try {

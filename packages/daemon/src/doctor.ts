@@ -2,10 +2,11 @@
 
 import type { Agents } from '@nyx/agents';
 import type { RunningManager } from '@nyx/crm';
-import { Examiner, secretsIn, serveWitnessSetup } from '@nyx/doctor';
+import { Examiner, serveWitnessSetup } from '@nyx/doctor';
 import { thisHost } from '@nyx/doctor/this-host';
 import { type Log, t } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
+import { secretsIn } from '@nyx/secrets';
 import { wallClock } from './clocks.ts';
 import type { DaemonOptions } from './command-line.ts';
 import type { LocalConfiguration } from './local-configuration.ts';

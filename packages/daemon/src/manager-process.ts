@@ -22,12 +22,14 @@ import {
   startManager,
   type WatchedAddresses,
 } from '@nyx/crm';
-import { agentsBy, GroupSurvey, SharedSecrets } from '@nyx/doctor';
+import { agentsBy } from '@nyx/doctor';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
 import { assert, isNyxError, type Log, toEnglish, within } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
 import { keyDigest, RETIRED_KEYS_NAME, readKeyFile } from '@nyx/membership/key-file';
+import { GroupSurvey } from '@nyx/membership/survey';
+import { SharedSecrets } from '@nyx/secrets';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';

@@ -4,10 +4,10 @@ import type { AgentLogLine } from '@nyx/agents';
 import { withoutNumber } from '@nyx/config';
 import { mergeLogParts, type ResourceLogLine, ResourceLogPart, ResourceLogQuestion } from '@nyx/contract';
 import { readResourceLog } from '@nyx/crm';
-import { GroupSurvey } from '@nyx/doctor';
 import { type Log, within } from '@nyx/foundation';
 import { RotatingFile } from '@nyx/foundation/files';
 import type { RingClient } from '@nyx/membership/client';
+import { GroupSurvey } from '@nyx/membership/survey';
 
 const FILE_BYTES_MAX = 256 * 1024;
 const ANSWER_LIMIT_MS = 10_000;

@@ -15,6 +15,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   crm: ['@nyx/foundation*', '@nyx/config*', '@nyx/contract*', '@nyx/scheduler*', '@nyx/membership/client'],
   import: ['@nyx/foundation', '@nyx/config', '@nyx/crm/planning', '@nyx/scheduler'],
   api: ['@nyx/foundation*', '@nyx/contract', '@nyx/contract/problems', '@nyx/contract/event-kinds'],
+  secrets: ['@nyx/foundation*', '@nyx/config', '@nyx/contract', '@nyx/membership/client', '@nyx/membership/survey'],
   doctor: [
     '@nyx/witness',
     '@nyx/foundation*',
@@ -23,6 +24,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/contract',
     '@nyx/membership/client',
     '@nyx/membership/key-file',
+    '@nyx/membership/survey',
   ],
   report: [
     '@nyx/foundation*',
@@ -58,6 +60,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/agents',
     '@nyx/doctor',
     '@nyx/doctor/this-host',
+    '@nyx/secrets',
     '@nyx/report',
     // `nyxctl` imports this to describe agent exit codes.
     '@nyx/agents/contract',
@@ -71,6 +74,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/contract*',
     '@nyx/crm*',
     '@nyx/doctor*',
+    '@nyx/secrets',
     '@nyx/report/collector',
     '@nyx/report/contract',
     '@nyx/api',

@@ -19,6 +19,7 @@ import type {
 } from '@nyx/contract';
 import { type Log, t, type WallClock, within } from '@nyx/foundation';
 import type { GroupHandle, RingClient } from '@nyx/membership/client';
+import { GroupSurvey } from '@nyx/membership/survey';
 import { type Static, Type } from 'typebox';
 import { deviceReport, deviceTest } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
@@ -26,7 +27,6 @@ import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
 import type { OperationEvent } from '../core/stop-time.ts';
 import { collectHostFacts, deviceAnswers, type HostCheckContext, type Intent } from './collect-host-facts.ts';
-import { GroupSurvey } from './group-survey.ts';
 
 export const DOCTOR_GROUP = 'nyx.doctor';
 /** How long to wait for all hosts to reply. It exceeds the timeout of any single check on a host. */

@@ -20,7 +20,7 @@ import {
   type SecretEntry,
   SecretVersion,
 } from '../core/secret-versions.ts';
-import { secretsIn, secretValue } from '../io/secrets.ts';
+import { secretsIn, secretValue } from './secret-files.ts';
 
 /** `modifiedMs` is that of the file which Nyx wrote for this version, and null if it wrote none. */
 const Known = Type.Object({

@@ -1,9 +1,10 @@
 /** Asks all members of a process group a question and collects their answers, outside the replicated state. */
 import { randomUUID } from 'node:crypto';
 import { type Log, within } from '@nyx/foundation';
-import type { GroupHandle, GroupMember } from '@nyx/membership/client';
 import { type Static, type TObject, Type } from 'typebox';
 import { Check } from 'typebox/value';
+import type { GroupHandle } from '../client/ring-client.ts';
+import type { GroupMember } from '../contract.ts';
 
 /** The fields that each JSON message has besides its content. A member that does not know the format does not reply. */
 const Envelope = Type.Object({ format: Type.Literal(1), type: Type.Enum(['look', 'seen']), question: Type.String() });

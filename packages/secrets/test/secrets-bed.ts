@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { NodeProblem, SecretUse } from '@nyx/contract';
 import { silentLog } from '@nyx/foundation';
 import type { GroupHandle } from '@nyx/membership/client';
-import { SharedSecrets } from '../src/secrets/shared-secrets.ts';
+import { SharedSecrets } from '../src/io/shared-secrets.ts';
 
 export const NODES = ['a', 'b', 'c'] as const;
 export type Node = (typeof NODES)[number];

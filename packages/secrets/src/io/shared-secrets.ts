@@ -10,10 +10,10 @@ import type { NodeProblem, SecretChange, SecretSummary, Secrets, SecretUse } fro
 import { errorMessage, type Log, listed, NyxError, t, type WallClock, within } from '@nyx/foundation';
 import { generateEnvelopeKeys, openKey, sealKey } from '@nyx/foundation/envelope';
 import type { GroupHandle } from '@nyx/membership/client';
+import { GroupSurvey } from '@nyx/membership/survey';
 import { type Static, Type } from 'typebox';
 import { secretProblems } from '../core/secret-problems.ts';
 import { changedAtMs, hasVersion, SecretEntry, valuesFor } from '../core/secret-versions.ts';
-import { GroupSurvey } from '../io/group-survey.ts';
 import { isStorableName, SecretStore } from './secret-store.ts';
 
 const INVENTORY = { entries: Type.Array(SecretEntry), publicKey: Type.String() };

@@ -1,0 +1,3 @@
+/** The secrets of agents, alerts and the witness: their files on this node, and their replication (decision 0090). */
+export { secretsIn } from './io/secret-files.ts';
+export { SharedSecrets } from './io/shared-secrets.ts';
