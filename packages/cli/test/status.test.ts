@@ -53,7 +53,7 @@ describe('the status screen', () => {
   it('explains an OCF exit code', () => {
     const status = statuses.failedResourceStatus();
     status.failures = status.failures.map((failure) => ({ ...failure, exitCode: 5 }));
-    expect(statusScreen(status, { columns: 200, styles: plainStyles }).join()).toContain('exit code 5 (not installed)');
+    expect(statusScreen(status, { columns: 200, styles: plainStyles }).join()).toContain('(not installed)');
   });
 
   it.each(['exit code 5', 'exit code 5, no such file'])('prints the exit code only once: %s', (reason) => {
@@ -84,15 +84,6 @@ describe('the status screen', () => {
     }));
     const screen = statusScreen(statuses.healthyStatus({}, { warnings }), WIDE).join();
     expect(screen.match(/no route/g)).toHaveLength(1);
-  });
-
-  it('does not repeat a fencing error for each resource', () => {
-    const status = statuses.failoverStatus();
-    const error = status.fencing.pending[0]?.lastError ?? expect.fail();
-    const resources = status.resources.map((each) => ({ ...each, why: `its node is being fenced (${error})` }));
-    const screen = statusScreen({ ...status, resources }, WIDE).join();
-    expect(screen).toContain('its node is being fenced');
-    expect(screen).not.toContain(`its node is being fenced (${error})`);
   });
 
   it.each(['started', 'unknown'] as const)('says "last seen" only of a location that is in doubt: %s', (state) => {

@@ -10,7 +10,6 @@ import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { showResult } from '../output.ts';
 import { watchUntilAborted } from '../registry-access.ts';
-import { quorumReason } from '../screens/facts.ts';
 import { onScreen, paint } from '../screens/repaint.ts';
 import { formatTable } from '../screens/table.ts';
 import { hangingText } from '../screens/text.ts';
@@ -176,7 +175,7 @@ function quorumLines(context: CommandContext, ring: RingStatus): string[] {
   const { quorate, votes, expectedVotes, twoNode, waitForAll, waitingFor, reason } = ring.membership.quorum;
   const rules = [...(twoNode ? ['two-node'] : []), ...(waitForAll ? ['wait-for-all'] : [])];
   return [
-    ...fact(context, 'Quorum', `${quorate ? 'quorate' : 'not quorate'}: ${quorumReason(reason)}`),
+    ...fact(context, 'Quorum', `${quorate ? 'quorate' : 'not quorate'}: ${printable(reason)}`),
     ...fact(context, 'Votes', `${votes} of ${expectedVotes}`),
     ...fact(context, 'Rules', rules.length === 0 ? 'majority' : listedInFull(rules)),
     ...(waitingFor.length === 0 ? [] : fact(context, 'Waiting on', listedInFull(waitingFor))),

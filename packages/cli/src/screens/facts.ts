@@ -89,14 +89,11 @@ function managerFacts(status: StatusView, columns: number, styles: Styles): stri
   return fact('Manager', printable(reason), columns, styles, styles.warn);
 }
 
-/** Returns the quorum reason without its "quorate:" or "not quorate:" prefix, which the screen prints itself. */
-export const quorumReason = (reason: string): string => printable(reason).replace(/^(not )?quorate: /i, '');
-
 function quorumText(status: StatusView): string {
   const { quorate, reason, waitingFor, votes, expectedVotes } = status.quorum;
   if (quorate && votes === expectedVotes) return `quorate, ${votes} of ${expectedVotes} votes`;
   const wait = waitingFor.length === 0 ? '' : ` Waiting for ${listed(waitingFor)}.`;
-  return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${quorumReason(reason)}${wait}`;
+  return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${printable(reason)}${wait}`;
 }
 
 function ticketFacts({ tickets = [] }: StatusView, columns: number, styles: Styles): string[] {

@@ -177,17 +177,8 @@ function widthsOf(resources: readonly ResourceStatus[], columns: number): Widths
   };
 }
 
-/** Omits fencing errors from the reason, because the Problems section shows them. */
-const withoutFencingErrors = (resource: ResourceStatus, { fencing }: StatusView): ResourceStatus => ({
-  ...resource,
-  why: fencing.pending.reduce(
-    (why, { lastError }) => (lastError ? why.replace(` (${lastError})`, '') : why),
-    resource.why,
-  ),
-});
-
 export function resourcesLines(status: StatusView, columns: number, styles: Styles): string[] {
-  const resources = status.resources.map((resource) => withoutFencingErrors(resource, status));
+  const { resources } = status;
   if (status.manager.state === 'down') return [styles.dim('  resource states are unknown until the manager responds')];
   if (resources.length === 0) return [styles.dim('  none configured; to add one: nyxctl resource add --help')];
   const widths = widthsOf(resources, columns);

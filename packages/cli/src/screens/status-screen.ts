@@ -19,28 +19,15 @@ const RESOURCES_SHOWN_MAX = 16;
 const section = (title: string, lines: readonly string[], styles: Styles): string[] =>
   lines.length === 0 ? [] : ['', styles.bold(title), ...lines];
 
-/**
- * Formats the exit code with its meaning, and the failure reason, without repeating either. Exit codes 0 and 1 are too
- * generic to explain.
- */
-function failureWords(exitCode: number | null, reason: string): { readonly exit: string; readonly rest: string } {
-  if (exitCode === null) return { exit: '', rest: reason };
-  const [code, meaning] = [`exit code ${exitCode}`, describeOcfExit(exitCode)];
-  if (exitCode > 1 && !meaning.includes(code) && !reason.includes(meaning))
-    return { exit: `, ${code} (${meaning})`, rest: reason.replace(new RegExp(`^${code}(?:, |$)`), '') };
-  return { exit: reason.startsWith(code) ? '' : `, ${code}`, rest: reason };
-}
-
 function failureLines(status: StatusView, { columns, styles }: ScreenOptions): string[] {
   const { failures, at: now } = status;
   if (failures.length === 0) return [];
   const lines = failures.flatMap(({ resource, node, operation, exitCode, reason, at }) => {
-    const { exit, rest } = failureWords(exitCode, reason);
+    // Exit codes 0 and 1 are too generic to explain.
+    const meaning = exitCode !== null && exitCode > 1 ? describeOcfExit(exitCode) : '';
     return [
-      `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${exit}`,
-      ...(rest === '' || isInProblems(status, rest)
-        ? []
-        : hangingText('      ', printable(rest), columns).map(styles.dim)),
+      `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${reason.includes(meaning) ? '' : ` (${meaning})`}`,
+      ...(isInProblems(status, reason) ? [] : hangingText('      ', printable(reason), columns).map(styles.dim)),
     ];
   });
   const last = failures.reduce((latest, failure) => (failure.at > latest.at ? failure : latest));

@@ -59,8 +59,8 @@ const VARYING = /"(attempt|delayMs)":[\d.]+|"by":"[^"]*"|\d{4}-\d\d-\d\d|\d\d:\d
 function repetitionKey(entry: StoredEntry): string | number {
   if (entry.kind === 'command') return entry.seq;
   const key = toEnglish(JSON.stringify([entry.code, entry.parameters])).replace(VARYING, '');
-  // The nodes take turns at fencing, and each appends its name to the error.
-  return entry.kind === 'fencing-failed' ? key.replace(`${entry.by})`, '') : key;
+  // The nodes take turns at fencing, and each names itself in the error.
+  return entry.kind === 'fencing-failed' ? key.replaceAll(entry.by, '') : key;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** The events of membership, quorum, networks, replicated disks and the replicated state. */
-import { listed, t, translated } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import { event, type Names } from './template.ts';
 
@@ -62,7 +62,9 @@ export const NODE_EVENTS = {
   ),
 
   /** `reason` is the explanation of the ring process. */
-  'quorum-changed': event<{ quorate: boolean; reason: string }>('quorum', ({ reason }) => translated(reason)),
+  'quorum-changed': event<{ quorate: boolean; reason: string }>('quorum', ({ quorate, reason }) =>
+    quorate ? t`Quorate: ${reason}` : t`Not quorate: ${reason}`,
+  ),
   'cluster-rebooted': event<OfClusterStart>('quorum', ({ nodes, areOthersOff }) =>
     withOthersOff(t`the cluster is starting again after a reboot of ${listed(nodes)}`, areOthersOff),
   ),

@@ -55,11 +55,12 @@ export const RESOURCE_PHRASES = {
     role,
     node,
     phase,
-    error,
-  }: With<'role' | 'node'> & { phase: keyof typeof FENCING_PHASE_TEXT | null; error: string | null }) => {
+    hasFailed,
+  }: With<'role' | 'node'> & { phase: keyof typeof FENCING_PHASE_TEXT | null; hasFailed: boolean }) => {
     const doubt = mayStillBeOn(role, node);
     const lost = phase ? FENCING_PHASE_TEXT[phase](doubt) : t`${doubt}, which is lost and must be fenced`;
-    return error ? t`${lost} (${error}). If ${node} is powered off, run: nyxctl recover` : lost;
+    // The verdict shows the error of the fencing once, for all resources.
+    return hasFailed ? t`${lost}. If ${node} is powered off, run: nyxctl recover` : lost;
   },
   'on-absent-node': ({ role, node, condition }: With<'role' | 'node'> & { condition: keyof typeof ABSENCE_TEXT }) =>
     ABSENCE_TEXT[condition](mayBeOn(role, node)),

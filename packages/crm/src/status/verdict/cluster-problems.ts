@@ -2,7 +2,7 @@
 
 import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { draftOf, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { type NyxErrorCode, t, toEnglish, translated } from '@nyx/foundation';
+import { type NyxErrorCode, t } from '@nyx/foundation';
 import { remedyOfUnusableLink } from '../../member/ring-problems.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { describeRequest } from './resource-problems.ts';
@@ -34,15 +34,12 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
   const nodes = membership.length > 0 ? [] : facts.status.nodes.filter(({ name }) => !unfenced.includes(name));
   const isRepeated = ({ kind, nodes: targets }: ProblemDraft): boolean =>
     kind === 'quorum' || (kind === 'device' && unfenced.some((name) => targets?.includes(name)));
-  // Devices that share a management network fail with the same error as the fencing.
-  const shownText = (error: string): string => toEnglish(translated(error));
+  // Devices that share a management network fail with the same error as the fencing, so theirs is shown on request.
+  const fencingErrors = warned.flatMap(({ kind, error }) => (kind === 'fencing' && error) || []);
   const withoutRepeatedError = (problem: ProblemDraft): ProblemDraft => {
     const { error, ...rest } = problem;
-    // The suffix names the node that ran the agent, which differs between devices.
-    const output = error && shownText(error).replace(/ \([^()]*\)$/, '');
-    const isShown =
-      output && warned.some((other) => other.kind === 'fencing' && shownText(other.error ?? '').includes(output));
-    return isShown && problem.kind === 'device' ? rest : problem;
+    if (!error || problem.kind !== 'device' || fencingErrors.length === 0) return problem;
+    return fencingErrors.includes(error) ? rest : { ...rest, details: [t`Error: ${error}`] };
   };
   return [
     ...membership,

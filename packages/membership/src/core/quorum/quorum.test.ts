@@ -44,7 +44,6 @@ describe('quorum', () => {
       fc.property(scenario, ({ nodes, members, options }) => {
         const view = new Quorum(nodes, options, false).view(members);
         expect(view.quorate).toBe(oracle(nodes, members, options));
-        expect(view.reason.startsWith(view.quorate ? 'Quorate' : 'Not quorate')).toBe(true);
       }),
       { numRuns: 500 },
     );
@@ -90,7 +89,7 @@ describe('quorum', () => {
     const quorum = new Quorum(nodes, { twoNode: true, waitForAll: true, expectedVotes: null }, true);
     expect(quorum.view([nodeId(1)])).toMatchObject({
       quorate: true,
-      reason: 'Quorate: 1 of 2 expected votes is present, and two-node needs only 1.',
+      reason: '1 of 2 expected votes is present, and two-node needs only 1.',
     });
   });
 
