@@ -5,15 +5,20 @@ import { t } from '@nyx/foundation';
 import type { AddressConflict } from '../ports.ts';
 import { warning } from '../reporting/warning.ts';
 
-export const undeliveredAlerts = (node: string, alerts: string): NodeProblem => ({
-  ...warning('NYX_CLUSTER_ALERT_UNDELIVERED', t`${node} cannot deliver ${alerts}`),
-  nodes: [node],
-});
+export const undeliveredAlerts = (node: string, alerts: string | null): NodeProblem[] =>
+  alerts === null
+    ? []
+    : [{ ...warning('NYX_CLUSTER_ALERT_UNDELIVERED', t`${node} cannot deliver ${alerts}`), nodes: [node] }];
 
-export const fullDisk = (node: string, path: string): NodeProblem => ({
-  ...warning('NYX_CLUSTER_DISK_FULL', t`the file system that holds ${path} on ${node} is full`),
-  nodes: [node],
-});
+export const fullDisk = (node: string, path: string | null): NodeProblem[] =>
+  path === null
+    ? []
+    : [
+        {
+          ...warning('NYX_CLUSTER_DISK_FULL', t`the file system that holds ${path} on ${node} is full`),
+          nodes: [node],
+        },
+      ];
 
 /** It belongs to no node, so that the problem and its acknowledgment last when the address moves. */
 export const addressConflict = (

@@ -225,8 +225,7 @@ class Manager implements RunningManager {
       resolveSecret: options.resolveSecret,
       configured: () => this.#core.configuration?.alerts ?? null,
       onDelivered: (alert, seq) => feed({ type: 'alert-delivered', alert, seq }),
-      onDeliveryError: (reason) =>
-        this.reportProblems('alerts', reason ? [undeliveredAlerts(identity.name, reason)] : []),
+      onDeliveryError: (reason) => this.reportProblems('alerts', undeliveredAlerts(identity.name, reason)),
       wallClock: options.wallClock,
       log: options.log,
     });
@@ -246,7 +245,7 @@ class Manager implements RunningManager {
     });
     const { ended } = await this.#session.begin();
     this.#unwatchSpace = watchFreeSpace(this.#options.stateDirectory, (path) =>
-      this.reportProblems('disk', path ? [fullDisk(node, path)] : []),
+      this.reportProblems('disk', fullDisk(node, path)),
     );
     void ended.then((error) => this.#finish({ kind: 'ring-lost', reason: error.message }));
   }
