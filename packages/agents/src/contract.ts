@@ -382,6 +382,8 @@ export interface AlertPayload {
   readonly seq: number;
   /** The time of the event, as ISO 8601 in UTC. */
   readonly at: string;
+  /** The web console of the sending node. Absent if that node accepts no remote connections. */
+  readonly consoleUrl?: string;
   /** A one-sentence description of the event for the operator. */
   readonly text: string;
   readonly node: string | null;

@@ -78,6 +78,17 @@ test('service alerts omit the alert kind and event number, so that they read wel
   expect(bed.read('mail')).toContain(`Subject: Nyx nyx: ${text}\n`);
 });
 
+test('every kind of recipient gets the time of the event and the link to the console', async () => {
+  const payload = { ...PAYLOAD, text: 'fenced', consoleUrl: 'https://beta:2224/' };
+  bed.program('sendmail', `cat > ${bed.path('mail')}`);
+  await send({ to: 'webhook', webhook: webhook() }, payload);
+  await send({ to: 'mattermost', webhook: webhook() }, payload);
+  await send({ to: 'mail', recipients: ['root'] }, payload);
+  await send(program(`env > ${bed.path('environment')}`), payload);
+  for (const received of [posts[0], posts[1], bed.read('mail'), bed.read('environment')])
+    for (const part of ['18:00:01', payload.consoleUrl]) expect(JSON.stringify(received)).toContain(part);
+});
+
 test('failure reasons never contain the webhook URL', async () => {
   status = 500;
   const refused = await send({ to: 'webhook', webhook: webhook() });

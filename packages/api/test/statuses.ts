@@ -118,6 +118,7 @@ function assessed(
     acknowledgments: [],
     servicesWith: () => [id],
     conditionOf: () => undefined,
+    probeProblems: [],
     hasPeerWon: false,
     countdownFor: () => null,
     attemptFor: () => null,

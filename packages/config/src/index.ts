@@ -11,6 +11,7 @@ export * from './document/validation-environment.ts';
 export { splitVersionComment, withVersion } from './document/version-comment.ts';
 export type { DocumentComment } from './document/write-document.ts';
 export { writeDocument } from './document/write-document.ts';
+export * from './model/client-probes.ts';
 export type {
   AlertConfiguration,
   AlertEvent,
@@ -78,7 +79,7 @@ export * from './model/instances.ts';
 export { isInNetwork, isLoopback, isMulticastGroup, parseAddress, parseNetwork } from './model/ip-address.ts';
 export { LIMITS } from './model/limits.ts';
 export { isHostName, linkNames, withLinkAddresses } from './model/link-names.ts';
-export { isListenAddress, listenAddresses } from './model/listen-addresses.ts';
+export { consoleUrlOf, isListenAddress, listenAddresses } from './model/listen-addresses.ts';
 export { forbidsMigration, mayMigrate } from './model/live-migration.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './model/local-differences.ts';
 export { type LocalSettings, settingsOfNode } from './model/local-settings.ts';
@@ -89,7 +90,7 @@ export { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './m
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './model/requirements.ts';
 export * from './model/ring-timing.ts';
 export type { ServiceDefinition } from './model/service-layout.ts';
-export { serviceLayout, topLevelOf } from './model/service-layout.ts';
+export { isSupporting, serviceLayout, topLevelOf } from './model/service-layout.ts';
 export { stoppingBefore } from './model/stop-order.ts';
 export type { WitnessConfiguration, WitnessLocation } from './model/witness-settings.ts';
 export { CONTEST_DELAY_MS, WITNESS_BACKENDS, WITNESS_CHECK_INTERVAL_MS } from './model/witness-settings.ts';

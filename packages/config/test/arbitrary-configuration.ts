@@ -457,7 +457,11 @@ const withoutWitness: fc.Arbitrary<ClusterConfiguration> = skeleton.chain((shape
     alerts: fc.tuple(alert('chat'), alert('_2')),
     clients: fc
       .subarray(chunks.map(({ ids: [id] }) => id))
-      .map((services) => services.map((service) => ({ service, address: 'tcp://[fd00::1]:80' }))),
+      .map((services) =>
+        services.map((service, index) =>
+          index % 2 ? { service, address: 'tcp://[fd00::1]:80' } : { service, address: 'http://a/', status: 204 },
+        ),
+      ),
   });
 });
 

@@ -31,6 +31,7 @@ export { withWrite } from './io/disk-writer.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';
 export { ManagerCore } from './manager-core.ts';
 export { AlertQueue } from './member/alerts/alert-queue.ts';
+export { ALERT_TURN_MS } from './member/alerts/alert-turns.ts';
 export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
 export type { Environment } from './replicated/apply/context.ts';
 export { isMember, isOnline } from './replicated/machines/node-machine.ts';

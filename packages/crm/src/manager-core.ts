@@ -26,6 +26,7 @@ import { LocalRole } from './member/local-role.ts';
 import { LocalWorkHandler } from './member/local-work-handler.ts';
 import { MemberReports } from './member/member-reports.ts';
 import { CommandOutcomes } from './member/reporting/command-outcomes.ts';
+import { OwnProbeDetails } from './member/reporting/own-probe-details.ts';
 import { OwnProblems } from './member/reporting/own-problems.ts';
 import { ReportingRepair } from './member/reporting/reporting-repair.ts';
 import { RingWatch } from './member/ring-watch.ts';
@@ -44,6 +45,7 @@ import { may } from './replicated/rules/authority.ts';
 import { owesPowerOn } from './replicated/rules/departure.ts';
 import { isMembershipDurableFor } from './replicated/rules/durability.ts';
 import { type ClusterState, isNodeOnline, plannedRevision } from './replicated/state/cluster-state.ts';
+import { findIncident } from './replicated/state/incidents.ts';
 import { mayRunSomething } from './replicated/state/instance-queries.ts';
 import { renderEntry } from './reporting/catalog.ts';
 import { clusterModel, wallClock } from './scheduling/cluster-model.ts';
@@ -59,6 +61,7 @@ export class ManagerCore {
   readonly #submissions = new Submissions();
   readonly #unsent = new UnsentMessages(this.#controller, this.#submissions);
   readonly #alerting: Alerting;
+  readonly #probeDetails = new OwnProbeDetails();
   readonly #localWork: LocalWorkHandler;
   readonly #disk: DiskHandler;
   readonly #localRole = new LocalRole(this.#controller.power);
@@ -170,6 +173,10 @@ export class ManagerCore {
     );
     this.#reports.reportRingVotes(this.#effects);
     this.#reports.reach.follow(this.#effects);
+    // The details go first, so that a silence arrives with its reason.
+    isolated(this.state, 'reporting the probes', () =>
+      this.#probeDetails.follow(this.#replica, this.#options.self.name, this.#reports.probes.results, this.#effects),
+    );
     this.#reports.probes.follow(this.#effects);
     this.#fitness.take(input, this.#effects);
     this.#reports.failUnfinishedWrites(this.#effects);
@@ -335,7 +342,7 @@ export class ManagerCore {
     this.#effects.statusChanged ||= body.type === 'incidents';
     this.#followReplica();
     // Probe results and problems change no plan, but the DC reviews them when it plans.
-    if (body.type === 'probed' || body.type === 'problems') this.#noteChange();
+    if (body.type === 'probed' || body.type === 'probe-details' || body.type === 'problems') this.#noteChange();
     if (sender.node === this.#options.self.id) this.#controller.noteDelivery(body, this.#effects);
   }
 
@@ -422,6 +429,7 @@ export class ManagerCore {
     this.#unsent.takeTimer(id, this.#effects);
     this.#reports.reach.takeTimer(id);
     this.#reports.probes.takeTimer(id);
+    isolated(this.state, 'sending alerts', () => this.#alerting.takeTimer(id));
     this.#checkpoint.takeTimer(id, this.#nowMs, this.#effects);
     if (this.#writeHold.takeTimer(id, this.#effects)) this.#noteChange();
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
@@ -555,6 +563,12 @@ export class ManagerCore {
   /** The status as this node sees it, at the time of the last input. */
   status(): StatusView {
     return localStatus(this.#statusSources());
+  }
+
+  /** The recovery of the service that is waiting for a response to the client probe. */
+  recoveredMs(service: string): number | null {
+    const read = () => findIncident(reportingOf(this.state).incidents, service)?.recoveredMs ?? null;
+    return isolated(this.state, 'reading an incident', read);
   }
 
   sample(): TrendSample {

@@ -9,6 +9,7 @@
 import type { AgentExecutor, AlertSender, FenceExecutor } from '@nyx/agents/contract';
 import type { FloatingAddress, ServiceAddress, WitnessLocation } from '@nyx/config';
 import type { ReplicatedVolume } from '@nyx/contract';
+import type { ResponseReport } from '@nyx/foundation';
 import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
 
 /** Runs resource agents on this node. Actions are serial for one resource and parallel across resources. */
@@ -60,18 +61,20 @@ export interface ReplicationPort {
   resetConnection(name: string): Promise<void>;
 }
 
-/** A client probe got its first response after `silentMs` without one, or has had none for that long. */
-export interface ProbeChange extends ServiceAddress {
-  readonly isAnswered: boolean;
-  readonly silentMs: number;
+/** The new result of a client probe. */
+export type ProbeChange = ServiceAddress & ResponseReport;
+
+export interface ProbeListener {
+  onChange(change: ProbeChange): void;
+  /** The recovery of the service that a request, if it is sent now, would confirm. */
+  recoveredMs(service: string): number | null;
 }
 
 /** Probes services the way their clients access them. */
 export interface ClientPort {
   /** Sets the addresses to probe. An address that cannot be probed is skipped. */
   watch(addresses: readonly ServiceAddress[]): void;
-  /** Calls `listener` when a probe begins or ceases to get responses. Returns a function that unsubscribes. */
-  onChange(listener: (change: ProbeChange) => void): () => void;
+  listen(listener: ProbeListener): void;
 }
 
 /**

@@ -10,7 +10,14 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Agents, type AgentsOptions, createAgents, type AgentCatalogue as NodeCatalogue } from '@nyx/agents';
 import { type ListenerLaunch, type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
-import { agentsNamed, type KnownAgents, listenAddresses, pauseAllowanceMs, readNewConfiguration } from '@nyx/config';
+import {
+  agentsNamed,
+  consoleUrlOf,
+  type KnownAgents,
+  listenAddresses,
+  pauseAllowanceMs,
+  readNewConfiguration,
+} from '@nyx/config';
 import { AuditQuery, NodeAuditRecords } from '@nyx/contract';
 import {
   type DescribeAgent,
@@ -101,7 +108,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     queryWorkerProgram: new URL('./nyx-query-worker.ts', import.meta.url),
     agentsOf,
     resolveSecret: (name) => secrets.read(name),
-    alerts: agents.alerts,
+    alerts: withConsoleLink(agents, local, () => started),
     network,
     broadcast: (text) => broadcast(text, log),
     openWitness: openWitnessPort,
@@ -189,7 +196,12 @@ async function serveApi({
     doctor: examiner,
     shareAuditTrail: auditSurvey(ring, log),
     askResourceLogs: await logs.share(ring, log),
-    equipment: equipmentOf({ manager, agents, examiner, secrets }),
+    equipment: equipmentOf({
+      manager,
+      agents: { ...agents, alerts: withConsoleLink(agents, local, () => manager) },
+      examiner,
+      secrets,
+    }),
     certificateSource: () => certificateSource(local, network),
     clusterKey: await currentKeyIn(local.settings.keyFile, (keys) =>
       manager.noteKeys(keys.map(keyDigest), retiredKeys),
@@ -249,6 +261,19 @@ function registryOnDemand(socketPath: string): () => Promise<Registry> {
 const listenAddressesOf = (manager: RunningManager, local: LocalConfiguration) => ({
   ...listenAddresses(manager.configuration() ?? local.configuration, addressesOfHost),
   port: local.settings.ports.api,
+});
+
+/** Adds the link to this node's console to each alert. The node that can deliver an alert is the likeliest to be reachable. */
+const withConsoleLink = (
+  { alerts }: Agents,
+  local: LocalConfiguration,
+  manager: () => RunningManager | null,
+): Agents['alerts'] => ({
+  send(delivery) {
+    const own = { node: local.settings.self, port: local.settings.ports.api };
+    const consoleUrl = consoleUrlOf(manager()?.configuration() ?? local.configuration, own, addressesOfHost);
+    return alerts.send({ ...delivery, payload: { ...delivery.payload, ...(consoleUrl && { consoleUrl }) } });
+  },
 });
 
 /** Returns the directory of the web console: the installed one, or else the build in the source tree. */

@@ -40,8 +40,12 @@ export function mattermostAlert(payload: AlertPayload): MattermostPost {
   const label = alertLabel(payload);
   const title = label === null ? payload.cluster : `Nyx: ${label}`;
   const text = label === null ? payload.text : t`${payload.cluster}: ${payload.text} (event ${payload.seq})`;
+  const fields = [
+    { title: t`time`, value: `${payload.at.slice(0, 19).replace('T', ' ')} UTC`, short: true },
+    ...(payload.consoleUrl ? [{ title: t`console`, value: payload.consoleUrl, short: true }] : []),
+  ];
   return {
     username: 'Nyx',
-    attachments: [{ fallback: `${title}: ${text}`, color: colourOf(payload), title, text, fields: [] }],
+    attachments: [{ fallback: `${title}: ${text}`, color: colourOf(payload), title, text, fields }],
   };
 }

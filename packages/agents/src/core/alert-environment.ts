@@ -27,6 +27,7 @@ export function alertEnvironment(payload: AlertPayload, atMs: number, recipient:
     timestamp: payload.at.slice(11, 23),
     timestamp_epoch: Math.floor(atMs / 1000),
     timestamp_usec: (atMs % 1000) * 1000,
+    console_url: payload.consoleUrl ?? '',
     ...details(payload),
   };
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [PREFIX + name, String(value)]));

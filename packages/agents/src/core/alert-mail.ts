@@ -36,6 +36,7 @@ export function alertMail(payload: AlertPayload, recipients: readonly string[]):
     [t`time`, payload.at],
     [t`node`, payload.node],
     [t`resource`, payload.resource],
+    [t`console`, payload.consoleUrl ?? null],
   ];
   const body = [
     payload.text,

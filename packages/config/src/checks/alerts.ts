@@ -33,7 +33,13 @@ export function checkAlerts(context: CheckContext): void {
 
 export function checkClients({ document, places, problems }: CheckContext): void {
   const services = Object.keys(document.resources ?? {});
-  for (const [service] of readEntriesOf(document.clients)) {
+  for (const [service, probe] of readEntriesOf(document.clients)) {
+    if (typeof probe === 'object' && probe.status !== undefined && /^tcp:/i.test(probe.url ?? ''))
+      problems.report(places.key(['clients', service, 'status']), {
+        code: 'NYX_CONFIG_WRONG_VALUE',
+        message: t`a TCP probe gets no HTTP status`,
+        remedy: t`Remove \`status\`, or probe an HTTP URL.`,
+      });
     if (services.includes(service)) continue;
     const near = nearestWord(service, services);
     problems.report(places.key(['clients', service]), {

@@ -86,7 +86,11 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
     maintenance: document.maintenance ?? false,
     defaults: defaults(document.defaults ?? {}),
     alerts: Object.entries(document.alerts ?? {}).map(([id, alert]) => toAlert(id, alert)),
-    clients: Object.entries(document.clients ?? {}).map(([service, address]) => ({ service, address })),
+    clients: Object.entries(document.clients ?? {}).map(([service, probe]) =>
+      typeof probe === 'string'
+        ? { service, address: probe }
+        : { service, address: probe.url, ...(probe.status !== undefined && { status: probe.status }) },
+    ),
   };
 }
 

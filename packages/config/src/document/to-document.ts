@@ -92,7 +92,14 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
     maintenance: maintenance || null,
     defaults: defaultsEntry(configuration.defaults),
     alerts: filled(Object.fromEntries(configuration.alerts.map((alert) => [alert.id, alertEntry(alert)]))),
-    clients: filled(Object.fromEntries(configuration.clients.map(({ service, address }) => [service, address]))),
+    clients: filled(
+      Object.fromEntries(
+        configuration.clients.map(({ service, address: url, status }) => [
+          service,
+          status === undefined ? url : { url, status },
+        ]),
+      ),
+    ),
   });
 }
 

@@ -418,6 +418,8 @@ export interface AlertConfiguration {
 export interface ServiceAddress {
   readonly service: string;
   readonly address: string;
+  /** The only HTTP status that counts as a response. See `client-probes.ts` for the default. */
+  readonly status?: number;
 }
 
 /** The watchdog device, which resets the host if the ring process stops feeding it. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { toDocument } from '../document/to-document.ts';
 import { readConfiguration } from '../read-configuration.ts';
-import { listenAddresses } from './listen-addresses.ts';
+import { consoleUrlOf, listenAddresses } from './listen-addresses.ts';
 
 const OWN = ['127.0.0.1', '10.0.0.1', '192.168.2.1', '192.168.2.235', 'fd00::1'];
 
@@ -37,4 +37,14 @@ it.each([
 
 it.each(['alpha', '10.0.0.0/33', '10.0.0.0/', '0.0.0.0', '10.0.0.0/8/8'])('refuses the address %s', (entry) => {
   expect(read(`addresses: [${entry}]`)).toMatchObject({ errors: [{ code: 'NYX_CONFIG_ADDRESS' }] });
+});
+
+it.each([
+  ['addresses: all', 'https://alpha:2224/'],
+  ['addresses: [192.168.2.235, "fd00::1"]', 'https://[fd00::1]:2224/'],
+  ['addresses: [127.0.0.1]', null],
+  ['addresses: none', null],
+])('links to a console that is neither local nor floating for "%s"', (listener, url) => {
+  const reading = read(listener);
+  expect(reading.ok && consoleUrlOf(reading.configuration, { node: 'alpha', port: 2224 }, () => OWN)).toBe(url);
 });

@@ -41,3 +41,15 @@ export function listenAddresses(
   const hasMatch = expected.some((entry) => hosts.some((host) => isMatch(host, entry)));
   return { hosts, missing: hasMatch ? [] : expected };
 }
+
+/** Returns the URL of a node's console, or `null` if it has none. A floating address would be gone when it is needed. */
+export function consoleUrlOf(
+  configuration: ClusterConfiguration,
+  { node, port }: { readonly node: string; readonly port: number },
+  ownAddresses: () => readonly string[],
+): string | null {
+  const { hosts } = listenAddresses(configuration, ownAddresses);
+  const isOnAll = (configuration.listener?.addresses ?? 'all') === 'all';
+  const host = isOnAll ? node : hosts.find((each) => !isLoopback(each) && !isFloating(configuration, each));
+  return host === undefined ? null : `https://${host.includes(':') ? `[${host}]` : host}:${port}/`;
+}

@@ -41,6 +41,10 @@ export const topLevelOf = ({ primitive, group, clone }: PlacedPrimitive): string
 /** Computed once for each configuration. */
 export const serviceLayout = memoized(buildLayout);
 
+/** Whether `id` is a top-level resource that is no service, but only a part of services. */
+export const isSupporting = (configuration: ClusterConfiguration, id: string): boolean =>
+  serviceLayout(configuration).usersOf.get(id)?.includes(id) === false;
+
 function buildLayout(configuration: ClusterConfiguration): ServiceLayout {
   const all = placedPrimitives(configuration);
   const members = Map.groupBy(all, topLevelOf);
@@ -114,7 +118,7 @@ function supportingResources(
   const users = Map.groupBy(needs, ({ needed }) => needed);
   const colocatedWith = (id: string): readonly string[] =>
     users.get(id)?.flatMap(({ by, dependent }) => (by === 'colocation' ? dependent : [])) ?? [];
-  const isSupporting = ([id, own]: readonly [string, readonly PlacedPrimitive[]]): boolean => {
+  const onlySupports = ([id, own]: readonly [string, readonly PlacedPrimitive[]]): boolean => {
     const dependents = colocatedWith(id).map((each) => members.get(each) ?? []);
     if (dependents.length === 0 || published.has(id)) return false;
     const local = reachable(id, colocatedWith);
@@ -126,5 +130,5 @@ function supportingResources(
       ([first, second]) => first?.meta.critical && first.meta.targetRole !== 'Stopped' && (second || own.length === 1),
     );
   };
-  return new Set([...members].filter(isSupporting).map(([id]) => id));
+  return new Set([...members].filter(onlySupports).map(([id]) => id));
 }

@@ -457,7 +457,19 @@ export const DocumentSchema = Mapping({
   clients: Type.Optional(
     Entries(
       'identifier',
-      Text('service-address', 'The address that clients connect to.'),
+      Type.Union([
+        Text('service-address', 'The address that clients connect to.'),
+        Mapping({
+          url: Text('service-address', 'The address that clients connect to.'),
+          status: Type.Optional(
+            Type.Integer({
+              minimum: 200,
+              maximum: 599,
+              description: 'The expected HTTP status. Default: 200 to 399, or 401.',
+            }),
+          ),
+        }),
+      ]),
       'The client-facing address of each service, by resource, such as `{ site: http://192.168.2.235/ }`. Nyx probes it to report downtime.',
       LIMITS.clients,
     ),

@@ -1,9 +1,11 @@
 /** Compares the state of a service's resources with the results of its client probe on the online nodes. */
 
-import type { ProbeFinding } from '../replicated/messages/alert-messages.ts';
+import { joinClauses, t } from '@nyx/foundation';
+import type { ProbeDetail, ProbeFinding } from '../replicated/messages/alert-messages.ts';
 import { reportingOf } from '../replicated/reporting/journal.ts';
-import { type ClusterState, isNodeOnline } from '../replicated/state/cluster-state.ts';
-import { LONG_SILENCE_MS } from '../replicated/state/probe-results.ts';
+import { type ClusterState, type ConfiguredState, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import { findIncident } from '../replicated/state/incidents.ts';
+import { LONG_SILENCE_MS, probeResultOf } from '../replicated/state/probe-results.ts';
 
 /** A probe counts as silent after this long without a response. It can miss a shorter interruption. */
 export const PROBE_GAP_MS = 1000;
@@ -44,4 +46,34 @@ export function compareProbes(state: ClusterState, service: string, isRunning: b
       (each) => each.service === service && (each.finding === 'served') === !isRunning,
     );
   return { finding, isConfirmed, silentOn };
+}
+
+export type NodeProbe = ProbeDetail & { readonly node: string };
+
+/** Returns the details of the service's probe on each online node, in the order of the nodes. */
+export const probesOf = (state: ClusterState, service: string): readonly NodeProbe[] =>
+  state.nodes.flatMap(({ name: node }) => {
+    const details = reportingOf(state).probeDetails.find((each) => each.node === node)?.details;
+    const detail = details?.find((each) => each.service === service);
+    return detail && isNodeOnline(state, node) ? [{ ...detail, node }] : [];
+  });
+
+/** Says in a sentence why the service's probe fails, or returns `null` if no node has given a reason. */
+export function describeProbeFailure({ state, configuration }: ConfiguredState, service: string): string | null {
+  const reasons = new Set(probesOf(state, service).flatMap(({ failure }) => failure ?? []));
+  const address = configuration.clients.find((each) => each.service === service)?.address;
+  if (address === undefined || reasons.size === 0) return null;
+  // The user information and the query may contain secrets.
+  const shown = address.replace(/(?<=:\/*)[^/].*@/, '').replace(/[?#].*/, '');
+  return t`Probe of ${shown}: ${joinClauses([...reasons])}.`;
+}
+
+/**
+ * Whether the service has an outage, and counts as answered only because of requests from before its recovery. Within
+ * {@link PROBE_GAP_MS}, each probe either confirms the recovery or becomes silent.
+ */
+export function awaitsResponse(state: ClusterState, service: string): boolean {
+  const incident = findIncident(reportingOf(state).incidents, service);
+  if (incident?.endedMs !== null || probeResultOf(state, service) !== 'answered') return false;
+  return !probesOf(state, service).some(({ recoveredMs }) => recoveredMs === incident.recoveredMs);
 }

@@ -39,7 +39,7 @@ import {
 } from '../replicated/state/cluster-state.ts';
 import { listFailures } from '../replicated/state/failures.ts';
 import { hasExitedUnmonitored, isUnfit } from '../replicated/state/fitness.ts';
-import type { ServiceIncident } from '../replicated/state/incidents.ts';
+import { findIncident, type ServiceIncident } from '../replicated/state/incidents.ts';
 import { findInstance } from '../replicated/state/instance.ts';
 import {
   hasLaunchFailure,
@@ -55,7 +55,14 @@ import type { ReportingData } from '../replicated/state/reporting-data.ts';
 import { isInAttempt } from '../replicated/state/retries.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
-import { compareProbes, FINDING_DELAY_MS, PROBE_GAP_MS, type ProbeComparison } from './client-probes.ts';
+import {
+  awaitsResponse,
+  compareProbes,
+  describeProbeFailure,
+  FINDING_DELAY_MS,
+  PROBE_GAP_MS,
+  type ProbeComparison,
+} from './client-probes.ts';
 import { resourceWait } from './resource-waits.ts';
 import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
@@ -64,8 +71,11 @@ import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 export type ServiceHealth =
   /** Only alerts get `stoppedMembers`, the members that are stopped on purpose. */
   | { readonly is: 'up'; readonly node: string | null; readonly stoppedMembers?: readonly string[] }
-  /** Its state cannot be checked now. `unmonitoredOn` is the node that runs it, if that cannot launch its monitor. */
-  | { readonly is: 'unknown'; readonly unmonitoredOn?: string }
+  /**
+   * Its state cannot be checked now. `unmonitoredOn` is the node that runs it, if that cannot launch its monitor.
+   * `isRecovering`: it runs again, and its outage ends with the next response to its client probe.
+   */
+  | { readonly is: 'unknown'; readonly unmonitoredOn?: string; readonly isRecovering?: true }
   /** The service need not run. `stop` is present if it was running until the current transition. */
   | { readonly is: 'stopped'; readonly stop?: { readonly causeSeq: number | null } }
   | { readonly is: 'maintenance'; readonly lastSeenOn?: readonly string[] }
@@ -139,6 +149,7 @@ export function assessServices(
     { health, isCritical, stopped, unplannedOutage, nodes, probe }: ResourceAssessment,
   ): ServiceHealth => {
     // An outage lasts until the service answers, which may be later than the end of its start.
+    if (health.is === 'up' && awaitsResponse(state, id)) return { is: 'unknown', isRecovering: true };
     if (health.is === 'up')
       return probe?.finding === 'unanswered' ? { is: 'unknown' } : { ...health, stoppedMembers: [...stopped.keys()] };
     const change = changes.get(id);
@@ -221,7 +232,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     return promotedOn.length > 0 ? promotedOn : activeOn;
   };
   const all = new Map([...tops].map(([id, members]) => [id, assess(id, members)]));
-  for (const [id, assessment] of all) if (probed.has(id)) all.set(id, withProbe(state, id, assessment, placesOf(id)));
+  for (const [id, assessment] of all) if (probed.has(id)) all.set(id, withProbe(view, id, assessment, placesOf(id)));
   for (const [id, own] of all) {
     const isProven =
       isUnmonitored(own.health) && usersOf.get(id)?.some((user) => probeResultOf(state, user) === 'answered');
@@ -243,11 +254,12 @@ function asServed(assessment: ResourceAssessment, nodes: readonly string[]): Res
 
 /** Corrects an assessment by the service's client probe. `places` are the nodes on which its first member may run. */
 function withProbe(
-  state: ClusterState,
+  view: ServiceView,
   id: string,
   assessment: ResourceAssessment,
   places: readonly string[],
 ): ResourceAssessment {
+  const { state } = view;
   const { health, stopped } = assessment;
   const [node] = places;
   // A response proves nothing about a service that runs nowhere: another host may have its address.
@@ -255,13 +267,16 @@ function withProbe(
   if (health.is === 'unknown') {
     // Without a monitor, the probe is all that the cluster knows.
     const isProbed = isUnmonitored(health) && probeResultOf(state, id) !== null;
-    return isProbed ? withProbe(state, id, { ...assessment, health: { is: 'up', node } }, places) : assessment;
+    return isProbed ? withProbe(view, id, { ...assessment, health: { is: 'up', node } }, places) : assessment;
   }
   const probe = compareProbes(state, id, health.is !== 'down');
   if (probe === null) return assessment;
   if (!probe.isConfirmed || probe.finding === 'partly-answered') return { ...assessment, probe };
   if (health.is === 'down') return asServed({ ...assessment, probe }, places);
   const isSudden = health.is === 'up' && stopped.size === 0;
+  const incident = findIncident(reportingOf(state).incidents, id);
+  const isSinceStart = incident?.endedMs === null && !incident.isSudden && incident.causeSeq !== null;
+  const failure = describeProbeFailure(view, id);
   const lastUpAgoMs = PROBE_GAP_MS + FINDING_DELAY_MS.unanswered;
   return {
     ...assessment,
@@ -272,7 +287,7 @@ function withProbe(
       causeSeq: isUnfit(findNode(state, node)) ? unfitSeq(state, node) : null,
       isSudden,
       lastUpAgoMs,
-      cause: { type: 'unanswered', node, isUnmonitored: health.is === 'maintenance' },
+      cause: { type: 'unanswered', node, isUnmonitored: health.is === 'maintenance', isSinceStart, failure },
     },
   };
 }

@@ -4,7 +4,7 @@
  */
 import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, ParameterValue } from '@nyx/config';
-import { errorMessage, type Log, type NyxErrorCode, type WallClock } from '@nyx/foundation';
+import { errorMessage, type Log, type NyxErrorCode, t, type WallClock } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import type { AlertEffect } from '../effects.ts';
 import { AlertQueue, type QueuedAlert } from '../member/alerts/alert-queue.ts';
@@ -109,6 +109,16 @@ async function addressesOf(
   return recipients.map((recipient) => ({ to, program, user, parameters, recipient }));
 }
 
+/** An alert agent takes three processes, each of which has the timeout of the alert. */
+const TIMEOUTS_PER_DELIVERY = 4;
+
+/** A read or a launch on a hung disk never returns, and would hold back all later alerts of the recipient. */
+function beforeDeadline<Value>(work: Promise<Value>, limitMs: number, reason: string): Promise<Value> {
+  const deadline = Promise.withResolvers<never>();
+  const timer = setTimeout(() => deadline.reject(new Error(reason)), limitMs);
+  return Promise.race([work, deadline.promise]).finally(() => clearTimeout(timer));
+}
+
 /** Makes one delivery attempt. Resolves with the failure reason, or `null` on success. Never rejects. */
 export async function deliverAlert(
   { sender, resolveSecret }: Pick<AlertsOptions, 'sender' | 'resolveSecret'>,
@@ -117,13 +127,19 @@ export async function deliverAlert(
 ): Promise<string | null> {
   try {
     let reason: string | null = null;
-    for (const address of await addressesOf(receiver, resolveSecret)) {
-      const delivery = await sender.send({
+    const addresses = addressesOf(receiver, resolveSecret);
+    for (const address of await beforeDeadline(addresses, timeoutMs, t`its secret could not be read in time`)) {
+      const sending = sender.send({
         address,
         payload,
         timeoutMs,
         localize: (render) => inLanguage(language, render),
       });
+      const delivery = await beforeDeadline(
+        sending,
+        TIMEOUTS_PER_DELIVERY * timeoutMs,
+        t`the delivery did not finish in time`,
+      );
       if (!delivery.delivered) reason ??= delivery.reason;
     }
     return reason;

@@ -232,12 +232,15 @@ class Manager implements RunningManager {
     this.#coolDown = keepWarm(() => this.#core.warmUpPlanner());
     options.network.onImpairment((failure) => feed({ type: 'network-failure', failure }));
     options.replication.onChange((copies) => feed({ type: 'copies', copies }));
-    options.clients.onChange((change) => feed({ type: 'client-probe', ...change }));
   }
 
   async begin(): Promise<void> {
     // The sweep comes first, because a leftover fence agent can switch a node's power at any moment.
     void this.#sweep();
+    this.#options.clients.listen({
+      onChange: (change) => this.#feed({ type: 'client-probe', ...change }),
+      recoveredMs: (service) => this.#core.recoveredMs(service),
+    });
     const { node, network } = this.#options;
     network.watchConflicts((conflicts) => {
       const problems = conflicts.map((conflict) => addressConflict(node, conflict));

@@ -1,7 +1,8 @@
 /** Keeps the results of this node's client probes: reports them to the other members, and measures outages with them. */
 
-import { serviceLayout } from '@nyx/config';
-import type { Effects, InputOf } from '../effects.ts';
+import { isSameProbe, serviceLayout } from '@nyx/config';
+import type { Effects } from '../effects.ts';
+import type { ProbeChange } from '../ports.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { LONG_SILENCE_MS } from '../replicated/state/probe-results.ts';
 import { instancesOfTops } from '../scheduling/avoided-nodes.ts';
@@ -11,8 +12,7 @@ const GAPS_MAX = 100;
 const SILENCE_TIMER = 'client-probes/silence/';
 
 interface Probe {
-  readonly address: string;
-  isAnswered: boolean;
+  last: ProbeChange;
   /** The wall-clock time of the first response. Earlier outages were not measured. */
   firstAnswerMs: number | null;
   gaps: readonly { readonly untilMs: number; readonly silentMs: number }[];
@@ -31,12 +31,14 @@ export class ClientProbes {
     this.#replica = replica;
   }
 
-  take({ service, address, isAnswered, silentMs }: InputOf<'client-probe'>, epochMs: number): void {
+  take(change: ProbeChange, epochMs: number): void {
+    const { service, isAnswered, silentMs } = change;
     const known = this.#probes.get(service);
-    const probe = known?.address === address ? known : { address, isAnswered, firstAnswerMs: null, gaps: [] };
+    const probe = known && isSameProbe(known.last, change) ? known : { last: change, firstAnswerMs: null, gaps: [] };
+    const wasAnswered = probe === known && known.last.isAnswered;
     this.#probes.set(service, probe);
-    probe.isAnswered = isAnswered;
-    if (!isAnswered) return;
+    probe.last = change;
+    if (!isAnswered || wasAnswered) return;
     if (probe.firstAnswerMs === null) probe.firstAnswerMs = epochMs;
     else probe.gaps = [...probe.gaps, { untilMs: epochMs, silentMs }].slice(-GAPS_MAX);
   }
@@ -47,7 +49,7 @@ export class ClientProbes {
    */
   silenceSince(service: string, sinceMs: number): number | null {
     const probe = this.#current(service);
-    if (!probe?.isAnswered || probe.firstAnswerMs === null || probe.firstAnswerMs > sinceMs) return null;
+    if (!probe?.last.isAnswered || probe.firstAnswerMs === null || probe.firstAnswerMs > sinceMs) return null;
     return probe.gaps.reduce((sum, { untilMs, silentMs }) => sum + (untilMs >= sinceMs ? silentMs : 0), 0);
   }
 
@@ -56,7 +58,7 @@ export class ClientProbes {
     const { inSync, state, epoch } = this.#replica;
     if (!inSync || (this.#probes.size === 0 && state.probes.length === 0)) return;
     const having = (isAnswered: boolean): string[] =>
-      [...this.#probes.keys()].filter((service) => this.#current(service)?.isAnswered === isAnswered);
+      [...this.#probes.keys()].filter((service) => this.#current(service)?.last.isAnswered === isAnswered);
     const [answered, silent] = [having(true), having(false)];
     const longSilent = this.#followSilences(silent, effects);
     const recorded = state.probes.find(({ node }) => node === this.#self) ?? {
@@ -69,6 +71,11 @@ export class ClientProbes {
     const report = isRecorded ? '' : `${epoch} ${results}`;
     if (report !== '' && report !== this.#sent) effects.send.push({ type: 'probed', answered, silent, longSilent });
     this.#sent = report;
+  }
+
+  /** The last result of each configured probe that has one. */
+  get results(): readonly ProbeChange[] {
+    return [...this.#probes.keys()].flatMap((service) => this.#current(service)?.last ?? []);
   }
 
   takeTimer(id: string): void {
@@ -98,6 +105,6 @@ export class ClientProbes {
   #current(service: string): Probe | undefined {
     const probe = this.#probes.get(service);
     const configured = this.#replica.configuration?.clients.find((each) => each.service === service);
-    return probe?.address === configured?.address ? probe : undefined;
+    return probe && configured && isSameProbe(probe.last, configured) ? probe : undefined;
   }
 }

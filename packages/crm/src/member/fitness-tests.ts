@@ -193,7 +193,7 @@ const isNotLaunched = ({ status }: { readonly status: string }): boolean =>
 
 /** Whether the input may be the first sign of a sick host, which is then tested at once. */
 function isSymptom(input: InputBody): boolean {
-  if (input.type === 'client-probe') return !input.isAnswered;
+  if (input.type === 'client-probe') return input.isAnswered === false;
   if (input.type === 'copies') return input.copies.some(({ frozen }) => frozen);
   return (input.type === 'operation-ended' || input.type === 'recurring-report') && isNotLaunched(input);
 }

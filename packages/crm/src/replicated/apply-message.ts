@@ -77,6 +77,7 @@ import {
   recordDifference,
   recordDueAlerts,
   recordIncidents,
+  recordProbeDetails,
   recordProblems,
 } from './reporting/record.ts';
 import { findNode } from './state/cluster-state.ts';
@@ -102,6 +103,7 @@ const IGNORED_BY_PLANS: readonly OrderedBody['type'][] = [
   'incidents',
   'alerts-delivered',
   'probed',
+  'probe-details',
   'reporting-differs',
   'problems',
 ];
@@ -190,6 +192,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   'alerts-delivered': always,
   probed: always,
   problems: always,
+  'probe-details': always,
 };
 
 // 2. Handle
@@ -250,6 +253,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   'reporting-differs': recordDifference,
   probed: applyProbed,
   problems: recordProblems,
+  'probe-details': recordProbeDetails,
 };
 
 /** Applies or refuses a command. One whose declared state already holds is accepted without a version or an event. */

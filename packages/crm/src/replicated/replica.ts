@@ -166,11 +166,6 @@ export class Replica {
     return nodes.map((node) => ({ name: node.name, id: node.id, votes: node.votes }));
   }
 
-  /** Whether this member has the lowest id. That member sends the reports that would be the same from all members. */
-  get isLowestMember(): boolean {
-    return Math.min(...this.members.map(({ node }) => node)) === this.#self.id;
-  }
-
   get selfId(): number {
     return this.#self.id;
   }

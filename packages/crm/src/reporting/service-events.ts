@@ -46,7 +46,8 @@ export type Obstacle = Omit<RecordedGap, 'node' | 'resources'>;
 export type OutageCause = Readonly<
   | { type: 'replica-frozen'; reason: Phrase; remedy: Phrase; lostNode: string | null }
   | { type: 'unreachable'; node: string; reason: string }
-  | { type: 'unanswered'; node: string; isUnmonitored: boolean }
+  // `isSinceStart`: it has not answered since a planned start.
+  | { type: 'unanswered'; node: string; isUnmonitored: boolean; isSinceStart: boolean; failure: Phrase | null }
   | { type: 'node-lost'; node: string; awaitsFencing: boolean }
   | { type: 'awaits-witness' | 'awaits-watchdog'; node: string }
   | { type: 'failed'; resource: string; node: string; operation: string; reason: string }
@@ -72,9 +73,12 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
     case 'unreachable':
       return t`Clients cannot reach ${cause.node}: ${cause.reason}.`;
     case 'unanswered':
-      if (cause.isUnmonitored)
-        return t`No node gets a response to the client probe, and maintenance mode prevents a recovery.`;
-      return t`The resources are running on ${cause.node}, but no node gets a response to the client probe.`;
+      return joinSentences([
+        cause.isUnmonitored
+          ? t`No node gets a response to the client probe, and maintenance mode prevents a recovery.`
+          : t`The resources are running on ${cause.node}, but no node gets a response to the client probe.`,
+        cause.failure && renderPhrase(cause.failure),
+      ]);
     // These sentences do not say where the resources ran, because some may only depend on a resource of that node.
     case 'node-lost':
       return cause.awaitsFencing
@@ -188,13 +192,14 @@ export const SERVICE_EVENTS = {
     ({ services, uncertain, cause, situation }) =>
       joinSentences([describeDown(services, uncertain), describeCause(cause), renderPhrase(situation)]),
   ),
-  // `stopped` lists the members that are stopped on purpose.
-  'service-back': event<Ended & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string }>(
+  // `stopped` lists the members that are stopped on purpose. With `count`, the downtime is the total of that many outages.
+  'service-back': event<Ended & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string; count?: number }>(
     'service-back',
-    ({ services, nodes, downtimeMs, isEstimated, stopped, cause, fenced }) =>
+    ({ services, nodes, downtimeMs, isEstimated, stopped, cause, fenced, count }) =>
       joinSentences([
         describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
         stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
+        count ? t`There were ${count} outages in a row.` : null,
         describeDowntime(downtimeMs, isEstimated),
         describeCause(cause),
         fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,

@@ -1,5 +1,6 @@
-/** Computes when the wait for an absent node or for a retry ends. It uses only replicated times, so all members agree. */
+/** Computes when the wait for an absent node or for a retry ends. Once a node is absent, all members use the same times. */
 
+import { suspicionTimeoutOf } from '@nyx/config';
 import type { Countdown } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
@@ -17,6 +18,13 @@ import { awaitsWatchdogOf } from './witness-status.ts';
 /** Returns `null` unless Nyx acts by itself when the wait for the node ends. */
 export function countdownFor(input: StatusInput, name: string): Countdown | null {
   const { state, configuration, isCurrent } = input;
+  if (configuration && input.unresponsive.includes(name)) {
+    const silentMs = Math.min(
+      ...input.links.flatMap(({ peer, unansweredMs }) => (peer === name && unansweredMs) || []),
+    );
+    const endsAt = isoTime(input.epochMs + Math.max(0, suspicionTimeoutOf(configuration.timing) - silentMs));
+    return { label: t`Time left for the node to respond`, endsAt };
+  }
   const node = findNode(state, name);
   const absence = node && findEntry(state, seqAt(state, `node ${node.name}`));
   if (!node || !absence || !configuration || !isCurrent) return null;

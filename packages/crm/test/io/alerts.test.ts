@@ -75,3 +75,15 @@ test("clears this node's delivery error when another node takes over the alert",
   await vi.waitFor(() => expect(errors.at(-1)).toBeNull(), DEADLINE);
   alerts.close();
 });
+
+const hang = () => new Promise<never>(() => {});
+
+test.each([
+  ['its secret could not be read in time', { resolveSecret: hang }],
+  ['the delivery did not finish in time', { sender: { send: hang } }],
+])('gives up an attempt if %s', async (reason, hung) => {
+  const alerts = open({ ...hung, configured: () => configured().map((each) => ({ ...each, timeoutMs: 10 })) });
+  alerts.setPending([pending]);
+  await vi.waitFor(() => expect(errors).toEqual([`an alert to chat: ${reason}`]), DEADLINE);
+  alerts.close();
+});

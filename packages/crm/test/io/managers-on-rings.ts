@@ -227,7 +227,7 @@ export class ManagerBed {
         volumes: async () => [],
         thaw: async () => {},
       },
-      clients: { watch: () => {}, onChange: () => () => {} },
+      clients: { watch: () => {}, listen: () => {} },
       openWitness: () => Promise.reject(new Error('these clusters have no witness')),
       describeAgent: (agent) => Promise.resolve({ agent, operations: [] }),
       queryWorkerProgram: new URL('../query-worker/worker-program.ts', import.meta.url),

@@ -1,7 +1,7 @@
 /** Polls the cluster's services as a client would, and reports when they cease to answer and answer again. */
 
-import type { ServiceAddress } from '@nyx/config';
-import type { ClientPort, ProbeChange } from '@nyx/crm';
+import { isExpectedStatus, isSameProbe, type ServiceAddress } from '@nyx/config';
+import type { ClientPort, ProbeListener } from '@nyx/crm';
 import { type ServiceWatch, serviceAddress, watchService } from '@nyx/foundation/service';
 
 const ASK_EVERY_MS = 500;
@@ -11,27 +11,26 @@ interface Watched extends ServiceAddress {
 }
 
 export class ClientWatch implements ClientPort {
-  readonly #listeners = new Set<(change: ProbeChange) => void>();
+  #listener: ProbeListener | null = null;
   #watched: readonly Watched[] = [];
 
-  watch(addresses: readonly ServiceAddress[]): void {
-    const isSame = (one: ServiceAddress, other: ServiceAddress): boolean =>
-      one.service === other.service && one.address === other.address;
-    for (const each of this.#watched) if (!addresses.some((other) => isSame(each, other))) each.watch.end();
-    this.#watched = addresses.flatMap(({ service, address }) => {
-      const known = this.#watched.find((each) => isSame(each, { service, address }));
+  watch(probes: readonly ServiceAddress[]): void {
+    for (const each of this.#watched) if (!probes.some((other) => isSameProbe(each, other))) each.watch.end();
+    this.#watched = probes.flatMap((probe) => {
+      const known = this.#watched.find((each) => isSameProbe(each, probe));
       if (known) return known;
-      const url = serviceAddress(address);
+      const url = serviceAddress(probe.address);
       if (url === null) return [];
-      const tell = (isAnswered: boolean, silentMs: number): void => {
-        for (const listener of this.#listeners) listener({ service, address, isAnswered, silentMs });
-      };
-      return { service, address, watch: watchService(url, ASK_EVERY_MS, tell) };
+      const watch = watchService(url, ASK_EVERY_MS, {
+        isExpected: (status) => isExpectedStatus(probe, status),
+        recoveredMs: () => this.#listener?.recoveredMs(probe.service) ?? null,
+        onChange: (report) => this.#listener?.onChange({ ...probe, ...report }),
+      });
+      return { ...probe, watch };
     });
   }
 
-  onChange(listener: (change: ProbeChange) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+  listen(listener: ProbeListener): void {
+    this.#listener = listener;
   }
 }

@@ -1,5 +1,7 @@
 /** Tests the alerts that the DC sends about service availability and redundancy. */
+import { type AlertEffect, clusterHistory } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
+import type { AlertRoute } from '../../src/managed/world/alert-sender.ts';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
@@ -327,4 +329,54 @@ describe('a stop by an operator during an outage', () => {
     const ofService = cluster.alerts.filter((text) => text.startsWith('service'));
     expect(ofService).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
   });
+});
+
+describe('delivery', () => {
+  /** Keeps the service down for 11 s, so that its two alerts follow each other closely. */
+  function alertsWith(route: AlertRoute, nodeCount: number) {
+    let durationMs = 10;
+    const cluster = Scene.started({
+      nodeCount,
+      agent: ({ operation }) => (operation === 'start' ? { durationMs } : null),
+    });
+    const { hosts } = cluster.cluster;
+    const healthy = hosts.findLast(({ name }) => name !== cluster.core('node-1').state.dc);
+    for (const host of hosts) if (host !== healthy) host.alertRoute = route;
+    const arrived: AlertEffect['payload'][] = [];
+    const property = 'no property: this checker only records';
+    cluster.cluster.addChecker({ property, evaluations: 0, onAlert: (_, { payload }) => void arrived.push(payload) });
+    durationMs = 11_000;
+    cluster.crash('web');
+    cluster.runFor(ROW_MS);
+    return { events: arrived.map(({ event }) => event), times: arrived.map(({ at }) => Date.parse(at)), cluster };
+  }
+
+  it.each([
+    ['failing', 2],
+    ['hung', 2],
+    ['failing', 3],
+  ] as const)('passes from %s nodes to the only one of %i that can deliver', (route, nodeCount) => {
+    const { events, times, cluster } = alertsWith(route, nodeCount);
+    expect(events).toEqual(['service-down', 'service-back']);
+    const [incident] = clusterHistory(cluster.core('node-1'), []).incidents({ only: 'outages' });
+    expect(times[0]).toBeCloseTo(Date.parse(incident?.cause.at ?? ''), -3.7);
+    expect(times[1]).toBe(Date.parse(incident?.outage?.endedAt ?? ''));
+  });
+
+  it('does not end with a late duplicate of "down"', () => {
+    expect(alertsWith('slow', 2).events).toEqual(['service-down', 'service-back', 'service-down', 'service-back']);
+  });
+});
+
+it('reports no recovery of the disk while its service cannot start', () => {
+  let works = true;
+  const cluster = Scene.started({
+    document: document('', 2, { resources: [...GROUP, 'data'] }),
+    agent: ({ resource, operation }) =>
+      resource === 'web' && operation === 'start' && !works ? { exitCode: 1 } : null,
+  });
+  works = false;
+  cluster.kill(cluster.placeOf('web') ?? '');
+  cluster.runFor(40_000);
+  expect(cluster.alerts).toEqual([expect.stringMatching(/^service is down/)]);
 });

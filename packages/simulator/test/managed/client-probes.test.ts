@@ -1,5 +1,6 @@
 /** Tests how client probes change the verdict, the alerts and the history. */
 import { clusterHistory } from '@nyx/crm/core';
+import { describeDuration, ResponseTracker } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { SimulatedClients } from '../../src/managed/world/clients.ts';
 import { document, GROUP } from './documents.ts';
@@ -23,7 +24,9 @@ describe('a service that runs but does not answer', () => {
     clients.hung.add(scene.host('node-1'));
     scene.runFor(100_000);
     expect(status().verdict).toMatchObject({ state: 'down', severity: 'critical', headline: 'service is down.' });
-    expect(scene.alerts).toEqual([expect.stringMatching(/^service is down.*on node-1.*client probe.*nyxctl restart/)]);
+    expect(scene.alerts).toEqual([
+      expect.stringMatching(/^service is down.*on node-1.*client probe.*Probe of .*refused.*nyxctl restart/),
+    ]);
     expect(outages()).toMatchObject([{ ongoing: true, outage: { services: ['service'] } }]);
     clients.hung.clear();
     scene.runFor(30_000);
@@ -31,6 +34,27 @@ describe('a service that runs but does not answer', () => {
     expect(scene.alerts.slice(1)).toEqual([expect.stringContaining('Clients got no response for')]);
     expect(outages()).toMatchObject([{ ongoing: false, outage: { estimated: false } }]);
     expect(scene.log.slice(operations)).toEqual([]);
+  });
+
+  it('keeps a quick restart as the cause, and is not advised another', () => {
+    const { scene, clients, outages } = probed();
+    scene.ask('node-2', { type: 'restart', resource: 'service' });
+    clients.isRefused = true;
+    scene.runFor(70_000);
+    expect(outages()).toMatchObject([{ ongoing: true, cause: { message: expect.stringContaining('restart') } }]);
+    expect(scene.alerts).toEqual([expect.stringMatching(/^service is down. Cause: .*restart.*since it was started/)]);
+  });
+
+  it('is degraded, with one alert, if it answers now and then', () => {
+    const { scene, clients, status } = probed();
+    for (let second = 0; second < 85; second++) {
+      clients.isRefused = second % 5 < 4;
+      scene.runFor(1000);
+      if (second > 20) expect(status().verdict.state).toBe('degraded');
+    }
+    expect(scene.alerts).toEqual([expect.stringMatching(/^Many requests to service fail. About 80%.*refused/)]);
+    scene.runFor(80_000);
+    expect(scene.alerts.slice(1)).toEqual([expect.stringMatching(/^Resolved: Many requests/)]);
   });
 
   it('does not look healthy after a restart of the manager on its node', () => {
@@ -88,4 +112,33 @@ describe('a service that answers', () => {
     expect(scene.alerts).toContainEqual(expect.stringContaining('node-1 could not be fenced'));
     expect(outages()).toEqual([]);
   });
+});
+
+it('lists a second crash with its own start, and counts both in the recovery alert', () => {
+  const { scene, clients, outages } = probed({
+    agent: ({ operation }) => (operation === 'start' ? { durationMs: 3000 } : null),
+  });
+  for (const restMs of [3000, 20_000]) {
+    scene.crash('web');
+    scene.runUntil(() => clients.server?.agents?.isBusy === false);
+    scene.runFor(restMs);
+  }
+  const [second, first] = outages().map(({ outage }) => outage);
+  const times = [first?.startedAt, first?.endedAt, second?.startedAt, second?.endedAt];
+  expect(times.toSorted()).toEqual(times);
+  const total = describeDuration((first?.downtimeMs ?? 0) + (second?.downtimeMs ?? 0));
+  expect(scene.alerts.at(-1)).toMatch(new RegExp(`2 outages in a row.* ${total}`));
+});
+
+it('reports a failed lookup as such, and not as an outage', () => {
+  const scene = Scene.started({ document: PROBED });
+  const [probe = expect.fail()] = scene.core('node-1').configuration?.clients ?? [];
+  for (const { manager } of scene.cluster.hosts)
+    new ResponseTracker(0, (report) => manager?.take({ type: 'client-probe', ...probe, ...report })).noteLookup(
+      'cannot resolve www',
+      0,
+    );
+  scene.runFor(70_000);
+  expect(scene.core('node-1').status().verdict.state).toBe('degraded');
+  expect(scene.alerts).toEqual([expect.stringContaining('fails on node-1 and node-2: cannot resolve www')]);
 });

@@ -164,7 +164,10 @@ it.each([
   const { verdict, services } = scene.core('node-1').status();
   expect(`${verdict.severity} ${verdict.state}: ${services.map(({ state }) => state).join(' ')}`).toBe(expected);
   if (verdict.severity !== 'ok')
-    expect(verdict).toMatchObject({ takeover: null, problems: [{ summary: 'node-2 is not responding.' }] });
+    expect(verdict).toMatchObject({
+      takeover: null,
+      problems: [{ summary: 'node-2 is not responding.', countdown: { label: 'Time left for the node to respond' } }],
+    });
 });
 
 it('sends no alert and keeps an acknowledgment during a pause that the timing tolerates', () => {

@@ -11,6 +11,7 @@ import type { ServiceIncident } from '../../replicated/state/incidents.ts';
 import { isoTime } from '../../replicated/state/writer.ts';
 import { messageOf } from '../../reporting/catalog.ts';
 import type { OutageCause, OutagePeriod } from '../../reporting/service-events.ts';
+import { outagesUpTo } from './incidents.ts';
 
 type Entry = IncidentUpdate['entries'][number];
 type Healths = ReadonlyMap<string, ServiceHealth>;
@@ -26,6 +27,11 @@ const subjectsOf = (incidents: readonly ServiceIncident[]): readonly string[] =>
 /** A recovery is logged only after it has lasted for a while. Clients show it at this time instead. */
 const recoveryTime = (incidents: readonly ServiceIncident[]): Entry['data'] => ({
   happenedAt: isoTime(Math.max(...incidents.map(({ endedMs, notedMs }) => endedMs ?? notedMs))),
+});
+
+/** An alert is logged after its grace period, but carries this time. */
+const beginningTime = (incidents: readonly ServiceIncident[]): Entry['data'] => ({
+  beganAt: isoTime(Math.min(...incidents.map(({ notedMs }) => notedMs))),
 });
 
 /** The other partition may be running the services, so an alert about quorum must not suggest `nyxctl recover`. */
@@ -79,20 +85,24 @@ export function downEntry(
     node: incidents[0]?.node ?? null,
     resource: services[0] ?? null,
     cause: cause?.seq ?? null,
-    data: { services: services.join(', '), certain: uncertain.length < services.length },
+    data: { services: services.join(', '), certain: uncertain.length < services.length, ...beginningTime(incidents) },
   };
 }
 
-function timesOf(outages: readonly EndedOutage[]) {
-  const periods = outages.map(({ period }) => period);
-  const times = periods.flatMap(({ downtimeMs }) => downtimeMs ?? []);
+const periodsOf = (outages: readonly EndedOutage[]) => outages.map(({ period }) => period);
+
+function timesOf(outages: readonly EndedOutage[], totals: readonly Pick<OutagePeriod, 'downtimeMs' | 'isEstimated'>[]) {
+  const times = totals.flatMap(({ downtimeMs }) => downtimeMs ?? []);
   const downtimeMs = times.length < outages.length ? null : Math.max(0, ...times);
-  return { services: subjectsOf(outages), periods, downtimeMs, isEstimated: periods.some((each) => each.isEstimated) };
+  const isEstimated = totals.some((each) => each.isEstimated);
+  return { services: subjectsOf(outages), periods: periodsOf(outages), downtimeMs, isEstimated };
 }
 
 /** The recovery alert. If it is the first alert about the outage, it also gives the cause. */
 export function backEntry(state: ClusterState, outages: readonly EndedOutage[], healths: Healths): Entry {
-  const times = timesOf(outages);
+  const totals = outages.map((each) => outagesUpTo(each, each.period));
+  const count = Math.max(...totals.map((each) => each.count));
+  const times = { ...timesOf(outages, totals), ...(count > 1 && { count }) };
   const running = times.services.map((name) => healths.get(name)).filter((health) => health?.is === 'up');
   const nodes = [...new Set(running.flatMap(({ node }) => node ?? []))];
   const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
@@ -126,7 +136,7 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
 
 /** Records outages that need no alert: planned ones, and those of services that were removed. */
 export const endedEntry = (outages: readonly EndedOutage[]): Entry => ({
-  event: { code: 'outage-ended', parameters: timesOf(outages) },
+  event: { code: 'outage-ended', parameters: timesOf(outages, periodsOf(outages)) },
   node: null,
   resource: outages[0]?.subject ?? null,
   cause: outages[0]?.causeSeq ?? null,
@@ -140,7 +150,7 @@ export function problemEntry(incidents: readonly ServiceIncident[], problems: re
     node: incidents[0]?.node ?? null,
     resource: null,
     cause: null,
-    data: { subjects: subjectsOf(incidents).join(', ') },
+    data: { subjects: subjectsOf(incidents).join(', '), ...beginningTime(incidents) },
   };
 }
 

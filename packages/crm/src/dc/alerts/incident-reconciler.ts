@@ -5,7 +5,7 @@
  * own clock once it has seen a timestamp, because the wall clocks of two nodes may differ.
  */
 
-import { namesInState, placedPrimitives, serviceLayout } from '@nyx/config';
+import { isSupporting, namesInState, placedPrimitives, serviceLayout } from '@nyx/config';
 import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { Effects } from '../../effects.ts';
@@ -22,7 +22,7 @@ import { instancesOf } from '../../replicated/state/instance.ts';
 import { operationsInFlight } from '../../replicated/state/instance-queries.ts';
 import { isRetried } from '../../replicated/state/retries.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
-import { type MeasuringView, reportsOf } from './incident-reports.ts';
+import { type MeasuringView, measured, reportsOf } from './incident-reports.ts';
 import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
 import { ProbeReview } from './probe-review.ts';
 import { assessProblems, endedAcknowledgments, isInFlux } from './problem-review.ts';
@@ -132,6 +132,8 @@ export class IncidentReconciler {
       membershipAgeMs: nowMs - this.#firstReviewMs,
       isBusy: !state.settled,
       isUnproven: (subject) => isUnproven(view, subject),
+      isSupporting: (subject) => isSupporting(view.configuration, subject),
+      periodOf: (incident) => measured(view, incident).period,
       isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
     });
     const nextMs = Math.min(review.nextReviewMs ?? Infinity, ...waitsMs);
@@ -184,7 +186,7 @@ export class IncidentReconciler {
   }
 
   #forgetAllBut(incidents: readonly ServiceIncident[]): void {
-    const known = new Set(incidents.flatMap((incident) => [incident.notedMs, incident.endedMs]));
+    const known = new Set(incidents.flatMap((incident) => [(incident.earlier ?? incident).notedMs, incident.endedMs]));
     for (const each of this.#seen.keys()) if (!known.has(each)) this.#seen.delete(each);
   }
 

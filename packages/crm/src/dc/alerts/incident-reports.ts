@@ -96,7 +96,7 @@ function endings(view: MeasuringView, review: IncidentReview, healths: Facts['he
   );
   const back = alerted
     .map((each) => measured(view, each))
-    .filter((each) => each.isAlerted || isOutage(each, each.period));
+    .filter((each) => each.isAlerted || each.earlier || isOutage(each, each.period));
   const ended = silent.map((each) => measured(view, each)).filter((each) => isOutage(each, each.period));
   return [
     ...(back.length > 0 ? [backEntry(view.state, back, healths)] : []),
@@ -111,7 +111,7 @@ function serviceOf({ configuration }: ConfiguredState, resource: string): string
 }
 
 /** Completes an outage that has ended with the downtime that this node's probe measured, if it did. */
-function measured(view: MeasuringView, incident: ServiceIncident): EndedOutage {
+export function measured(view: MeasuringView, incident: ServiceIncident): EndedOutage {
   const { subject, notedMs, lastHealthyMs } = incident;
   const endedMs = incident.endedMs ?? notedMs;
   const silentMs = view.silenceSince(serviceOf(view, subject), lastHealthyMs ?? notedMs);

@@ -110,6 +110,11 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     ['+3633 web back'],
   ],
   [
+    'counts the silence before the loss of a node toward the grace period',
+    (watch) => watch.see({ web: away({ isUncertain: true, lastUpAgoMs: 35_000 }) }, HOUR_MS),
+    ['+10 web down'],
+  ],
+  [
     'forgets a brief loss of contact in maintenance mode',
     (watch) => {
       watch.see({ web: away({ isUncertain: true, node: 'a' }) }, SECOND_MS);

@@ -6,8 +6,10 @@
  * once.
  */
 
+import { PROBE_GAP_MS } from '../../health/client-probes.ts';
 import type { ServiceHealth } from '../../health/services.ts';
-import { isService, type ServiceIncident } from '../../replicated/state/incidents.ts';
+import { isService, outagePeriodOf, type ServiceIncident } from '../../replicated/state/incidents.ts';
+import type { OutagePeriod } from '../../reporting/service-events.ts';
 
 /** How long an incident must last before it is reported. */
 export const ALERT_GRACE_PERIOD_MS = {
@@ -59,6 +61,10 @@ interface Members {
   readonly isBusy: boolean;
   /** Whether a service that is up may be about to fail as before, so that its recovery must not be reported yet. */
   readonly isUnproven?: (subject: string) => boolean;
+  /** Whether a resource only supports services, as a disk does. Its outages are recorded, but cause no alert. */
+  readonly isSupporting?: (subject: string) => boolean;
+  /** Returns the times of an outage that has ended. */
+  readonly periodOf?: (incident: ServiceIncident) => OutagePeriod;
 }
 
 /**
@@ -72,12 +78,13 @@ export function reviewIncidents(
   ageOf: (notedMs: number) => number,
   members: Members = { membershipAgeMs: Number.POSITIVE_INFINITY, isFinalReview: false, isBusy: false },
 ): IncidentReview {
-  const { open, ended, interrupted } = updatedIncidents(known, healthBySubject, epochMs, (incident, health) =>
+  const { isSupporting = () => false, periodOf = outagePeriodOf } = members;
+  const { open, ended, interrupted } = updatedIncidents(known, healthBySubject, epochMs, periodOf, (incident, health) =>
     dueOf(incident, health, ageOf, members),
   );
   const isDue = ({ dueMs }: OpenIncident): boolean => dueMs !== null && dueMs <= 0;
   const isFirst = ({ incident, isOver }: OpenIncident): boolean =>
-    !isOver && !incident.isAlerted && !incident.isStopped;
+    !isOver && !incident.isAlerted && !incident.isStopped && !isSupporting(incident.subject);
   // Services that went down together are reported in one alert.
   const due = new Set(open.filter((each) => isFirst(each) && isDue(each)));
   const outages = [...due].map(({ incident }) => incident).filter(({ subject }) => isService(subject));
@@ -110,7 +117,9 @@ export function reviewIncidents(
     incidents: without(rest.map(markReported), known),
     ended: [...ended, ...settled.map(({ incident }) => incident)],
     outagesToReport: [...begun].map(({ incident }) => incident).filter((incident) => !isTold(incident)),
-    recoveriesToReport: [...interrupted, ...settled.map(({ incident }) => incident).filter(needsRecoveryAlert)],
+    recoveriesToReport: [...interrupted, ...settled.map(({ incident }) => incident).filter(needsRecoveryAlert)].filter(
+      ({ subject, isAlerted }) => isAlerted || !isSupporting(subject),
+    ),
     nextReviewMs: waits.length === 0 ? null : Math.min(...waits),
   };
 }
@@ -124,6 +133,7 @@ function updatedIncidents(
   known: readonly ServiceIncident[],
   healthBySubject: ReadonlyMap<string, ServiceHealth>,
   epochMs: number,
+  periodOf: (incident: ServiceIncident) => OutagePeriod,
   due: (incident: ServiceIncident, health: ServiceHealth) => Omit<OpenIncident, 'incident'>,
 ) {
   const ended: ServiceIncident[] = known
@@ -138,15 +148,38 @@ function updatedIncidents(
     const isOver = before !== undefined && isSuperseded(before, health);
     let incident = before && !isOver ? updatedIncident(before, health, epochMs) : newIncident(subject, health, epochMs);
     if (isOver) ended.push(endOf(before, health, epochMs));
+    if (incident && isOver && before.endedMs !== null) incident = beginningAfter(incident, before.endedMs);
     // After a relapse, the outages have separate records but share their alerts.
     if (isOver && before.endedMs !== null && needsRecoveryAlert(before)) {
-      const { notedMs, isAlerted, summary } = before;
-      if (incident?.isSudden) incident = { ...incident, notedMs, isAlerted, summary };
+      if (incident?.isSudden) incident = asRelapse(incident, before, periodOf(before));
       else interrupted.push(before);
     }
     if (incident !== null) open.push({ incident, ...due(incident, health) });
   }
   return { open, ended, interrupted };
+}
+
+/** An estimate reaches back to the last monitor. It must not include the previous outage, which a probe sees end a little later. */
+function beginningAfter(incident: ServiceIncident, endedMs: number): ServiceIncident {
+  const { lastHealthyMs, notedMs } = incident;
+  const earliestMs = Math.min(notedMs, endedMs + PROBE_GAP_MS);
+  return lastHealthyMs !== null && lastHealthyMs < earliestMs ? { ...incident, lastHealthyMs: earliestMs } : incident;
+}
+
+function asRelapse(incident: ServiceIncident, before: ServiceIncident, period: OutagePeriod): ServiceIncident {
+  const { isAlerted, summary } = before;
+  return { ...incident, isAlerted, summary, earlier: outagesUpTo(before, period) };
+}
+
+/** Sums up an outage and those that share its alerts. */
+export function outagesUpTo({ earlier, notedMs }: ServiceIncident, { downtimeMs, isEstimated }: OutagePeriod) {
+  if (!earlier) return { notedMs, count: 1, downtimeMs, isEstimated };
+  return {
+    notedMs: earlier.notedMs,
+    count: earlier.count + 1,
+    downtimeMs: downtimeMs === null || earlier.downtimeMs === null ? null : downtimeMs + earlier.downtimeMs,
+    isEstimated: isEstimated || earlier.isEstimated,
+  };
 }
 
 /** A short unplanned outage is reported only when it has ended. */
@@ -156,7 +189,11 @@ const needsRecoveryAlert = ({ subject, isSudden, isAlerted }: ServiceIncident): 
 /** Whether an incident ends at once, so that a later outage gets a record of its own. */
 function isSuperseded(before: ServiceIncident, health: ServiceHealth): boolean {
   const { subject, isAlerted, isSudden, isUncertain, endedMs, node } = before;
-  const hasOtherCause = health.is === 'down' && health.causeSeq !== null && health.causeSeq !== before.causeSeq;
+  const hasOtherCause =
+    health.is === 'down' &&
+    (health.causeSeq === null
+      ? health.isSudden && health.cause?.type === 'unanswered'
+      : health.causeSeq !== before.causeSeq);
   if (endedMs !== null && hasOtherCause) return true;
   if (isAlerted || health.is === 'unknown' || health.is === 'up') return false;
   if (!isService(subject)) return health.is !== 'down';
@@ -201,6 +238,11 @@ function newIncident(subject: string, health: ServiceHealth, epochMs: number): S
 
 /** Returns the incident updated for the current health. Returns `before` itself if it is unchanged. */
 function updatedIncident(before: ServiceIncident, health: ServiceHealth, epochMs: number): ServiceIncident {
+  const { recoveredMs, ...unrecovered } = before;
+  if (health.is === 'unknown' && health.isRecovering)
+    return recoveredMs === undefined ? { ...before, recoveredMs: epochMs } : before;
+  if (recoveredMs !== undefined)
+    return updatedIncident(unrecovered, health, health.is === 'up' ? recoveredMs : epochMs);
   if (health.is === 'unknown') return before;
   if (health.is === 'up') return endOf(before, health, epochMs);
   // Stopping a failed service does not bring it back for its clients, so that outage is still alerted.
@@ -241,9 +283,10 @@ function dueOf(
   const { isSudden, subject } = incident;
   if (isFinalReview && isService(subject) && !health.isUncertain) return { isOver: false, dueMs: 0 };
   const kind = !isService(subject) ? 'problem' : health.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
-  const ageMs = ageOf(incident.notedMs);
-  return {
-    isOver: false,
-    dueMs: ALERT_GRACE_PERIOD_MS[kind] - (kind === 'uncertain' ? Math.min(ageMs, membershipAgeMs) : ageMs),
-  };
+  const ageMs = ageOf((incident.earlier ?? incident).notedMs);
+  if (kind !== 'uncertain') return { isOver: false, dueMs: ALERT_GRACE_PERIOD_MS[kind] - ageMs };
+  // With a slow timing profile, the node has been silent for a long time before it counts as lost.
+  const silentMs = incident.notedMs - (incident.lastHealthyMs ?? incident.notedMs);
+  const graceMs = Math.max(ALERT_GRACE_PERIOD_MS.sudden, ALERT_GRACE_PERIOD_MS.uncertain - silentMs);
+  return { isOver: false, dueMs: graceMs - Math.min(ageMs, membershipAgeMs) };
 }

@@ -3,6 +3,7 @@
  * can send it afterward. An unresponsive recipient delays the shutdown by at most ten seconds.
  */
 
+import { isSupporting } from '@nyx/config';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Effects } from '../../effects.ts';
 import { assessResources, assessServices, type ServiceView } from '../../health/services.ts';
@@ -30,6 +31,7 @@ export class ShutdownAlert {
       ([id, health]) =>
         health.is === 'down' &&
         !health.isUncertain &&
+        !isSupporting(configuration, id) &&
         !reportingOf(state).incidents.some(({ subject, isAlerted }) => subject === id && isAlerted),
     );
     this.#delay ??= { sinceMs: nowMs, pendingMs: nowMs };

@@ -121,3 +121,11 @@ test.each(['service', 'redundancy'] as const)(
     expect(seqs(queue.due(1000))).toEqual([1]);
   },
 );
+
+test('sends a delayed alert about a service before a later one about a problem', () => {
+  const queue = new AlertQueue();
+  const kinds = ['service', 'redundancy'] as const;
+  queue.setPending(kinds.map((kind, seq) => ({ ...alert(seq), payload: { ...alert(seq).payload, kind } })));
+  for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
+  expect(seqs(queue.due(1000))).toEqual([0]);
+});

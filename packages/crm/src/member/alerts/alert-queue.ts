@@ -34,8 +34,11 @@ const isSame =
   (other: AlertEffect): boolean =>
     one.alert === other.alert && one.payload.seq === other.payload.seq;
 
+export const isOrdered = (kind: string): boolean => kind === 'service' || kind === 'redundancy';
+
+/** No alert about a problem, such as that alerts cannot be delivered, overtakes one about a service. */
 const mayBeNext = ({ payload: { kind } }: QueuedAlert, index: number, queued: readonly QueuedAlert[]): boolean =>
-  (kind !== 'service' && kind !== 'redundancy') || queued.findIndex(({ payload }) => payload.kind === kind) === index;
+  !isOrdered(kind) || queued.findIndex(({ payload }) => payload.kind === kind || payload.kind === 'service') === index;
 
 export class AlertQueue {
   readonly #lanes = new Map<string, RecipientQueue>();

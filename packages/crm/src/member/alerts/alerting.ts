@@ -1,34 +1,27 @@
 /**
- * Passes pending alerts to the shell while this member is the sender, and reports deliveries to the other members.
+ * Passes pending alerts to the shell when it is this member's turn, and reports deliveries to the other members.
  *
  * Pending alerts are replicated (`apply/incident-alerts.ts`), so each is sent once even if the sender changes. An alert is sent
- * twice only if the sender changes between delivering it and reporting the delivery.
+ * twice only if another member's turn comes before the report of its delivery.
  */
 
 import type { AlertPayload } from '@nyx/agents/contract';
 import type { ClusterConfiguration } from '@nyx/config';
 import { joinClauses, listed, t } from '@nyx/foundation';
 import type { Effects } from '../../effects.ts';
-import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import { eventOf } from '../../replicated/reporting/alert-selection.ts';
-import { reportingOf } from '../../replicated/reporting/journal.ts';
+import { entriesAfter, findEntry, reportingOf } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { ALERT_MAX_AGE_MS, type AlertKey, hasAlert, type PendingAlert } from '../../replicated/state/incidents.ts';
 import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
+import { isOrdered } from './alert-queue.ts';
+import { AlertTurns, senderRank } from './alert-turns.ts';
 import { WaitingAlert } from './waiting-alert.ts';
 
-const NOTHING: readonly PendingAlert[] = [];
-
-/**
- * Whether this member sends the alerts. That is the DC, unless its network has failed and that of another member has
- * not. The alerts about that failure would otherwise arrive only after its repair.
- */
-function isSender(state: ClusterState, self: string, isDc: boolean): boolean {
-  const isCutOff = state.nodes.some(({ name, networkFailure }) => name === state.dc && networkFailure !== null);
-  const deputy = isCutOff ? state.nodes.find((node) => isOnline(node) && node.networkFailure === null) : undefined;
-  return deputy ? deputy.name === self : isDc;
-}
+const REPEATS_TIMER = 'alerts/repeats';
+/** The recipient has these alerts already, so they are not retried for long. */
+const REPEATS_MS = 60_000;
 
 export class Alerting {
   readonly #self: string;
@@ -36,8 +29,15 @@ export class Alerting {
   #delivered: readonly AlertKey[] = [];
   /** The epoch in which all of `#delivered` was reported to the other members. */
   #reportedInEpoch: string | null = null;
+  #justDelivered: AlertKey | null = null;
   readonly #waiting = new WaitingAlert();
-  #handedOver: readonly PendingAlert[] | null = NOTHING;
+  readonly #turns = new AlertTurns();
+  /** What the shell's alerts were selected from, or `null` if they must be selected again. */
+  #handedOver: { readonly pending: readonly PendingAlert[]; readonly rank: number } | null = null;
+  /** The alerts that another member has delivered before this one finished an earlier alert. */
+  #repeats: readonly PendingAlert[] = [];
+  /** The epoch in which this member last had alerts for each recipient. A merge can renumber the events. */
+  readonly #begun = new Map<string, string>();
 
   constructor(self: string) {
     this.#self = self;
@@ -46,26 +46,54 @@ export class Alerting {
   noteDelivered(delivery: AlertKey): void {
     this.#delivered = [...this.#delivered, delivery];
     this.#reportedInEpoch = null;
+    this.#justDelivered = delivery;
+  }
+
+  takeTimer(id: string): void {
+    if (id === REPEATS_TIMER) this.#repeats = [];
+    if (id === REPEATS_TIMER || this.#turns.takeTimer(id)) this.#handedOver = null;
   }
 
   /** Follows the replicated state after each step. `epochMs` is wall-clock time. */
   follow(replica: Replica, isDc: boolean, epochMs: number, effects: Effects): void {
     const { state, configuration, inSync, epoch } = replica;
-    this.#waiting.follow(replica, epochMs, effects);
+    this.#waiting.follow(replica, this.#self, epochMs, effects);
     // If a waiting member could not deliver its alert, withdraw the alert when the wait ends. Otherwise it could arrive
     // after the recovery alert.
     if (effects.alerts !== null) this.#handedOver = null;
     if (!inSync) return;
+    if (this.#justDelivered) this.#restoreOrder(replica, this.#justDelivered, epochMs, effects);
+    this.#justDelivered = null;
     if (this.#reportedInEpoch !== epoch) this.#reportDeliveries(state, epoch, effects);
-    const pending = isSender(state, this.#self, isDc) ? reportingOf(state).pendingAlerts : NOTHING;
-    if (pending === this.#handedOver || configuration === null) return;
-    this.#handedOver = pending;
-    effects.alerts = pending
+    const pending = reportingOf(state).pendingAlerts;
+    const rank = pending.length === 0 ? 0 : senderRank(state, this.#self, isDc);
+    if ((pending === this.#handedOver?.pending && rank === this.#handedOver.rank) || configuration === null) return;
+    this.#handedOver = { pending, rank };
+    const own = this.#turns.ownAlerts(pending, rank, effects);
+    for (const { alert } of own) this.#begun.set(alert, epoch);
+    effects.alerts = [...this.#repeats, ...own]
       .filter((each) => epochMs - each.atMs <= ALERT_MAX_AGE_MS && !hasAlert(this.#delivered, each))
       .flatMap(({ alert, seq, atMs }) => {
         const payload = alertPayloadOf(state, configuration, { seq });
         return payload === null ? [] : [{ alert, atMs, payload }];
       });
+  }
+
+  /** A slow duplicate of "is down" can arrive after "is running again". The later alerts are then sent again too. */
+  #restoreOrder({ state, epoch }: Replica, { alert, seq }: AlertKey, atMs: number, effects: Effects): void {
+    const { pendingAlerts } = reportingOf(state);
+    const entry = findEntry(state, seq);
+    const kind = entry && eventOf(entry);
+    const isLate = !hasAlert(pendingAlerts, { alert, seq }) && this.#begun.get(alert) === epoch;
+    const later =
+      isLate && kind && isOrdered(kind) ? entriesAfter(state, seq).filter((each) => eventOf(each) === kind) : [];
+    const known = this.#repeats.filter((each) => each.alert !== alert || each.seq !== seq);
+    const added = later
+      .map((each) => ({ alert, seq: each.seq, atMs }))
+      .filter((each) => !hasAlert(pendingAlerts, each) && !hasAlert(known, each));
+    if (added.length > 0) effects.timers.push({ type: 'arm', id: REPEATS_TIMER, delayMs: REPEATS_MS });
+    this.#repeats = [...known, ...added];
+    this.#handedOver = null;
   }
 
   /**
@@ -98,7 +126,7 @@ export function alertPayloadOf(
     kind: entry.kind === 'failover' ? 'failover' : (eventOf(entry) ?? 'operation'),
     event: entry.kind,
     seq,
-    at: entry.at,
+    at: String(entry.data.beganAt ?? entry.data.happenedAt ?? entry.at),
     text: entry.kind === 'failover' ? failoverText(moved) : messageOf(entry),
     node: entry.node,
     nodeId: entry.node === null ? null : (findNode(state, entry.node)?.id ?? null),

@@ -1,10 +1,10 @@
 /**
  * Sends an alert from members that are waiting for other nodes, and so cannot even write to the event log. For example,
- * only one host returns after a power failure, and all services stay down until an operator acts. The first member
- * sends the alert, once.
+ * only one host returns after a power failure, and all services stay down until an operator acts. The members cannot
+ * record a delivery, so each sends the alert once, in its turn.
  */
 
-import { placedPrimitives, topLevelOf } from '@nyx/config';
+import { isSupporting, placedPrimitives, topLevelOf } from '@nyx/config';
 import { joinSentences, listed, t } from '@nyx/foundation';
 import type { AlertEffect, Effects } from '../../effects.ts';
 import type { Replica } from '../../replicated/replica.ts';
@@ -13,35 +13,37 @@ import { alertedElsewhere } from '../../replicated/state/incidents.ts';
 import { isKeptStopped } from '../../replicated/state/overrides.ts';
 import { usesWitness } from '../../replicated/state/witness-terms.ts';
 import { isoTime } from '../../replicated/state/writer.ts';
+import { ALERT_TURN_MS } from './alert-turns.ts';
 
 const TIMER = 'alerts/waiting';
 /** After a power failure, the boot times of the hosts can differ by more than half a minute. */
 const GRACE_PERIOD_MS = 60_000;
 
 export class WaitingAlert {
-  #sinceMs: number | null = null;
+  #dueMs: number | null = null;
   #isAlerted = false;
 
   /** Call after each step. `epochMs` is wall-clock time. */
-  follow(replica: Replica, epochMs: number, effects: Effects): void {
+  follow(replica: Replica, self: string, epochMs: number, effects: Effects): void {
     const { state, configuration, round } = replica;
     const isWaiting =
       round?.agreement?.kind === 'waiting' && state.committed.bootstrap !== null && configuration !== null;
     if (!isWaiting) {
-      this.#sinceMs = null;
+      this.#dueMs = null;
       return;
     }
-    if (this.#sinceMs === null) {
-      this.#sinceMs = epochMs;
-      effects.timers.push({ type: 'arm', id: TIMER, delayMs: GRACE_PERIOD_MS });
+    if (this.#dueMs === null) {
+      const delayMs = GRACE_PERIOD_MS + replica.memberNames.indexOf(self) * ALERT_TURN_MS;
+      this.#dueMs = epochMs + delayMs;
+      effects.timers.push({ type: 'arm', id: TIMER, delayMs });
     }
-    if (this.#isAlerted || epochMs - this.#sinceMs < GRACE_PERIOD_MS) return;
+    if (this.#isAlerted || epochMs < this.#dueMs) return;
     this.#isAlerted = true;
     const present = replica.memberNames;
     const absent = configuration.nodes.map(({ name }) => name as string).filter((name) => !present.includes(name));
     const wanted = placedPrimitives(configuration).filter((placed) => !isKeptStopped(state, placed));
-    const services = [...new Set(wanted.map(topLevelOf))];
-    if (!replica.isLowestMember || services.length === 0 || absent.length === 0) return;
+    const services = [...new Set(wanted.map(topLevelOf))].filter((id) => !isSupporting(configuration, id));
+    if (services.length === 0 || absent.length === 0) return;
     // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
     const known = new Map(reportingOf(state).incidents.map((incident) => [incident.subject, incident]));
     for (const subject of services) {

@@ -39,6 +39,10 @@ export const INCIDENT = {
   isAlerted: Flag,
   /** The summary of the problem for which an alert has asked an operator to act. */
   summary: Nullable(Text),
+  /** Since when the resources have been running again, while no later request of a client probe has been answered. */
+  recoveredMs: Type.Optional(Num),
+  /** The outages just before this one, which share its alerts: the `notedMs` of the first, and their total downtime. */
+  earlier: Type.Optional(ReadonlyFields({ notedMs: Num, count: Count, downtimeMs: NumOrNull, isEstimated: Flag })),
   /** When the incident ended, or `null` while it lasts. */
   endedMs: NumOrNull,
 };
@@ -63,6 +67,19 @@ export const PROBE_RESULTS = {
 
 /** Replaces the sender's probe results. */
 export const Probed = Type.Object({ type: Type.Literal('probed'), ...PROBE_RESULTS });
+
+/** What only reports need to know about one node's probe of a service. See `ResponseReport` for the fields. */
+export const ProbeDetail = ReadonlyFields({
+  service: Name,
+  failure: Nullable(Text),
+  failedPercent: NumOrNull,
+  lookupError: Nullable(Text),
+  recoveredMs: NumOrNull,
+});
+export type ProbeDetail = Static<typeof ProbeDetail>;
+
+/** Replaces the details of the sender's probes. */
+export const ProbeDetails = Type.Object({ type: Type.Literal('probe-details'), details: ReadonlyList(ProbeDetail) });
 
 export const NODE_PROBLEMS_MAX = 32;
 export const PROBLEM_TEXT_MAX = 2048;

@@ -26,7 +26,7 @@ import {
 } from '../../schema-parts.ts';
 import { AccessSummary } from './access-summary.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
-import { AlertsDelivered, IncidentUpdate, Probed, Problems } from './alert-messages.ts';
+import { AlertsDelivered, IncidentUpdate, ProbeDetails, Probed, Problems } from './alert-messages.ts';
 import {
   Contact,
   DeviceChecked,
@@ -564,6 +564,7 @@ export const MESSAGE_SCHEMAS = {
   'alerts-delivered': AlertsDelivered,
   probed: Probed,
   problems: Problems,
+  'probe-details': ProbeDetails,
 } as const;
 
 export type MessageType = keyof typeof MESSAGE_SCHEMAS;

@@ -232,6 +232,15 @@ export const recordProblems = recorder(
   },
 );
 
+export const recordProbeDetails = recorder(
+  'noting the probes of a node',
+  ({ state, sender }: ReportingContext, { details }: MessageOf<'probe-details'>) => {
+    const reporting = reportingOf(state);
+    const others = reporting.probeDetails.filter(({ node }) => node !== sender && findNode(state, node));
+    reporting.probeDetails = [...others, { node: sender, details }];
+  },
+);
+
 export const recordIncidents = recorder('updating the incidents', applyIncidentUpdate);
 export const recordDeliveries = recorder('noting delivered alerts', applyAlertsDelivered);
 export const recordAlertsOfOthers = recorder('merging the incidents', mergeAlertedIncidents);

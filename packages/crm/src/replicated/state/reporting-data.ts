@@ -20,7 +20,7 @@ import {
   Text,
   TextOrNull,
 } from '../../schema-parts.ts';
-import { ConfirmedFinding, ProblemList } from '../messages/alert-messages.ts';
+import { ConfirmedFinding, ProbeDetail, ProblemList } from '../messages/alert-messages.ts';
 import { PendingAlert, ServiceIncident } from './incidents.ts';
 
 /** A failover logs four events for each resource. Its cause must outlast them, also in the largest permitted cluster. */
@@ -83,6 +83,7 @@ export const ReportingData = Type.Object({
   incidents: ReadonlyList(ServiceIncident),
   /** The problems that each node has last reported. They count only while it is online. */
   nodeProblems: ReadonlyList(ReadonlyFields({ node: Text, problems: ProblemList })),
+  probeDetails: ReadonlyList(ReadonlyFields({ node: Text, details: ReadonlyList(ProbeDetail) })),
   probeFindings: ReadonlyList(ConfirmedFinding),
   /** The alerts that are still to be delivered, in event log order. */
   pendingAlerts: ReadonlyList(PendingAlert),
@@ -101,6 +102,7 @@ export const emptyReporting = (): ReportingData => ({
   work: noWork(),
   incidents: [],
   nodeProblems: [],
+  probeDetails: [],
   probeFindings: [],
   pendingAlerts: [],
   alertedSeq: 0,

@@ -125,6 +125,7 @@ const unresponsiveProblem = (facts: HealthFacts, name: string): ProblemDraft => 
   ...(uncheckedResources(facts).length > 0 ? { state: 'unknown', severity: 'unknown' } : { state: 'no-redundancy' }),
   summary: t`${name} is not responding.`,
   causes: [t`It may only be paused, so Nyx waits as long as the timing profile allows before it counts as lost.`],
+  countdown: facts.countdownFor(name),
   nextStep: null,
   services: facts.services.map(({ id }) => id),
   nodes: [name],

@@ -2,7 +2,7 @@
 
 import { floatingAddresses, placedPrimitives, type ServiceDefinition, serviceLayout, topLevelOf } from '@nyx/config';
 import type { Countdown, FailureStatus, Override, StatusView } from '@nyx/contract';
-import type { DetailedWarning } from '@nyx/contract/problems';
+import type { DetailedWarning, ProblemDraft } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
 import { assessResources, type ResourceAssessment } from '../../health/services.ts';
 import type { NodeCondition } from '../../replicated/machines/node-machine.ts';
@@ -17,6 +17,7 @@ import { currentTakeovers, type TakeoverOutlook } from '../takeover-outlook.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
 import { hasPeerWon } from '../witness-status.ts';
+import { probeProblems } from './probe-problems.ts';
 
 export interface HealthFacts {
   readonly status: Omit<StatusView, 'verdict' | 'services'>;
@@ -39,6 +40,7 @@ export interface HealthFacts {
   /** More exact than the status, which lists a node without a manager as joining, and a lost one as being fenced. */
   readonly conditionOf: (node: string) => NodeCondition | undefined;
   readonly hasPeerWon: boolean;
+  readonly probeProblems: readonly ProblemDraft[];
   readonly countdownFor: (node: string) => Countdown | null;
   /** Takes a primitive or a top-level resource. */
   readonly attemptFor: (resource: string) => ReturnType<typeof attemptFor>;
@@ -87,6 +89,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     ],
     conditionOf: (node) => findNode(state, node)?.condition,
     hasPeerWon: hasPeerWon(input),
+    probeProblems: view ? probeProblems(view, assessments) : [],
     countdownFor: (node) => countdownFor(input, node),
     attemptFor: (id) => attemptFor(input, layout?.members.get(id)?.at(-1)?.primitive.id ?? id),
     absenceOf: (node) => seqAt(state, `node ${node}`),

@@ -35,22 +35,6 @@ const OUTAGE_STATES: Readonly<Partial<Record<StatedCondition, HealthState>>> = {
   served: 'degraded',
 };
 
-/** Reports the running services whose client probe fails on some nodes. */
-const probeProblems = ({ assessments }: HealthFacts): readonly ProblemDraft[] =>
-  [...assessments].flatMap(([id, { probe }]) => {
-    if (probe?.finding !== 'partly-answered' || !probe.isConfirmed) return [];
-    const nodes = listed(probe.silentOn);
-    return {
-      kind: 'probe',
-      identity: [id],
-      summary: t`${id} does not answer the client probe from ${nodes}.`,
-      causes: [t`It answers the other nodes, so some clients may be affected.`],
-      nextStep: nextStepOf(t`Check the route and the firewall between ${nodes} and the address of ${id}.`),
-      services: [id],
-      nodes: probe.silentOn,
-    };
-  });
-
 /** Returns the problems together with the outages. */
 export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
   const outages = [...facts.assessments].flatMap(([id, assessment]) => {
@@ -110,7 +94,7 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
       };
     }),
   );
-  return [...extended, ...own, ...probeProblems(facts)];
+  return [...extended, ...own, ...facts.probeProblems];
 }
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
@@ -136,6 +120,10 @@ function awaitedNode(cause: OutageCause): string | null {
 function outageStep({ status, attemptFor }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
   if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
+  if (cause?.type === 'unanswered' && cause.isSinceStart && !cause.isUnmonitored && status.settled)
+    return nextStepOf(
+      t`The service has not answered since it was started. Check its logs and its configuration on ${cause.node}.`,
+    );
   if (cause?.type === 'unanswered' && cause.isUnmonitored)
     return nextStepOf(t`Repair the service by hand, or end maintenance mode.`);
   if (cause?.type === 'unanswered' && status.settled)

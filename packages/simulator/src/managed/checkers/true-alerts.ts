@@ -1,10 +1,9 @@
 /**
- * Checks that alerts are true and not duplicated, and that every alert about an outage is followed by a recovery alert
- * once the cluster is healthy.
+ * Checks that alerts are true, about services and not needlessly duplicated, and that every alert about an outage is
+ * followed by a recovery alert once the cluster is healthy.
  */
-
-import type { AlertEffect, Effects, InputBody } from '@nyx/crm/core';
-import { reportingOf } from '@nyx/crm/core';
+import { isSupporting, serviceLayout } from '@nyx/config';
+import { ALERT_TURN_MS, type AlertEffect, type Effects, type InputBody, reportingOf } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { ON_ITS_WAY_MS } from '../world/alert-sender.ts';
 import { nodesAllowedFor, PAGER } from '../world/documents.ts';
@@ -32,6 +31,8 @@ export class AlertsAreTrue implements ManagedChecker {
   readonly #read = new Map<string, Reading>();
   /** The last alert about each service and problem. */
   readonly #last = new Map<string, Reading>();
+  /** When each event was first logged, by its number. */
+  readonly #loggedMs = new Map<number, number>();
   readonly #recoveryLoggedMs = new Map<string, number>();
   /** The committed configurations, by the sequence number of their event. */
   readonly #documents = new Map<number, string>();
@@ -45,6 +46,8 @@ export class AlertsAreTrue implements ManagedChecker {
    * true. This happens when a test starts extra copies or a fabric-fenced node keeps running.
    */
   readonly #twice = new Things();
+  /** The services of all configurations so far. */
+  readonly #services = new Set<string>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
@@ -53,6 +56,9 @@ export class AlertsAreTrue implements ManagedChecker {
   onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
     const committed = effects.journal.findLast(({ kind }) => kind === 'configuration');
     if (committed && host.manager) this.#documents.set(committed.seq, host.manager.core.state.committed.document);
+    const configuration = effects.journal.length > 0 && host.manager?.core.configuration;
+    if (configuration) for (const { id } of serviceLayout(configuration).services) this.#services.add(id);
+    for (const entry of effects.journal) this.#noteEntry(host, entry);
     for (const { kind } of effects.journal)
       if (kind === 'service-back' || kind === 'problem-resolved')
         this.#recoveryLoggedMs.set(kind, this.#cluster.queue.nowMs);
@@ -63,6 +69,17 @@ export class AlertsAreTrue implements ManagedChecker {
       if (this.#cluster.hosts.filter(({ agents }) => agents?.[role].has(resource)).length > 1)
         this.#twice.add(resource);
     }
+  }
+
+  #noteEntry({ manager }: ManagedHost, { seq, kind, data, message }: Effects['journal'][number]): void {
+    if (this.#loggedMs.has(seq)) return;
+    this.#loggedMs.set(seq, this.#cluster.queue.nowMs);
+    const configuration = manager?.core.configuration;
+    if (!configuration || (kind !== 'service-down' && kind !== 'service-back')) return;
+    // A resource that was a service gets its recovery alert, whatever it has become since.
+    const isWrong = (id: string): boolean => isSupporting(configuration, id) && !this.#services.has(id);
+    const named = String(data.services).split(', ');
+    if (named.some(isWrong)) throw new Violation(this.property, `an alert is about a part of a service: ${message}`);
   }
 
   /**
@@ -87,7 +104,10 @@ export class AlertsAreTrue implements ManagedChecker {
     this.evaluations++;
     // A node cannot know that the alert was sent if the first sender has exited or is in another partition.
     const isInTouch = before?.from?.isOver === false && host.manager?.hasMember(before.from);
-    if (before && isInTouch && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
+    // Once an alert has waited for a turn, several members send it at the same time.
+    const waitedMs = nowMs - (this.#loggedMs.get(payload.seq) ?? nowMs);
+    const isInTurn = before?.from !== host.manager && waitedMs >= ALERT_TURN_MS;
+    if (before && isInTouch && !isInTurn && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
       throw new Violation(this.property, `${host.name} sent a duplicate alert: ${payload.text}`);
     const reading = { atMs: nowMs, from: host.manager, event: payload.event, seq: payload.seq };
     this.#read.set(name, reading);

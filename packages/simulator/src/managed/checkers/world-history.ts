@@ -105,7 +105,7 @@ export class WorldHistory implements ManagedChecker {
   onStep(host: ManagedHost, input: InputBody): void {
     if (input.type === 'group' || input.type === 'silence') this.#disturbedMs = this.#nowMs;
     else if (input.type === 'network-failure') this.impaired.add(host);
-    else if (input.type === 'client-probe' && input.isAnswered) this.silent.delete(host);
+    else if (input.type === 'client-probe' && input.isAnswered !== false) this.silent.delete(host);
     else if (input.type === 'client-probe') this.silent.add(host);
     else if (input.type === 'recurring-report') this.#noteResult(host, input, input);
     else if (input.type === 'operation-ended') {

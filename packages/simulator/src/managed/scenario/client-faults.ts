@@ -2,7 +2,7 @@
  * Strikes a healthy cluster with one fault or command at a time, and compares the history and the alerts with what a
  * client of the service saw.
  */
-import { type ClusterCommand, clusterHistory } from '@nyx/crm/core';
+import { ALERT_TURN_MS, type ClusterCommand, clusterHistory, reportingOf } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
@@ -110,6 +110,16 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     isPlanned: true,
     strike: ({ ask }) => ask({ type: 'restart', resource: SERVICE }),
   },
+  'restart that breaks the service': {
+    cause: 'restart-requested',
+    isPlanned: true,
+    strike({ clients, ask, wait, random }) {
+      ask({ type: 'restart', resource: SERVICE });
+      clients.isRefused = true;
+      wait(random.pick([4000, 30_000]));
+      clients.isRefused = false;
+    },
+  },
   'stop and start': {
     cause: 'stop-requested',
     isPlanned: true,
@@ -142,8 +152,8 @@ export class ClientFaults implements ManagedChecker {
   readonly #cluster: ManagedCluster;
   readonly #clients: SimulatedClients;
   readonly #random: SeededRandom;
-  /** The events of the service alerts since the last fault. */
-  #alerts: string[] = [];
+  /** The events of the service alerts since the last fault, by number. */
+  readonly #alerts = new Map<number, string>();
 
   constructor(cluster: ManagedCluster, random: SeededRandom) {
     this.#cluster = cluster;
@@ -152,7 +162,9 @@ export class ClientFaults implements ManagedChecker {
   }
 
   onAlert(...[, { payload }]: Parameters<NonNullable<ManagedChecker['onAlert']>>): void {
-    if (payload.kind === 'service') this.#alerts.push(payload.event);
+    if (payload.kind === 'service') this.#alerts.set(payload.seq, payload.event);
+    if (payload.event === 'service-back' && !this.#clients.server)
+      throw new Violation(this.property, `the client gets no response, but an alert says: ${payload.text}`);
   }
 
   /** Advances the simulation through one fault after another. The last one begins before `untilMs`. */
@@ -165,10 +177,13 @@ export class ClientFaults implements ManagedChecker {
       const idle = random.pick(cluster.hosts.filter((host) => host !== holder));
       const [name, fault] = random.pick(Object.entries(FAULTS));
       const [known, unservedMs] = [this.#outages().map(({ id }) => id), clients.unservedMs];
-      this.#alerts = [];
-      cluster.say(`FAULT: ${name}`);
+      this.#alerts.clear();
+      const sick = random.pick(cluster.hosts);
+      sick.alertRoute = random.pick(['working', 'working', 'failing', 'hung'] as const);
+      cluster.say(`FAULT: ${name}; the alerts of ${sick.name} are ${sick.alertRoute}`);
       fault.strike({ cluster, clients, random, holder, idle, ask, wait: (durationMs) => this.#wait(durationMs) });
       this.#rest(() => null);
+      this.#awaitAlerts(sick);
       const wrong = this.#judge(fault, known, clients.unservedMs - unservedMs);
       this.evaluations++;
       if (wrong) throw new Violation(this.property, `after the fault "${name}", ${wrong}`);
@@ -190,8 +205,22 @@ export class ClientFaults implements ManagedChecker {
     const { downtimeMs, estimated } = found.outage;
     if (downtimeMs === null || (!estimated && Math.abs(downtimeMs - unservedMs) > PROBE_ERROR_MS))
       return `${seen}, but the downtime is ${downtimeMs} ms`;
-    const alerts = this.#alerts.join();
+    const alerts = [...this.#alerts.values()].join();
     return !(isPlanned ? /^$/ : /^(service-down,)?service-back$/).test(alerts) && `the alerts are: ${alerts}`;
+  }
+
+  /** Requires that the pending alerts arrive without the sick host, unless it is the only one left. Then repairs it. */
+  #awaitAlerts(sick: ManagedHost): void {
+    const { hosts, queue } = this.#cluster;
+    const isAlone = hosts.every((host) => host === sick || !host.manager);
+    if (isAlone) sick.alertRoute = 'working';
+    const endMs = queue.nowMs + (isAlone ? RECOVERY_MS : 2 * hosts.length * ALERT_TURN_MS);
+    while (hosts.some(({ manager }) => manager && reportingOf(manager.core.state).pendingAlerts.length > 0)) {
+      if (queue.nowMs > endMs)
+        throw new Violation(this.property, 'an alert is pending, although a node can deliver it');
+      this.#wait(LOOK_MS);
+    }
+    sick.alertRoute = 'working';
   }
 
   #observer(): ManagedHost {

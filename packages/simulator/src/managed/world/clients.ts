@@ -1,5 +1,5 @@
 /** A client of the service group, the managers' client probes, and a web server that can hang while its monitor passes. */
-import { ResponseTracker } from '@nyx/foundation';
+import { type ResponseReport, ResponseTracker } from '@nyx/foundation';
 import { SERVICE_MEMBERS } from './documents.ts';
 import type { ManagedCluster } from './managed-cluster.ts';
 import type { ManagedHost } from './managed-host.ts';
@@ -13,6 +13,8 @@ export class SimulatedClients {
   readonly hung = new Set<ManagedHost>();
   /** The hosts whose own probes do not reach the service. */
   readonly blind = new Set<ManagedHost>();
+  /** No web server answers, even after a restart. */
+  isRefused = false;
   /** The total time for which the client has had no response. */
   unservedMs = 0;
   readonly #cluster: ManagedCluster;
@@ -31,6 +33,7 @@ export class SimulatedClients {
 
   /** The host that answers requests now. */
   get server(): ManagedHost | undefined {
+    if (this.isRefused) return undefined;
     return this.#cluster.hosts.find(
       (host) => !this.hung.has(host) && SERVICE_MEMBERS.every((member) => host.agents?.active.has(member)),
     );
@@ -48,13 +51,12 @@ export class SimulatedClients {
     const [target] = manager?.core.configuration?.clients ?? [];
     if (!manager || !target || !host.answers) return;
     const { nowMs } = this.#cluster.queue;
-    const { service, address } = target;
+    const { service } = target;
     const known = this.#probes.get(manager);
-    const report = (isAnswered: boolean, silentMs: number): void =>
-      manager.take({ type: 'client-probe', service, address, isAnswered, silentMs });
+    const report = (change: ResponseReport): void => manager.take({ type: 'client-probe', ...target, ...change });
     const responses = known?.service === service ? known.responses : new ResponseTracker(nowMs, report);
     this.#probes.set(manager, { service, responses });
-    responses.noteRequest(nowMs);
-    if (this.server && !this.blind.has(host)) responses.noteResponse(nowMs);
+    const request = responses.noteRequest(nowMs, manager.core.recoveredMs(service));
+    responses.noteResult(request, this.server && !this.blind.has(host) ? null : 'the connection was refused', nowMs);
   }
 }

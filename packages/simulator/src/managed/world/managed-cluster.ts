@@ -363,6 +363,7 @@ export class ManagedCluster implements Checker {
       runAgent: (work) => this.#runAgent(host, self(), work),
       runWitnessWork: (work, answer) =>
         'location' in work ? this.witness.request(host.name, work, answer) : this.watchdogs.request(host, work, answer),
+      alertRoute: () => host.alertRoute,
       onAlert: (alert) => {
         for (const checker of this.#checkers) checker.onAlert?.(host, alert);
       },

@@ -2,6 +2,7 @@
 import type { Environment, InheritedCheckpoint, OperationInFlight } from '@nyx/crm/core';
 import type { NodeId } from '@nyx/foundation';
 import type { SimulatedNode } from '../../world/simulated-node.ts';
+import type { AlertRoute } from './alert-sender.ts';
 import { nameOfNode } from './documents.ts';
 import type { HostAgents, LaunchError } from './host-agents.ts';
 import type { ManagerProcess } from './manager-process.ts';
@@ -48,6 +49,7 @@ export class ManagedHost {
   readonly missingAgents = new Set<string>();
   /** The resources whose agents cannot be launched on this host. `all` stands for every resource, as with a full `/run`. */
   readonly unlaunchable = new Set<string>();
+  alertRoute: AlertRoute = 'working';
   launchesFenceAgents = true;
   /** False if `nyxd` cannot be read from the system disk. */
   canStartDaemon = true;

@@ -23,7 +23,7 @@ import type { ConflictingPeer, MembershipView } from '@nyx/membership';
 import type { NodeDelivery } from '@nyx/membership/core/node';
 import { Violation } from '../../checkers/checker.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
-import { SimulatedAlertSender } from './alert-sender.ts';
+import { type AlertRoute, SimulatedAlertSender } from './alert-sender.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateWriter } from './state-writer.ts';
 
@@ -44,6 +44,7 @@ export interface ManagerPorts {
   readonly runWitnessWork: (work: WitnessWork, answer: (answer: WitnessAnswer) => void) => void;
   /** Called when an alert reaches its recipient. */
   readonly onAlert: (alert: AlertEffect) => void;
+  readonly alertRoute: () => AlertRoute;
   readonly onReplies: (replies: Effects['replies']) => void;
   /** Called to shut the ring daemon down gracefully, after all resources have moved away. */
   readonly leave: () => void;
@@ -90,6 +91,7 @@ export class ManagerProcess {
     this.#alertSender = new SimulatedAlertSender({
       queue: ports.queue,
       epochMs: () => ports.now().epochMs,
+      route: ports.alertRoute,
       show: ports.onAlert,
       onDelivered: ({ alert, payload: { seq } }) => this.take({ type: 'alert-delivered', alert, seq }),
     });

@@ -1,0 +1,62 @@
+/**
+ * Decides which pending alerts this member sends (decision 0106).
+ *
+ * The first sender begins at once. Each other member joins it when an alert has stayed pending for one more turn, by that
+ * member's own clock. So no member has to notice or report that it cannot deliver.
+ */
+
+import type { Effects } from '../../effects.ts';
+import { isOnline } from '../../replicated/machines/node-machine.ts';
+import type { ClusterState, NodeRecord } from '../../replicated/state/cluster-state.ts';
+import type { PendingAlert } from '../../replicated/state/incidents.ts';
+
+/** Longer than the default timeout of a delivery, so that a slow recipient gets no duplicates. */
+export const ALERT_TURN_MS = 12_000;
+const TIMER = 'alerts/turn/';
+
+/** Returns how many members have their turn before this one. The DC is first, unless its network has failed. */
+export function senderRank({ nodes, dc }: ClusterState, self: string, isDc: boolean): number {
+  const penalty = ({ name, networkFailure }: NodeRecord): number => (networkFailure ? 2 : 0) + (name === dc ? 0 : 1);
+  const senders = nodes.filter(isOnline).sort((one, other) => penalty(one) - penalty(other));
+  const rank = senders.findIndex(({ name }) => name === self);
+  if (rank >= 0) return rank;
+  return isDc ? 0 : senders.length + 1;
+}
+
+interface Turn {
+  /** This member sends the recipient's alerts up to this event. */
+  upToSeq: number;
+  /** The oldest and the newest of the other alerts. The timer runs for the oldest. */
+  awaited: { readonly firstSeq: number; readonly lastSeq: number } | null;
+}
+
+export class AlertTurns {
+  /** By recipient. */
+  #turns = new Map<string, Turn>();
+
+  /** Returns true if a turn of this member has come. */
+  takeTimer(id: string): boolean {
+    const turn = id.startsWith(TIMER) ? this.#turns.get(id.slice(TIMER.length)) : undefined;
+    if (turn?.awaited) turn.upToSeq = turn.awaited.lastSeq;
+    return turn !== undefined;
+  }
+
+  /** Returns the alerts that this member must send now. */
+  ownAlerts(pending: readonly PendingAlert[], rank: number, effects: Effects): readonly PendingAlert[] {
+    const before = this.#turns;
+    this.#turns = new Map();
+    if (rank === 0) return pending;
+    return [...Map.groupBy(pending, ({ alert }) => alert)].flatMap(([recipient, alerts]) => {
+      const { upToSeq = 0, awaited = null } = before.get(recipient) ?? {};
+      const others = alerts.flatMap(({ seq }) => (seq > upToSeq ? seq : []));
+      const [firstSeq] = others;
+      if (firstSeq !== undefined && firstSeq !== awaited?.firstSeq)
+        effects.timers.push({ type: 'arm', id: TIMER + recipient, delayMs: rank * ALERT_TURN_MS });
+      this.#turns.set(recipient, {
+        upToSeq,
+        awaited: firstSeq === undefined ? null : { firstSeq, lastSeq: Math.max(...others) },
+      });
+      return alerts.filter(({ seq }) => seq <= upToSeq);
+    });
+  }
+}

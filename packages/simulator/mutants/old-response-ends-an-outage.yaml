@@ -1,0 +1,8 @@
+description: A response from before a restart ends the outage that the restart began.
+caught-by: --cluster --scenario clients --seeds 30
+edits:
+  - file: packages/crm/src/health/services.ts
+    find: |
+      awaitsResponse(state, id)
+    replace: |
+      false

@@ -1,0 +1,8 @@
+description: No other member sends the alerts that the DC cannot deliver.
+caught-by: --cluster --scenario clients --seeds 30
+edits:
+  - file: packages/crm/src/member/alerts/alert-turns.ts
+    find: |
+      turn.upToSeq = turn.awaited.lastSeq
+    replace: |
+      turn.upToSeq = 0
