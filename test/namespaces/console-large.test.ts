@@ -97,6 +97,9 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     await press('閉じる');
 
     await pressInPanel(page, 'resource/fax-address', '編集');
+    // The preview outlasts a lost request, and a queue that the page's other queries have filled.
+    await page.route(/configuration\/draft$/, (route) => route.abort(), { times: 1 });
+    await page.route(/configuration\/draft$/, (route) => route.fulfill({ status: 429, json: {} }), { times: 1 });
     await press('削除');
     await dialog.getByLabel('理由').press('Enter');
     await press('閉じる');

@@ -29,6 +29,7 @@ const OptionalText = (description: string) => Nullable(Type.String(), { descript
 export const StepAction = Type.Object({
   type: Type.Union([
     Type.Literal('start'),
+    Type.Literal('restart'),
     Type.Literal('cleanup'),
     Type.Literal('unstandby'),
     Type.Literal('end-maintenance'),

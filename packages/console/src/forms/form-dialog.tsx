@@ -10,7 +10,7 @@ import type {
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FormButton, type FormSubject, openForm } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';
-import { untilAnswered } from '../parts/queries.ts';
+import { untilAnswered, useRemovalSignal } from '../parts/queries.ts';
 import { ApiError, get, post } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
@@ -129,6 +129,7 @@ const removalOf = ({ noun, id = '' }: FormSubject): FormModel => {
 async function draftOf(
   { fields, change, passwords }: FormModel,
   base: number,
+  signal: AbortSignal,
 ): Promise<{ problems: readonly FieldProblem[]; preview?: Preview }> {
   const missing = fields.filter(({ isRequired, value }) => isRequired && value.trim() === '');
   if (missing.length > 0)
@@ -136,11 +137,10 @@ async function draftOf(
       problems: missing.map(({ key }) => ({ severity: 'error', field: key, message: formTexts().missing, remedy: '' })),
     };
   try {
-    const { problems, proposal } = await post<EntryDraftAnswer>('configuration/draft', {
-      base,
-      change,
-      secretKeys: Object.keys(passwords),
-    });
+    const body = { base, change, secretKeys: Object.keys(passwords) };
+    const answer = await untilAnswered(() => post<EntryDraftAnswer>('configuration/draft', body, signal), signal);
+    if (answer instanceof ApiError) throw answer;
+    const { problems, proposal } = answer;
     if (!proposal) return { problems };
     const values = { ...('set' in change && change.set), ...passwords };
     const secrets = Object.fromEntries(
@@ -195,6 +195,7 @@ function showFirstError(form: HTMLFormElement | null): void {
 function FormSteps(properties: StepProperties) {
   const { subject, entries, close } = properties;
   const t = formTexts();
+  const removal = useRemovalSignal();
   const form = useRef<HTMLFormElement>(null);
   const [inputs, setInputs] = useState<Readonly<Record<string, string>>>({});
   const [problems, setProblems] = useState<readonly FieldProblem[]>([]);
@@ -210,7 +211,7 @@ function FormSteps(properties: StepProperties) {
   const review = async (event: Event, wanted: FormModel): Promise<void> => {
     event.preventDefault();
     setStep({ isWorking: true });
-    const draft = await draftOf(wanted, entries.version);
+    const draft = await draftOf(wanted, entries.version, removal);
     setProblems(draft.problems);
     setStep({ preview: draft.preview });
   };
@@ -221,15 +222,18 @@ function FormSteps(properties: StepProperties) {
     );
   };
   return (
-    <form ref={form} class="entry-form" tabIndex={-1} inert={step.isWorking} onSubmit={(event) => review(event, model)}>
-      <FormHead {...properties} />
-      {about ? <p class="muted">{about}</p> : null}
-      <FieldViews
-        fields={model.fields.filter(({ key }) => !isLoading || key === 'agent')}
-        problems={problems}
-        agents={agents}
-        enter={enter}
-      />
+    <form ref={form} class="entry-form" tabIndex={-1} onSubmit={(event) => review(event, model)}>
+      {/* Cancel must work while the preview is retried. */}
+      <div class="form-body" inert={step.isWorking}>
+        <FormHead {...properties} />
+        {about ? <p class="muted">{about}</p> : null}
+        <FieldViews
+          fields={model.fields.filter(({ key }) => !isLoading || key === 'agent')}
+          problems={problems}
+          agents={agents}
+          enter={enter}
+        />
+      </div>
       <footer>
         {subject.id === undefined ? null : (
           <button
@@ -266,12 +270,11 @@ const Unavailable = ({ error, close }: { readonly error: ApiError | null; readon
 export function FormDialog({ status }: { readonly status: StatusView }) {
   const t = formTexts();
   const [entries, setEntries] = useState<EditableEntries | ApiError | null>(null);
-  const [closing] = useState(() => new AbortController());
+  const removal = useRemovalSignal();
   const reload = () =>
-    untilAnswered(() => get<EditableEntries>('configuration/entries'), closing.signal).then(setEntries, () => {});
+    untilAnswered(() => get<EditableEntries>('configuration/entries'), removal).then(setEntries, () => {});
   useEffect(() => {
     void reload();
-    return () => closing.abort();
   }, []);
   const subject = openForm.value;
   if (subject === null) return null;

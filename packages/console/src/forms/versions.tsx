@@ -5,6 +5,7 @@ import { minuteMs } from '../live.ts';
 import { Card } from '../parts/card.tsx';
 import { mayConfigure } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';
+import { untilAnswered, useRemovalSignal } from '../parts/queries.ts';
 import { ApiError, get, post } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
@@ -31,9 +32,14 @@ function Restore({ version, close }: { readonly version: number; readonly close:
   const [draft, setDraft] = useState<{ document: string; plan: ConfigurationPlan } | null>(null);
   const [error, setError] = useState<ApiError | null>(null);
   const [result, setResult] = useState<AppliedChange | null>(null);
+  const removal = useRemovalSignal();
   useEffect(() => {
-    documentAt(version)
-      .then(async (document) => setDraft({ document, plan: await post('configuration/plan', { document, origin }) }))
+    const preview = async () => {
+      const document = await documentAt(version);
+      return { document, plan: await post<ConfigurationPlan>('configuration/plan', { document, origin }, removal) };
+    };
+    untilAnswered(preview, removal)
+      .then((answer) => (answer instanceof ApiError ? setError(answer) : setDraft(answer)))
       .catch((cause) => setError(asApiError(cause)));
   }, []);
   if (result) return <DialogResult result={result} close={close} />;

@@ -167,6 +167,7 @@ export const ACTS = {
 /** Returns the action that carries out a next step, or `null` if the step is not a command. */
 export function actOfStep({ type, resource, node }: StepAction): Act | null {
   if (type === 'start' && resource) return ACTS.start(resource);
+  if (type === 'restart' && resource) return ACTS.restart(resource);
   if (type === 'unstandby' && node) return ACTS.unstandby(node);
   if (type === 'cleanup') return ACTS.cleanup(resource ?? '');
   if (type !== 'end-maintenance') return null;

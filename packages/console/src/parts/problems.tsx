@@ -44,7 +44,7 @@ export function ProblemDetails({ status, problem, isMain = false }: ProblemPrope
       ) : (
         nextStep && <p class="muted">{nextStep.text}</p>
       )}
-      <div class="acts">
+      <div class="acts" data-step={nextStep?.action?.type}>
         {nextStep?.action && !known ? <StepButton action={nextStep.action} isMain={isMain && !isPlannedWork} /> : null}
         {acknowledgeable || known ? <ActButton act={ACTS[known ? 'unacknowledge' : 'acknowledge'](problem)} /> : null}
       </div>

@@ -37,6 +37,13 @@ export async function untilAnswered<Answer>(
   }
 }
 
+/** Returns a signal that aborts when the component is removed. */
+export function useRemovalSignal(): AbortSignal {
+  const [own] = useState(() => new AbortController());
+  useEffect(() => () => own.abort(), []);
+  return own.signal;
+}
+
 /** Returns the latest answer to the question that `key` identifies, or `null` before the first. */
 export function useQuery<Answer>(key: string, ask: (signal: AbortSignal) => Promise<Answer>): Answer | ApiError | null {
   const [latest, setLatest] = useState<{ key: string; answer: Answer | ApiError } | null>(null);

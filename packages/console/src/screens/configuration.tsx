@@ -10,6 +10,7 @@ import { type AppliedChange, ApplyForm, ChangeResult, Pending, PlanView, useLoad
 import { Versions } from '../forms/versions.tsx';
 import { FormButton, mayConfigure } from '../parts/edit-buttons.tsx';
 import { type Editor, openEditor } from '../parts/editor.ts';
+import { untilAnswered } from '../parts/queries.ts';
 import { ApiError, get, post, session } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
@@ -55,12 +56,8 @@ function usePlan(
     if (draft === undefined) return;
     const own = new AbortController();
     const timer = setTimeout(() => {
-      post<ConfigurationPlan>('configuration/plan', { document: draft, origin: ORIGIN }, own.signal).then(
-        setPlan,
-        (error) => {
-          if (error instanceof ApiError) setPlan(error);
-        },
-      );
+      const ask = () => post<ConfigurationPlan>('configuration/plan', { document: draft, origin: ORIGIN }, own.signal);
+      untilAnswered(ask, own.signal).then(setPlan, () => {});
     }, PAUSE_MS);
     return () => {
       clearTimeout(timer);

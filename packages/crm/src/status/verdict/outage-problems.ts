@@ -127,7 +127,10 @@ function outageStep({ status, attemptFor }: HealthFacts, resource: string, cause
   if (cause?.type === 'unanswered' && cause.isUnmonitored)
     return nextStepOf(t`Repair the service by hand, or end maintenance mode.`);
   if (cause?.type === 'unanswered' && status.settled)
-    return nextStepOf(t`Check the service and its probe address. To restart it, run: nyxctl restart ${resource}`);
+    return nextStepOf(t`Check the service and its probe address. To restart it, run: nyxctl restart ${resource}`, {
+      type: 'restart',
+      resource,
+    });
   if (cause?.type === 'restarting')
     return nextStepOf(t`If it does not finish, check on ${cause.node}: systemctl list-jobs`);
   if (cause?.type === 'failed' && attemptFor(resource))
