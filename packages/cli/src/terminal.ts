@@ -4,6 +4,7 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { isatty } from 'node:tty';
 import picocolors from 'picocolors';
+import { foldMessage } from './screens/text.ts';
 
 export type Style = (text: string) => string;
 
@@ -19,7 +20,7 @@ export interface Styles {
 export interface Terminal {
   /** Prints one line of the result on stdout. */
   print(line?: string): void;
-  /** Prints one line of a message on stderr. */
+  /** Prints one line of a message on stderr. On a terminal, a long line is broken between words. */
   note(line?: string): void;
   readonly styles: Styles;
   readonly noteStyles: Styles;
@@ -92,7 +93,7 @@ export function processTerminal(): Terminal {
   const wanted = process.env.NO_COLOR === undefined && process.env.TERM !== 'dumb';
   return {
     print: (line = '') => void stdout.write(`${line}\n`),
-    note: (line = '') => void stderr.write(`${line}\n`),
+    note: (line = '') => void stderr.write(`${stderr.columns ? foldMessage(line, stderr.columns) : line}\n`),
     styles: stylesFor(wanted && stdout.isTTY === true),
     noteStyles: stylesFor(wanted && stderr.isTTY === true),
     get columns() {

@@ -1,5 +1,7 @@
 /** Tests `outages`, and the filters that it shares with `events`. */
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { outageTable } from '../src/screens/outage-lines.ts';
+import { plainStyles } from '../src/terminal.ts';
 import { nyxctlBed } from './nyxctl-bed.ts';
 
 const bed = nyxctlBed();
@@ -38,6 +40,16 @@ afterAll(() => bed.remove());
 it('prints one line per outage, and one outage with its errors folded', async () => {
   const [list, detail] = [await bed.ask('outages'), await bed.ask('outages', '1')];
   await expect(`${list.stdout}\n${detail.stdout}`).toMatchFileSnapshot('golden/outages.txt');
+});
+
+it('shows the whole cause of each outage on a narrow terminal', () => {
+  const incidents = bed.service.history([]).incidents({ only: 'outages' });
+  const lines = outageTable(incidents, at('06:00:00').at, { styles: plainStyles, columns: 44, isInteractive: true });
+  expect(lines.filter((line) => line.length > 44)).toEqual([]);
+  expect(incidents.map(({ cause }) => lines.join('').replaceAll(/ +/g, ' ').includes(cause.message))).toEqual([
+    true,
+    true,
+  ]);
 });
 
 it('does not list an uncertain outage as a fact', async () => {

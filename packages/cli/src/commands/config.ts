@@ -6,7 +6,7 @@ import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { originOf, readInputFile } from '../input-file.ts';
 import { withResolvedLinks } from '../resolved-links.ts';
-import { counted } from '../screens/text.ts';
+import { counted, foldMessage } from '../screens/text.ts';
 import { versionIn } from './config-history.ts';
 
 export const configShow: Command = {
@@ -66,7 +66,7 @@ async function checkBest(
 function printCheck(context: CommandContext, origin: string, { check, leftOut, next }: Checked): void {
   const { terminal } = context;
   for (const problem of check.problems) {
-    terminal.print(problem.rendered);
+    terminal.print(terminal.isInteractive ? foldMessage(problem.rendered, terminal.columns) : problem.rendered);
     terminal.print();
   }
   const errors = check.problems.filter((problem) => problem.severity === 'error').length;

@@ -24,8 +24,12 @@ function shortList(services: readonly string[], width: number): string {
   return clipped(services[0] ?? '', width - more.length) + more;
 }
 
-/** Returns a heading and exactly one line per outage. Lines are cut to the width of a terminal, but not in a pipe. */
-export function outageTable(incidents: readonly Incident[], now: string, terminal: Terminal): string[] {
+/** Returns a heading and one line per outage. On a terminal, a cause that does not fit goes below its line. */
+export function outageTable(
+  incidents: readonly Incident[],
+  now: string,
+  terminal: Pick<Terminal, 'styles' | 'columns' | 'isInteractive'>,
+): string[] {
   const { styles, isInteractive } = terminal;
   const columns = isInteractive ? terminal.columns : Number.POSITIVE_INFINITY;
   const outages = incidents.flatMap(({ id, cause, outage }) => (outage ? [{ id, cause, ...outage }] : []));
@@ -39,10 +43,12 @@ export function outageTable(incidents: readonly Incident[], now: string, termina
       printable(outage.cause.message),
     ]),
   ];
-  return alignColumns(rows, PADDED_WIDTH_MAX).map((aligned, index) => {
-    const line = clipped(aligned, columns);
-    if (index === 0) return styles.dim(line);
-    return outages[index - 1]?.endedAt === null ? styles.bad(line) : line;
+  return alignColumns(rows, PADDED_WIDTH_MAX).flatMap((line, index) => {
+    if (index === 0) return styles.dim(clipped(line, columns));
+    const cause = rows[index]?.at(-1)?.trimEnd() ?? '';
+    const facts = line.slice(0, line.length - cause.length).trimEnd();
+    const lines = line.length <= columns ? [line] : [clipped(facts, columns), ...hangingText('    ', cause, columns)];
+    return outages[index - 1]?.endedAt === null ? lines.map((each) => styles.bad(each)) : lines;
   });
 }
 

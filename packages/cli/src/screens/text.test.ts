@@ -2,7 +2,7 @@
 import { listed } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hangingText, wrapText } from './text.ts';
+import { foldMessage, hangingText, wrapText } from './text.ts';
 
 const words = fc.array(fc.stringMatching(/^[a-z]{1,12}$/), { minLength: 1, maxLength: 30 });
 
@@ -48,4 +48,16 @@ describe('formatting', () => {
 
 it('does not break a line between a number and its unit', () => {
   expect(wrapText('it gets 1.5 s to pass', 11)).toEqual(['it gets', '1.5 s to', 'pass']);
+});
+
+it.each([
+  ['breaks between words', 'the list is incomplete today\n', 'the list is\n  incomplete today\n'],
+  [
+    'keeps a command whole',
+    'Then run: drbdadm connect --discard-my-data r0',
+    'Then run:\ndrbdadm connect --discard-my-data r0',
+  ],
+  ['keeps a marker below its word', '  7 | a: { b: c, d: e, f: g }\n    |                  ^', null],
+])('a folded message %s', (_, message, folded) => {
+  expect(foldMessage(message, 20)).toBe(folded ?? message);
 });

@@ -59,6 +59,20 @@ export function foldLine(line: string, columns: number): string[] {
   return [...lines, last];
 }
 
+/** Matches a quoted line of a configuration, and the marker below it. */
+const EXCERPT = /^ +\d* \| /;
+/** Matches a command at the end of a line. */
+const COMMAND = /(?<=\b[Rr]un(?: on [^:]+)?: ).*|(?<=^ *|: )(?:nyxctl |systemctl |journalctl |--).*/;
+
+/** Folds the lines of a warning or error. Excerpts stay aligned, and a command stays whole, so that it can be pasted. */
+export const foldMessage = (message: string, columns: number): string =>
+  message
+    .split('\n')
+    .map((line) => line.replace(COMMAND, (command) => command.replaceAll(' ', '\0')))
+    .flatMap((line) => (EXCERPT.test(line) ? line : foldLine(line, columns)))
+    .join('\n')
+    .replaceAll('\0', ' ');
+
 /** Returns the length of the longest of `texts`. */
 export const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => text.length));
 
