@@ -19,7 +19,7 @@ import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
 import { PreviewsAreTrue } from '../checkers/true-previews.ts';
 import { servesOn } from '../checkers/true-verdict.ts';
 import { describeUnreadyWitness } from '../scenario/full-recovery.ts';
-import { PROCEDURES_END, RESTART_ANNOUNCEMENT, STEP_WITHIN_MS } from '../scenario/procedures.ts';
+import { PROCEDURES_END, RESTART_ANNOUNCEMENT, restartsInPlace, STEP_WITHIN_MS } from '../scenario/procedures.ts';
 import { parseFenceRun } from '../script/scripted-behavior.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import { type AgentRun, wayOf } from '../world/host-agents.ts';
@@ -151,10 +151,7 @@ export class ProcedureRun extends ReferenceCluster implements ManagedChecker {
 
   /** `systemctl restart nyxd`, as `deploy/nyxd-stop` performs it. */
   restartDaemon(host: ManagedHost): void {
-    if (
-      this.attempt(RESTART_ANNOUNCEMENT, host) ||
-      host.ring.body?.membership.view().configuration.members.length === 1
-    ) {
+    if (restartsInPlace(host, this.attempt(RESTART_ANNOUNCEMENT, host))) {
       this.cluster.crashRing(host);
       this.#stayAbsent();
     } else this.stopDaemon(host);

@@ -16,6 +16,9 @@ import { disturbStore } from './witness-faults.ts';
 
 /** The defaults of `deploy/nyxd-stop`. */
 export const RESTART_ANNOUNCEMENT = { type: 'announce-restart', withinMs: 15_000 } as const;
+/** Whether `deploy/nyxd-stop` kills `nyxd` and leaves its resources running. Otherwise the node shuts down gracefully. */
+export const restartsInPlace = ({ ring }: ManagedHost, isAnnounced: boolean): boolean =>
+  isAnnounced || ring.body?.membership.view().configuration.members.length === 1;
 export const PROCEDURES_END = 'each step of a documented procedure ends in time';
 /** The time that `docs/reference/guarantees.md` states. */
 export const STEP_WITHIN_MS = 120_000;
@@ -143,7 +146,7 @@ export class Procedures {
   /** `systemctl restart nyxd`, as `deploy/nyxd-stop` performs it. */
   #restart(host: ManagedHost): void {
     const refusal = this.#send(host, RESTART_ANNOUNCEMENT, (code) => code === 'NYX_CLUSTER_OTHER_RESTARTS');
-    if (refusal === null || host.ring.body?.membership.view().configuration.members.length === 1) {
+    if (restartsInPlace(host, refusal === null)) {
       this.#run(this.#random.unit() * 500);
       this.#cluster.crashRing(host);
     } else if (this.#operators.knowsWitness) this.#stopAfterHandover(host);

@@ -10,6 +10,7 @@ import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { describeUnreadyWitness, describeUnsettled } from './full-recovery.ts';
+import { RESTART_ANNOUNCEMENT } from './procedures.ts';
 import { cutLinks, disconnect, disturbStore } from './witness-faults.ts';
 
 /** The documented wait for a 3 s watchdog by a slow clock, plus the time that fast agents need to start the service. */
@@ -26,7 +27,7 @@ interface Failure {
 /** `systemctl restart nyxd`, as `deploy/nyxd-stop` performs it: a node waits for its turn. */
 function restart(cluster: ManagedCluster, host: ManagedHost, random: SeededRandom): void {
   const { queue } = cluster;
-  const request = cluster.ask(host, { type: 'announce-restart', withinMs: 15_000 });
+  const request = cluster.ask(host, RESTART_ANNOUNCEMENT);
   const look = (): void => {
     if (request && request.answer === null) return void queue.after(random.unit() * 50, look);
     if (!request || refusalOf(request) !== null) return void queue.after(200, () => restart(cluster, host, random));
