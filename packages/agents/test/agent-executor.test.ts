@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { describeDuration } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { OperationRequest, OperationResult, RecurringReport } from '../src/index.ts';
 import { type HostProcesses, type StartProcess, startByNode } from '../src/io/start-process.ts';
@@ -131,7 +132,7 @@ test("includes the agent's error output in the reason for a timeout", async () =
   bed.ocfAgent('Terse', 'echo "ERROR: no answer yet" >&2; sleep 600');
   const { executor } = bed.agents();
   const { exitReason } = await executor.execute(bed.request('Terse', 'start', { timeoutMs: TIME_TO_BEGIN_MS }));
-  expect(exitReason).toBe(`the operation timed out after ${TIME_TO_BEGIN_MS} ms: no answer yet`);
+  expect(exitReason).toBe(`timed out after ${describeDuration(TIME_TO_BEGIN_MS)}: no answer yet`);
 });
 
 test('truncates and sanitizes large binary output without blocking the agent', async () => {
@@ -150,7 +151,7 @@ test('kills the whole process group of a hung agent that ignores SIGTERM', async
   expect(result).toMatchObject({
     status: 'timed-out',
     exitCode: 1,
-    exitReason: `the operation timed out after ${TIME_TO_BEGIN_MS} ms`,
+    exitReason: `timed out after ${describeDuration(TIME_TO_BEGIN_MS)}`,
   });
   const pids = bed.read('pids').trim().split(' ').map(Number);
   expect(pids).toHaveLength(2);

@@ -106,6 +106,7 @@ function assessed(
     isCurrent: status.manager.state === 'dc' || status.manager.state === 'member',
     services: [{ id, resources: status.resources.map((each) => each.id), dependencies: [], parts: [id] }],
     assessments: new Map([[id, assessment]]),
+    probingAfter: null,
     takeovers: {
       gaps: (status.takeoverGaps ?? []).map((gap) => ({ ...gap, cause: 'scheduler' })),
       uncertain: [],

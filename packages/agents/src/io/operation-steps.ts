@@ -3,7 +3,7 @@
  * together.
  */
 
-import { t } from '@nyx/foundation';
+import { describeDuration, t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
@@ -41,7 +41,7 @@ export function inSteps(
     async run(agentClass, parameters = request.parameters) {
       if (isCancelled) return cancelled;
       const timeoutMs = request.timeoutMs - Math.floor(elapsedMs() / CHARGED_UNIT_MS) * CHARGED_UNIT_MS;
-      if (timeoutMs <= 0) return withoutRun('timed-out', t`the operation timed out after ${request.timeoutMs} ms`);
+      if (timeoutMs <= 0) return withoutRun('timed-out', t`timed out after ${describeDuration(request.timeoutMs)}`);
       running = agentClass.run({ ...request, parameters, timeoutMs });
       return running.outcome.finally(() => {
         running = null;

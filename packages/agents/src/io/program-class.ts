@@ -3,7 +3,7 @@
  * ProgramConvention} defines how the programs of an agent class are found, called and interpreted.
  */
 
-import { errorMessage, t, toEnglish } from '@nyx/foundation';
+import { describeDuration, errorMessage, t, toEnglish } from '@nyx/foundation';
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -54,8 +54,8 @@ export function describeEnd(
       return { status: 'cancelled', exitCode, exitReason: t`the operation was canceled` };
     case 'timed-out': {
       const exitReason = end.stuck
-        ? t`the operation timed out after ${request.timeoutMs} ms, and the agent is still running after SIGKILL`
-        : t`the operation timed out after ${request.timeoutMs} ms`;
+        ? t`timed out after ${describeDuration(request.timeoutMs)}, and the agent is still running after SIGKILL`
+        : t`timed out after ${describeDuration(request.timeoutMs)}`;
       return { status: 'timed-out', exitCode, exitReason };
     }
     case 'not-started':

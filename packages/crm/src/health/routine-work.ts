@@ -1,11 +1,12 @@
-/** Keeps a cleanup and the addition of a resource from looking like an outage. No decision may depend on this. */
+/** Keeps routine commands and the addition of a resource from looking like a fault. No decision may depend on this. */
 
 import { namesInState, type PlacedPrimitive } from '@nyx/config';
 import type { ClusterModel } from '@nyx/scheduler';
+import { isOnline } from '../replicated/machines/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
 import { assumingUnchanged } from '../replicated/model/instance-model.ts';
-import { reportingOf } from '../replicated/reporting/journal.ts';
-import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
+import { findEntry, reportingOf, seqAt } from '../replicated/reporting/journal.ts';
+import type { ClusterState, ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { instancesOf } from '../replicated/state/instance.ts';
 
 /** Like `activityIn`, but an instance that was healthy until a cleanup keeps its role while it is probed again. */
@@ -38,3 +39,13 @@ export function awaitsFirstStart(
 /** Whether all members of a top-level resource were just added. It then has no clients yet. */
 export const isNewResource = ({ state }: ConfiguredState, members: readonly PlacedPrimitive[]): boolean =>
   members.every(({ primitive }) => reportingOf(state).work.added.includes(primitive.id));
+
+/** Returns the command after which the cluster is probing its resources, if it has no other work and misses no node. */
+export function routineProbing(state: ClusterState): 'cleanup' | 'maintenance-off' | null {
+  const { changes } = reportingOf(state).work;
+  const isAwaited = state.nodes.some((node) => !isOnline(node) && node.condition !== 'fenced');
+  if (state.settled || changes.length > 0 || isAwaited) return null;
+  const code = findEntry(state, seqAt(state, 'trigger'))?.code;
+  if (code === 'failures-cleared') return 'cleanup';
+  return code === 'maintenance-ended' ? 'maintenance-off' : null;
+}

@@ -23,6 +23,7 @@ import { isDurable } from '../replicated/rules/durability.ts';
 import { unpromotableVolumes } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode, onlineNames } from '../replicated/state/cluster-state.ts';
+import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { usesFenceRace } from '../replicated/state/witness-terms.ts';
 import { phrase } from '../reporting/phrases.ts';
 import type { Obstacle, RecordedGap } from '../reporting/service-events.ts';
@@ -85,8 +86,13 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
   if (unfit) return certainGap({ cause: 'replica', why: unfit.why });
   const known = placementObstacle(view, best, node, ended);
-  return certainGap(known ?? { cause: 'scheduler', why: noTakeoverWords(without, then, ended[0] ?? '', node) });
+  if (known) return certainGap(known);
+  const why = noTakeoverWords(without, then, ended[0] ?? '', node);
+  return certainGap({ cause: 'scheduler', why, ...(hasMaintenance(view) && { isInMaintenance: true }) });
 }
+
+export const hasMaintenance = ({ state, configuration }: ConfiguredState): boolean =>
+  effectiveOverrides(state, configuration).some(({ kind }) => kind === 'maintenance');
 
 const topsOf = (configuration: ClusterConfiguration, ids: readonly string[]): string[] => [
   ...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(topLevelOf)),

@@ -479,11 +479,21 @@ class Manager implements RunningManager {
   }
 
   why(resource: string, caller: string): Promise<WhyAnswer> {
-    return this.#queryWorker.ask(caller, 'why', () => [this.#modelNow(), resource]);
+    return this.#queryWorker.ask(caller, 'why', () => [
+      this.#modelNow(),
+      resource,
+      this.configurationDocument().document,
+    ]);
   }
 
   whyNot(resource: string, node: string, role: 'Promoted' | null, caller: string): Promise<WhyNotAnswer> {
-    return this.#queryWorker.ask(caller, 'whyNot', () => [this.#modelNow(), resource, node, role]);
+    return this.#queryWorker.ask(caller, 'whyNot', () => [
+      this.#modelNow(),
+      resource,
+      node,
+      role,
+      this.configurationDocument().document,
+    ]);
   }
 
   async whatIf(assumptions: readonly string[], caller: string): Promise<WhatIfAnswer> {

@@ -36,6 +36,8 @@ import type {
   PlannedCommand,
   ResourceDefinition,
   SimulationRequest,
+  WhyAnswer,
+  WhyNotAnswer,
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { assume, type ClusterModel, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
@@ -45,6 +47,7 @@ import { cachingEnvironment, readDocument } from '../environment.ts';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
 import { heldActionSentences } from '../member/held-actions.ts';
 import { configurationOf } from '../replicated/apply/commands/changes.ts';
+import { explainDeferred } from './deferred-resources.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: DryRunBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
@@ -101,6 +104,28 @@ function heldActions(
   return [...new Set([...heldActionSentences(current, heldNow), ...heldActionSentences(input, held)])];
 }
 
+function explainPlacement(model: ClusterModel, resource: string, document: string): WhyAnswer {
+  try {
+    return why(model, resource);
+  } catch (error) {
+    return { ...explainDeferred(error, model, resource, document), actions: [], orders: [] };
+  }
+}
+
+function explainAbsence(
+  model: ClusterModel,
+  resource: string,
+  node: string,
+  role: 'Promoted' | null,
+  document: string,
+): WhyNotAnswer {
+  try {
+    return whyNot(model, resource, node, role);
+  } catch (error) {
+    return { ...explainDeferred(error, model, resource, document), node, role, isAssigned: false };
+  }
+}
+
 /** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
 export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'>) => {
   const { files: _, ...withoutFiles } = surroundings;
@@ -143,8 +168,8 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       const simulation = simulate(model, request);
       return { ...simulation, remarks: [...simulation.remarks, ...heldActions(model, request, basis)] };
     },
-    why,
-    whyNot,
+    why: explainPlacement,
+    whyNot: explainAbsence,
     whatIf,
     withJoiningNode,
     withReplacedHost,

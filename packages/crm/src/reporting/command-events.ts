@@ -96,7 +96,7 @@ export const COMMAND_EVENTS = {
   'start-requested': command<{ resource: string; isManaged: boolean }>(({ resource, isManaged }) =>
     isManaged ? t`${resource} is set to start` : t`${resource} is set to start once it is managed again`,
   ),
-  'restart-requested': command<{ resource: string }>(({ resource }) => t`${resource} will be restarted`),
+  'restart-requested': command<{ resource: string }>(({ resource }) => t`a restart of ${resource} was requested`),
   'move-requested': command<{ resource: string; from: string; to: string | null }>(({ resource, from, to }) =>
     to === null ? t`${resource} will move away from ${from}` : t`${resource} will move from ${from} to ${to}`,
   ),

@@ -1,5 +1,5 @@
 /** The events of fencing and unfencing. In a failure, `reason` is the error of the fence agent. */
-import { durationInWords, t } from '@nyx/foundation';
+import { describeDuration, durationInWords, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import { event } from './template.ts';
 
@@ -9,7 +9,7 @@ export const FENCING_EVENTS = {
   'fencing-delayed': event<{ by?: string; target: string; delayMs: number; reason: Phrase }>(
     'fencing-delayed',
     ({ by = t`the DC`, target, delayMs, reason }) =>
-      t`${by} waits another ${Math.round(delayMs)} ms before it fences ${target}: ${renderPhrase(reason)}`,
+      t`${by} waits another ${describeDuration(delayMs)} before it fences ${target}: ${renderPhrase(reason)}`,
   ),
   'fencing-started': event<Attempt & { by: string; agent: string | null; action: string; attempt: number }>(
     'fencing-started',

@@ -57,10 +57,10 @@ export const FENCING_PHRASES = {
     t`${origin}; ${device} has a configured delay of ${describeDuration(ms)}`,
   'with-grace-period': ({ origin, ms }: With<'origin'> & { ms: number }) =>
     t`a lost node gets a grace period of ${describeDuration(ms)} to return; ${origin}`,
-  'first-by-services': () => t`this node runs more services, so it fences first`,
+  'first-by-services': () => t`this node runs or is taking over more services, so it fences first`,
   'first-by-id': () => t`both nodes run equally many services and this node has the lower ID, so it fences first`,
   'yields-by-services': (turn: PeerTurn) =>
-    t`the peer runs more services, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
+    t`the peer runs or is taking over more services, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-by-id': (turn: PeerTurn) =>
     t`the peer has the lower node ID, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-to-successor': (turn: PeerTurn) =>

@@ -31,6 +31,8 @@ export const RecordedGap = Informational(
     failedResource: Type.Optional(Type.String()),
     /** Further resources, which by themselves would have a gap with the cause `unscored`. */
     uncertain: Type.Optional(Type.Array(Type.String())),
+    /** With the cause `scheduler`: maintenance mode was on, so the gap is outdated once that has ended. */
+    isInMaintenance: Type.Optional(Type.Boolean()),
     why: Phrase,
   }),
 );

@@ -2,7 +2,7 @@
 
 import { fencingObstacle, isRuledOutWhenReady } from '../health/readiness.ts';
 import type { ResourceAssessment } from '../health/services.ts';
-import { obstacleTo, recordsSuccessors } from '../health/takeover.ts';
+import { hasMaintenance, obstacleTo, recordsSuccessors } from '../health/takeover.ts';
 import { unavailability } from '../health/unavailable-nodes.ts';
 import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
@@ -38,7 +38,10 @@ export function currentTakeovers(
     ([, { health, fault, nodes }]) => health.is === 'up' && !fault && nodes.length === 1,
   );
   const isRechecked = (gap: Obstacle): boolean =>
-    gap.cause === 'nodes-unavailable' || gap.cause === 'quorum' || (!usesWitness(state) && isRuledOutWhenReady(gap));
+    gap.cause === 'nodes-unavailable' ||
+    gap.cause === 'quorum' ||
+    (gap.isInMaintenance && !hasMaintenance(view)) ||
+    (!usesWitness(state) && isRuledOutWhenReady(gap));
   const gaps: RecordedGap[] = [];
   const uncertain: string[] = [];
   const successors = new Map<string, string>();

@@ -3,6 +3,7 @@
 import type { ClusterCommand } from '@nyx/crm/core';
 import { reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
+import { queryHandlers } from '../../../crm/src/query-worker/query-handlers.ts';
 import { DATA } from '../../src/managed/world/documents.ts';
 import { renamed } from '../../src/managed/world/things.ts';
 import { document, GROUP } from './documents.ts';
@@ -115,6 +116,27 @@ describe('a rename', () => {
     expect(finish()).toEqual(['stop a']);
     expect(scene.core(idle).state.blocked).toMatchObject([{ resource: 'a' }]);
     scene.runUntil(() => scene.alerts.some((alert) => /\ba\b.* down/.test(alert)), 30_000);
+  });
+
+  it('that is blocked is the answer to why the new name does not run', () => {
+    const text = document('  app: { agent: ocf:heartbeat:Dummy, operations: { stop: { on-fail: block } } }\n');
+    const { scene, idle, apply, finish } = started(text, ({ kind }) => (kind === 'stop' ? { exitCode: 1 } : null));
+    const [next, name] = [rename(text, 'app'), renamed('app')];
+    apply(next);
+    finish();
+    const model = scene.core(idle).schedulerModel() ?? expect.fail();
+    const { why, whyNot } = queryHandlers({});
+    for (const answer of [why(model, name, next), whyNot(model, name, idle, null, next)])
+      expect(answer).toMatchObject({ resource: name, suggestion: { command: 'why app' } });
+    expect(() => why(model, 'typo', next)).toThrow('typo');
+    expect(() => whyNot(model, name, 'typo', null, next)).toThrow('typo');
+    expect(
+      scene
+        .core(idle)
+        .status()
+        .verdict.problems.map(({ summary }) => summary)
+        .join(),
+    ).toContain('app was removed');
   });
 
   it('does not delay the recovery of an unrelated resource', () => {

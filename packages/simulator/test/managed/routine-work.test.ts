@@ -31,15 +31,15 @@ const statesOf = (seen: readonly StatusView[], service: string): readonly string
 ];
 
 it.each([
-  ['a cleanup', CLEANUP],
-  ['the addition of a group member', ADD_MEMBER],
-  ['the addition of a service', ADD_SERVICE],
-])('shows nothing as down or unknown during %s', (_, command) => {
+  ['a cleanup', CLEANUP, ['healthy']],
+  ['the addition of a group member', ADD_MEMBER, ['healthy', 'degraded']],
+  ['the addition of a service', ADD_SERVICE, ['healthy', 'degraded']],
+])('shows nothing as down or unknown during %s', (_, command, verdicts) => {
   const scene = Scene.started(ON_DISK);
   agreedStatus(scene);
   const seen = statusesDuring(scene, command);
   expect(statesOf(seen, 'service')).toEqual(['healthy']);
-  expect(new Set(seen.map(({ verdict }) => verdict.state))).toEqual(new Set(['healthy', 'degraded']));
+  expect(new Set(seen.map(({ verdict }) => verdict.state))).toEqual(new Set(verdicts));
   expect(seen.flatMap(({ resources }) => resources.filter(({ state }) => state === 'unknown'))).toEqual([]);
 });
 
@@ -65,4 +65,31 @@ it('reports a new service that fails to start', () => {
 it('does not show a failed service as running during a cleanup', () => {
   const states = statesOf(statusesDuring(Scene.started(failingStart('web')), CLEANUP), 'service');
   expect(states.toSorted()).toEqual(['down', 'unknown']);
+});
+
+function verdictsAfterMaintenance(meanwhile: (scene: Scene) => void): readonly string[] {
+  const scene = Scene.started(ON_DISK);
+  agreedStatus(scene);
+  const command = { type: 'maintenance' as const, nodes: [], resources: [] };
+  scene.ask('node-1', { ...command, begins: true });
+  agreedStatus(scene);
+  meanwhile(scene);
+  return [...new Set(statusesDuring(scene, { ...command, begins: false }).map(({ verdict }) => verdict.state))];
+}
+
+it('goes from maintenance mode directly to healthy', () => {
+  expect(verdictsAfterMaintenance(() => {})).toEqual(['maintenance', 'healthy']);
+});
+
+it('reports a lack of redundancy again after maintenance mode', () => {
+  const scene = Scene.started(ON_DISK);
+  for (const begins of [true, false]) {
+    scene.ask('node-1', { type: 'maintenance', begins, nodes: [], resources: [] });
+    if (begins) scene.ask('node-1', edited(/prefer: node-2/, 'avoid: node-2, score: must'));
+    expect(agreedStatus(scene).verdict.state).toBe(begins ? 'maintenance' : 'no-redundancy');
+  }
+});
+
+it('goes from maintenance mode directly to down if the service has died meanwhile', () => {
+  expect(verdictsAfterMaintenance((scene) => scene.crash('web')).slice(0, 2)).toEqual(['maintenance', 'down']);
 });

@@ -52,7 +52,7 @@ describe('the fencing tie-break between two nodes', () => {
 
   it('explains which node waits and why', () => {
     expect(renderPhrase(fencingDelay({ ...tie, peerHeld: 3 }, { ofSelf: time(2250), ofPeer: time(400) }).origin)).toBe(
-      'the peer runs more services, so it gets 2.3 s to fence this node first (measured)',
+      'the peer runs or is taking over more services, so it gets 2.3 s to fence this node first (measured)',
     );
   });
 

@@ -26,6 +26,8 @@ export function headlineOf(
   const maintenance = hasClusterMaintenance(status.overrides)
     ? [t`The cluster is in maintenance mode.`]
     : sentencesFor('maintenance', [...new Set(targets)]);
+  const ending =
+    facts.probingAfter === 'maintenance-off' && maintenance.length === 0 ? [t`Maintenance mode is ending.`] : [];
   const outages = outageSentences(facts, services);
   const partial = services.filter((each) => isRunning(each) && stoppedMembers(facts, each.id, false).length > 0);
   const added = services.map(({ id }) => id).filter((id) => facts.assessments.get(id)?.isNew);
@@ -41,7 +43,8 @@ export function headlineOf(
           ...stopSentences(facts, services),
         ];
   return (
-    joinSentences([...main, ...sentencesFor('starting', added), ...maintenance]) || t`No resources are configured.`
+    joinSentences([...main, ...sentencesFor('starting', added), ...maintenance, ...ending]) ||
+    t`No resources are configured.`
   );
 }
 

@@ -4,6 +4,7 @@ import { floatingAddresses, placedPrimitives, type ServiceDefinition, serviceLay
 import type { Countdown, FailureStatus, Override, StatusView } from '@nyx/contract';
 import type { DetailedWarning, ProblemDraft } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
+import { routineProbing } from '../../health/routine-work.ts';
 import { assessResources, type ResourceAssessment } from '../../health/services.ts';
 import type { NodeCondition } from '../../replicated/machines/node-machine.ts';
 import { seqAt } from '../../replicated/reporting/journal.ts';
@@ -26,6 +27,7 @@ export interface HealthFacts {
   readonly services: readonly ServiceDefinition[];
   /** By top-level resource. */
   readonly assessments: ReadonlyMap<string, ResourceAssessment>;
+  readonly probingAfter: ReturnType<typeof routineProbing>;
   readonly takeovers: TakeoverOutlook;
   readonly warnings: readonly DetailedWarning[];
   /** Unlike those of the status, these are complete. */
@@ -56,6 +58,13 @@ function withDoubt(assessment: ResourceAssessment, unresponsive: readonly string
   return isInDoubt ? { ...assessment, health: { is: 'unknown' } } : assessment;
 }
 
+/** Maintenance mode is reported until the probes have shown the state of the resource. */
+function untilProbed(assessment: ResourceAssessment): ResourceAssessment {
+  const { health, nodes } = assessment;
+  const awaitsProbe = health.is === 'unknown' && health.unmonitoredOn === undefined;
+  return awaitsProbe ? { ...assessment, health: { is: 'maintenance', lastSeenOn: nodes } } : assessment;
+}
+
 export function collectHealthFacts(input: StatusInput, status: HealthFacts['status']): HealthFacts {
   const { state, configuration, epochMs, isCurrent, partitionRole, inGracePeriod = [] } = input;
   const layout = configuration && serviceLayout(configuration);
@@ -63,6 +72,9 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
   const assessments = view
     ? assessResources(view, clusterModel({ ...view, quorate: status.quorum.quorate }))
     : new Map<string, ResourceAssessment>();
+  const probingAfter = view && input.unresponsive.length === 0 ? routineProbing(state) : null;
+  const reported = (each: ResourceAssessment) =>
+    probingAfter === 'maintenance-off' ? untilProbed(each) : withDoubt(each, input.unresponsive);
   const placed = configuration ? placedPrimitives(configuration) : [];
   const tops = new Map<string, string>(placed.map((each) => [each.primitive.id, topLevelOf(each)]));
   const warnings = warningsOf(input, status.resources);
@@ -72,7 +84,8 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     status,
     isCurrent,
     services: layout?.services ?? [],
-    assessments: new Map([...assessments].map(([id, each]) => [id, withDoubt(each, input.unresponsive)])),
+    assessments: new Map([...assessments].map(([id, each]) => [id, reported(each)])),
+    probingAfter,
     takeovers: view
       ? currentTakeovers(view, assessments, status.takeoverGaps !== null)
       : { gaps: [], uncertain: [], successors: new Map() },

@@ -162,7 +162,11 @@ function failureProblems({ status, failures, assessments, servicesWith }: Health
           identity: [id, count, failure.at],
           failure,
           summary: isCounted ? t`${id} has failed ${count} times on ${node}.` : t`${id} has failed on ${node}.`,
-          causes: [describeOutageCause({ type: 'failed', ...failure }, 1)],
+          causes: [
+            failure.operation === 'monitor'
+              ? t`Result of the monitor: ${failure.reason}.`
+              : describeOutageCause({ type: 'failed', ...failure }, 1),
+          ],
           nextStep: cleanupStep(id),
           services: servicesWith([id]),
           nodes: [node],

@@ -52,11 +52,31 @@ function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
 }
 
 /** Reports work in progress, unless a more specific problem accounts for it. */
-function progressProblems({ status }: HealthFacts, others: readonly ProblemDraft[]): readonly ProblemDraft[] {
+function progressProblems(
+  { status, assessments, probingAfter }: HealthFacts,
+  others: readonly ProblemDraft[],
+): readonly ProblemDraft[] {
   const isExplained = others.some(
     ({ state, severity }) => state === 'down' || state === 'unknown' || severity === 'critical',
   );
-  if (!status.settled && !isExplained)
+  if (probingAfter === 'maintenance-off' && !isExplained) {
+    const causes = [t`Nyx is probing the resources, which were not monitored.`];
+    return [
+      {
+        kind: 'busy',
+        identity: [],
+        state: 'maintenance',
+        summary: t`Maintenance mode is ending.`,
+        causes,
+        nextStep: null,
+      },
+    ];
+  }
+  // The problems of members are listed only in a settled cluster, so a member that is missing needs this one meanwhile.
+  const isIntact = ({ id, group, state }: ResourceStatus): boolean =>
+    state === (assessments.get(group ?? id)?.stopped.has(id) ? 'stopped' : 'started');
+  const isRoutine = probingAfter === 'cleanup' && status.resources.every(isIntact);
+  if (!status.settled && !isExplained && !isRoutine)
     return [{ kind: 'busy', identity: [], summary: t`Changes are in progress.`, nextStep: null }];
   if (status.witness?.state !== 'changing' || isExplained) return [];
   const causes = [status.witness.reason];
