@@ -41,6 +41,7 @@ import { clusterHistory } from '../../crm/src/history/cluster-history.ts';
 import { ClusterUsers } from '../../crm/src/io/cluster-users.ts';
 import { type AccessCommand, accessAfter } from '../../crm/src/replicated/apply/commands/users.ts';
 import { emptyState } from '../../crm/src/replicated/state/cluster-state.ts';
+import { emptyReporting, sealed } from '../../crm/src/replicated/state/reporting-data.ts';
 import { monitoringOf } from './monitoring.ts';
 import { nothingPending } from './recoveries.ts';
 import { ringStatus } from './ring-status.ts';
@@ -152,7 +153,13 @@ export class ScriptedCluster implements ClusterService, Doctor {
   }
 
   readonly history: ClusterService['history'] = (saved) =>
-    clusterHistory({ state: { ...this.#state, journal: [...this.eventsAfter(0)] }, configuration: null }, saved);
+    clusterHistory(
+      {
+        state: { ...this.#state, reporting: sealed({ ...emptyReporting(), journal: [...this.eventsAfter(0)] }) },
+        configuration: null,
+      },
+      saved,
+    );
 
   oldestEvent(): number {
     return this.oldest;

@@ -126,7 +126,6 @@ function assessed(
     absenceOf: () => null,
     addresses: new Map(),
     standbyRequestOf: () => undefined,
-    standbyEndOf: () => 0,
     ...known,
   });
 }
