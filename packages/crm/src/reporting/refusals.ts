@@ -344,6 +344,11 @@ const REFUSALS = {
     message: t`${node} is leaving the cluster and is still handing over its resources`,
     remedy: t`Wait until ${node} has left: nyxctl status --watch`,
   }),
+  'successor-preparing': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_OTHER_RESTARTS',
+    message: t`${node} cannot hand over yet, because resources are still starting or synchronizing`,
+    remedy: t`Wait until another node can take over: nyxctl status --watch`,
+  }),
   'watchdog-still-armed': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_RESTART_REFUSED',
     message: t`${node} could not disarm its watchdog, so a restart could reset the host`,

@@ -1,5 +1,6 @@
 /** Tests a node that announces its restart in advance. */
 import { describe, expect, it } from 'vitest';
+import { DATA } from '../../src/managed/world/documents.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
@@ -63,8 +64,8 @@ describe('an announced restart', () => {
     expect(askAgain()).toBeUndefined();
   });
 
-  it('without fencing, gives a turn that lasts through the shutdown until the node is back', () => {
-    const cluster = Scene.started({ document: document('', 2, { fencing: 'unfenced' }) });
+  it('without fencing, gives a turn that lasts through the shutdown until the node can take over', () => {
+    const cluster = Scene.started({ document: document('', 2, { fencing: 'unfenced', resources: [DATA] }) });
     const announce = (node: string) => cluster.ask(node, { type: 'announce-restart', withinMs: 5000 });
     expect(announce('node-1').acceptance?.mustShutDown).toBe(true);
     expect(announce('node-2').refusal?.code).toBe('NYX_CLUSTER_OTHER_RESTARTS');
@@ -75,6 +76,7 @@ describe('an announced restart', () => {
     expect(announce('node-2').refusal?.code).toBe('NYX_CLUSTER_OTHER_RESTARTS');
     cluster.boot('node-1');
     cluster.runUntil(() => announce('node-2').acceptance !== undefined, 20_000, 'the turn of node-2');
+    expect(cluster.host('node-1').agents?.active).toContain(DATA);
   });
 
   it.each([

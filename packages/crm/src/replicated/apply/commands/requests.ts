@@ -268,6 +268,15 @@ function interruptedWithoutVote(
   return primitivesActiveOn(activityOf(state, configuration, writer), others, 'managed');
 }
 
+/** A peer that has just returned from its own restart first starts its replicas, and resynchronizes them. */
+function isSuccessorPreparing({ nodes, settled }: ClusterState): boolean {
+  const online = nodes.filter(isOnline);
+  const isCurrent = online
+    .flatMap(({ replicas }) => replicas)
+    .every(({ disk }) => disk !== 'Inconsistent' && disk !== 'Outdated');
+  return online.length > 1 && !(settled && isCurrent);
+}
+
 /** The time for a graceful shutdown before a restart. The turn ends within the 2 minutes that `nyxd-stop` waits for it. */
 const HANDOVER_MS = 90_000;
 
@@ -285,6 +294,7 @@ export function decideAnnouncement(context: CommandContext, command: CommandOf<'
   const leaving = state.nodes.find((each) => each !== node && isLeaving(each));
   if (leaving) return refusalFor('peer-leaving', { node: leaving.name });
   const mustShutDown = !configuration.fencing.enabled;
+  if (mustShutDown && isSuccessorPreparing(state)) return refusalFor('successor-preparing', { node: sender });
   const withinMs = command.withinMs + (mustShutDown ? HANDOVER_MS : 0);
   const interrupted = interruptedWithoutVote(context, configuration);
   return {
