@@ -5,6 +5,7 @@ import {
   checkRoles,
   checkServes,
   eventsSince,
+  hasDrbdState,
   isSyncedSecondary,
   statusOf,
   submitChange,
@@ -14,6 +15,7 @@ import { catchesUp, type Fault } from './failover-triggers.ts';
 import { DEADLINE_MS, eventually, report } from './findings.ts';
 import { type Pair, until } from './machine.ts';
 import { ignoredSenders } from './observers.ts';
+import { powerOnByHand } from './power-on.ts';
 import { failOver } from './time-account.ts';
 import type { Guest } from './user-mode/guest.ts';
 
@@ -86,9 +88,46 @@ const linksFailBeforePoweroff = (holder: Guest, other: Guest): Promise<void> =>
     return holder.run('systemctl --no-block poweroff');
   });
 
+/** The survivor's disk returns as `Consistent`, for which the agent sets no promotion score. */
+async function peerDiesWhileStopped(holder: Guest, other: Guest): Promise<void> {
+  const volume = (await statusOf(other))?.replicas[0]?.resource;
+  await submitChange(other, `resources/${volume}/stop`);
+  await eventually('DRBD is down on both machines', async () => {
+    const status = await statusOf(other);
+    return status?.settled === true && status.replicas.length === 0;
+  });
+  await holder.powerOff();
+  await eventually(
+    'the dead peer is fenced',
+    async () => (await statusOf(other))?.nodes.some(({ state }) => state === 'fenced') === true,
+  );
+  await submitChange(other, `resources/${volume}/start`);
+  await eventually('the survivor is promoted', () => hasDrbdState(other, 'ro:Primary'));
+  await checkServes(other, 'the survivor runs the service');
+  await write(other, 'after the volume was restarted alone');
+  await powerOnByHand(holder);
+  await catchesUp(holder, other);
+}
+
+/** An unfit primary can make no claim, so it relies on DRBD to continue without one. */
+async function secondaryStops(holder: Guest, other: Guest): Promise<void> {
+  await holder.must('dmesg --clear');
+  await submitChange(holder, `nodes/${other.name}/standby`);
+  await eventually('the secondary has outdated its disk', () => hasDrbdState(holder, 'UpToDate/Outdated'));
+  report('DRBD neither froze nor called its handler', !/susp\(| fence-peer/.test(await holder.must('dmesg')));
+  await eventually(
+    'the primary claims by itself',
+    async () => (await statusOf(other))?.overrides.some(({ node }) => node === holder.name) === true,
+  );
+  await submitChange(holder, `nodes/${other.name}/unstandby`);
+  await catchesUp(other, holder);
+}
+
 /** The scenarios, by the name that selects them on the command line. */
 export const ROUTINE_WORK: Readonly<Record<string, Fault>> = {
   rename: { inject: volumeIsRenamed, outage: null },
+  'stop-then-peer-dies': { inject: peerDiesWhileStopped, outage: null },
+  'secondary-stops': { inject: secondaryStops, outage: null },
   'poweroff-then-cut': { inject: linksFailDuringPoweroff, outage: null },
   'cut-then-poweroff': { inject: linksFailBeforePoweroff, outage: null },
 };

@@ -2,8 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { drbdPoliciesIn } from '@nyx/config';
 import { expect, it } from 'vitest';
-import { deadLinksIn, drbdPoliciesIn } from './host-findings.ts';
+import { deadLinksIn } from './host-findings.ts';
 
 it('a link is dead if a peer is disconnected on it', () => {
   const link = (id: number, state: string): string =>
@@ -20,7 +21,10 @@ it.skipIf(!existsSync('/usr/sbin/drbdadm')).each([
   const resource = (minor: number, options: string): string =>
     `resource r${minor} { ${options} device minor ${minor}; disk /dev/sdb${minor}; meta-disk internal;
       on ${hostname()} { address 127.0.0.1:778${minor}; } on peer { address 127.0.0.2:778${minor}; } }`;
-  const input = `global { usage-count no; } ${common} ${resource(0, '')} ${resource(1, 'net { fencing resource-and-stonith; }')}`;
+  const input = `global { usage-count no; } ${common} ${resource(0, '')} ${resource(1, 'net { fencing resource-and-stonith; } handlers { fence-peer "/bin/own password"; }')}`;
   const dump = execFileSync('/usr/sbin/drbdadm', ['-c', '-', 'dump'], { input, encoding: 'utf8', stdio: 'pipe' });
-  expect(Object.fromEntries(drbdPoliciesIn(dump))).toEqual({ r0: inherited, r1: 'resource-and-stonith' });
+  expect(drbdPoliciesIn(dump)).toEqual([
+    { name: 'r0', fencing: inherited, handler: null },
+    { name: 'r1', fencing: 'resource-and-stonith', handler: '/bin/own' },
+  ]);
 });

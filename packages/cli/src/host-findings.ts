@@ -1,5 +1,6 @@
 /** Asks Corosync and DRBD on this host for the risks that neither the CIB nor corosync.conf shows. */
 import { execFile } from 'node:child_process';
+import { drbdPoliciesIn } from '@nyx/config';
 import type { HostFindings } from '@nyx/import';
 import { PROGRAMS } from './host-pacemaker.ts';
 
@@ -21,16 +22,11 @@ export const deadLinksIn = (status: string): HostFindings['deadLinks'] =>
     .filter((link) => /\bdisconnected\b/.test(link))
     .map((link) => Number.parseInt(link, 10));
 
-/** Reads the output of `drbdadm dump`, in which only the top-level sections are not indented. */
-export function drbdPoliciesIn(dump: string): HostFindings['drbdPolicies'] {
-  const policyIn = (section = ''): string | undefined => /^\s+fencing\s+([\w-]+);/m.exec(section)?.[1];
-  const inherited = policyIn(/^common \{.*?^\}/ms.exec(dump)?.[0]) ?? 'dont-care';
-  const resources = [...dump.matchAll(/^resource "?([^\s"]+)"? \{.*?^\}/gms)];
-  return new Map(resources.map(([section, name = '']) => [name, policyIn(section) ?? inherited]));
-}
-
 /** Never rejects. A program that is missing or hangs contributes nothing. */
 export async function readHostFindings(): Promise<HostFindings> {
   const [links, dump] = await Promise.all([printedBy('corosync-cfgtool', '-s'), printedBy('drbdadm', 'dump')]);
-  return { deadLinks: deadLinksIn(links), drbdPolicies: drbdPoliciesIn(dump) };
+  return {
+    deadLinks: deadLinksIn(links),
+    drbdPolicies: new Map(drbdPoliciesIn(dump).map(({ name, fencing }) => [name, fencing])),
+  };
 }

@@ -86,7 +86,12 @@ export { type LocalSettings, settingsOfNode } from './model/local-settings.ts';
 export { isExcludedFrom, isNeverProbedOn, locationsOf } from './model/node-exclusion.ts';
 export { type Replacements, replacementsBetween } from './model/replacements.ts';
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
-export { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './model/replicated-disks.ts';
+export {
+  drbdHandlerRemedy,
+  drbdPoliciesIn,
+  PACEMAKER_DRBD_HANDLERS,
+  replicatedDisks,
+} from './model/replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './model/requirements.ts';
 export * from './model/ring-timing.ts';
 export type { ServiceDefinition } from './model/service-layout.ts';

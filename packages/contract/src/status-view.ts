@@ -318,6 +318,15 @@ export const ReplicaStatus = Named('ReplicaStatus', {
   resource: Type.String(),
   node: Type.String(),
   disk: Type.String({ description: 'The DRBD disk state: `UpToDate`, `Inconsistent`, `Diskless`, ...' }),
+  peerDisk: Type.Optional(
+    Type.String({ description: "The state of the peer's disk, as this node sees it. Absent if that is unknown." }),
+  ),
+  outdated: Type.Optional(
+    Type.Boolean({
+      description:
+        'True if another node has newer data. DRBD on a disconnected node cannot know that, so `disk` may still be `UpToDate`.',
+    }),
+  ),
   connection: Type.String({
     description: 'The DRBD connection state, which is `Connected` during normal replication.',
   }),

@@ -32,6 +32,7 @@ export { MANAGER_GROUP } from './io/ring-session.ts';
 export { ManagerCore } from './manager-core.ts';
 export { AlertQueue } from './member/alerts/alert-queue.ts';
 export { ALERT_TURN_MS } from './member/alerts/alert-turns.ts';
+export { reviewClaim } from './member/claim-review.ts';
 export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
 export type { Environment } from './replicated/apply/context.ts';
 export { isMember, isOnline } from './replicated/machines/node-machine.ts';

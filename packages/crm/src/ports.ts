@@ -52,7 +52,9 @@ export interface ReplicationPort {
   onChange(listener: (copies: readonly ReplicatedCopy[]) => void): () => void;
   /** Queries the current volumes of the watched resources. Returns none if DRBD does not respond. */
   volumes(): Promise<readonly ReplicatedVolume[]>;
-  /** Resumes I/O on a frozen resource. Rejects if DRBD refuses. */
+  /** Queries the current state of the watched resources. Returns none if DRBD does not respond. */
+  copies(): Promise<readonly ReplicatedCopy[]>;
+  /** Resumes I/O on a frozen resource. Rejects if DRBD refuses. Stays pending for as long as the request can take effect. */
   thaw(name: string): Promise<void>;
   /**
    * Drops the connection to the resource's only peer as a timeout would, and lets DRBD wait for that peer again. Does

@@ -39,6 +39,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     hostName: self,
     version: '1.0.0',
     drbdHandlers: [],
+    drbdPolicies: [],
     drbdMisnamed: [],
     addresses: [...networks.map((network) => `${network}.${id}`), `192.168.2.${id}`],
     names: [{ node: peer, addresses: [`192.168.2.${peerId}`] }],
@@ -132,6 +133,17 @@ const of = <Item>(items: readonly Item[] | null, index = 0): Item => {
 };
 const withWatchdog = `${DOCUMENT}watchdog: { device: /dev/watchdog, timeout: 10s }\n`;
 
+/** Adds a DRBD volume. `policy` differs from the safe one on beta only. */
+const withDrbd =
+  (policy: Partial<HostFacts['drbdPolicies'][number]>) =>
+  (cluster: Cluster): void => {
+    const safe = { name: 'r0', fencing: 'resource-and-stonith', handler: '/run/nyx/programs/drbd-fence-peer' };
+    cluster.document +=
+      'resources:\n  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
+    cluster.alpha.drbdPolicies = [safe, { ...safe, name: 'foreign', handler: null }];
+    cluster.beta.drbdPolicies = [{ ...safe, ...policy }];
+  };
+
 /** Replaces the fence devices with a witness and watchdogs. `facts` differ from healthy ones on beta only. */
 const withWitness =
   (facts: Partial<Changeable<NonNullable<HostFacts['witness']>>>) =>
@@ -192,6 +204,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'drbd-calls-pacemaker': ({ beta }) => {
     beta.drbdHandlers = [{ path: '/etc/drbd.d/data.res', handler: 'crm-fence-peer.9.sh' }];
   },
+  'drbd-can-lose-writes': withDrbd({ fencing: 'resource-only' }),
   'drbd-host-renamed': ({ beta }) => {
     beta.drbdMisnamed = [{ path: '/etc/drbd.d/data.res', name: 'debian' }];
   },
@@ -494,4 +507,10 @@ it('does not call the other node offline while this one cannot use any link', ()
     for (const link of cluster.alpha.ring?.links ?? []) Object.assign(link, { isUp: false, localProblem: 'in use' });
   });
   expect(judge(cutOff).findings.map(({ kind }) => kind)).toEqual(['port-unusable', 'port-unusable']);
+});
+
+test.each([null, '/bin/own'])('warns of a DRBD volume whose fence-peer handler is %s', (handler) => {
+  expect(judge(examined(withDrbd({ handler }))).findings).toMatchObject([
+    { kind: 'drbd-can-lose-writes', nodes: ['beta'] },
+  ]);
 });

@@ -110,6 +110,8 @@ function replicaFacts({ replicas }: StatusView, columns: number, styles: Styles)
     const kinds = [...Map.groupBy(all, replicaPhrase)].map(
       ([phrase, of]) => `${phrase} ${listedInFull(of.map(nodeAndShare))}`,
     );
+    const peerDisk = all.length === 1 && all[0]?.peerDisk;
+    if (peerDisk) kinds.push(`${printable(peerDisk)} on its peer`);
     const isWhole = all.every((copy) => replicaPhrase(copy) === UP_TO_DATE);
     return fact('Data', `${resource}: ${kinds.join('; ')}`, columns, styles, isWhole ? undefined : styles.warn);
   });
@@ -119,9 +121,11 @@ type Copy = StatusView['replicas'][number];
 const UP_TO_DATE = 'up to date on';
 
 /** Describes a replica's state as a phrase that is followed by node names. */
-function replicaPhrase({ disk, connection, donePercent }: Copy): string {
-  if (connection === 'StandAlone') return 'diverged (StandAlone) on';
+function replicaPhrase({ disk, connection, donePercent, outdated }: Copy): string {
+  if (connection === 'StandAlone')
+    return outdated ? 'Outdated and diverged (StandAlone) on' : 'diverged (StandAlone) on';
   if (donePercent !== null) return disk === 'UpToDate' ? UP_TO_DATE : 'syncing to';
+  if (outdated && (disk === 'UpToDate' || disk === 'Consistent')) return 'Outdated on';
   if (disk !== 'UpToDate') return `${printable(disk)} on`;
   return connection === 'Connected' ? UP_TO_DATE : 'up to date but not connected on';
 }

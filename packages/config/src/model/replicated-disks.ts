@@ -32,3 +32,15 @@ export const replicatedDisks = (configuration: ClusterConfiguration): readonly R
     const name = parameters.drbd_resource;
     return agent === DRBD_AGENT && typeof name === 'string' ? [{ resource: clone?.id ?? id, primitive: id, name }] : [];
   });
+
+/**
+ * Returns the fencing policy of each DRBD resource, and the program of its `fence-peer` handler without the arguments, which
+ * may contain a secret. `dump` is the output of `drbdadm dump`, in which only the top-level sections are not indented.
+ */
+export function drbdPoliciesIn(dump: string): { name: string; fencing: string; handler: string | null }[] {
+  const common = /^common \{.*?^\}/ms.exec(dump)?.[0] ?? '';
+  return [...dump.matchAll(/^resource "?([^\s"]+)"? \{.*?^\}/gms)].map(([own, name = '']) => {
+    const option = (key: string) => new RegExp(`^\\s+${key}\\s+"?([^\\s";]+)`, 'm').exec(own + common)?.[1];
+    return { name, fencing: option('fencing') ?? 'dont-care', handler: option('fence-peer') ?? null };
+  });
+}

@@ -12,11 +12,16 @@ export function FailCountBadge({ count }: { readonly count: number }) {
 }
 
 /** Uses DRBD's own state names in every language, so that they match the output of `drbdadm`. */
-function Replica({ replica: { disk, connection, donePercent, frozen } }: { readonly replica: ReplicaStatus }) {
+function Replica({
+  replica: { disk, connection, donePercent, frozen, outdated },
+}: {
+  readonly replica: ReplicaStatus;
+}) {
   const t = texts().resource;
+  const state = outdated && (disk === 'UpToDate' || disk === 'Consistent') ? 'Outdated' : disk;
   return (
     <span class="replica">
-      {[disk, connection, ...(frozen ? [t.suspended] : [])].join(' · ')}
+      {[state, connection, ...(frozen ? [t.suspended] : [])].join(' · ')}
       {donePercent === null ? null : (
         <span>
           <progress max={100} value={donePercent} aria-label={t.synchronized} /> {Math.floor(donePercent)} %

@@ -289,6 +289,7 @@ class Manager implements RunningManager {
     this.users.take(this.#core.state.committed);
     for (const reply of effects.replies) this.#commands.take(reply);
     this.#programs.take(effects.attributesWritten);
+    this.#promotionClaims.noteFencedNodes();
     if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
     for (const bug of effects.bugs) this.#options.log.log('error', 'found a bug in Nyx; please report it', { bug });
@@ -307,7 +308,6 @@ class Manager implements RunningManager {
   #publish(entry: JournalEntry): void {
     const { seq, kind, node, resource, cause } = entry;
     this.#options.log.log('info', entry.message, { event: seq, kind, about: node, resource, cause });
-    this.#promotionClaims.take(entry);
     for (const listener of this.#eventListeners)
       isolated(this.#core.state, 'publishing an event', () => listener(entry));
   }

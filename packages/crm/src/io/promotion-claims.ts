@@ -2,32 +2,29 @@
  * Maintains this node's promotion claims. A claim records that only this node has up-to-date DRBD data, so that no
  * other node is promoted (decision 0050).
  *
- * When a primary loses its peer, DRBD freezes I/O and calls `drbd-fence-peer`, which makes the claim. DRBD never
- * retries that handler, so a periodic review makes the claim and resumes I/O if the handler failed. The review also
- * releases a claim once the peer has resynchronized. Only the claiming node releases a claim, so a stale release cannot
- * cancel a newer claim.
+ * When a primary loses its peer, DRBD calls `drbd-fence-peer`, which makes the claim. A periodic review performs what
+ * `member/claim-review.ts` decides in every other case.
  */
 
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
-import type { ClusterCommand, JournalEntry } from '@nyx/contract';
-import type { Log } from '@nyx/foundation';
+import type { ClusterCommand } from '@nyx/contract';
+import { type Log, within } from '@nyx/foundation';
 import type { ManagerCore } from '../manager-core.ts';
+import { reviewClaim } from '../member/claim-review.ts';
 import { volumesOfDeadPeer } from '../member/fencing/fenced-replicas.ts';
 import type { ReplicationPort } from '../ports.ts';
-import { hasLostDisk } from '../replicated/apply/nodes/observations.ts';
 import type { ReplicatedCopy } from '../replicated/messages/agent-messages.ts';
 
 export interface PromotionClaimsParts {
   readonly self: string;
   readonly core: Pick<ManagerCore, 'configuration' | 'state'>;
-  readonly replication: Omit<ReplicationPort, 'watch'>;
+  readonly replication: Omit<ReplicationPort, 'watch' | 'volumes'>;
   readonly submit: (command: ClusterCommand) => Promise<unknown>;
   readonly log: Log;
 }
 
 const REVIEW_EVERY_MS = 1000;
-
-const isUpToDate = (disk: string): boolean => disk === 'UpToDate';
+const THAW_LIMIT_MS = 15_000;
 
 export class PromotionClaims {
   readonly #parts: PromotionClaimsParts;
@@ -42,6 +39,12 @@ export class PromotionClaims {
   /** The periodic review of the DRBD promotion claims that is in progress, if any. */
   #review: Promise<void> | null = null;
   #handlers = 0;
+  #unfenced: readonly string[] = [];
+  /**
+   * The DRBD resources for which a request to resume I/O has not ended. Their claims stay, because a request that hangs
+   * in the kernel could otherwise end a later freeze that no claim covers.
+   */
+  readonly #thawing = new Set<string>();
   /**
    * The last error from reviewing each DRBD resource's promotion claim, so that a repeated error is logged only once.
    */
@@ -52,6 +55,8 @@ export class PromotionClaims {
     this.#stopListening = parts.replication.onChange((copies) => {
       this.#copies = copies;
       this.#timer ??= setInterval(() => this.#beginReview(), REVIEW_EVERY_MS).unref();
+      // A frozen volume is first left to its handler.
+      if (!copies.some(({ frozen }) => frozen)) this.#beginReview();
     });
   }
 
@@ -70,12 +75,15 @@ export class PromotionClaims {
     }
   }
 
-  /** Acts on a new cluster event, so that a claim waits neither for DRBD's timeouts nor for the periodic review. */
-  take({ kind, node }: Pick<JournalEntry, 'kind' | 'node'>): void {
+  /** Resets the connections to the nodes that were fenced since the last call, so that no claim waits for DRBD's timeouts. */
+  noteFencedNodes(): void {
     const { self, core, replication, log } = this.#parts;
-    if (kind === 'data') this.#beginReview();
-    if (kind !== 'fencing-succeeded' || node === null || core.configuration === null) return;
-    for (const volume of volumesOfDeadPeer(core.state, core.configuration, self, node)) {
+    const { state, configuration } = core;
+    const before = this.#unfenced;
+    this.#unfenced = state.nodes.flatMap(({ name, condition }) => (condition === 'fenced' ? [] : name));
+    if (configuration === null) return;
+    const fenced = before.filter((name) => !this.#unfenced.includes(name));
+    for (const volume of fenced.flatMap((node) => volumesOfDeadPeer(state, configuration, self, node))) {
       replication.resetConnection(volume).catch((error: unknown) => {
         log.log('warn', 'could not reset the DRBD connection to a fenced node', { volume, reason: String(error) });
       });
@@ -102,34 +110,29 @@ export class PromotionClaims {
     });
   }
 
-  async #reviewDisk({ name, resource }: ReplicatedDisk): Promise<void> {
+  async #reviewDisk(disk: ReplicatedDisk): Promise<void> {
     const { self, core, replication, submit } = this.#parts;
-    const copy = this.#copies.find((each) => each.name === name);
-    const isClaimed = core.state.committed.overrides.some(
-      (hold) => hold.kind === 'promotion' && hold.resource === resource && hold.node === self,
-    );
-    const isStuck = copy?.frozen === true && this.#frozenBefore.includes(name);
-    // Check for a lost disk here, because DRBD calls no fence-peer handler if the peer loses its disk but stays
-    // connected.
-    const isDiskLost = core.state.nodes
-      .flatMap(({ replicas }) => replicas)
-      .some((each) => each.name === name && hasLostDisk(each));
-    if (!isStuck && !(copy?.connection === 'Connected' && (isClaimed || isDiskLost))) return;
+    const wasFrozen = this.#frozenBefore.includes(disk.name);
+    const stepFor = (copies: readonly ReplicatedCopy[]) => {
+      const { state, configuration } = core;
+      const copy = copies.find(({ name }) => name === disk.name);
+      return configuration && reviewClaim({ state, configuration }, self, { disk, copy, wasFrozen });
+    };
+    if (this.#thawing.has(disk.name) || !stepFor(this.#copies)) return;
     // Query DRBD for its current state, because the last event that it reported may predate the promotion claim.
-    const volumes = (await replication.volumes()).filter((volume) => volume.resource === name);
-    const peers = volumes.flatMap(({ copies }) =>
-      copies.length === 0 ? ['DUnknown'] : copies.map(({ disk }) => disk),
-    );
-    if (peers.length === 0) return;
-    if (peers.every(isUpToDate)) {
-      if (isClaimed) await submit({ type: 'release-promotion', resource });
-    } else if (
-      volumes.every(({ disk }) => isUpToDate(disk)) &&
-      (isStuck || (!isClaimed && peers.includes('Diskless')))
-    ) {
-      await submit({ type: 'claim-promotion', resource, node: self });
-      if (isStuck) await replication.thaw(name);
-    }
+    const step = stepFor(await replication.copies());
+    if (!step) return;
+    await submit(step.command);
+    if (step.thaws) await this.#thaw(disk.name);
+  }
+
+  /** The deadline frees the handlers and the other volumes, which wait for the review. */
+  async #thaw(name: string): Promise<void> {
+    this.#thawing.add(name);
+    const thawed = this.#parts.replication.thaw(name).finally(() => this.#thawing.delete(name));
+    await within(thawed, THAW_LIMIT_MS);
+    if (this.#thawing.has(name)) throw new Error(`drbdsetup resume-io hangs for ${name}`);
+    await thawed;
   }
 
   #noteFailure({ resource }: ReplicatedDisk, reason: string): void {

@@ -3,7 +3,7 @@
  * need no process for that, and then leave a working service half stopped until the node is fenced.
  */
 
-import { namesInState, primitiveOf, replicatedDisks, withoutNumber } from '@nyx/config';
+import { namesInState, primitiveOf } from '@nyx/config';
 import type { ClusterCommand } from '@nyx/contract';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { isLeaving } from '../replicated/machines/node-machine.ts';
@@ -11,8 +11,8 @@ import type { Partition } from '../replicated/rules/authority.ts';
 import { type ClusterState, type ConfiguredState, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { isFit, isUnfit, isUnlaunchable, unfitReason } from '../replicated/state/fitness.ts';
 import { type Instance, instancesOf, instancesOn, type OperationInFlight } from '../replicated/state/instance.ts';
-import { dependentNames, mayBePromotedAt, mayRun } from '../replicated/state/instance-queries.ts';
-import { claimantOf, unmanagedBy } from '../replicated/state/overrides.ts';
+import { dependentNames, mayRun } from '../replicated/state/instance-queries.ts';
+import { unmanagedBy } from '../replicated/state/overrides.ts';
 import { phrase, renderPhrase } from '../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../reporting/refusals.ts';
 import { hasServingRole } from '../scheduling/avoided-nodes.ts';
@@ -28,27 +28,13 @@ export function unfitRefusal(cluster: ConfiguredState, command: ClusterCommand, 
   if (unfitTarget) return unfitTarget;
   const stuck = ended.find((instance) => isUnlaunchable(state, instance));
   const node = stuck && findNode(state, stuck.node);
-  if (!stuck || !node)
-    return 'stopServices' in command && !command.stopServices ? replicaRefusal(cluster, ended) : null;
+  if (!stuck || !node) return null;
   const { resource, launchFailure } = stuck;
   const reason =
     unfitReason(node) ??
     phrase('cannot-launch-agent', { node: node.name, resource, error: launchFailure?.reason ?? '' });
   const hasSuccessor = state.nodes.some((other) => other !== node && isFit(other));
   return refusalFor('stop-unlaunchable', { node: node.name, resource, reason: renderPhrase(reason), hasSuccessor });
-}
-
-/** Refuses to stop a replica whose promoted peer is unfit: the peer's writes would wait for a claim that it cannot make. */
-function replicaRefusal({ state, configuration }: ConfiguredState, ended: readonly Instance[]): Refusal | null {
-  for (const { resource, primitive } of replicatedDisks(configuration)) {
-    const writer = state.nodes.find((each) => isUnfit(each) && mayBePromotedAt(state, primitive, each.name));
-    const reason = writer && unfitReason(writer);
-    if (!reason || claimantOf(state, resource) !== null) continue;
-    const stopped = ended.filter((each) => withoutNumber(each.resource) === primitive);
-    if (stopped.length > 0 && stopped.every(({ node }) => node !== writer.name))
-      return refusalFor('writer-unfit', { node: writer.name, resource, reason: renderPhrase(reason) });
-  }
-  return null;
 }
 
 /** Refuses a move to the node if it is unfit. */

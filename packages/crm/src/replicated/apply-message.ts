@@ -82,6 +82,7 @@ import {
 } from './reporting/record.ts';
 import { findNode } from './state/cluster-state.ts';
 import { operationsInFlight } from './state/instance-queries.ts';
+import { followStandings } from './state/volume-standing.ts';
 
 /**
  * Applies the next message of the agreed order to `context.state`, and appends the work that it causes to
@@ -95,6 +96,7 @@ export function applyMessage(context: ApplyContext, body: OrderedBody): void {
   // A node that a live migration may have reached is probed once the source can no longer be sending.
   probeAfterSenders(context, senders);
   followRemoval(context);
+  if (context.configuration) followStandings({ state: context.state, configuration: context.configuration });
   followRestarts(context);
   recordDueAlerts(context);
 }

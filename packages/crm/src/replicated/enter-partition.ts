@@ -31,6 +31,7 @@ import { isMembershipDurable } from './rules/durability.ts';
 import { expireOwnership } from './rules/ownership.ts';
 import { mergeNotifications } from './rules/post-notifications.ts';
 import { type ClusterState, findNode, isNodeFabricFenced, unsettle } from './state/cluster-state.ts';
+import { doubtStandings } from './state/volume-standing.ts';
 
 export interface PartitionEntry {
   readonly agreement: Agreed;
@@ -221,6 +222,7 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
   for (const proposal of state.proposals) proposal.durableOn.length = 0;
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
+    for (const node of state.nodes) doubtStandings(node);
     // The peer may have replaced the witness's record since this node wrote it.
     if (state.arbitration) {
       state.arbitration.recorded = [];

@@ -200,11 +200,6 @@ const REFUSALS = {
     message: t`no service can move to ${node}: ${reason}`,
     remedy: t`Repair ${node}, and repeat the command.`,
   }),
-  'writer-unfit': ({ node, resource, reason }: With<'node' | 'resource' | 'reason'>) => ({
-    code: 'NYX_CLUSTER_NODE_UNFIT',
-    message: t`stopping a replica of ${resource} could freeze the writes on ${node}: ${reason}`,
-    remedy: t`Repair ${node}, and repeat the command. If nyxctl status says that another node takes over, you can instead run: nyxctl node fence ${node}`,
-  }),
   'stop-unlaunchable': ({
     node,
     resource,

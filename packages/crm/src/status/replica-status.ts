@@ -4,17 +4,20 @@ import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ReplicaStatus, Warning } from '@nyx/contract';
 import type { DetailedWarning } from '@nyx/contract/problems';
 import { listedInFull, t } from '@nyx/foundation';
-import { hasLostDisk } from '../replicated/apply/nodes/observations.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import { claimantOf } from '../replicated/state/overrides.ts';
+import { hasLostDisk, isInSync, unclaimedLeaderOver } from '../replicated/state/volume-standing.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 
-const replicasOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): ReplicaStatus[] =>
-  state.nodes
-    .filter(isOnline)
-    .flatMap(({ name: node, replicas }) =>
-      replicas.filter((copy) => copy.name === name).map(({ name: _, ...copy }) => ({ resource, node, ...copy })),
-    );
+const replicasOf = ({ state }: StatusInput, disk: ReplicatedDisk): ReplicaStatus[] =>
+  state.nodes.filter(isOnline).flatMap(({ name: node, replicas }) => {
+    const copy = replicas.find(({ name }) => name === disk.name);
+    if (!copy) return [];
+    const { name: _name, primary: _primary, ...shown } = copy;
+    const leader = claimantOf(state, disk.resource) ?? unclaimedLeaderOver(state, disk, node) ?? node;
+    return { resource: disk.resource, node, ...shown, ...(leader !== node && !isInSync(copy) && { outdated: true }) };
+  });
 
 const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>
   configuration === null ? [] : replicatedDisks(configuration);
@@ -51,7 +54,7 @@ function lostDiskWarnings(
   const lost = warning(
     'NYX_CLUSTER_DATA_DISK_LOST',
     t`${node} has lost the backing disk of ${resource} and has no local copy of the data`,
-    copies.some(({ disk }) => disk === 'UpToDate')
+    copies.some(({ disk, outdated }) => disk === 'UpToDate' && !outdated)
       ? t`If the disk works again, run on ${node}: drbdadm attach ${name}. If you have replaced it, first run there: drbdadm create-md ${name}`
       : t`Do not erase the disk, because no other replica is up to date. Repair it, then run on ${node}: drbdadm attach ${name}`,
   );

@@ -224,6 +224,7 @@ export class ManagerBed {
         resetConnection: async () => {},
         watch: () => {},
         onChange: () => () => {},
+        copies: async () => [],
         volumes: async () => [],
         thaw: async () => {},
       },

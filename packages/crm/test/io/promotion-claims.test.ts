@@ -13,8 +13,17 @@ import { document, settledState } from '../core/two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
 const FABRIC = '  scsi: { agent: fence_scsi, targets: [alpha, beta], unfence: true }\n';
-const WHOLE = { name: 'r0', disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 };
-const FROZEN = { ...WHOLE, connection: 'Connecting', frozen: true };
+const WHOLE = {
+  name: 'r0',
+  disk: 'UpToDate',
+  peerDisk: 'UpToDate',
+  connection: 'Connected',
+  donePercent: null,
+  differingKib: 0,
+};
+const PARTED = { ...WHOLE, peerDisk: 'DUnknown', connection: 'Connecting' };
+const ALONE = { ...PARTED, primary: true };
+const FROZEN = { ...ALONE, frozen: true };
 
 /** Sets up node alpha. DRBD's last event reported `copy`, and a fresh query reports the peer's disk as `peerDisk`. */
 function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: string | null = null) {
@@ -26,14 +35,14 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
       node === null ? [] : [{ kind: 'promotion', resource: 'data', node, by: node, reason: '', at: '' }];
   };
   claim(claimant);
-  for (const each of state.nodes)
-    if (each.name === 'beta') each.replicas = [{ ...WHOLE, disk: peerDisk ?? 'UpToDate' }];
-  const node = { done: [] as string[], mayDecide: true, answer: Promise.resolve() };
+  for (const each of state.nodes) if (each.name === 'beta') each.replicas = [WHOLE];
+  const node = { done: [] as string[], mayDecide: true, answer: Promise.resolve(), thawed: Promise.resolve() };
   const submit = async (command: ClusterCommand): Promise<void> => {
     if (!node.mayDecide) throw new Error('beta is not fenced');
     claim(command.type === 'claim-promotion' ? command.node : null);
     node.done.push(command.type);
   };
+  let fresh = peerDisk === null ? [] : [{ ...copy, peerDisk }];
   let tell = (_: readonly ReplicatedCopy[]): void => {};
   const latest = new PromotionClaims({
     self: 'alpha',
@@ -45,21 +54,26 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
         tell = listener;
         return () => {};
       },
-      volumes: async () => {
+      copies: async () => {
         await node.answer;
-        const own = { resource: 'r0', volume: '0', role: 'Primary', disk: copy.disk, quorate: null, counters: {} };
-        return peerDisk === null ? [] : [{ ...own, copies: [{ nodeId: '', role: '', disk: peerDisk, counters: {} }] }];
+        return fresh;
       },
       resetConnection: async (name) => void node.done.push(`reset ${name}`),
       thaw: async () => {
         node.done.push('thaw');
+        await node.thawed;
         tell([{ ...copy, frozen: false }]);
       },
     },
   });
-  tell([copy]);
+  // A test first finishes its setup.
+  void Promise.resolve().then(() => tell([copy]));
   const handler = () => latest.forHandler(() => submit({ type: 'claim-promotion', resource: 'data', node: 'alpha' }));
-  return Object.assign(node, { handler, state, claims: latest });
+  const resynchronize = (): void => {
+    fresh = [WHOLE];
+    tell(fresh);
+  };
+  return Object.assign(node, { handler, resynchronize, state, claims: latest });
 }
 
 const minutePasses = () => vi.advanceTimersByTimeAsync(60_000);
@@ -84,7 +98,7 @@ test('releases the claim once the peer is up to date', async () => {
 });
 
 test('claims a volume whose peer lost its disk, although DRBD calls no handler', async () => {
-  const node = nodeWith(WHOLE, 'Diskless');
+  const node = nodeWith({ ...WHOLE, peerDisk: 'Diskless' }, 'Diskless');
   await minutePasses();
   expect(node.done).toEqual(['claim-promotion']);
 });
@@ -93,6 +107,7 @@ test.each([
   ["the peer was lost after DRBD's last event", WHOLE, 'DUnknown', 'alpha'],
   ['the peer has no disk', WHOLE, 'Diskless', 'alpha'],
   ['the frozen volume is itself inconsistent', { ...FROZEN, disk: 'Inconsistent' }, 'DUnknown', null],
+  ['a secondary loses its peer', PARTED, 'DUnknown', null],
   ['DRBD does not answer', WHOLE, null, 'alpha'],
   ['another node holds the claim', WHOLE, 'UpToDate', 'beta'],
   ['the peer of a frozen volume is back', FROZEN, 'UpToDate', null],
@@ -126,15 +141,53 @@ test.each([
   ['the volume is in maintenance mode', fencedBy('power-beta'), [MAINTENANCE], []],
 ])('resets only a managed connection to a dead peer: %s', (_, peer, overrides, expected) => {
   const { state, claims, done } = nodeWith(WHOLE, 'UpToDate');
+  claims.noteFencedNodes();
   Object.assign(state.nodes.find(({ name }) => name === 'beta') ?? {}, peer);
   state.committed.overrides = overrides;
-  claims.take({ kind: 'fencing-succeeded', node: 'beta' });
+  claims.noteFencedNodes();
+  claims.noteFencedNodes();
   expect(done).toEqual(expected);
 });
 
-test('claims a volume as soon as the loss of the other disk is logged', async () => {
-  const node = nodeWith(WHOLE, 'Diskless');
-  node.claims.take({ kind: 'data', node: 'beta' });
+test('claims a volume as soon as DRBD reports the loss of the other disk', async () => {
+  const node = nodeWith({ ...WHOLE, peerDisk: 'Diskless' }, 'Diskless');
   await vi.advanceTimersByTimeAsync(0);
   expect(node.done).toEqual(['claim-promotion']);
+});
+
+test.each(['DUnknown', 'Outdated', 'Inconsistent'])(
+  'a primary whose peer is %s claims without a handler',
+  async (peerDisk) => {
+    const node = nodeWith({ ...ALONE, peerDisk }, peerDisk);
+    await minutePasses();
+    expect(node.done).toEqual(['claim-promotion']);
+  },
+);
+
+test.each([ALONE, FROZEN])('neither claims nor resumes an unmanaged volume', async (copy) => {
+  const node = nodeWith(copy, 'DUnknown');
+  node.state.committed.overrides = [MAINTENANCE];
+  await minutePasses();
+  expect(node.done).toEqual([]);
+});
+
+test('a secondary claims for a peer that has written alone', async () => {
+  const { state } = nodeWith(PARTED, 'DUnknown');
+  for (const each of state.nodes) if (each.name === 'beta') each.standings = [{ name: 'r0', standing: 'ahead' }];
+  await minutePasses();
+  expect(state.committed.overrides).toMatchObject([{ kind: 'promotion', node: 'beta' }]);
+});
+
+test('a hung request to resume I/O blocks no handler, and keeps the claim until it has ended', async () => {
+  const node = nodeWith(FROZEN, 'DUnknown');
+  const thawed = Promise.withResolvers<void>();
+  node.thawed = thawed.promise;
+  await minutePasses();
+  void node.handler();
+  node.resynchronize();
+  await minutePasses();
+  expect(node.done).toEqual(['claim-promotion', 'thaw', 'claim-promotion']);
+  thawed.reject(new Error('killed'));
+  await minutePasses();
+  expect(node.done.at(-1)).toBe('release-promotion');
 });

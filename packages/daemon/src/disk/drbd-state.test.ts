@@ -11,7 +11,15 @@ exists device name:r0 volume:0 minor:0 backing_dev:/dev/sdb disk:UpToDate client
 exists peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:Established peer-disk:UpToDate resync-suspended:no received:0 sent:8 out-of-sync:0`),
   );
   expect(copies).toEqual([
-    { name: 'r0', disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 },
+    {
+      name: 'r0',
+      disk: 'UpToDate',
+      peerDisk: 'UpToDate',
+      primary: true,
+      connection: 'Connected',
+      donePercent: null,
+      differingKib: 0,
+    },
   ]);
 });
 
@@ -23,7 +31,14 @@ test('parses a resyncing resource with DRBD 8.4 event numbers', () => {
 15 exists peer-device name:r0 volume:0 replication:SyncTarget peer-disk:UpToDate done:43.71 out-of-sync:55300`),
   );
   expect(copies).toEqual([
-    { name: 'r0', disk: 'Inconsistent', connection: 'Connected', donePercent: 43, differingKib: 55_300 },
+    {
+      name: 'r0',
+      disk: 'Inconsistent',
+      peerDisk: 'UpToDate',
+      connection: 'Connected',
+      donePercent: 43,
+      differingKib: 55_300,
+    },
   ]);
 });
 
@@ -78,4 +93,16 @@ exists connection name:r0 connection:Connecting role:Unknown
 exists device name:r0 volume:0 minor:0 disk:UpToDate`),
   );
   expect(copy?.frozen).toBe(frozen);
+});
+
+test.each([
+  [['b peer-disk:UpToDate', 'b peer-disk:Inconsistent'], 'Inconsistent'],
+  [['b peer-disk:Outdated', 'c peer-disk:UpToDate'], 'UpToDate'],
+  [['b peer-disk:Outdated', 'c peer-disk:DUnknown'], undefined],
+  [['b peer-disk:Diskless peer-client:yes'], undefined],
+])('reports the worst volume of the best peer that should have a disk: %s', (peers, peerDisk) => {
+  const own = ['resource name:r0', 'connection name:r0', 'device name:r0'];
+  const lines = [...own, ...peers.map((peer) => `peer-device name:r0 conn-name:${peer}`)];
+  const copies = parseDrbdState(lines.map((line) => `exists ${line}`).join('\n'));
+  expect(copies.map((copy) => copy.peerDisk)).toEqual([peerDisk]);
 });

@@ -38,6 +38,22 @@ const numberOf = (words: Words, key: string): number[] => {
   return Number.isFinite(value) ? [value] : [];
 };
 
+/** Returns the disk state of the best peer. A peer is as good as its worst volume. */
+function bestPeerDisk(peerDevices: readonly Words[]): string {
+  const peers = Map.groupBy(
+    peerDevices.filter((each) => each.get('peer-client') !== 'yes'),
+    (each) => each.get('conn-name'),
+  );
+  const disks = [...peers.values()].map((volumes) =>
+    worst(
+      DISKS,
+      volumes.map((each) => each.get('peer-disk') ?? 'DUnknown'),
+      'UpToDate',
+    ),
+  );
+  return [...DISKS, 'UpToDate'].findLast((state) => disks.includes(state)) ?? 'DUnknown';
+}
+
 /**
  * Returns the state of each DRBD resource on this host. Skips unparsable lines, resources that are still being
  * configured (no disk or no peer yet), and resources for which this host is an intentionally diskless client.
@@ -56,9 +72,12 @@ export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
       const peerDevices = of('peer-device', name);
       const done = peerDevices.flatMap((each) => numberOf(each, 'done'));
       const missing = peerDevices.flatMap((each) => numberOf(each, 'out-of-sync'));
+      const peerDisk = bestPeerDisk(peerDevices);
       return {
         name,
         disk: worst(DISKS, states(of('device', name), 'disk'), 'UpToDate'),
+        ...(peerDisk === 'DUnknown' ? {} : { peerDisk }),
+        ...(states(of('resource', name), 'role').includes('Primary') ? { primary: true } : {}),
         connection: worst(CONNECTIONS, states(of('connection', name), 'connection'), 'Connected'),
         donePercent: done.length === 0 ? null : Math.floor(Math.min(...done)),
         differingKib: Math.max(0, ...missing),

@@ -128,6 +128,10 @@ export class DrbdWatch implements ReplicationPort {
     }
   }
 
+  async copies(): Promise<readonly ReplicatedCopy[]> {
+    return parseDrbdState((await this.#ask()) ?? '').filter(({ name }) => this.#names.includes(name));
+  }
+
   async volumes(): Promise<readonly ReplicatedVolume[]> {
     const answer = this.#names.length === 0 ? null : await this.#ask();
     return answer === null ? [] : parseDrbdVolumes(answer, this.#names);

@@ -117,6 +117,10 @@ export const HostFacts = Type.Object({
   disk: Nullable(Type.Object({ path: Type.String(), freeBytes: Type.Number() })),
   /** Pacemaker's handlers in DRBD's configuration files. */
   drbdHandlers: Type.Array(Type.Object({ path: Type.String(), handler: Type.String() })),
+  /** The fencing policy of each DRBD resource, and the program of its `fence-peer` handler. */
+  drbdPolicies: Type.Array(
+    Type.Object({ name: Type.String(), fencing: Type.String(), handler: Nullable(Type.String()) }),
+  ),
   /** DRBD's `on` sections that have an address of this host and another name. */
   drbdMisnamed: Type.Array(Type.Object({ path: Type.String(), name: Type.String() })),
   /** Absent unless a witness is configured. */

@@ -10,12 +10,15 @@ import {
   drbdHandlerRemedy,
   floatingAddresses,
   LIMITS,
+  PACEMAKER_DRBD_HANDLERS,
   powerLevels,
+  replicatedDisks,
   serviceLayout,
   writeSecret,
 } from '@nyx/config';
 import { describeDuration, joinSentences, listed, listedInFull, t } from '@nyx/foundation';
 import { isFalselyOff, isSlow, usualFix } from './device-report.ts';
+import type { HostFacts } from './facts.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
 import { fromStatus } from './finding-kind.ts';
 
@@ -129,6 +132,34 @@ const drbdCallsPacemaker: FindingKind = {
         message: t`${path} on ${node} uses the Pacemaker handler ${handler}: when replication breaks, DRBD can freeze or an outdated replica can be promoted`,
         remedy: drbdHandlerRemedy(),
       })),
+    ),
+};
+
+/** Returns what a DRBD resource risks with these settings, or `null`. Pacemaker's handlers have their own finding. */
+function drbdRisk(node: string, { name, fencing, handler }: HostFacts['drbdPolicies'][number]): string | null {
+  if (fencing !== 'resource-and-stonith')
+    return t`the DRBD resource ${name} on ${node} has the fencing policy ${fencing}, so it keeps writing when it loses its peer: if ${node} then fails or is fenced before the other nodes know of that, those writes are lost`;
+  if (handler === null)
+    return t`the DRBD resource ${name} on ${node} has no fence-peer handler: DRBD can refuse the promotion in a failover, or promote before Nyx has recorded which node has the up-to-date data`;
+  if (['drbd-fence-peer', ...PACEMAKER_DRBD_HANDLERS].some((each) => handler.endsWith(each))) return null;
+  return t`the DRBD resource ${name} on ${node} has the fence-peer handler ${handler}: unless that program calls the handler of Nyx, writes can resume too early, and a failover can lose them`;
+}
+
+const drbdCanLoseWrites: FindingKind = {
+  severity: 'warning',
+  look: ({ configuration, hosts }) =>
+    hosts.flatMap(({ node, facts }) =>
+      facts.drbdPolicies.flatMap((policy) => {
+        const { name } = policy;
+        const isConfigured = configuration && replicatedDisks(configuration).some((disk) => disk.name === name);
+        const message = isConfigured && drbdRisk(node, policy);
+        if (!message) return [];
+        return {
+          nodes: [node],
+          message,
+          remedy: t`Once Nyx manages the volume and can fence each node, set fencing to resource-and-stonith and fence-peer to "/run/nyx/programs/drbd-fence-peer ${name}" on every node, and run drbdadm adjust ${name}.`,
+        };
+      }),
     ),
 };
 
@@ -325,6 +356,7 @@ export const FAILOVER_READINESS = {
   'drbd-calls-pacemaker': drbdCallsPacemaker,
   'secret-differs': secretDiffers,
   'key-rotation-due': fromStatus('NYX_CLUSTER_KEY_ROTATION_DUE'),
+  'drbd-can-lose-writes': drbdCanLoseWrites,
   'watchdog-unusable': watchdogUnusable,
   'node-unfit': fromStatus('NYX_CLUSTER_NODE_UNFIT'),
   'disk-nearly-full': diskNearlyFull,

@@ -12,9 +12,11 @@ import {
   type ClusterConfiguration,
   type DeviceUse,
   deviceDefects,
+  drbdPoliciesIn,
   floatingAddresses,
   type HostIdentity,
   nodeOfHost,
+  replicatedDisks,
   secretsNamed,
   useOf,
 } from '@nyx/config';
@@ -32,6 +34,7 @@ import {
   addressesNamed,
   inputChains,
   type OwnAddressInterface,
+  printed,
   wayTo,
   withNeighbours,
 } from './host-networks.ts';
@@ -92,6 +95,14 @@ export async function collectHostFacts(
   const node = self?.name ?? look.host.hostName;
   const addresses = [...(own?.keys() ?? [])];
   const misnamed = part(t`DRBD's host names`, misnamedSectionsIn('/etc', look.host.hostName, addresses), []);
+  const policies =
+    configuration && replicatedDisks(configuration).length > 0
+      ? part(
+          t`the host's DRBD configuration`,
+          printed('drbdadm', 'dump').then((dump) => drbdPoliciesIn(dump ?? '')),
+          [],
+        )
+      : [];
   const cyclic = cyclicUnits();
   const testingWitness = lacksSecrets
     ? null
@@ -133,6 +144,7 @@ export async function collectHostFacts(
     hasWatchdogDevice: existsSync('/dev/watchdog'),
     disk,
     drbdHandlers,
+    drbdPolicies: await policies,
     drbdMisnamed: await misnamed,
     ...(witness && { witness }),
     missed,

@@ -83,17 +83,6 @@ const CAUSES: readonly (readonly [AvailabilityException, Arbiter, (run: Referenc
     },
   ],
   [
-    'data not provably current',
-    'bmc',
-    (run) => {
-      setVolume(run, 'stop');
-      kill(run, 'node-1');
-      run.runFor(5000);
-      setVolume(run, 'start');
-      return () => run.boot();
-    },
-  ],
-  [
     'operator setting',
     'bmc',
     (run) => {

@@ -227,21 +227,14 @@ describe('with DRBD', () => {
     run.runUntil(() => idle.agents?.active.has('web') === true, 'the fit node serves');
   });
 
-  it.each(ALL_SICKNESSES)('the peer of a primary with %s may not stop its replica until the repair', (sickness) => {
+  it.each(ALL_SICKNESSES)('a primary with %s keeps serving when its peer is powered off', (sickness) => {
     const run = new ReferenceCluster('bmc', 'node-1');
-    const answerTo = (command: ClusterCommand) => {
-      const request = run.cluster.ask(run.idle, command);
-      run.runUntil(() => request?.answer != null, 'the command is answered');
-      return request?.answer;
-    };
     SICKNESSES[sickness](run.active);
     run.runFor(50_000);
-    const refusal = { code: UNFIT, message: expect.stringContaining('could freeze the writes') };
-    expect(answerTo({ type: 'standby', nodes: [run.idle.name], stopServices: false })).toMatchObject({ refusal });
-    expect(answerTo({ type: 'leave', stopServices: false })).toMatchObject({ refusal });
-    cure(run.active);
-    run.runFor(50_000);
-    expect(answerTo({ type: 'leave', stopServices: false })).toHaveProperty('acceptance');
+    run.cluster.shutDownHost(run.idle);
+    run.runUntil(() => !run.idle.isPowered, 'the peer is off');
+    run.runFor(20_000);
+    expect(run.availability.isRunning).toBe(true);
   });
 
   it('a promotion that began before its disk was known to hang succeeds after the repair', () => {

@@ -15,7 +15,6 @@ import {
 import { type ClusterModel, inject, type Schedule } from '@nyx/scheduler';
 import { obstacleTo, type TakeoverView } from '../../health/takeover.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
-import type { ReplicatedCopy } from '../../replicated/messages/agent-messages.ts';
 import { isDiscoveryDisabled } from '../../replicated/rules/discovery.ts';
 import { stopsOrDemotes } from '../../replicated/rules/safety.ts';
 import { type ConfiguredState, type NodeRecord, onlineNames } from '../../replicated/state/cluster-state.ts';
@@ -24,6 +23,7 @@ import { type Instance, instancesOf, instancesOn } from '../../replicated/state/
 import { dependentNames, mayBePromotedAt, mayRun } from '../../replicated/state/instance-queries.ts';
 import { claimantOf, effectiveOverrides, unmanagedBy } from '../../replicated/state/overrides.ts';
 import { probeResultOf } from '../../replicated/state/probe-results.ts';
+import { isInSync } from '../../replicated/state/volume-standing.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { assumingRetries } from '../../scheduling/assumed-retries.ts';
 import { avoidingNodes, hasServingRole, instancesOfTops, servedPrimitives } from '../../scheduling/avoided-nodes.ts';
@@ -113,8 +113,6 @@ function replicasOf({ configuration }: ConfiguredState, resource: string, nodes:
   const volumes = replicatedDisks(configuration).flatMap((disk) => (disk.resource === resource ? disk.name : []));
   return nodes.flatMap(({ replicas }) => replicas.filter(({ name }) => volumes.includes(name)));
 }
-
-const isInSync = ({ connection, disk }: ReplicatedCopy): boolean => connection === 'Connected' && disk === 'UpToDate';
 
 /** A recovery needs a stop, a demotion or a probe wherever the service may be. */
 function blockedRecovery(view: ObstructionView, suspect: Suspect, service: ServiceDefinition): Obstruction | null {

@@ -53,6 +53,10 @@ export const ReplicatedCopy = ReadonlyFields({
   name: Text,
   /** The local disk state, such as `UpToDate`, `Inconsistent` (during a resync) or `Diskless`. */
   disk: Text,
+  /** The best disk state among the peers, as this node sees it. Absent if that is unknown. */
+  peerDisk: Type.Optional(Text),
+  /** True if DRBD has the role Primary on this node. */
+  primary: Type.Optional(Flag),
   /** The worst state among the peer connections. `Connected` if all are healthy. */
   connection: Text,
   /** The progress of a resync, or `null` if none is running. */

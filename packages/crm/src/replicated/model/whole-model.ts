@@ -48,6 +48,7 @@ import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '.
 import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts';
 import { nextAttemptMs } from '../state/retries.ts';
 import { ticketModels } from '../state/tickets.ts';
+import { restartedScores } from '../state/volume-standing.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { cloneAttributes } from './clone-model.ts';
 import { constraintModels, isNode } from './constraint-models.ts';
@@ -170,7 +171,10 @@ function nodeModel({ state, configuration }: ConfiguredState, { name, id, isConf
     ),
     // Values written by agents override the configuration, because they are newer.
     attributes: { ...configured?.attributes, ...plannedValues(state.agentAttributes, 'permanent', name) },
-    transientAttributes: plannedValues(state.agentAttributes, 'transient', name),
+    transientAttributes: {
+      ...(node && restartedScores({ state, configuration }, node)),
+      ...plannedValues(state.agentAttributes, 'transient', name),
+    },
     ...accessModel(state, configuration, name),
     utilization: { ...configured?.capacity, ...plannedNumbers(state.agentAttributes, 'capacity', name) },
   };

@@ -10,13 +10,12 @@ import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isOnline } from '../machines/node-machine.ts';
 import { type ClusterState, findNode, onlineNames } from '../state/cluster-state.ts';
 import type { InstanceKey } from '../state/instance.ts';
-import { isPromoted, stateOf } from '../state/instance-queries.ts';
+import { isPromoted, mayRunAt, stateOf } from '../state/instance-queries.ts';
 import { claimantOf } from '../state/overrides.ts';
+import { isVolumeManaged, UNFIT_DISK_STATES, unclaimedLeaderOver } from '../state/volume-standing.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { isDurable } from './durability.ts';
 import { peerWaitOf } from './peer-wait.ts';
-
-const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;
 
 export interface UnpromotableVolume {
   readonly resource: string;
@@ -25,23 +24,27 @@ export interface UnpromotableVolume {
   readonly why: Phrase;
 }
 
-export const unpromotableVolumes = (
+export function unpromotableVolumes(
   state: ClusterState,
   configuration: ClusterConfiguration,
-): readonly UnpromotableVolume[] =>
-  state.nodes.filter(isOnline).flatMap(({ name: node, replicas }) =>
-    replicas.flatMap(({ name, disk }) =>
-      replicatedDisks(configuration)
-        .filter((each) => each.name === name && !isPromoted(stateOf(state, each.primitive, node)))
-        .flatMap(({ resource, primitive }) => {
-          const flaw = UNFIT_DISK_STATES.find((each) => each === disk);
-          const why = flaw
-            ? phrase('replica-unfit', { resource, node, disk: flaw })
-            : claimObstacle(state, configuration, { resource: primitive, node });
-          return why === null ? [] : [{ resource, primitive, node, why }];
-        }),
-    ),
+): readonly UnpromotableVolume[] {
+  if (state.nodes.every(({ replicas, standings }) => replicas.length + standings.length === 0)) return [];
+  return state.nodes.filter(isOnline).flatMap(({ name: node, replicas }) =>
+    replicatedDisks(configuration).flatMap((volume) => {
+      const { name, resource, primitive } = volume;
+      const copy = replicas.find((each) => each.name === name);
+      // The agent can set its score before the node has reported the disk.
+      if (isPromoted(stateOf(state, primitive, node)) || !(copy || mayRunAt(state, primitive, node))) return [];
+      const flaw =
+        UNFIT_DISK_STATES.find((each) => each === copy?.disk) ??
+        (unclaimedLeaderOver(state, volume, node) ? 'Outdated' : null);
+      const why = flaw
+        ? phrase('replica-unfit', { resource, node, disk: flaw })
+        : copy && claimObstacle(state, configuration, { resource: primitive, node });
+      return why ? [{ resource, primitive, node, why }] : [];
+    }),
   );
+}
 
 /**
  * Returns why a promotion of the instance needs a claim that cannot be stored, whichever other node is fenced, or `null`.
@@ -89,10 +92,14 @@ export function suspendedVolume(
       };
     // The winner at the witness can commit its promotion claim without fencing.
     const lost = usesWitness(state) ? null : (state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null);
+    const isManaged = replicatedDisks(configuration).some(
+      (disk) => disk.resource === resource && isVolumeManaged({ state, configuration }, disk, node),
+    );
+    const otherwise = isManaged ? phrase('check-log', { node }) : phrase('manage-to-resume', { resource });
     return {
       node,
       why: phrase('io-suspended', { resource, node, lost }),
-      remedy: lost ? phrase('recover-if-off', { lost }) : phrase('check-log', { node }),
+      remedy: lost ? phrase('recover-if-off', { lost }) : otherwise,
       lostNode: lost,
     };
   }

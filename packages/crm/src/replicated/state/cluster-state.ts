@@ -133,6 +133,14 @@ export const NodeRecord = Type.Object({
   ringVotes: NumOrNull,
   /** The last reported state of its replicated volumes. */
   replicas: ReadonlyList(ReplicatedCopy),
+  /**
+   * What is known of the data in those volumes, by DRBD resource name; see `volume-standing.ts`.
+   *
+   * - `current`: the disk reports that it is up to date.
+   * - `restarted`: it did so until DRBD went down, and no other node can have been promoted since.
+   * - `ahead`: it may have writes that its peers lack, and no claim records that yet.
+   */
+  standings: ReadonlyList(ReadonlyFields({ name: Text, standing: OneOf('current', 'restarted', 'ahead') })),
   /** Its own configuration file, with the digest of the content. */
   file: Nullable(ReadonlyFields({ path: Text, digest: Text })),
   /** The boot of its host during which it was last a member, or null if it never was. */

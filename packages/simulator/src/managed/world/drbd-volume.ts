@@ -1,12 +1,13 @@
 /**
  * A DRBD 8.4 volume on two hosts with `fencing resource-and-stonith`: the kernel's states, the resource agent, and the
- * claims of the fence-peer handler and of `packages/crm/src/io/promotion-claims.ts` (decision 0050).
+ * fence-peer handler (decision 0050). It also performs the manager's review of the claim.
  *
  * A primary without its peer is frozen, and a promotion without the peer waits, until the claim is acknowledged. The
  * handler and `drbdsetup` are processes, so a host that cannot launch any neither claims nor releases.
+ * A connected secondary that stops marks its own disk as outdated, and its primary continues without a freeze.
  */
 import { replicatedDisks } from '@nyx/config';
-import { findAttribute, type OperationInFlight } from '@nyx/crm/core';
+import { findAttribute, type OperationInFlight, reviewClaim } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from '../checkers/checker.ts';
 import { DATA } from './documents.ts';
@@ -17,7 +18,6 @@ import type { ManagerProcess } from './manager-process.ts';
 import { thingOf } from './things.ts';
 
 const MOUNT = 'disk';
-const OUTCOME_UNKNOWN = 'NYX_CLUSTER_OUTCOME_UNKNOWN';
 const REVIEW_MS = 1000;
 const RESYNC_MS = 2000;
 /** The agent updates the promotion score in each monitor. This is the interval for a secondary. */
@@ -28,9 +28,11 @@ const REFUSAL_MS = 15_000;
 /** The state of a host's replica since the host's boot. */
 class Replica {
   /** `Consistent` means that the disk has not seen its peer since it was attached. `null` while DRBD is down. */
-  disk: 'UpToDate' | 'Consistent' | 'Inconsistent' | null = null;
+  disk: 'UpToDate' | 'Consistent' | 'Inconsistent' | 'Outdated' | null = null;
   wasUpToDate = false;
   isPromoting = false;
+  /** The manager that the handler called when I/O froze: `null` if it reached none, `undefined` unless I/O is frozen. */
+  handlerCalls: ManagerProcess | null | undefined;
   /** The name under which the agent last ran. */
   resource = DATA;
   scoredMs = 0;
@@ -45,6 +47,8 @@ export class DrbdVolume implements ManagedChecker {
   readonly #promotesConsistent: boolean;
   /** The host that has written alone, until its peer has resynchronized. */
   #ahead: ManagedHost | null = null;
+  /** The host whose metadata says that its disk is outdated. */
+  #outdated: ManagedHost | null = null;
   #connectedMs: number | null = null;
   readonly #requests = new WeakMap<ManagerProcess, OperatorRequest | null>();
   readonly #reports = new WeakMap<ManagerProcess, string>();
@@ -61,6 +65,10 @@ export class DrbdVolume implements ManagedChecker {
     return !this.isLinkBroken && [...this.#replicas.values()].every(({ disk }) => disk !== null);
   }
 
+  #peerOf(host: ManagedHost): ManagedHost | undefined {
+    return [...this.#replicas.keys()].find((each) => each !== host);
+  }
+
   #mayWrite(host: ManagedHost): boolean {
     return this.#isConnected || this.#ahead === host;
   }
@@ -71,11 +79,11 @@ export class DrbdVolume implements ManagedChecker {
 
   /**
    * True if the host can know that it has every acknowledged write, or can get them from a peer among `present`.
-   * A disk that was up to date still counts after Nyx has restarted DRBD unasked, because Nyx chose to discard that proof.
+   * A disk that was up to date still counts after Nyx has restarted DRBD.
    */
   isProvablyCurrent(host: ManagedHost, present: readonly ManagedHost[]): boolean {
     const replica = this.#replicas.get(host);
-    const peer = [...this.#replicas.keys()].find((each) => each !== host);
+    const peer = this.#peerOf(host);
     if (!replica || !peer) return false;
     const canConnect = !this.isLinkBroken && present.includes(peer) && (peer.canLaunch || this.#isConnected);
     // Only its holder releases a claim, and the other host cannot know whether the holder has written under it.
@@ -112,8 +120,13 @@ export class DrbdVolume implements ManagedChecker {
   onActive(host: ManagedHost, resource: string, isActive: boolean): void {
     const replica = this.#replicas.get(host);
     if (resource !== DATA || !replica) return;
-    replica.disk = isActive ? 'Consistent' : null;
-    if (!isActive && this.#isStopRequested(replica)) replica.wasUpToDate = false;
+    const peer = this.#peerOf(host);
+    const disconnectsGracefully = !isActive && host.agents?.isPowered && this.#isConnected;
+    if (disconnectsGracefully && peer?.agents?.promoted.has(DATA) && this.#ahead !== host) {
+      this.#outdated = host;
+      this.#ahead = peer;
+    }
+    replica.disk = isActive ? (this.#outdated === host ? 'Outdated' : 'Consistent') : null;
     this.#updateDisks();
   }
 
@@ -128,7 +141,7 @@ export class DrbdVolume implements ManagedChecker {
   onAnswer(request: OperatorRequest): void {
     if (request.command.type !== 'claim-promotion' || refusalOf(request) !== null) return;
     const host = this.#cluster.host(request.host);
-    if (!this.#needsClaim(host)) return;
+    if (request.command.node !== host.name || !this.#needsClaim(host)) return;
     this.evaluations++;
     if (this.#ahead !== null)
       throw new Violation(this.property, `${host.name} may write alone, but ${this.#ahead.name} has done so`);
@@ -140,30 +153,21 @@ export class DrbdVolume implements ManagedChecker {
   onLook(): void {
     this.#updateDisks();
     for (const [host, replica] of this.#replicas) {
+      if (!this.isFrozen(host)) replica.handlerCalls = undefined;
+      else if (replica.handlerCalls === undefined) replica.handlerCalls = host.canLaunch ? host.manager : null;
       if (!host.manager?.core.configuration) continue;
       this.#report(host, host.manager, replica);
       if (!host.canLaunch || replica.disk === null) continue;
       if (this.#cluster.queue.nowMs - replica.scoredMs >= MONITOR_MS) this.#score(host, replica);
-      this.#review(host);
+      this.#review(host, replica);
     }
-  }
-
-  /** True if an operator's latest commands stop the volume, or remove the name under which it runs. */
-  #isStopRequested({ resource }: Replica): boolean {
-    const commands = this.#cluster.requests
-      .filter((request) => (refusalOf(request) ?? OUTCOME_UNKNOWN) === OUTCOME_UNKNOWN)
-      .map(({ command }) => command);
-    const role = commands.findLast(
-      (each) => (each.type === 'stop' || each.type === 'start') && each.resource === resource,
-    );
-    const change = commands.findLast((each) => each.type === 'configure');
-    return role?.type === 'stop' || change?.document.includes(` ${resource}:`) === false;
   }
 
   #updateDisks(): void {
     const { nowMs } = this.#cluster.queue;
     this.#connectedMs = this.#isConnected ? (this.#connectedMs ?? nowMs) : null;
     if (this.#connectedMs !== null && nowMs - this.#connectedMs >= RESYNC_MS) this.#ahead = null;
+    if (this.#ahead === null) this.#outdated = null;
     for (const [host, replica] of this.#replicas) {
       if (replica.disk === null || !this.#mayWrite(host)) continue;
       replica.disk = (this.#ahead ?? host) === host ? 'UpToDate' : 'Inconsistent';
@@ -180,28 +184,47 @@ export class DrbdVolume implements ManagedChecker {
   }
 
   /** As in the daemon, a host has one claim or release in flight at most. */
-  #review(host: ManagedHost): void {
+  #review(host: ManagedHost, replica: Replica): void {
     const { manager, name } = host;
     const cluster = this.#cluster;
     if (!manager || this.#isAsking(manager)) return;
     if (cluster.queue.nowMs - (this.#requests.get(manager)?.askedMs ?? 0) < REVIEW_MS) return;
-    const resource = configuredName(manager);
-    if (resource === undefined) return;
-    if (this.#needsClaim(host))
-      this.#requests.set(manager, cluster.ask(host, { type: 'claim-promotion', resource, node: name }));
-    else if (this.#isConnected && this.#ahead === null && claimantOn(host) === name)
-      this.#requests.set(manager, cluster.ask(host, { type: 'release-promotion', resource }));
+    const { state, configuration } = manager.core;
+    const disk = configuration && replicatedDisks(configuration).find((each) => each.name === DATA);
+    if (!configuration || !disk) return;
+    const isHandlerWaiting = this.#needsClaim(host) && (replica.isPromoting || replica.handlerCalls === manager);
+    const command = isHandlerWaiting
+      ? ({ type: 'claim-promotion', resource: disk.resource, node: name } as const)
+      : reviewClaim({ state, configuration }, name, { disk, copy: this.#copyOn(host, replica), wasFrozen: true })
+          ?.command;
+    if (command) this.#requests.set(manager, cluster.ask(host, command));
   }
 
-  #report(host: ManagedHost, manager: ManagerProcess, { disk }: Replica): void {
-    const connection = this.#isConnected ? 'Connected' : 'Connecting';
-    const frozen = this.isFrozen(host);
-    const report = `${disk} ${connection} ${frozen}`;
+  #copyOn(host: ManagedHost, { disk }: Replica) {
+    if (disk === null) return undefined;
+    const peer = this.#peerOf(host);
+    const peerDisk = this.#isConnected ? peer && this.#replicas.get(peer)?.disk : this.#ahead === host && 'Outdated';
+    return {
+      name: DATA,
+      disk,
+      ...(peerDisk && { peerDisk }),
+      primary: host.agents?.promoted.has(DATA) === true,
+      connection: this.#isConnected ? 'Connected' : 'Connecting',
+      donePercent: null,
+      differingKib: 0,
+      frozen: this.isFrozen(host),
+    };
+  }
+
+  #report(host: ManagedHost, manager: ManagerProcess, replica: Replica): void {
+    const copy = this.#copyOn(host, replica);
+    const report = copy
+      ? `${copy.primary ? 'Primary' : 'Secondary'}, ${copy.disk}/${copy.peerDisk ?? 'DUnknown'}, ${copy.connection}${copy.frozen ? ' and frozen' : ''}`
+      : 'down';
     if (this.#reports.get(manager) === report) return;
     this.#reports.set(manager, report);
-    if (disk) this.#cluster.say(`DRBD on ${host.name} is ${disk}, ${connection}${frozen ? ' and frozen' : ''}`);
-    const copies = disk ? [{ name: DATA, disk, connection, donePercent: null, differingKib: 0, frozen }] : [];
-    manager.take({ type: 'copies', copies });
+    this.#cluster.say(`DRBD on ${host.name} is ${report}`);
+    manager.take({ type: 'copies', copies: copy ? [copy] : [] });
   }
 
   #score({ name, manager, agents }: ManagedHost, replica: Replica): void {
@@ -209,6 +232,7 @@ export class DrbdVolume implements ManagedChecker {
     const scores = {
       UpToDate: this.#isConnected || agents?.promoted.has(DATA) ? '10000' : '1000',
       Inconsistent: this.#isConnected ? '10' : null,
+      Outdated: null,
       Consistent: this.#promotesConsistent ? '5' : null,
     };
     const value = replica.disk && scores[replica.disk];
@@ -223,10 +247,6 @@ export class DrbdVolume implements ManagedChecker {
     manager.take({ type: 'write-attributes', writeId: `drbd-${++this.#writes}`, changes: [change] });
   }
 }
-
-/** The resource in whose name the manager claims the volume. */
-const configuredName = ({ core }: ManagerProcess): string | undefined =>
-  (core.configuration ? replicatedDisks(core.configuration) : []).find(({ name }) => name === DATA)?.resource;
 
 /** The holder of the committed claim that the host knows of. */
 const claimantOn = ({ manager }: ManagedHost): string | null =>

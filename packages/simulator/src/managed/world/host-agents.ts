@@ -231,6 +231,11 @@ export class HostAgents {
     for (const resource of [...this.active]) this.#set(resource, false);
   }
 
+  /** Already false while a power loss ends the resources. */
+  get isPowered(): boolean {
+    return this.#isPowered;
+  }
+
   /**
    * Starts a resource outside the cluster's control, as an administrator might. Its agent sees it as running, whatever
    * parameters the agent is given.

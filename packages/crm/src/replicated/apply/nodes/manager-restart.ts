@@ -20,6 +20,7 @@ import { endFencing } from '../../state/fencing-operation.ts';
 import { clearFailures, instancesOn } from '../../state/instance.ts';
 import { beginProbation } from '../../state/probation.ts';
 import { noteFencedRetries } from '../../state/retries.ts';
+import { doubtStandings } from '../../state/volume-standing.ts';
 import type { ApplyContext } from '../context.ts';
 import { noteStateFromDisk } from '../instances/node-events.ts';
 import { needsResult, resumeOperation } from '../instances/operations.ts';
@@ -45,6 +46,7 @@ export function applyArrival(state: ClusterState, arrival: Presence, boot: strin
     // The node's replicated volumes are starting again, so their first reported state must not be logged as a change.
     node.replicas = [];
   }
+  doubtStandings(node);
   node.incarnation = arrival.incarnation;
   node.isNewlyAbsent = false;
   recordBookmark(state, `node ${node.name}`, null);

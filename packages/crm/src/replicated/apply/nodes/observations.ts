@@ -13,6 +13,7 @@ import { unfitReason } from '../../state/fitness.ts';
 import { clearFailures, instanceRecord } from '../../state/instance.ts';
 import { instanceHistory } from '../../state/instance-queries.ts';
 import { retireKeys } from '../../state/retired-keys.ts';
+import { hasLostDisk, noteStandings } from '../../state/volume-standing.ts';
 import { isoTime } from '../../state/writer.ts';
 import type { ApplyContext } from '../context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
@@ -99,7 +100,7 @@ function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, fai
   log({ code: 'network-recovered', parameters: { node: node.name, resources } });
 }
 
-/** Stores the state of the sender's replicated volumes for the status, and logs the significant changes. */
+/** Stores the state of the sender's replicated volumes, and logs the significant changes. */
 function applyVolumeStates(
   { state, writer, sender }: ApplyContext,
   node: NodeRecord,
@@ -107,6 +108,7 @@ function applyVolumeStates(
 ): void {
   const before = node.replicas;
   node.replicas = copies;
+  noteStandings(node);
   for (const copy of copies) {
     const known = before.find(({ name }) => name === copy.name);
     const code = known === undefined ? null : replicaEventCode(known, copy);
@@ -115,12 +117,6 @@ function applyVolumeStates(
     writeEntry(state, writer, { code, parameters, node: sender, data: { disk: copy.disk } });
   }
 }
-
-/**
- * Whether a DRBD volume has lost its disk. It is also diskless while DRBD starts or stops, but is then not connected.
- */
-export const hasLostDisk = ({ disk, connection }: Pick<ReplicatedCopy, 'disk' | 'connection'>): boolean =>
-  ['Diskless', 'Failed'].includes(disk) && connection === 'Connected';
 
 /** Returns the code of the event for a change of a replica, or `null` if the change is not logged. */
 function replicaEventCode(before: ReplicatedCopy, copy: ReplicatedCopy) {

@@ -48,6 +48,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     keys: [],
     ringVotes: null,
     replicas: [],
+    standings: [],
     file: null,
     boot: null,
     installation: null,

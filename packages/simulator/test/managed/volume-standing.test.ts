@@ -1,0 +1,106 @@
+/** Tests what the cluster remembers of a DRBD disk beyond the disk's own state (decision 0108). */
+import type { InputBody } from '@nyx/crm/core';
+import { describe, expect, it } from 'vitest';
+import { ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
+import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
+
+type Copy = Extract<InputBody, { type: 'copies' }>['copies'][number];
+
+function perform(run: ReferenceCluster, command: Parameters<ReferenceCluster['ask']>[0]): void {
+  const request = run.ask(command, run.idle.name);
+  run.runFor(5000);
+  expect(request.answer).toHaveProperty('acceptance');
+}
+
+function killActive(run: ReferenceCluster): void {
+  run.active.isUnplugged = true;
+  run.cluster.cutPower(run.active, 'test action');
+  run.runFor(10_000);
+}
+
+const setMaintenance = (run: ReferenceCluster, begins: boolean): void =>
+  perform(run, { type: 'maintenance', begins, nodes: [], resources: ['data'] });
+
+function isIdlePromoted(run: ReferenceCluster): boolean | undefined {
+  run.runFor(25_000);
+  return run.idle.agents?.promoted.has('data');
+}
+
+/** Reports a state that the simulated volume, which has `resource-and-stonith`, never reaches. */
+function report(run: ReferenceCluster, { manager }: ManagedHost, copy: Partial<Copy>): void {
+  const parted = { name: 'data', disk: 'UpToDate', connection: 'Connecting', donePercent: null, differingKib: 0 };
+  manager?.take({ type: 'copies', copies: [{ ...parted, ...copy }] });
+  run.runFor(5000);
+}
+
+describe('a disk that restarts without its peer', () => {
+  it.each<[string, boolean, (run: ReferenceCluster) => void]>([
+    ['no node has been promoted meanwhile', true, killActive],
+    [
+      'it was unmanaged meanwhile',
+      false,
+      (run) => {
+        for (const begins of [true, false]) setMaintenance(run, begins);
+        killActive(run);
+      },
+    ],
+    [
+      'an operator has forced the node to continue',
+      false,
+      (run) => {
+        run.cluster.devices.disconnect(null, run.active.name);
+        killActive(run);
+        perform(run, { type: 'recover', confirm: [run.active.name] });
+      },
+    ],
+    [
+      'the peer was promoted meanwhile, and no claim says so',
+      false,
+      (run) => {
+        perform(run, { type: 'standby', nodes: [run.idle.name], stopServices: true });
+        perform(run, { type: 'start', resource: 'data' });
+        run.runUntil(() => run.availability.isRunning, 'the service runs');
+        killActive(run);
+        perform(run, { type: 'release-promotion', resource: 'data' });
+        perform(run, { type: 'unstandby', nodes: [run.idle.name] });
+      },
+    ],
+  ])('if %s, is promoted: %s', (_, isPromoted, meanwhile) => {
+    const run = new ReferenceCluster('bmc', 'node-1');
+    perform(run, { type: 'stop', resource: 'data' });
+    meanwhile(run);
+    perform(run, { type: 'start', resource: 'data' });
+    expect(isIdlePromoted(run)).toBe(isPromoted);
+  });
+});
+
+describe('the peer of an unmanaged primary that writes alone', () => {
+  function parted(): ReferenceCluster {
+    const run = new ReferenceCluster('bmc', 'node-1');
+    setMaintenance(run, true);
+    report(run, run.idle, {});
+    report(run, run.active, { primary: true });
+    return run;
+  }
+
+  it('is shown as outdated, and is not promoted until an operator gives up the newer data', () => {
+    const run = parted();
+    const status = () => run.idle.manager?.core.status();
+    expect(status()?.replicas.map(({ outdated }) => outdated)).toEqual([undefined, true]);
+    killActive(run);
+    expect(status()?.overrides).toMatchObject([{ kind: 'maintenance' }]);
+    setMaintenance(run, false);
+    expect(isIdlePromoted(run)).toBe(false);
+    expect(status()?.overrides).toMatchObject([{ kind: 'promotion', node: run.active.name }]);
+    perform(run, { type: 'release-promotion', resource: 'data' });
+    expect(isIdlePromoted(run)).toBe(true);
+  });
+
+  it('is promised no takeover until it has resynchronized', () => {
+    const run = parted();
+    setMaintenance(run, false);
+    expect(run.availability.promises()).toEqual([]);
+    report(run, run.active, { primary: true, connection: 'Connected', peerDisk: 'UpToDate' });
+    run.runUntil(() => run.availability.promises().length > 0, 'a takeover is promised');
+  });
+});
