@@ -257,11 +257,11 @@ function registryOnDemand(socketPath: string): () => Promise<Registry> {
   };
 }
 
-/** The addresses follow the committed configuration. The port is a node-local setting, which changes with a restart. */
-const listenAddressesOf = (manager: RunningManager, local: LocalConfiguration) => ({
-  ...listenAddresses(manager.configuration() ?? local.configuration, addressesOfHost),
-  port: local.settings.ports.api,
-});
+/** The addresses and the port follow the committed configuration. */
+function listenAddressesOf(manager: RunningManager, local: LocalConfiguration) {
+  const configuration = manager.configuration() ?? local.configuration;
+  return { ...listenAddresses(configuration, addressesOfHost), port: configuration.ports.api };
+}
 
 /** Adds the link to this node's console to each alert. The node that can deliver an alert is the likeliest to be reachable. */
 const withConsoleLink = (

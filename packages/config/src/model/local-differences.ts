@@ -35,7 +35,7 @@ export function localDifferences(before: LocalPart, after: LocalPart): LocalDiff
       ...(differs(before.cluster, after.cluster) ? ['cluster'] : []),
       ...(differs(before.keyFile, after.keyFile) ? ['key'] : []),
       ...(differs(before.linkPolicy, after.linkPolicy) ? ['link-policy'] : []),
-      ...(differs(before.ports, after.ports) ? ['ports'] : []),
+      ...(differs(before.ports.ring, after.ports.ring) ? ['ports'] : []),
       ...(differs(timingOf(before), timingOf(after)) ? ['timing'] : []),
       ...(differs(before.watchdog, after.watchdog) ? ['watchdog'] : []),
     ],
