@@ -173,6 +173,7 @@ export const ClusterCommand = Type.Union(
             'The configuration version that this change is based on. The change is refused if the configuration has changed since.',
         }),
       ),
+      isHandover: Type.Optional(Type.Literal(true, { description: 'The change may begin or end observing.' })),
     }),
     Type.Object(
       {

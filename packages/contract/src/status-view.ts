@@ -409,6 +409,14 @@ export const StatusView = Named('StatusView', {
   requiredFeatureLevel: Type.Optional(
     Type.Integer({ description: 'The feature level that a Nyx release must support in order to join this cluster.' }),
   ),
+  observing: Type.Optional(
+    Type.Object(
+      {
+        mayEnd: Type.Boolean({ description: 'A change that hands the resources over to Nyx could still take effect.' }),
+      },
+      { description: 'Present while Nyx only observes the resources of Pacemaker.' },
+    ),
+  ),
   overrides: Type.Array(Ref(Override), {
     description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
   }),

@@ -84,6 +84,7 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
     placement: placement(document.placement ?? {}),
     ...(document['time-zone'] !== undefined && { timeZone: document['time-zone'] }),
     maintenance: document.maintenance ?? false,
+    ...(document.observing && { observing: { ...document.observing } }),
     defaults: defaults(document.defaults ?? {}),
     alerts: Object.entries(document.alerts ?? {}).map(([id, alert]) => toAlert(id, alert)),
     clients: Object.entries(document.clients ?? {}).map(([service, probe]) =>

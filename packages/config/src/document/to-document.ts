@@ -90,6 +90,7 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
     placement: placementEntry(configuration.placement),
     'time-zone': configuration.timeZone ?? null,
     maintenance: maintenance || null,
+    observing: configuration.observing ?? null,
     defaults: defaultsEntry(configuration.defaults),
     alerts: filled(Object.fromEntries(configuration.alerts.map((alert) => [alert.id, alertEntry(alert)]))),
     clients: filled(

@@ -454,6 +454,8 @@ export interface ClusterConfiguration {
   readonly timeZone?: string;
   /** Cluster-wide maintenance mode: no resource is started, stopped or monitored. */
   readonly maintenance: boolean;
+  /** Present while Pacemaker manages the resources: the checksum of each section at the last import, by its key. */
+  readonly observing?: Readonly<Record<string, string>>;
   readonly defaults: ConfigurationDefaults;
   readonly alerts: readonly AlertConfiguration[];
   /**

@@ -47,9 +47,15 @@ export const conditionalSettings = (configuration: ClusterConfiguration, placed:
     (meta) => meta?.when ?? [],
   );
 
+const unmanaged = (placed: PlacedPrimitive): PlacedPrimitive => ({
+  ...placed,
+  meta: { ...placed.meta, isManaged: false },
+});
+
 /** Cached per configuration, because the scheduler looks up each resource often and configurations are immutable. */
 const placedIn = memoized((configuration: ClusterConfiguration) => {
-  const all = placeAll(configuration);
+  const written = placeAll(configuration);
+  const all = configuration.observing ? written.map(unmanaged) : written;
   return { all, byId: new Map<string, PlacedPrimitive>(all.map((each) => [each.primitive.id, each])) };
 });
 

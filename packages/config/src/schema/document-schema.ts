@@ -450,6 +450,13 @@ export const DocumentSchema = Mapping({
     Text('time-zone', 'The time zone of all time conditions, as an IANA name such as `Asia/Tokyo`. Default: UTC.'),
   ),
   maintenance: Flag('Cluster-wide maintenance mode. If true, no resource is started, stopped or monitored.'),
+  observing: Type.Optional(
+    Entries(
+      'identifier',
+      VerbatimText,
+      'Present while Pacemaker manages the resources, with a checksum of each imported section. Only `nyxctl adopt` adds or removes it.',
+    ),
+  ),
   defaults: Type.Optional(
     Mapping(Defaults.properties, { description: 'Defaults for all resources, and cluster-wide options.' }),
   ),

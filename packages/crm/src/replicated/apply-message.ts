@@ -53,7 +53,14 @@ import {
 } from './apply/commands/requests.ts';
 import { decideRestart, followRestarts } from './apply/commands/restarts.ts';
 import { acceptUnchanged, changesNothing } from './apply/commands/unchanged.ts';
-import type { ApplyContext, CommandContext, CommandMessage, CommandOf, RequestOutcome } from './apply/context.ts';
+import {
+  type ApplyContext,
+  type CommandContext,
+  type CommandMessage,
+  type CommandOf,
+  type RequestOutcome,
+  refuseCommand,
+} from './apply/context.ts';
 import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
 import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
@@ -80,6 +87,7 @@ import {
   recordProbeDetails,
   recordProblems,
 } from './reporting/record.ts';
+import { observerRefusal } from './rules/observing.ts';
 import { findNode } from './state/cluster-state.ts';
 import { operationsInFlight } from './state/instance-queries.ts';
 import { followStandings } from './state/volume-standing.ts';
@@ -262,7 +270,9 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
 export function applyCommand(context: ApplyContext, message: CommandMessage): void {
   // The sender may wait for the event that ends the current transition.
   context.state.transition.isAttempt = false;
-  if (changesNothing(context, message.command)) acceptUnchanged(context, message.commandId);
+  const refusal = observerRefusal(context.configuration, message.command);
+  if (refusal) refuseCommand(context, message.commandId, refusal);
+  else if (changesNothing(context, message.command)) acceptUnchanged(context, message.commandId);
   else COMMANDS[message.command.type](context, message as never);
 }
 

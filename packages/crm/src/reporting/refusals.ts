@@ -237,6 +237,16 @@ const REFUSALS = {
     message: t`cannot remove ${removed} from the configuration: only ${node} has the up-to-date data of ${resource}`,
     remedy: t`Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
   }),
+  'only-observing': () => ({
+    code: 'NYX_CLUSTER_NOT_MANAGED',
+    message: t`Nyx only observes the resources of Pacemaker`,
+    remedy: t`To hand the resources over to Nyx, run: nyxctl adopt`,
+  }),
+  'observing-edited': () => ({
+    code: 'NYX_CLUSTER_NOT_MANAGED',
+    message: t`the key observing cannot be added or removed by an edit, because only one cluster manager may be in control`,
+    remedy: t`To hand the resources over to Nyx, run: nyxctl adopt. To hand them back, run: nyxctl adopt --undo`,
+  }),
   'resource-unmanaged': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: t`cannot start or stop ${resource}: the configuration sets is-managed: false`,

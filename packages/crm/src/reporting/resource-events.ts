@@ -121,6 +121,11 @@ export const RESOURCE_EVENTS = {
     'command',
     ({ resource, node }) => t`${resource} was stopped on ${node} during a package upgrade; starting it again`,
   ),
+  'change-observed': event<{ resource: string; node: string }>(
+    'command',
+    ({ resource, node }) =>
+      t`${resource} has changed its state on ${node} under Pacemaker; probing all resources again`,
+  ),
   'restart-continued': event<{ resource: string }>(
     'command',
     ({ resource }) => t`starting ${resource} again to complete its restart`,

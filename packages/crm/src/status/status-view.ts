@@ -67,13 +67,14 @@ export function statusView(input: StatusInput): StatusView {
     },
     requiredFeatureLevel: input.requiredFeatureLevel,
     overrides: [...(input.configuration ? effectiveOverrides(state, input.configuration) : state.committed.overrides)],
+    ...observingStatus(input),
     ...ticketStatuses(input),
     fencing: fencingStatus(input),
     ...(witness && { witness }),
     nodes: nodeStatuses(input),
     resources,
     replicas: replicaStatuses(input),
-    takeoverGaps: takeoverGaps(input, witness),
+    takeoverGaps: input.configuration?.observing ? null : takeoverGaps(input, witness),
     lastFailoverTest: lastFailoverTest(input),
     failures: listFailures(state)
       .slice(-FAILURES_SHOWN)
@@ -82,6 +83,11 @@ export function statusView(input: StatusInput): StatusView {
   };
   return withVerdict(collectHealthFacts(input, status));
 }
+
+const observingStatus = ({ state, configuration, isCurrent }: StatusInput): Pick<StatusView, 'observing'> =>
+  configuration?.observing
+    ? { observing: { mayEnd: !isCurrent || state.proposals.some(({ kind }) => kind === 'configuration') } }
+    : {};
 
 function takeoverGaps(
   { state, isCurrent, isFrozen }: StatusInput,

@@ -26,6 +26,16 @@ export const FINDING_KINDS: Readonly<Record<string, FindingKind>> = {
   ...NAMES_AND_CLOCKS,
 };
 
+/** The remedies of these findings would disturb Pacemaker, or are refused while Nyx only observes. */
+const AFTER_HANDOVER: readonly string[] = [
+  'drbd-calls-pacemaker',
+  'drbd-can-lose-writes',
+  'watchdog-unused',
+  'failover-untested',
+  'fencing-unmeasured',
+  'NYX_CONFIG_STARTED_AT_BOOT',
+];
+
 const SEVERITIES = ['fault', 'warning', 'hint'] as const;
 
 export function judge(examined: Examined): Pick<Examination, 'findings' | 'passed'> {
@@ -34,7 +44,7 @@ export function judge(examined: Examined): Pick<Examination, 'findings' | 'passe
       look(examined).map((found) => ({ kind, severity, ...found, commands: found.commands ?? [] })),
     ),
     ...configurationFindings(examined),
-  ];
+  ].filter(({ kind }) => !(examined.configuration?.observing && AFTER_HANDOVER.includes(kind)));
   const rank = ({ severity }: (typeof findings)[number]): number => SEVERITIES.indexOf(severity);
   return { findings: findings.toSorted((one, other) => rank(one) - rank(other)), passed: [...passedChecks(examined)] };
 }

@@ -3,21 +3,22 @@ import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-
 
 export const NYX_UNIT = 'nyxd.service';
 
+const PACEMAKER_UNITS = ['pacemaker.service', 'corosync.service', 'pcsd.service'];
 /** Debian's units of other cluster managers, which also move addresses and services between hosts. */
-const CONFLICTING_UNITS = [
-  'pacemaker.service',
-  'corosync.service',
-  'heartbeat.service',
-  'keepalived.service',
-  'pcsd.service',
-];
+const CONFLICTING_UNITS = [...PACEMAKER_UNITS, 'heartbeat.service', 'keepalived.service'];
 
 /** The systemd units whose state each host reports. */
 export const EXAMINED_UNITS: readonly string[] = [NYX_UNIT, ...CONFLICTING_UNITS];
 
-const conflictingUnits = ({ hosts }: Examined, isMeant: (unit: { isEnabled: boolean; isActive: boolean }) => boolean) =>
+const conflictingUnits = (
+  { hosts, configuration }: Examined,
+  isMeant: (unit: { isEnabled: boolean; isActive: boolean }) => boolean,
+) =>
   hosts.flatMap(({ node, facts }) => {
-    const units = (facts.units ?? []).filter((each) => CONFLICTING_UNITS.includes(each.unit) && isMeant(each));
+    const expected = configuration?.observing ? PACEMAKER_UNITS : [];
+    const units = (facts.units ?? []).filter(
+      (each) => CONFLICTING_UNITS.includes(each.unit) && !expected.includes(each.unit) && isMeant(each),
+    );
     return units.length === 0 ? [] : [{ node, units: units.map(({ unit }) => unit) }];
   });
 
@@ -43,6 +44,20 @@ const conflictingUnitEnabled: FindingKind = {
       remedy: t`Disable the other cluster software.`,
       commands: [{ node, command: `systemctl disable ${units.join(' ')}` }],
     })),
+};
+
+const onlyObserving: FindingKind = {
+  severity: 'hint',
+  look: ({ configuration }) =>
+    configuration?.observing
+      ? [
+          {
+            nodes: [],
+            message: t`Nyx only observes the resources of Pacemaker`,
+            remedy: t`To hand the resources over to Nyx, run: nyxctl adopt`,
+          },
+        ]
+      : [],
 };
 
 const nyxNotEnabled: FindingKind = {
@@ -211,6 +226,7 @@ export const SERVICES = {
   'host-half-seen': hostHalfSeen,
   'other-manager-runs': conflictingUnitRuns,
   'other-manager-enabled': conflictingUnitEnabled,
+  'only-observing': onlyObserving,
   'nyx-not-enabled': nyxNotEnabled,
   'ordering-cycle': orderingCycle,
   'version-differs': versionDiffers,

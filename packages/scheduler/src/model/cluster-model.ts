@@ -100,6 +100,8 @@ export interface ClusterModel {
   readonly restarting?: readonly string[];
   /** The primitives that are kept stopped because they have left the configuration. Used only for explanations. */
   readonly retired?: readonly string[];
+  /** Pacemaker manages the resources, so all of them are unmanaged, whatever their own settings say. */
+  readonly isObserved?: boolean;
   /** The primitives whose service is tried again at `atMs`, despite its failures. Used only for explanations. */
   readonly retries?: readonly { readonly resource: string; readonly atMs: number }[];
   readonly tickets: readonly TicketModel[];

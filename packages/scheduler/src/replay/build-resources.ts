@@ -48,7 +48,7 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
     meta,
     parent,
     clone: null,
-    managed: !maintenance && metaFlag(meta, 'is-managed', true),
+    managed: !maintenance && !cluster.model.isObserved && metaFlag(meta, 'is-managed', true),
     maintenance,
     unique: inClone ? parent.unique : kind !== 'clone',
     notify: metaFlag(meta, 'notify', false),

@@ -68,7 +68,7 @@ export class WaitingAlert {
         : t`If ${away} are powered off, run: nyxctl recover.`,
     ]);
     effects.alerts = configuration.alerts
-      .filter(({ events }) => events.includes('service'))
+      .filter(({ events }) => events.includes('service') && !configuration.observing)
       .map(
         ({ id }): AlertEffect => ({
           alert: id,

@@ -113,6 +113,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     justStopped: state.transition.stopped,
     overrides: state.committed.overrides,
     restarting: state.transition.restarts.map(({ resource }) => resource),
+    ...(configuration.observing && { isObserved: true }),
     ...(state.removal && { retired: state.removal.retired }),
     ...(state.retries.length > 0 && { retries: retryModels(state) }),
     tickets: ticketModels(state.agentAttributes),

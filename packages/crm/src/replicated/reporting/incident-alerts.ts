@@ -89,7 +89,8 @@ export function queueAlerts({ state, configuration, writer }: ReportingContext):
   if (reportingOf(state).lastSeq === reportingOf(state).alertedSeq) return;
   const since = reportingOf(state).alertedSeq;
   reportingOf(state).alertedSeq = reportingOf(state).lastSeq;
-  const alerts = configuration?.alerts ?? [];
+  // Pacemaker still runs the same alert agents, and some of them act on the hosts.
+  const alerts = configuration && !configuration.observing ? configuration.alerts : [];
   if (alerts.length === 0 && reportingOf(state).pendingAlerts.length === 0) return;
   const fresh = entriesAfter(state, since)
     .flatMap((entry) => alerts.flatMap((alert) => alertsCausedBy(reportingOf(state).journal, alert, entry)))

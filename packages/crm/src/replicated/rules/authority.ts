@@ -112,5 +112,6 @@ export function commitRefusal(partition: Partition): Refusal | null {
   const denial = denialOf(partition, { kind: 'commit' });
   if (denial === null) return null;
   const { state, configuration } = partition;
-  return denialRefusal(denial, lostNames(state), configuration !== null && !mayTakeOver(state, configuration));
+  const isSuspended = configuration !== null && !configuration.observing && !mayTakeOver(state, configuration);
+  return denialRefusal(denial, lostNames(state), isSuspended);
 }

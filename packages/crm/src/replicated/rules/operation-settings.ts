@@ -57,7 +57,8 @@ export function operationModels(
   const probe: OperationModel = { name: 'monitor', intervalMs: 0, timeoutMs: probeTimeoutMs };
   const hasRoles = clone !== null && clone.promotion !== null;
   const wanted = configured ?? recommendedMonitors(advertised, hasRoles);
-  const monitors = (hasRoles ? withRoles(wanted) : wanted).map(
+  const own = hasRoles ? withRoles(wanted) : wanted;
+  const monitors = (configuration.observing && !clone ? withStoppedMonitor(own) : own).map(
     (monitor): ResolvedOperation => ({
       name: 'monitor',
       intervalMs: monitor.intervalMs,
@@ -80,6 +81,15 @@ export function operationModels(
   const all = [...names.map((name) => single([name, singles[name]])), ...migration, probe, ...monitors];
   const pauseMs = pauseAllowanceMs(configuration.timing);
   return pauseMs === 0 ? all : all.map((each) => ({ ...each, timeoutMs: (each.timeoutMs ?? fallback) + pauseMs }));
+}
+
+/** An observer must notice that Pacemaker has started the resource on another node. */
+function withStoppedMonitor(monitors: readonly MonitorSettings[]): readonly MonitorSettings[] {
+  const [first] = monitors;
+  if (!first || monitors.some(({ role }) => role === 'Stopped')) return monitors;
+  let intervalMs = first.intervalMs;
+  while (monitors.some((each) => each.intervalMs === intervalMs)) intervalMs += 1;
+  return [...monitors, { intervalMs, timeoutMs: first.timeoutMs, onFail: null, role: 'Stopped', checkLevel: 0 }];
 }
 
 function monitorParameters({ checkLevel, options = {} }: MonitorSettings): Pick<OperationModel, 'parameters'> {

@@ -49,7 +49,8 @@ export function removalTowards(
   const { state, configuration } = cluster;
   const replacements = replacementsBetween(configuration, committed);
   const { retired, renamed } = replacements;
-  if (retired.length === 0) return null;
+  // An observer has nothing to stop.
+  if (retired.length === 0 || configuration.observing) return null;
   const newNames = new Set(renamed.values());
   const added = placedPrimitives(committed).filter(
     (each) => !placedPrimitive(configuration, idOf(each)) && !newNames.has(idOf(each)),
@@ -167,6 +168,7 @@ const isAbsent = (state: ClusterState, node: string): boolean =>
 /** Refuses to retire a resource that may be running where Nyx cannot or must not stop it, or returns `null`. */
 export function removalRefusal(cluster: ConfiguredState, after: ClusterConfiguration): Refusal | null {
   const { state, configuration } = cluster;
+  if (configuration.observing) return null;
   const accepted = new Set(state.removal?.retired);
   // Cluster-wide maintenance is temporary. Resources that are removed during it are stopped when it ends.
   const resumed = withCommitted(state, { overrides: state.committed.overrides.filter((each) => !isOfCluster(each)) });

@@ -44,6 +44,7 @@ export function effectiveOverrides(
  * resources are unmanaged, there is nothing to take over.
  */
 export function mayTakeOver(state: ClusterState, configuration: ClusterConfiguration): boolean {
+  if (configuration.observing) return false;
   if (state.proposals.some(({ fencesFirst }) => fencesFirst)) return true;
   const overrides = effectiveOverrides(state, configuration);
   if (hasClusterMaintenance(overrides)) return false;
@@ -53,7 +54,8 @@ export function mayTakeOver(state: ClusterState, configuration: ClusterConfigura
 
 /**
  * Returns why Nyx must not start or stop the resource on the node: the maintenance mode that covers it, whether a
- * command or the configuration set it, or `is-managed: false`. Returns `null` if the resource is managed. With `node`
+ * command or the configuration set it, or `is-managed: false`, which observing implies.
+ * Returns `null` if the resource is managed. With `node`
  * set to `null`, the maintenance mode of single nodes is ignored.
  */
 export function unmanagedBy(

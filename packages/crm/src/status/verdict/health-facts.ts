@@ -86,9 +86,10 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     services: layout?.services ?? [],
     assessments: new Map([...assessments].map(([id, each]) => [id, reported(each)])),
     probingAfter,
-    takeovers: view
-      ? currentTakeovers(view, assessments, status.takeoverGaps !== null)
-      : { gaps: [], uncertain: [], successors: new Map() },
+    takeovers:
+      view && !status.observing
+        ? currentTakeovers(view, assessments, status.takeoverGaps !== null)
+        : { gaps: [], uncertain: [], successors: new Map() },
     warnings: warnings.map((each, index) => ({
       ...each,
       problem: { identity: [each.code, english[index]?.message], ...each.problem },

@@ -14,7 +14,7 @@ export const resourceProblems = (facts: HealthFacts): readonly ProblemDraft[] =>
     ? [
         ...facts.status.overrides.map((override) => OVERRIDE_PROBLEMS[override.kind](facts, override)),
         ...configuredStopProblems(facts),
-        ...unmanagedProblems(facts),
+        ...(facts.status.observing ? [] : unmanagedProblems(facts)),
         ...facts.status.resources.flatMap((resource) => memberProblems(facts, resource)),
         ...failureProblems(facts),
       ]

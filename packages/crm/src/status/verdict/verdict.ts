@@ -8,6 +8,7 @@ import type { ResourceAssessment } from '../../health/services.ts';
 import { clusterProblems } from './cluster-problems.ts';
 import { headlineOf, takeoverSentence } from './headline.ts';
 import type { HealthFacts } from './health-facts.ts';
+import { whileObserving } from './observing-problems.ts';
 import { outageCondition, withGaps, withOutages } from './outage-problems.ts';
 import { resourceProblems } from './resource-problems.ts';
 
@@ -43,7 +44,7 @@ function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
     ...[...status.resources, ...status.fencing.devices].map(({ id }) => id),
   ]);
   const acknowledged = new Map(facts.acknowledgments.map((each) => [each.id, each]));
-  return [...drafts, ...progressProblems(facts, drafts)].map((draft) => {
+  return [...whileObserving(facts, drafts), ...progressProblems(facts, drafts)].map((draft) => {
     const problem = completeProblem(draft, names);
     const found = problem.acknowledgeable && acknowledged.get(problem.id);
     if (!found) return problem;

@@ -87,6 +87,7 @@ function ignoredFailure(lookup: PlanIndex, members: readonly ResourceAssignment[
 export function whyUnmanaged(lookup: PlanIndex, member: ResourceAssignment): readonly Cause[] {
   const { model } = lookup;
   const { resource, currentNodes, blocked } = member;
+  if (model.isObserved) return [onlyObserved()];
   if (model.options.maintenanceMode) return [clusterMaintenance(lookup)];
   const nodes = currentNodes.length > 0 ? currentNodes : failuresOf(lookup, member).map(({ node }) => node);
   const kept = nodes
@@ -136,6 +137,11 @@ function multipleActiveBlock(lookup: PlanIndex, member: ResourceAssignment): Cau
     },
   );
 }
+
+const onlyObserved = (): Cause =>
+  plainCause(t`Nyx only observes the resources of Pacemaker`, {
+    remedy: remedy({ instructions: t`hand the resources over to Nyx`, command: 'adopt' }),
+  });
 
 const withoutFencing = (): Cause =>
   plainCause(t`fencing is enabled but no fence device is configured, so no resource is started or stopped`, {

@@ -18,6 +18,7 @@ import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
 import { replySeq, writeTrigger } from '../../reporting/record.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
 import { effectiveConfiguration } from '../../rules/effective-configuration.ts';
+import { observingEditRefusal } from '../../rules/observing.ts';
 import { removalRefusal, removalTowards } from '../../rules/removal.ts';
 import { recordChange } from '../../state/access-history.ts';
 import {
@@ -101,7 +102,7 @@ function endsMaintenance(
   configuration: ClusterConfiguration,
   draft: Draft | Refusal,
 ): boolean {
-  if ('code' in draft || mayTakeOver(state, configuration)) return false;
+  if ('code' in draft || configuration.observing || mayTakeOver(state, configuration)) return false;
   const reading = environment.readDocument(draft.document, phraseText('proposed-document'));
   return reading.ok && mayTakeOver(withCommitted(state, { overrides: draft.overrides }), reading.configuration);
 }
@@ -140,6 +141,7 @@ export function draftConfiguration(context: CommandContext, command: CommandOf<'
   const after = reading.configuration;
   const refusal =
     featureLevelRefusal(state, reading.featureLevel) ??
+    (command.isHandover ? null : observingEditRefusal(readStored(environment, basis.document), after)) ??
     nodeIdRefusal(configuration, after) ??
     membersRefusal(context, after) ??
     lostClaimRefusal(after, basis.overrides) ??

@@ -10,7 +10,7 @@ import {
   withoutNumber,
 } from '@nyx/config';
 import { recordAdditions } from '../../reporting/record.ts';
-import { type ClusterState, type CommittedState, withCommitted } from '../../state/cluster-state.ts';
+import { type ClusterState, type CommittedState, isNodeOnline, withCommitted } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
 import { instancesOf } from '../../state/instance.ts';
 import { effectiveOverrides, maintenanceOf, unmanagedBy } from '../../state/overrides.ts';
@@ -29,6 +29,7 @@ export function applyToInstances(
 ): void {
   noteAdditions(state, before, after);
   retryCorrected(state, before, after);
+  if (before.observing && after.observing) forgetRedefined(state, before, after);
   probeAfterMaintenance(state, after, overridesBefore);
   disownUnmanaged(withCommitted(state, { overrides: overridesBefore }), before);
 }
@@ -63,14 +64,25 @@ function noteAdditions(state: ClusterState, before: ClusterConfiguration, after:
   );
 }
 
+function definitionOf(configuration: ClusterConfiguration, id: string): string {
+  const placed = primitiveOf(configuration, id);
+  if (!placed) return '';
+  const { agent, parameters, parametersOn, operations } = placed.primitive;
+  return JSON.stringify([agent, parameters, parametersOn, operations]);
+}
+
+/** Pacemaker has already restarted these resources with their new parameters, so the handover must not do it again. */
+function forgetRedefined(state: ClusterState, before: ClusterConfiguration, after: ClusterConfiguration): void {
+  const redefined = state.instances.filter(
+    ({ resource, node }) =>
+      isNodeOnline(state, node) && definitionOf(before, resource) !== definitionOf(after, resource),
+  );
+  cleanUpInstances(state, redefined);
+  for (const instance of redefined) instance.startedWith = null;
+}
+
 /** Cleans up each failed resource whose definition has changed: the change may be the fix. */
 function retryCorrected(state: ClusterState, before: ClusterConfiguration, after: ClusterConfiguration): void {
-  const definitionOf = (configuration: ClusterConfiguration, id: string): string => {
-    const placed = primitiveOf(configuration, id);
-    if (!placed) return '';
-    const { agent, parameters, parametersOn, operations } = placed.primitive;
-    return JSON.stringify([agent, parameters, parametersOn, operations]);
-  };
   const failed = new Set(
     state.instances
       .filter(({ failures, launchFailure }) => failures.length > 0 || launchFailure !== null)

@@ -10,6 +10,7 @@ import { recordArrival, recordBookmark, recordResult, writeEntry, writeTrigger }
 import { noteNotified } from '../../rules/post-notifications.ts';
 import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
 import { type ClusterState, findNode, unsettle } from '../../state/cluster-state.ts';
+import { cleanUpInstances } from '../../state/failures.ts';
 import {
   findInstance,
   type Instance,
@@ -140,6 +141,8 @@ export function applyReport(context: ApplyContext, report: Report): void {
   if (report.isPackageStop && instance.state === 'started' && isManaged(context, instance))
     return resumeAfterPackageStop(context, instance, report);
   const ended = endedOperation(context, { ...report, node }, { ...report, status });
+  // A first result is recorded, because a monitor that always contradicts its probe would cause an endless loop.
+  if (context.configuration?.observing && !inFlight && isOtherRole(ended)) return followPacemaker(context, ended);
   noteSupervision(instance, report);
   if (isRepeated({ history: [{ resource, node, operations: instance.history }], failCounts: [] }, ended)) return;
   // A resource that dies in stages reports several different errors, but has failed only once.
@@ -157,6 +160,22 @@ export function applyReport(context: ApplyContext, report: Report): void {
   if (multiple !== null) {
     reportMultipleActive(context, multiple, (other) => isManaged(context, { resource, node: other }));
   }
+}
+
+const isOtherRole = (ended: Ended): boolean =>
+  ended.status === 'done' &&
+  judgeResult(ended) === 'failed' &&
+  [OCF.ok, OCF.notRunning, OCF.promoted].some((code) => code === ended.exitCode);
+
+/** Pacemaker has started, stopped or promoted the resource, and probably others with it. That is no failure. */
+function followPacemaker(
+  { state, writer, consequences }: ApplyContext,
+  { resource, node, operation, intervalMs }: Ended,
+): void {
+  consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
+  cleanUpInstances(state, state.instances);
+  unsettle(state);
+  writeTrigger(state, writer, { code: 'change-observed', parameters: { resource, node }, node, resource, cause: null });
 }
 
 /**

@@ -1,0 +1,33 @@
+/** Adapts the problems to a cluster that Pacemaker manages, where the usual advice would be useless or harmful. */
+import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
+import { t } from '@nyx/foundation';
+import type { HealthFacts } from './health-facts.ts';
+
+const OF_RESOURCES: readonly ProblemDraft['kind'][] = ['outage', 'probe', 'resource', 'stop', 'failure'];
+const OF_NODES: readonly ProblemDraft['kind'][] = ['quorum', 'fencing', 'node'];
+
+function adapted(draft: ProblemDraft): ProblemDraft {
+  if (OF_RESOURCES.includes(draft.kind))
+    return { ...draft, nextStep: nextStepOf(t`Check the resources in Pacemaker: crm_mon -1`) };
+  if (OF_NODES.includes(draft.kind))
+    return { ...draft, nextStep: nextStepOf(t`Start Nyx on every node before you run: nyxctl adopt`) };
+  return draft;
+}
+
+export function whileObserving(
+  { status, services }: HealthFacts,
+  drafts: readonly ProblemDraft[],
+): readonly ProblemDraft[] {
+  if (!status.observing) return drafts;
+  return [
+    ...drafts.map(adapted),
+    {
+      kind: 'maintenance',
+      identity: ['observing'],
+      state: 'maintenance',
+      summary: t`Nyx only observes the resources of Pacemaker`,
+      nextStep: nextStepOf(t`To hand the resources over to Nyx, run: nyxctl adopt`),
+      services: services.map(({ id }) => id),
+    },
+  ];
+}
