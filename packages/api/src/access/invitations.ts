@@ -1,6 +1,8 @@
 /**
  * Creates, lists and authenticates invitations, each of which lets one host join through any node for an hour. The first
  * host to use an invitation may use it again, so that an interrupted join can be resumed.
+ *
+ * A cluster that waits for its nodes before it is created can commit nothing. Its invitations are in this node's memory.
  */
 import { createHmac } from 'node:crypto';
 import type { ClusterService, JoiningNode, NodeFiles, StoredInvitation } from '@nyx/contract';
@@ -15,7 +17,7 @@ const VALID_MS = 3_600_000;
 const ID_BYTES = 4;
 
 interface InvitationOptions {
-  readonly service: Pick<ClusterService, 'users' | 'submit' | 'admit'>;
+  readonly service: Pick<ClusterService, 'users' | 'submit' | 'admit' | 'status'>;
   readonly clusterKey: () => Uint8Array;
   readonly random: Random;
   readonly wallClock: WallClock;
@@ -23,6 +25,7 @@ interface InvitationOptions {
 
 export class Invitations {
   readonly #options: InvitationOptions;
+  readonly #beforeBootstrap = new Map<string, StoredInvitation>();
 
   constructor(options: InvitationOptions) {
     this.#options = options;
@@ -33,10 +36,19 @@ export class Invitations {
     return createHmac('sha256', this.#options.clusterKey()).update('nyx invitation').digest('base64url');
   }
 
+  #isBootstrapped(): boolean {
+    return this.#options.service.status().configuration.version > 0;
+  }
+
+  #all(): StoredInvitation[] {
+    // The other nodes could neither list nor withdraw these.
+    if (this.#beforeBootstrap.size > 0 && this.#isBootstrapped()) this.#beforeBootstrap.clear();
+    return [...this.#options.service.users.grants().invitations, ...this.#beforeBootstrap.values()];
+  }
+
   #valid(matches: (invitation: StoredInvitation) => boolean): StoredInvitation[] {
-    const { service, wallClock } = this.#options;
-    const { invitations } = service.users.grants();
-    return invitations.filter(
+    const { wallClock } = this.#options;
+    return this.#all().filter(
       (each) => matches(each) && Date.parse(each.expires) > wallClock.epochMs() && each.keyId === this.#keyId(),
     );
   }
@@ -85,14 +97,16 @@ export class Invitations {
       ...replacement,
     };
     const sessionSecret = owner?.sessionSecret ?? null;
-    await service.submit({ type: 'create-invitation', invitation, sessionSecret }, requesterOf(creator));
+    if (replaces === undefined && !this.#isBootstrapped()) this.#beforeBootstrap.set(invitation.id, invitation);
+    else await service.submit({ type: 'create-invitation', invitation, sessionSecret }, requesterOf(creator));
     return { id: invitation.id, secret, expires: invitation.expires, ...replacement };
   }
 
   /** `reference` is the invitation's ID or `sha256:DIGEST`. */
   async withdraw(caller: Principal, reference: string): Promise<Revocation> {
     const { service } = this.#options;
-    const id = referredTo(service.users.grants().invitations, reference)?.id ?? reference;
+    const id = referredTo(this.#all(), reference)?.id ?? reference;
+    if (this.#beforeBootstrap.delete(id)) return { changed: true, name: id };
     const { isUnchanged } = await service.submit({ type: 'withdraw-invitation', id }, requesterOf(caller));
     return isUnchanged ? { changed: false } : { changed: true, name: id };
   }
@@ -114,7 +128,9 @@ export class Invitations {
       throw new NyxError('NYX_API_INVITATION_OVER', t`The invitation ${id} ended while ${host.name} was joining.`);
     };
     const requester = { ...requesterOf(invited), reason: `invited ${host.name}` };
-    if (requireValid().node !== host.name)
+    if (this.#beforeBootstrap.has(id))
+      this.#beforeBootstrap.set(id, { ...(this.usableBy(invited, host) ?? requireValid()), node: host.name });
+    else if (requireValid().node !== host.name)
       await service.submit({ type: 'use-invitation', id, node: host.name }, requester);
     const files = await service.admit(host, requester, requireValid().replaces);
     // The admission takes time, and the files may contain a key that was rotated meanwhile.

@@ -1,4 +1,5 @@
 /** `invitation`: manage the invitations with which other hosts can join the cluster. */
+import { isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
 import { hasCredential, listed } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
@@ -21,20 +22,34 @@ export const invite: Command = {
   ],
   examples: ['nyxctl invitation create', 'nyxctl invitation create --replace beta'],
   async run(context, _given, options) {
-    const { terminal } = context;
-    const created = await context.api().invite(options.value('replace') ?? undefined);
-    const address = await ownAddress(context);
-    context.result({ changed: true, ...created, address });
-    if (options.has('json')) return EXIT.done;
-    terminal.note(
-      `Invitation ${created.id} for one host, valid until ${timeOf(created.expires)}. It will not be shown again:`,
-    );
-    terminal.print(created.invitation);
-    if (created.replaces !== undefined) await adviseOnReplacement(context, created.replaces);
-    terminal.note(terminal.noteStyles.dim(`Next, on the new host: nyxctl join ${address}`));
+    const created = await createInvitation(context, options.value('replace') ?? undefined);
+    context.result({ changed: true, ...created });
+    if (!options.has('json')) await printInvitation(context, created);
     return EXIT.done;
   },
 };
+
+/** Returns a new invitation, and the address to pass to `nyxctl join`. */
+export async function createInvitation(context: CommandContext, replaces?: string) {
+  const created = await context.api().invite(replaces);
+  const host = await ownAddress(context);
+  const { PORTS } = await import('@nyx/config');
+  const port = Number((await context.api().certificate()).address?.split(':').at(-1));
+  return { ...created, address: port === PORTS.api ? host : `${isIPv6(host) ? `[${host}]` : host}:${port}` };
+}
+
+export async function printInvitation(
+  context: CommandContext,
+  created: Awaited<ReturnType<typeof createInvitation>>,
+): Promise<void> {
+  const { terminal } = context;
+  terminal.note(
+    `Invitation ${created.id} for one host, valid until ${timeOf(created.expires)}. It will not be shown again:`,
+  );
+  terminal.print(created.invitation);
+  if (created.replaces !== undefined) await adviseOnReplacement(context, created.replaces);
+  terminal.note(terminal.noteStyles.dim(`Next, on the new host: nyxctl join ${created.address}`));
+}
 
 /** A device that still controls the old host would report a successful fencing while the new host keeps running. */
 async function adviseOnReplacement(context: CommandContext, node: string): Promise<void> {

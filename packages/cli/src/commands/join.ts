@@ -80,7 +80,7 @@ function toJoinError(error: unknown, address: string): unknown {
       });
     case 'NYX_API_UNREACHABLE':
       return new NyxError(error.code, error.message, {
-        remedy: 'Check that nyxd is running on that node and that TCP port 2224 is reachable from this host.',
+        remedy: `Check that nyxd is running on that node and that TCP port ${new URL(urlOf(address)).port || 2224} is reachable from this host.`,
         data: error.data,
       });
     default:
@@ -127,8 +127,18 @@ const peersOf = ({ nodes, seenBy }: StatusView): readonly NodeStatus[] => nodes.
 function isJoined(status: StatusView): boolean {
   const self = status.nodes.find(({ name }) => name === status.seenBy);
   const peers = peersOf(status).filter(isThere);
-  const areUp = peers.every(({ links }) => links.every(({ state }) => state === 'up'));
-  return self !== undefined && isThere(self) && peers.length > 0 && areUp;
+  // Corosync's links are imported even if one is dead, which the import has reported.
+  const areUp =
+    status.observing !== undefined || peers.every(({ links }) => links.every(({ state }) => state === 'up'));
+  return self !== undefined && isThere(self) && peers.length > 0 && areUp && status.configuration.version > 0;
+}
+
+/** True if this node has reached a peer, and the cluster will be created once further hosts have joined. */
+function awaitsOthers(status: StatusView): boolean {
+  const reached = peersOf(status).map(({ links }) => links.some(({ state }) => state === 'up'));
+  return (
+    status.configuration.version === 0 && !status.quorum.quorate && reached.includes(true) && reached.includes(false)
+  );
 }
 
 function notJoined(status: StatusView | null): NyxError {
@@ -152,7 +162,7 @@ function notJoined(status: StatusView | null): NyxError {
       : `This host was added to the cluster, but has not finished joining: ${reason}.`,
     {
       remedy: isCut
-        ? `Check that no firewall blocks UDP ports 5405 and up between the hosts, then run: nyxctl links.${reset}`
+        ? `Check that no firewall blocks UDP ports ${ownConfiguration()?.ports.ring ?? 5405} and up between the hosts, then run: nyxctl links.${reset}`
         : 'Check nyxctl status and the log: journalctl -u nyxd -n 20',
     },
   );
@@ -162,7 +172,7 @@ export const join: Command = {
   argumentsUsage: 'ADDRESS',
   options: { ...OWN_NODE_OPTIONS, ...PREFLIGHT_OPTIONS },
   details: [
-    'ADDRESS is the address of the node that created the invitation. The command prompts for the invitation or reads it from stdin, ' +
+    'ADDRESS is the address of the node that created the invitation, with :PORT unless that is 2224. The command prompts for the invitation or reads it from stdin, ' +
       'then fetches the cluster key, secrets and configuration from that node. Links use the networks that all nodes share. ' +
       'Existing files are never overwritten. If the command is interrupted, run it again to resume.',
     'With an invitation from nyxctl invitation create --replace, this host takes the place of that node, and then rotates the cluster key.',
@@ -179,8 +189,25 @@ export const join: Command = {
       refuseOwnCluster();
       noteMembership(context, 'It uses no invitation and replaces no host.');
     }
+    const isImported = ownConfiguration()?.observing !== undefined;
     terminal.note('Starting nyxd and connecting to the other nodes. This can take a minute on a busy host.');
-    const { status, isServiceChanged } = await startOwnNode(context, timeoutMs, isJoined, notJoined);
+    const { status, isServiceChanged } = await startOwnNode(
+      context,
+      timeoutMs,
+      (now) => isJoined(now) || (isImported && awaitsOthers(now)),
+      notJoined,
+    );
+    if (isImported) {
+      context.result({ changed: admission !== null || isServiceChanged, cluster: status.cluster, node: status.seenBy });
+      const missing = peersOf(status).filter(({ links }) => links.every(({ state }) => state !== 'up'));
+      terminal.print(`${status.seenBy} has joined. Nyx only observes the resources of Pacemaker.`);
+      terminal.print(
+        missing.length > 0
+          ? `Next, for ${listed(missing.map(({ name }) => name))}: ${program} invitation create`
+          : `Next: ${program} adopt`,
+      );
+      return EXIT.done;
+    }
     const peers = peersOf(status).filter(isThere);
     const links = Math.min(...peers.map((peer) => peer.links.length));
     const names = [...peers.map(({ name }) => name), status.seenBy];

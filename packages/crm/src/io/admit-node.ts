@@ -1,6 +1,6 @@
 /** Admits a host to the running cluster, as a new node or in place of an old host, and returns the files that it needs. */
 import { readFile } from 'node:fs/promises';
-import { type ClusterConfiguration, SECRETS_DIRECTORY } from '@nyx/config';
+import { type ClusterConfiguration, nodeOfHost, SECRETS_DIRECTORY } from '@nyx/config';
 import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Requester } from '@nyx/contract';
 import { type Log, NyxError, t } from '@nyx/foundation';
 import type { ResolveSecret } from '../ports.ts';
@@ -10,6 +10,8 @@ import { replacementRefusal } from '../replicated/rules/replacement.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 
+type ListedCluster = Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'keyFile'> & { readonly document: string };
+
 export interface AdmissionHost {
   readonly service: Pick<ClusterService, 'submit'>;
   readonly queryWorker: Pick<QueryWorker, 'ask'>;
@@ -17,6 +19,8 @@ export interface AdmissionHost {
   readonly log: Log;
   /** The current configuration, or `null` if this node does not have it yet. */
   configuration(): ClusterConfiguration | null;
+  /** The file with which this node has started. */
+  readonly initial: ListedCluster;
   /** The configuration history, newest first. */
   revisions(): readonly KeptDocument[];
   state(): Readonly<ClusterState>;
@@ -61,6 +65,35 @@ async function secretsOf(host: AdmissionHost, names: readonly string[]): Promise
   return found;
 }
 
+/**
+ * Returns the configuration if the host must join it as it is, or else `null`: before the cluster is created nothing can
+ * be changed, and an observer's nodes and links are those of Corosync. Throws if the host is not listed.
+ */
+function fixedCluster(host: AdmissionHost, newcomer: JoiningNode): ListedCluster | null {
+  const [state, configuration] = [host.state(), host.configuration()];
+  const { version, document } = state.committed;
+  const fixed = version === null ? host.initial : configuration?.observing && { ...configuration, document };
+  if (!fixed) return null;
+  const addresses = newcomer.addresses.map((each) => each.replace(/\/.*/, ''));
+  const node = nodeOfHost(fixed.nodes, { hostName: newcomer.name, addresses });
+  if (!node)
+    throw new NyxError(
+      'NYX_CLUSTER_UNKNOWN_NODE',
+      t`${newcomer.name} has neither the name nor an address of a configured node`,
+    );
+  refuseKnown({ ...newcomer, name: node.name }, state);
+  return fixed;
+}
+
+async function filesOf(
+  host: AdmissionHost,
+  { cluster, document, keyFile }: ListedCluster,
+  { by }: Requester,
+): Promise<NodeFiles> {
+  const secrets = await secretsOf(host, await host.queryWorker.ask(by, 'secretsNamed', () => [document]));
+  return { cluster, document, keyFile, key: await readFile(keyFile, 'utf8'), secrets };
+}
+
 async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Requester, replaces?: string) {
   if (replaces === undefined) refuseKnown(newcomer, host.state());
   else refuseUnlessReplaceable(replaces, host.state());
@@ -84,7 +117,9 @@ export async function previewAdmission(
   requester: Requester,
   replaces?: string,
 ): Promise<JoinPreview> {
-  const { document, keyFile } = await draftAdmission(host, newcomer, requester, replaces);
+  const { document, keyFile } =
+    (replaces === undefined && fixedCluster(host, newcomer)) ||
+    (await draftAdmission(host, newcomer, requester, replaces));
   const secrets = await secretsOf(host, await host.queryWorker.ask(requester.by, 'secretsNamed', () => [document]));
   const paths = [keyFile, ...Object.keys(secrets).map((name) => `${SECRETS_DIRECTORY}/${name}`)];
   return { document, paths, ...(replaces !== undefined && { replaces }) };
@@ -97,6 +132,8 @@ export async function admitNode(
   requester: Requester,
   replaces?: string,
 ): Promise<NodeFiles> {
+  const fixed = replaces === undefined && fixedCluster(host, newcomer);
+  if (fixed) return filesOf(host, fixed, requester);
   const name = replaces ?? newcomer.name;
   const { current, document } = await draftAdmission(host, newcomer, requester, replaces);
   if (document !== current.document) {
@@ -110,13 +147,5 @@ export async function admitNode(
   if (!configuration?.nodes.some((node) => node.name === name)) {
     throw new NyxError('NYX_CLUSTER_OVERTAKEN', `${name} was removed from the configuration while it was joining`);
   }
-  const now = host.revisions()[0]?.document ?? document;
-  const secrets = await host.queryWorker.ask(requester.by, 'secretsNamed', () => [now]);
-  return {
-    cluster: configuration.cluster,
-    document: now,
-    keyFile: configuration.keyFile,
-    key: await readFile(configuration.keyFile, 'utf8'),
-    secrets: await secretsOf(host, secrets),
-  };
+  return filesOf(host, { ...configuration, document: host.revisions()[0]?.document ?? document }, requester);
 }

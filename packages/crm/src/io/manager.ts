@@ -160,6 +160,7 @@ class Manager implements RunningManager {
   readonly #self: Requester;
   readonly #coolDown: () => void;
   #unwatchSpace = (): void => {};
+  readonly #initial: AdmissionHost['initial'];
   #planQueued = false;
   #statusQueued = false;
   #over = false;
@@ -167,6 +168,7 @@ class Manager implements RunningManager {
   constructor(options: ManagerOptions, { settings, store, boot, file, recovered, witnessIdentity, version }: Origin) {
     this.#options = options;
     this.#store = store;
+    this.#initial = { ...settings, document: file.document };
     this.ended = this.#end.promise;
     this.ring = ringOperations(options.ring);
     const startId = Buffer.from(options.random.bytes(4)).toString('hex');
@@ -552,6 +554,7 @@ class Manager implements RunningManager {
   #admissionHost(): AdmissionHost {
     return {
       service: this,
+      initial: this.#initial,
       queryWorker: this.#queryWorker,
       resolveSecret: this.#options.resolveSecret,
       log: this.#options.log,
