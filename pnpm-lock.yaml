@@ -304,6 +304,9 @@ importers:
       pino:
         specifier: 10.4.0
         version: 10.4.0
+      typebox:
+        specifier: 1.4.3
+        version: 1.4.3
       xstate:
         specifier: 5.33.3
         version: 5.33.3

@@ -24,6 +24,7 @@ import { agentRoutes, testRoutes } from './routes/equipment-routes.ts';
 import { eventRoutes } from './routes/event-routes.ts';
 import { explanationRoutes } from './routes/explanation-routes.ts';
 import { failoverTestRoutes } from './routes/failover-test-routes.ts';
+import { handoverRoutes } from './routes/handover-routes.ts';
 import { healthRoutes } from './routes/health-routes.ts';
 import { incidentRoutes } from './routes/incident-routes.ts';
 import { joiningRoutes } from './routes/joining-routes.ts';
@@ -159,6 +160,7 @@ const ROUTE_PLUGINS = [
   userRoutes,
   auditRoutes,
   joiningRoutes,
+  handoverRoutes,
 ];
 
 /** The HTTP methods of each route, keyed by path pattern, such as `/nodes/:name/standby`. */

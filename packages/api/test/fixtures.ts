@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { NodeProblem, ReplicatedVolume } from '@nyx/contract';
+import type { HostState, NodeProblem, ReplicatedVolume } from '@nyx/contract';
 import { NyxError, type Random, silentLog } from '@nyx/foundation';
 import { Invitations } from '../src/access/invitations.ts';
 import { SessionKeys } from '../src/access/session-keys.ts';
@@ -75,6 +75,7 @@ export const localApi = (
     doctor: service,
     equipment,
     volumes: async () => volumes,
+    askHosts: async () => new Map(service.status().nodes.map(({ id }) => [id, { error: null, state: ADOPTED_HOST }])),
     registry,
     // The directory cannot exist, so these tests leave no files behind.
     audit: new AuditTrail({ directory: '/dev/null/audit', node: 'nyx-primary', log: silentLog, ...systemPorts }),
@@ -90,6 +91,17 @@ export const localApi = (
     }),
     setSiteCertificate: async () => ({ changed: true, missingOn: [] }),
   });
+
+const ADOPTED_HOST: HostState = {
+  hasBegun: true,
+  pacemaker: 'stopped',
+  units: [],
+  dependents: [],
+  filesToEdit: [],
+  weakVolumes: [],
+  manualVolumes: [],
+  unrestorableFiles: [],
+};
 
 export interface ApiBed {
   readonly service: ScriptedCluster;

@@ -253,6 +253,11 @@ describe('the certificate', () => {
   });
 });
 
+it('refuses a step of a handover even to a remote administrator', async () => {
+  const { admin, remote } = await remoteBed();
+  await expect(remote(admin.token).handover.step('stop-pacemaker')).rejects.toThrow('only through the local socket');
+});
+
 describe('an invitation', () => {
   const newcomer = { name: 'gamma', addresses: ['10.77.1.3/24'] };
 
@@ -276,6 +281,19 @@ describe('an invitation', () => {
       code: 'NYX_API_INVITATION_OVER',
       message: expect.stringContaining('already used by gamma'),
     });
+  });
+
+  it('needs no commit before the cluster is created, admits one host, and ends with the creation', async () => {
+    const { configuration } = bed.service.status();
+    bed.service.show({ configuration: { ...configuration, version: 0 } });
+    const { invited } = await invitingBed();
+    expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
+    expect(bed.service.commands).toEqual([]);
+    await expect(invited.join({ ...newcomer, name: 'delta' })).rejects.toMatchObject({
+      code: 'NYX_API_INVITATION_OVER',
+    });
+    bed.service.show({ configuration });
+    await expect(invited.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
   });
 
   it('allows only joining, and a token does not allow joining', async () => {

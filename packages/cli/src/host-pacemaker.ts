@@ -70,3 +70,11 @@ export async function untilIdle(timeoutMs: number): Promise<void> {
 export async function refreshResources(): Promise<void> {
   await run('crm_resource', ['--refresh']);
 }
+
+export async function addConstraint(xml: string): Promise<void> {
+  await run('cibadmin', ['--create', '--scope', 'constraints', '--xml-text', xml]);
+}
+
+export async function removeLocation(id: string): Promise<void> {
+  await run('cibadmin', ['--delete', '--scope', 'constraints', '--xml-text', `<rsc_location id="${id}"/>`]);
+}

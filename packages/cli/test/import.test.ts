@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { placedPrimitives, readConfiguration } from '@nyx/config';
-import { withManagement } from '@nyx/import';
+import { asManaging } from '@nyx/import';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type NyxctlBed, nyxctlBed, runHere, timeless } from './nyxctl-bed.ts';
 
@@ -71,9 +71,7 @@ it('with --beside, uses separate ports and manages nothing until management is e
   };
   expect(manages(looking)).toEqual([]);
   await runHere('import', CIB, '--corosync', COROSYNC, '--out', `${out}-plain`);
-  expect(manages(withManagement(looking, true))).toEqual(
-    manages(readFileSync(join(`${out}-plain`, 'nyx.yaml'), 'utf8')),
-  );
+  expect(manages(asManaging(looking))).toEqual(manages(readFileSync(join(`${out}-plain`, 'nyx.yaml'), 'utf8')));
 });
 
 it('asks for corosync.conf if the link addresses are unknown', async () => {

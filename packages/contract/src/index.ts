@@ -20,6 +20,7 @@ export * from './explanation.ts';
 export { describeFailoverStep, FailoverStep } from './failover-step.ts';
 export type { AccessState, GrantCommand, UserDirectory } from './grants.ts';
 export { Grants, NO_GRANTS, type StoredInvitation, type StoredToken, TokenName } from './grants.ts';
+export * from './handover.ts';
 export * from './history.ts';
 export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKindSchema } from './journal.ts';

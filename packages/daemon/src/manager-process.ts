@@ -43,6 +43,7 @@ import type { DaemonOptions } from './command-line.ts';
 import { DrbdWatch } from './disk/drbd-watch.ts';
 import { startDoctor } from './doctor.ts';
 import { equipmentOf } from './equipment.ts';
+import { shareHostSteps } from './handover/share-host-steps.ts';
 import { lightProcesses } from './kernel/light-processes.ts';
 import {
   isBootstrapped,
@@ -202,6 +203,7 @@ async function serveApi({
       examiner,
       secrets,
     }),
+    askHosts: await shareHostSteps(ring, stateDirectory, () => manager.configuration(), log),
     certificateSource: () => certificateSource(local, network),
     clusterKey: await currentKeyIn(local.settings.keyFile, (keys) =>
       manager.noteKeys(keys.map(keyDigest), retiredKeys),

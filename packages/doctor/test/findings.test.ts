@@ -215,6 +215,11 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'other-manager-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
   'other-manager-enabled': ({ beta }) =>
     beta.units?.push({ unit: 'corosync.service', isEnabled: true, isActive: false }),
+  'only-observing': (cluster) => {
+    cluster.document = `${DOCUMENT}observing: {}\n`;
+    cluster.beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true });
+    cluster.beta.drbdHandlers.push({ path: '/etc/drbd.d/r0.res', handler: 'crm-fence-peer.sh' });
+  },
   'nyx-not-enabled': ({ alpha }) => {
     of(alpha.units).isEnabled = false;
   },

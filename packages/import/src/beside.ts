@@ -1,46 +1,78 @@
 /**
- * Builds a configuration for running Nyx alongside Pacemaker as an observer, on different ports and with all resources
- * unmanaged. Removing the single line `is-managed: false` under `defaults` makes Nyx manage what Pacemaker managed.
+ * The configuration with which Nyx observes Pacemaker, and its update from a later import.
+ *
+ * The key `observing` has a checksum of each section as it was imported. That tells a change in Pacemaker from an edit
+ * in Nyx, such as an added fence device.
  */
-
-import type { ClusterConfiguration, PrimitiveConfiguration, ResourceConfiguration } from '@nyx/config';
-import { parseDocument } from 'yaml';
+import { hash } from 'node:crypto';
+import { type ClusterConfiguration, PORTS, toDocument } from '@nyx/config';
+import { type Document, parseDocument } from 'yaml';
 
 /** Ports close to 5405 and 2224, which Corosync and pcsd occupy. */
-const PORTS_BESIDE: ClusterConfiguration['ports'] = { ring: 5505, api: 2225 };
-const MANAGED = ['defaults', 'is-managed'] as const;
+export const PORTS_BESIDE: ClusterConfiguration['ports'] = { ring: 5505, api: 2225 };
+const OWN_SECTIONS = ['ports', 'key', 'observing'];
 
-/**
- * Returns the configuration with which Nyx only observes a running Pacemaker cluster: other ports, and
- * `is-managed: false` as the default. A primitive keeps its own `is-managed` setting only if Pacemaker does not manage
- * it.
- */
-export const besidePacemaker = (configuration: ClusterConfiguration): ClusterConfiguration => ({
-  ...configuration,
-  ports: PORTS_BESIDE,
-  resources: configuration.resources.map((each) => withExplicitManagement(each, configuration.defaults.isManaged)),
-  defaults: { ...configuration.defaults, isManaged: false },
-});
+type Checksums = NonNullable<ClusterConfiguration['observing']>;
 
-function withExplicitManagement<Resource extends ResourceConfiguration | PrimitiveConfiguration>(
-  resource: Resource,
-  inherited: boolean,
-): Resource {
-  const { isManaged = inherited, ...meta } = resource.meta;
-  if (!('kind' in resource) || resource.kind === 'primitive') {
-    return { ...resource, meta: isManaged ? meta : { ...meta, isManaged } };
-  }
-  if (resource.kind === 'clone')
-    return { ...resource, meta, copied: withExplicitManagement(resource.copied, isManaged) };
-  return { ...resource, meta, members: resource.members.map((member) => withExplicitManagement(member, isManaged)) };
+const checksumsOf = (sections: object): Checksums =>
+  Object.fromEntries(
+    Object.entries(sections)
+      .filter(([key]) => !OWN_SECTIONS.includes(key))
+      // The letter keeps YAML from reading a number.
+      .map(([key, value]) => [key, `c${hash('sha256', JSON.stringify(value)).slice(0, 11)}`]),
+  );
+
+const textOf = (document: Document): string => document.toString({ lineWidth: 0, flowCollectionPadding: true });
+
+/** Pacemaker's maintenance mode is not imported, because the handover itself uses it. */
+export function besidePacemaker(configuration: ClusterConfiguration): ClusterConfiguration {
+  const beside = { ...configuration, ports: PORTS_BESIDE, maintenance: false };
+  return { ...beside, observing: checksumsOf(toDocument(beside)) };
 }
 
-/** Switches a valid configuration between observing and managing. Comments and key order are preserved. */
-export function withManagement(document: string, manages: boolean): string {
+/** Returns the document under which Nyx manages the resources. Comments and key order are preserved. */
+export function asManaging(document: string): string {
   const edited = parseDocument(document);
-  if (manages) {
-    edited.deleteIn(MANAGED);
-    if (Object.keys(edited.toJS()?.defaults ?? {}).length === 0) edited.delete('defaults');
-  } else edited.setIn(MANAGED, false);
-  return edited.toString({ lineWidth: 0, flowCollectionPadding: true });
+  edited.delete('observing');
+  return textOf(edited);
+}
+
+/** Returns the document under which Nyx observes the cluster of `imported`, and leaves the usual port to pcsd. */
+export function asObserving(document: string, imported: string): string {
+  const edited = parseDocument(withApiPort(document, PORTS.api, PORTS_BESIDE.api));
+  edited.set('observing', parseDocument(imported).get('observing'));
+  return textOf(edited);
+}
+
+/** Changes the API's port, unless the operator has chosen another one than `from`. */
+export function withApiPort(document: string, from: number, to: number): string {
+  const edited = parseDocument(document);
+  if ((edited.getIn(['ports', 'api']) ?? PORTS.api) !== from) return document;
+  edited.setIn(['ports', 'api'], to);
+  return textOf(edited);
+}
+
+/** Returns the sections in which two documents differ. */
+export const differingSections = (one: string, other: string): readonly string[] =>
+  differingKeys(checksumsOf(parseDocument(one).toJS()), checksumsOf(parseDocument(other).toJS()));
+
+const differingKeys = (one: Checksums, other: Checksums): readonly string[] =>
+  Object.keys({ ...one, ...other }).filter((key) => one[key] !== other[key]);
+
+/**
+ * Takes from `imported` the sections that have changed in Pacemaker since `current` was imported. `conflicts` are those
+ * among them whose edits in Nyx are lost by that.
+ */
+export function withNewImport(current: string, imported: string) {
+  const [ours, theirs] = [parseDocument(current), parseDocument(imported)];
+  const base: Checksums = ours.toJS().observing;
+  const changed = differingKeys(base, theirs.toJS().observing);
+  if (changed.length === 0) return { document: current, changed, conflicts: [] };
+  const edited = differingKeys(base, checksumsOf(ours.toJS()));
+  const conflicts = differingSections(current, imported).filter((key) => changed.includes(key) && edited.includes(key));
+  for (const key of [...changed, 'observing']) {
+    if (theirs.has(key)) ours.set(key, theirs.get(key, true));
+    else ours.delete(key);
+  }
+  return { document: textOf(ours), changed, conflicts };
 }

@@ -220,7 +220,7 @@ function judgeWatchdog(
   }
   if (beside) {
     return blocking(
-      'sbd or Corosync holds the watchdog, so Nyx cannot take over while they run. Import without --beside, and stop them before Nyx starts',
+      'sbd or Corosync holds the watchdog, so Nyx cannot take over while they run. Import with --out DIRECTORY, and stop them before Nyx starts',
     );
   }
   const feeding = `Nyx feeds the watchdog itself (\`watchdog\`), with a timeout of ${timeoutMs / 1000}s. Stop and disable sbd and Corosync before Nyx starts`;

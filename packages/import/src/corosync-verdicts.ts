@@ -26,7 +26,7 @@ const NUMBER = oneOf(/^\d+$/);
 const OWN_TRANSPORT = changed(
   'Nyx uses its own transport: UDP between the addresses in the node list, on the port `ports.ring`',
 );
-const OWN_KEY = changed('Nyx protects its traffic with its own key. Create the key with: nyxctl key generate');
+const OWN_KEY = changed('Nyx protects its traffic with its own key');
 const OWN_TUNING = changed('Nyx derives this protocol setting from `timing`, or does not need it');
 const OWN_PROCESS = changed('this setting applies only to the Corosync process');
 

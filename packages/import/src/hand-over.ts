@@ -9,7 +9,7 @@ import { assumedModel } from '@nyx/crm/planning';
 import { type ClusterModel, readCib, type SummaryEntry, schedule } from '@nyx/scheduler';
 import { convertCluster } from './convert-cluster.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
-import { bothModels, importCluster } from './import-cluster.ts';
+import { bothModels, type ImportedCluster } from './import-cluster.ts';
 
 export interface HandOverInput {
   /** The cluster manager that takes over. */
@@ -45,15 +45,9 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
 
 /**
  * Returns one sentence for each reason that blocks the import of the running cluster. Nyx must not adopt such a
- * cluster, because its own configuration would lack those settings. Throws `NYX_SCHEDULER_INVALID_CIB`.
+ * cluster, because its own configuration would lack those settings.
  */
-export function importObstacles(
-  cib: string,
-  corosync: string,
-  nowMs: number,
-  addresses: ReadonlyMap<string, string> = new Map(),
-): readonly string[] {
-  const { findings } = importCluster({ cib, corosync, addresses, beside: true, nowMs }).account;
+export function importObstacles({ account: { findings } }: ImportedCluster): readonly string[] {
   const blockers = findings.filter(({ verdict }) => verdict === 'blocking');
   return [...Map.groupBy(blockers, ({ reason }) => reason)].map(
     ([reason, all]) => `The import is blocked by ${all.map(({ what }) => what).join(', ')}: ${reason}`,
@@ -63,6 +57,12 @@ export function importObstacles(
 /** True if the CIB has `maintenance-mode` enabled. */
 export const isInMaintenance = (cib: string, nowMs: number): boolean =>
   readCib(cib, { nowMs, omitsUnsupported: true }).options.maintenanceMode;
+
+/** Returns the nodes on which Pacemaker has not joined its cluster. */
+export const missingPacemakerNodes = (cib: string): readonly string[] =>
+  readCib(cib, { nowMs: 0, omitsUnsupported: true }).nodes.flatMap(({ kind, name, presence }) =>
+    kind === 'member' && presence !== 'member' ? name : [],
+  );
 
 function nodeDifferences(
   { nodes }: ClusterModel,

@@ -17,7 +17,7 @@ import {
 import { assumedModel, MONITOR_TIMING_PARAMETER } from '@nyx/crm/planning';
 import { type ClusterModel, parseXml, readCib, withSharedNames } from '@nyx/scheduler';
 import { type Account, accountFor } from './account.ts';
-import { besidePacemaker, withManagement } from './beside.ts';
+import { asManaging, besidePacemaker } from './beside.ts';
 import type { ComparedClusters } from './compare-failures.ts';
 import { type ConversionOptions, type ConvertedCluster, convertCluster } from './convert-cluster.ts';
 import { listedNode } from './convert-corosync.ts';
@@ -88,15 +88,14 @@ export function importCluster(input: ImportInput): ImportedCluster {
     ...(timeZone?.isAssumed ? [ASSUMED_ZONE] : []),
   ];
   const write = (written: ClusterConfiguration, comments: readonly DocumentComment[] = []): string =>
-    writeDocument(toDocument({ ...written, ...(timeZone && { timeZone: timeZone.name }) }), {
+    writeDocument(toDocument(written), {
       heading,
       comments: [...notes, ...comments],
     });
-  const document = beside
-    ? write(besidePacemaker(converted.configuration), BESIDE_COMMENTS)
-    : write(converted.configuration);
+  const zoned = { ...converted.configuration, ...(timeZone && { timeZone: timeZone.name }) };
+  const document = beside ? write(besidePacemaker(zoned), BESIDE_COMMENTS) : write(zoned);
   const read = readNewConfiguration(document, 'nyx.yaml');
-  const managing = beside ? readConfiguration(withManagement(document, true), 'nyx.yaml') : read;
+  const managing = beside ? readConfiguration(asManaging(document), 'nyx.yaml') : read;
   const { nameOf, nodeNameOf } = converted;
   const imported = managing.ok && bothModels(model, converted, assumedModel(managing.configuration, nowMs))[1];
   return {
@@ -128,9 +127,9 @@ const ASSUMED_ZONE: DocumentComment = {
 };
 
 const BESIDE_COMMENTS: readonly DocumentComment[] = [
-  { path: ['ports'], text: 'The default ports, 5405 and 2224, are in use by Corosync and pcsd.' },
+  { path: ['ports'], text: 'Corosync uses port 5405, and pcsd uses port 2224 until the handover.' },
   {
-    path: ['defaults'],
+    path: ['observing'],
     text: 'Pacemaker manages the resources, and Nyx only observes them, until you run: nyxctl adopt',
   },
 ];

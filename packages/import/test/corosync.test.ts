@@ -54,7 +54,7 @@ const BLOCKED: readonly (readonly [string, OldCluster])[] = [
 it.each(BLOCKED)('blocks the import and the adoption: %s', (reason, cluster) => {
   expect(imported(cluster)).toMatchObject({ isComplete: false, blockers: expect.stringContaining(reason) });
   const { cib, corosync } = filesOf(cluster);
-  expect(importObstacles(cib, corosync, NOW_MS).join()).toContain(reason);
+  expect(importObstacles(importCluster({ cib, corosync, beside: true, nowMs: NOW_MS })).join()).toContain(reason);
 });
 
 describe('two-node', () => {

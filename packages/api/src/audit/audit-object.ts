@@ -1,10 +1,10 @@
 /** Selects the parts of a request and its response that an audit record may contain. */
-import type { ClusterService } from '@nyx/contract';
+import { type ClusterService, HostStepRequest } from '@nyx/contract';
 import type { FastifyRequest } from 'fastify';
 
 /** Fields of the path and the body. No other field is recorded, so a new route cannot leak a secret by default. */
 const REQUEST_FIELDS =
-  'name id user role node nodes resources confirm ticket state on stopServices votes version'.split(' ');
+  'name id user role node nodes resources confirm ticket state on stopServices votes version step'.split(' ');
 /** The identity of a credential that the request has created, and the resources of a validation by agents. */
 const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expires', 'replaces', 'validated', 'unvalidated'];
 const LIST_LENGTH_MAX = 32;
@@ -23,6 +23,7 @@ function knownNames(service: ClusterService): readonly unknown[] {
     'read',
     'operate',
     'admin',
+    ...HostStepRequest.properties.step.enum,
   ];
 }
 

@@ -15,6 +15,8 @@ import type {
   EventFilter,
   Examination,
   ExpectedVotesReport,
+  HostStep,
+  HostStepResults,
   Incident,
   IncidentDetail,
   IncidentQuery,
@@ -167,6 +169,7 @@ export interface ApiClient {
   /** The registry of the node that serves the request. */
   readonly registry: Registry;
   readonly audit: AuditCalls;
+  readonly handover: HandoverCalls;
   resourceLog(id: string, query: ResourceLogQuery): Promise<ResourceLogListing>;
   /** Replaces the cluster key on all nodes. May take up to a minute. */
   rotateKey(): Promise<RingReport>;
@@ -355,6 +358,30 @@ const failoverTestCalls = (
     change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),
 });
 
+/** These work only on the local socket. */
+export interface HandoverCalls {
+  /** Rejects if the step fails on a host. A node that does not answer is missing from the result. */
+  step(step: HostStep): Promise<HostStepResults>;
+  plan(document: string, base: number): Promise<ConfigurationPlan>;
+  claim(resource: string, node: string): Promise<CommandAnswer>;
+  /** Applies a configuration that ends or begins observing. */
+  apply(document: string, base: number, wait: Wait | null): Promise<CommandAnswer>;
+}
+
+/** Longer than the manager waits for the hosts. */
+const HOST_STEP_TIMEOUT_MS = 330_000;
+
+function handoverCalls(transport: Transport, change: Change): HandoverCalls {
+  const post = <Answer>(path: string, body: unknown): Promise<Answer> =>
+    transport.request('POST', path, { body, timeoutMs: HOST_STEP_TIMEOUT_MS }) as Promise<Answer>;
+  return {
+    step: (step) => post('/api/v1/handover/steps', { step }),
+    plan: (document, base) => post('/api/v1/handover/plan', { document, base }),
+    claim: (resource, node) => change('/api/v1/handover/claims', { resource, node }, null),
+    apply: (document, base, wait) => change('/api/v1/handover', { document, base }, wait),
+  };
+}
+
 const AUDIT_PATH = '/api/v1/audit';
 
 export interface AuditCalls {
@@ -442,6 +469,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     messagesOfStream(transport.stream(path, query, signal), signal);
   return {
     ...ringCalls(transport),
+    handover: handoverCalls(transport, change),
     ...nodeDataCalls(transport),
     ...accessCalls(transport),
     ...userCalls(transport, change),

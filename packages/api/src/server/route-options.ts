@@ -6,6 +6,8 @@ import type {
   ClusterService,
   Doctor,
   Equipment,
+  HostStep,
+  HostStepResult,
   NodeAuditRecords,
   Registry,
   ReplicatedVolume,
@@ -31,6 +33,8 @@ export interface RouteOptions {
     | undefined;
   /** Returns the agent logs of the nodes that answer in time, by node ID. Never rejects. */
   readonly askResourceLogs?: (question: ResourceLogQuestion) => Promise<ReadonlyMap<number, ResourceLogPart>>;
+  /** Runs a step of a handover on all hosts, and returns the results that arrive in time, by node ID. Never rejects. */
+  readonly askHosts?: (step: HostStep) => Promise<ReadonlyMap<number, HostStepResult>>;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
   /** Returns the current history, including the outages that the event log has already discarded. */

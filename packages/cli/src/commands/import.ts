@@ -1,22 +1,31 @@
 /**
  * `import`: converts a Pacemaker cluster's configuration to a Nyx configuration, and reports how each setting was
- * handled.
+ * handled. On a node of the running cluster, it also starts Nyx as an observer.
  */
 
-import { existsSync, readFileSync, readlinkSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resolveHostNames } from '@nyx/doctor/this-host';
 import { NyxError } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
-import type { ImportedCluster, PacemakerTimeZone } from '@nyx/import';
-import type { Command, GivenOptions } from '../command.ts';
+import type { ImportedCluster } from '@nyx/import';
+import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
+import { TIMEOUT_DEFAULT_MS } from '../change.ts';
+import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { crmSimulate } from '../crm-simulate.ts';
-import { EXIT } from '../exit-code.ts';
+import { EXIT, type ExitCode } from '../exit-code.ts';
+import { readHostFindings } from '../host-findings.ts';
 import { COROSYNC_CONF, outputOf, readRunningCib } from '../host-pacemaker.ts';
 import { readInputFile } from '../input-file.ts';
+import { CONFIGURATION_FILE, installFiles, KEY_FILE, secretFiles } from '../node-files.ts';
+import { startOwnNode } from '../node-service.ts';
+import { ownConfiguration, refuseMember } from '../own-membership.ts';
+import { readTimeZone } from '../pacemaker-time-zone.ts';
+import { PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { importLines } from '../screens/import-lines.ts';
 import { plainStyles } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
+import { createInvitation, printInvitation } from './invite.ts';
 
 const DIRECTORY = 'nyx-import';
 
@@ -54,32 +63,6 @@ async function readSource(named: string | undefined, options: GivenOptions): Pro
   return { cib: await readRunningCib(remedy), corosync: beside };
 }
 
-/** Returns the name of the zone file that this host's services use, or `undefined` if /etc/localtime is not a link. */
-function systemTimeZone(): string | undefined {
-  try {
-    return readlinkSync('/etc/localtime').replace(/^.*\/zoneinfo\/(posix\/)?/, '');
-  } catch {
-    return undefined;
-  }
-}
-
-/** Determines the time zone of the Pacemaker hosts. `isLive` means that this host is one of them. */
-async function readTimeZone(given: string | null, isLive: boolean): Promise<PacemakerTimeZone> {
-  const { isKnownTimeZone } = await import('@nyx/scheduler');
-  if (given !== null) {
-    if (isKnownTimeZone(given)) return { name: given, isAssumed: false };
-    throw new UsageError(
-      `"${given}" is not a known time zone.`,
-      'Use an IANA name such as Asia/Tokyo. To see it, run on a Pacemaker host: timedatectl',
-    );
-  }
-  const system = systemTimeZone();
-  // The operator's TZ variable does not apply to the running Pacemaker.
-  if (isLive && system !== undefined && isKnownTimeZone(system)) return { name: system, isAssumed: false };
-  const guesses = [process.env.TZ ?? system, new Intl.DateTimeFormat().resolvedOptions().timeZone];
-  return { name: guesses.find((name) => name !== undefined && isKnownTimeZone(name)) ?? 'UTC', isAssumed: true };
-}
-
 async function write(directory: string, { document, secrets }: ImportedCluster, report: string): Promise<void> {
   try {
     await ensureOwnDirectory(directory);
@@ -94,52 +77,115 @@ async function write(directory: string, { document, secrets }: ImportedCluster, 
   }
 }
 
+async function convert(named: string | undefined, options: GivenOptions, beside: boolean) {
+  const { compareFailures, hostNamesToImport, importCluster } = await import('@nyx/import');
+  const { utcOffsetMs } = await import('@nyx/scheduler');
+  const zone = await readTimeZone(options.value('time-zone'), named === undefined);
+  const source = await readSource(named, options);
+  const addresses = await resolveHostNames(hostNamesToImport(source));
+  const host = named === undefined ? await readHostFindings() : undefined;
+  const [nowMs, acceptsDataLoss] = [Date.now(), options.has('accept-data-loss')];
+  const imported = importCluster({ ...source, addresses, host, acceptsDataLoss, beside, nowMs, timeZone: zone });
+  const { isComplete, account, risks, validationErrors, timeZone, compared } = imported;
+  const simulate = crmSimulate({ nowMs, utcOffsetMs: utcOffsetMs(nowMs, zone.name) });
+  const failures = compared && (await compareFailures(compared, simulate));
+  const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));
+  return { imported, failures, result: { isComplete, ...account, risks, errors, timeZone, failures } };
+}
+
+async function importToFiles(
+  context: CommandContext,
+  named: string | undefined,
+  options: GivenOptions,
+): Promise<ExitCode> {
+  const { terminal } = context;
+  const directory = options.value('out') ?? DIRECTORY;
+  if (existsSync(join(directory, 'nyx.yaml'))) {
+    throw new NyxError(
+      'NYX_CLI_FILE_EXISTS',
+      `${join(directory, 'nyx.yaml')} already exists. Choose another directory with --out.`,
+    );
+  }
+  const { imported, failures, result } = await convert(named, options, options.has('beside'));
+  await write(directory, imported, `${importLines(imported, failures, directory, plainStyles).join('\n')}\n`);
+  context.result(result);
+  for (const line of importLines(imported, failures, directory, terminal.styles)) terminal.print(line);
+  return imported.isComplete ? EXIT.done : EXIT.failed;
+}
+
+/** Installs the files of an observer if the import is complete, and returns the import's result. */
+async function installObserver(context: CommandContext, options: GivenOptions) {
+  const { terminal } = context;
+  await refuseMember(context);
+  const { imported, failures, result } = await convert(undefined, options, true);
+  for (const line of importLines(imported, failures, null, terminal.styles)) terminal.print(line);
+  if (!imported.isComplete) return result;
+  const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
+  const files = [...secretFiles(Object.fromEntries(imported.secrets)), ...key];
+  await requireReadyHost(
+    options,
+    imported.document,
+    files.map(({ path }) => path),
+  );
+  await installFiles([...files, { path: CONFIGURATION_FILE, text: imported.document }]);
+  terminal.print(`Wrote ${CONFIGURATION_FILE}, the cluster key and the secrets.`);
+  return result;
+}
+
+async function startObserving(context: CommandContext, options: GivenOptions): Promise<ExitCode> {
+  const { terminal, program } = context;
+  if (context.isRemote) throw new UsageError('import must run on the host itself and does not work with --url.');
+  const isResumed = ownConfiguration()?.observing !== undefined;
+  if (isResumed) terminal.note(`The cluster is already imported. ${program} adopt imports any later changes.`);
+  const result = isResumed ? { isComplete: true } : await installObserver(context, options);
+  context.result(result);
+  if (!result.isComplete) {
+    terminal.print('Nothing was changed. Fix the causes in Pacemaker, and repeat the command.');
+    terminal.print(`To edit the converted configuration instead: ${program} import --beside`);
+    return EXIT.failed;
+  }
+  const { status } = await startOwnNode(
+    context,
+    TIMEOUT_DEFAULT_MS,
+    ({ manager }) => manager.state !== 'down',
+    () =>
+      new NyxError('NYX_API_TIMED_OUT', 'nyxd is not responding.', {
+        remedy: 'Check the log: journalctl -u nyxd -n 20',
+      }),
+  );
+  terminal.print('Nyx runs beside Pacemaker, which still manages the resources.');
+  if (status.nodes.some(({ name, state }) => name !== status.seenBy && state !== 'online' && state !== 'standby')) {
+    const created = await createInvitation(context);
+    context.result({ ...result, ...created });
+    await printInvitation(context, created);
+  } else terminal.print(`Next: ${program} adopt`);
+  return EXIT.done;
+}
+
 export const importCommand: Command = {
   argumentsUsage: '[FILE]',
   options: {
     corosync: { value: 'FILE', help: `corosync.conf with the node addresses (default: ${COROSYNC_CONF})` },
-    beside: {
-      help: 'Configure Nyx to run next to Pacemaker on separate ports, and only to observe until nyxctl adopt',
-    },
+    'accept-data-loss': { help: 'Import replicated or shared data although the cluster has no fencing' },
     'time-zone': { value: 'NAME', help: "Time zone of the Pacemaker hosts, such as Asia/Tokyo (default: this host's)" },
-    out: { value: 'DIRECTORY', help: `Directory for nyx.yaml, report.txt and the secrets (default: ${DIRECTORY})` },
+    out: { value: 'DIRECTORY', help: `Only write nyx.yaml, report.txt and the secrets there (default: ${DIRECTORY})` },
+    beside: { help: 'Only write the files, for a Nyx that observes Pacemaker until nyxctl adopt' },
+    ...PREFLIGHT_OPTIONS,
   },
   details: [
-    'FILE is a Pacemaker CIB, such as cib.xml, or an archive made by pcs config backup. Without FILE, the CIB is read from the ' +
-      'Pacemaker running on this host, which is not changed.',
+    'On a node of a running Pacemaker cluster, the command converts the configuration, starts Nyx as an observer, and prints an ' +
+      'invitation for nyxctl join on the next node. Pacemaker is not changed, and manages the resources until nyxctl adopt.',
+    'With FILE, --out or --beside, it only writes files. FILE is a CIB, such as cib.xml, or an archive made by pcs config backup.',
     'Every CIB element and attribute, and every key of corosync.conf, is either converted, changed with a stated reason, or reported as a blocker. ' +
       "If Pacemaker's crm_simulate is installed, the command then simulates the loss of one and two nodes with both cluster managers, and reports any difference in placement.",
-    'Passwords are written to separate files. Copy them to /etc/nyx/secrets on every node before Nyx starts.',
   ],
   examples: [
-    'nyxctl import --beside',
+    'nyxctl import',
     'nyxctl import cib.xml --corosync corosync.conf',
     'nyxctl import backup.tar.bz2 --time-zone Asia/Tokyo --out new',
   ],
-  async run(context, [named], options) {
-    const { terminal } = context;
-    const directory = options.value('out') ?? DIRECTORY;
-    if (existsSync(join(directory, 'nyx.yaml'))) {
-      throw new NyxError(
-        'NYX_CLI_FILE_EXISTS',
-        `${join(directory, 'nyx.yaml')} already exists. Choose another directory with --out.`,
-      );
-    }
-    const { compareFailures, hostNamesToImport, importCluster } = await import('@nyx/import');
-    const { utcOffsetMs } = await import('@nyx/scheduler');
-    const zone = await readTimeZone(options.value('time-zone'), named === undefined);
-    const source = await readSource(named, options);
-    const addresses = await resolveHostNames(hostNamesToImport(source));
-    const nowMs = Date.now();
-    const imported = importCluster({ ...source, addresses, beside: options.has('beside'), nowMs, timeZone: zone });
-    const { isComplete, account, validationErrors, timeZone, compared } = imported;
-    const simulate = crmSimulate({ nowMs, utcOffsetMs: utcOffsetMs(nowMs, zone.name) });
-    const failures = compared && (await compareFailures(compared, simulate));
-    await write(directory, imported, `${importLines(imported, failures, directory, plainStyles).join('\n')}\n`);
-    if (options.has('json')) {
-      const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));
-      context.result({ isComplete, ...account, errors, timeZone, failures });
-    } else for (const line of importLines(imported, failures, directory, terminal.styles)) terminal.print(line);
-    return isComplete ? EXIT.done : EXIT.failed;
-  },
+  run: (context, [named], options) =>
+    named !== undefined || options.has('out') || options.has('beside')
+      ? importToFiles(context, named, options)
+      : startObserving(context, options),
 };

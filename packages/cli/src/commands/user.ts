@@ -11,7 +11,7 @@ import { UsageError } from '../usage-error.ts';
 export const USER_DEFAULT = 'hacluster';
 
 /** Reads the new password: twice and without echo on a terminal, otherwise from the first line of stdin. */
-async function newPassword(terminal: Terminal, name: string): Promise<string> {
+export async function newPassword(terminal: Terminal, name: string): Promise<string> {
   const line = async (question: string): Promise<string> =>
     (await terminal.askSecret(question)).split(/\r?\n/, 1)[0] ?? '';
   const password = await line(`New password for ${name}: `);

@@ -7,7 +7,7 @@ const LINES_SHOWN = 12;
 export function importLines(
   { isComplete, account, risks, validationErrors, lacksCorosync, secrets, timeZone }: ImportedCluster,
   failures: FailureComparison | null,
-  directory: string,
+  directory: string | null,
   styles: Styles,
 ): readonly string[] {
   const { taken, changed, blocking } = account.counts;
@@ -42,12 +42,7 @@ export function importLines(
     ...(timeZone && !timeZone.isAssumed ? ['', `Time rules use the time zone ${timeZone.name}.`] : []),
     ...failureLines(failures, blocking > 0, styles),
     '',
-    `Written to ${directory}: nyx.yaml, report.txt${secrets.size > 0 ? `, and ${secrets.size} ${secrets.size === 1 ? 'secret' : 'secrets'} for /etc/nyx/secrets on every node` : ''}.`,
-    styles.dim(
-      blocking > 0
-        ? 'Next: fix what blocks the import, then repeat it with a new --out directory.'
-        : `Next: nyxctl config check ${directory}/nyx.yaml`,
-    ),
+    ...(directory === null ? [] : fileLines(directory, secrets.size, blocking > 0, styles)),
   ];
 }
 
@@ -55,6 +50,15 @@ export const riskLines = (risks: readonly Risk[], { bold, bad }: Styles): readon
   risks.length === 0
     ? []
     : ['', bold('Risks'), ...risks.flatMap(({ message, remedy }) => [`  ${bad(message)}`, `    ${remedy}`])];
+
+const fileLines = (directory: string, secrets: number, isBlocked: boolean, { dim }: Styles): readonly string[] => [
+  `Written to ${directory}: nyx.yaml, report.txt${secrets > 0 ? `, and ${secrets} ${secrets === 1 ? 'secret' : 'secrets'} for /etc/nyx/secrets on every node` : ''}.`,
+  dim(
+    isBlocked
+      ? 'Next: fix what blocks the import, then repeat it with a new --out directory.'
+      : `Next, on a host that is not a Nyx node yet: nyxctl key generate && cp -r ${directory}/. /etc/nyx && nyxctl config check`,
+  ),
+];
 
 /** Formats the findings with one verdict, grouped by reason. */
 function findingLines(

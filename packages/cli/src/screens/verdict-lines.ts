@@ -22,9 +22,14 @@ const LOOKS: Readonly<Record<HealthSeverity, readonly [mark: string, style: keyo
 const stateWords = (state: HealthState): string => state.replace('-', ' ');
 
 /** The first line has the state and the headline, so that it can be quoted alone. */
-export function verdictLines({ cluster, verdict, seenBy, at }: StatusView, columns: number, styles: Styles): string[] {
+export function verdictLines(
+  { cluster, verdict, observing, seenBy, at }: StatusView,
+  columns: number,
+  styles: Styles,
+): string[] {
   const [mark, style] = LOOKS[verdict.severity];
-  const head = `${styles[style](mark)} ${styles.bold(cluster)} (${styles[style](stateWords(verdict.state))}):`;
+  const state = observing && verdict.state === 'maintenance' ? 'observing' : stateWords(verdict.state);
+  const head = `${styles[style](mark)} ${styles.bold(cluster)} (${styles[style](state)}):`;
   const source = `As seen by ${seenBy} at ${timeOfDay(at)}.`;
   return [
     `${head} ${printable(verdict.headline)}`,

@@ -26,7 +26,7 @@ export const misnamedSectionsIn = async (
 const HOST_SECTION = /\son\s([^{};]+)\{(?:(?!\son\s).)*?\baddress\s+(?:ipv[46]\s+)?\[?([\da-f.:]+)\]?:\d+\s*;/gs;
 
 /** Reads `drbd.conf` and `drbd.d` in `directory`, and all files that they include, without comments. */
-async function drbdFilesIn(directory: string): Promise<{ path: string; text: string }[]> {
+export async function drbdFilesIn(directory: string): Promise<{ path: string; text: string }[]> {
   const paths = new Set<string>();
   const include = async (from: string, pattern: string): Promise<void> => {
     for await (const path of glob(pattern, { cwd: from })) paths.add(resolve(from, path));

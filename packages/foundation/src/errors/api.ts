@@ -220,7 +220,6 @@ export const API_ERRORS = {
   },
   NYX_CLI_NOT_ADOPTED: {
     meaning: 'The running resources cannot be handed over between Pacemaker and Nyx now without affecting a service.',
-    remedy:
-      'Fix the cause that the message names and repeat the command. The cluster manager that managed the resources before the handover attempt still manages them.',
+    remedy: 'Fix the cause that the message names, and repeat the command.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -156,6 +156,10 @@ export const CLUSTER_ERRORS = {
     meaning: 'The resource cannot be moved to the requested node.',
     remedy: 'See where the resource runs, and why, with: nyxctl status',
   },
+  NYX_CLUSTER_HANDOVER_REFUSED: {
+    meaning: 'A host could not do its part of the handover between Pacemaker and Nyx.',
+    remedy: 'Fix the cause that the message names, and repeat the command.',
+  },
   NYX_CLUSTER_NOT_MANAGED: {
     meaning: 'The resource cannot be started or stopped, because it is unmanaged or in maintenance mode.',
     remedy: 'See who made the resource unmanaged or put it in maintenance mode with: nyxctl status',

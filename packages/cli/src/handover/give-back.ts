@@ -1,0 +1,188 @@
+/** Hands the resources from Nyx back to Pacemaker, after a complete or an interrupted handover. */
+import { listed, listedInFull } from '@nyx/foundation';
+import {
+  asObserving,
+  banFor,
+  differingSections,
+  drbdBansIn,
+  missingPacemakerNodes,
+  partedVolumes,
+  soleHolders,
+} from '@nyx/import';
+import { EXIT, type ExitCode } from '../exit-code.ts';
+import {
+  addConstraint,
+  maintenanceMode,
+  readRunningCib,
+  refreshResources,
+  removeLocation,
+  setMaintenanceMode,
+  untilIdle,
+} from '../host-pacemaker.ts';
+import {
+  confirmSteps,
+  currentConfiguration,
+  type Handover,
+  type Host,
+  onAllHosts,
+  onHosts,
+  probeAgain,
+  refuseFor,
+  requireAgreement,
+  suspendPacemaker,
+  unlessInterrupted,
+  untilClear,
+} from './handover.ts';
+import { importRunning } from './import-again.ts';
+
+/** Makes DRBD's bans in the CIB agree with what Nyx knows. Nyx's claim ends by itself with the resynchronization. */
+async function carryOverClaims(handover: Handover): Promise<void> {
+  const { terminal } = handover.context;
+  const { disks } = await currentConfiguration(handover);
+  // The CIB is read first, so that a ban is never judged by an older state of the disks.
+  const cib = await readRunningCib();
+  const status = await handover.api.status();
+  for (const disk of disks) {
+    const [sole] = soleHolders([disk], status);
+    if (!sole && partedVolumes([disk], status).length > 0) continue;
+    const bans = drbdBansIn(cib).filter(({ resource }) => resource === disk.resource);
+    const outdated = bans.filter(({ holder }) => holder !== sole?.node);
+    for (const { id } of outdated) await removeLocation(id);
+    const ban = sole && outdated.length === bans.length && banFor(cib, sole);
+    if (!ban) continue;
+    await addConstraint(ban.xml);
+    terminal.print(`The constraint ${ban.id} lets Pacemaker promote ${disk.resource} only on ${sole.node}.`);
+    terminal.print(
+      `If DRBD has no unfence handler, remove it after the resynchronization: pcs constraint delete ${ban.id}`,
+    );
+  }
+}
+
+async function requireObserver({ api }: Handover): Promise<void> {
+  if ((await api.status()).observing?.mayEnd !== false)
+    refuseFor(['Nyx may have begun to manage the resources. Start Nyx on all nodes, or see: nyxctl recover']);
+}
+
+/**
+ * Restores the hosts, and sets Pacemaker's `maintenance-mode` to `mode`. It needs neither all nodes nor quorum, because
+ * a node may have died while no cluster manager was in control.
+ */
+export async function resumePacemaker(handover: Handover, mode: string | null): Promise<void> {
+  const { terminal, program } = handover.context;
+  await requireObserver(handover);
+  await onHosts(handover, 'restore-files');
+  if ((await maintenanceMode()) === 'true') await carryOverClaims(handover);
+  await requireObserver(handover);
+  await setMaintenanceMode(mode);
+  const { absent } = await onHosts(handover, 'end-undo');
+  if (absent.length > 0)
+    terminal.note(`${listed(absent)} could not be restored. As soon as Nyx runs there, run: ${program} adopt --undo`);
+  for (const { resource, node } of (await handover.api.status()).replicas.filter(({ frozen }) => frozen))
+    terminal.note(
+      `DRBD has suspended writes to ${resource}. Once Pacemaker has fenced or banned the peer, run drbdadm resume-io on ${node}.`,
+    );
+}
+
+/** Pacemaker assumes that the resources are where it left them, but Nyx may have moved some. */
+async function letPacemakerProbe(handover: Handover): Promise<void> {
+  await refreshResources();
+  await unlessInterrupted(handover, untilIdle(handover.timeoutMs));
+}
+
+const untilPacemakerRuns = (handover: Handover, absent: readonly string[]): Promise<void> =>
+  untilClear(handover, handover.timeoutMs, () =>
+    readRunningCib().then(
+      (cib) => {
+        const missing = missingPacemakerNodes(cib);
+        return missing.length > absent.length ? [`Pacemaker is not running on ${listed(missing)}`] : [];
+      },
+      () => ['Pacemaker has not started on this host'],
+    ),
+  );
+
+/** Makes Nyx an observer. If Pacemaker could not take over without an interruption, Nyx manages the resources again. */
+async function stopManaging(handover: Handover): Promise<void> {
+  const {
+    api,
+    context: { terminal },
+    timeoutMs,
+  } = handover;
+  await onAllHosts(handover, 'start-pacemaker');
+  terminal.print('Waiting for Pacemaker, which starts in maintenance mode.');
+  await untilPacemakerRuns(handover, []);
+  await suspendPacemaker(handover);
+  const { document, version, configuration } = await currentConfiguration(handover);
+  const imported = (await importRunning(handover, configuration, true)).document;
+  const differing = differingSections(document, imported);
+  if (differing.length > 0)
+    terminal.print(`Pacemaker does not get the changes that were made in Nyx to: ${listedInFull(differing)}.`);
+  const { acceptance } = await api.handover.apply(asObserving(document, imported), version, { timeoutMs });
+  terminal.print('Nyx has stopped managing the resources.');
+  try {
+    await probeAgain(handover);
+    await letPacemakerProbe(handover);
+    await carryOverClaims(handover);
+    await requireAgreement(handover, 'Pacemaker', document);
+  } catch (error) {
+    await api.handover.apply(document, acceptance.version, null).catch((cause: Error) => terminal.note(cause.message));
+    throw error;
+  }
+}
+
+async function checkCluster(handover: Handover, hosts: readonly Host[], absent: readonly string[]): Promise<void> {
+  const isResumed = hosts.some(({ pacemaker }) => pacemaker !== 'stopped');
+  const parted = isResumed
+    ? []
+    : partedVolumes((await currentConfiguration(handover)).disks, await handover.api.status());
+  refuseFor([
+    ...absent.map((node) => `Nyx does not answer on ${node}`),
+    ...hosts.flatMap(({ node, hasBegun }) => (hasBegun ? [] : `${node} was not taken over from Pacemaker`)),
+    ...parted.map(({ obstacle }) => obstacle),
+    ...hosts.flatMap(({ node, unrestorableFiles }) =>
+      unrestorableFiles.map(
+        (path) =>
+          `${path} on ${node} was edited by hand, so put Pacemaker's handlers back yourself (see the backups in /var/lib/nyx/handover)`,
+      ),
+    ),
+  ]);
+}
+
+export async function giveBack(handover: Handover): Promise<ExitCode> {
+  const { api, context } = handover;
+  const { terminal, program } = context;
+  const { hosts, absent } = await onHosts(handover, 'inspect');
+  const isManaging = (await api.status()).observing === undefined;
+  if (isManaging) await checkCluster(handover, hosts, absent);
+  else if (!hosts.some(({ hasBegun }) => hasBegun)) {
+    context.result({ managedBy: 'Pacemaker' });
+    terminal.print('unchanged: Nyx only observes the resources, and there is no handover to undo.');
+    return EXIT.done;
+  }
+  await confirmSteps(handover, [
+    'Start Corosync and Pacemaker where they are stopped.',
+    isManaging && 'Let Nyx only observe, and free port 2224.',
+    'Let Pacemaker probe all resources.',
+    "Restore DRBD's files and pcsd, and end Pacemaker's maintenance mode.",
+  ]);
+  try {
+    if (isManaging) await stopManaging(handover);
+    else {
+      await onHosts(handover, 'start-pacemaker');
+      await untilPacemakerRuns(handover, absent);
+      if ((await maintenanceMode()) === 'true') await letPacemakerProbe(handover);
+    }
+    await resumePacemaker(handover, null);
+  } catch (error) {
+    const status = await api.status().catch(() => null);
+    terminal.note(
+      status && !status.observing
+        ? 'Nyx still manages the resources.'
+        : 'The resources may have no cluster manager now.',
+    );
+    terminal.note(`Run ${program} adopt --undo again. To stay with Nyx instead: ${program} adopt`);
+    throw error;
+  }
+  context.result({ managedBy: 'Pacemaker' });
+  terminal.print('Pacemaker has taken back resource management. Nyx only observes the resources.');
+  return EXIT.done;
+}

@@ -1,0 +1,130 @@
+/**
+ * What both directions of `adopt` share. The current cluster manager stops managing first, and the other one starts once
+ * both see the same state. The command keeps no state of its own, so any node can resume it (decision 0110).
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { ApiClient } from '@nyx/api/client';
+import { readConfiguration, replicatedDisks } from '@nyx/config';
+import type { HostState, HostStep } from '@nyx/contract';
+import { listed, NyxError, within } from '@nyx/foundation';
+import { handOverObstacles, isInMaintenance } from '@nyx/import';
+import type { CommandContext, GivenOptions } from '../command.ts';
+import type { ExitCode } from '../exit-code.ts';
+import { readRunningCib, setMaintenanceMode, untilIdle } from '../host-pacemaker.ts';
+
+export const ORIGIN = 'nyxctl adopt';
+const POLL_MS = 1000;
+/** The attributes that agents set in their probes, such as promotion scores, reach the CIB a little later. */
+const AGREEMENT_MS = 10_000;
+
+export interface Handover {
+  readonly context: CommandContext;
+  readonly options: GivenOptions;
+  readonly api: ApiClient;
+  readonly timeoutMs: number;
+}
+
+export type Host = HostState & { readonly node: string };
+
+const refusal = (obstacles: readonly string[]): NyxError =>
+  new NyxError('NYX_CLI_NOT_ADOPTED', `${obstacles.join('. ')}.`);
+
+export function refuseFor(obstacles: readonly string[]): void {
+  if (obstacles.length > 0) throw refusal(obstacles);
+}
+
+/** Runs `work` unless another `adopt` is running, which could end Pacemaker's maintenance mode at the wrong moment. */
+export async function exclusively(
+  handover: Handover,
+  work: (handover: Handover) => Promise<ExitCode>,
+): Promise<ExitCode> {
+  const { configuration, manager } = await handover.api.status();
+  if (configuration.version === 0) refuseFor([`Run nyxctl join on the other nodes first: ${manager.reason}`]);
+  return handover.context.withRing(async (ring) => {
+    const { events } = await ring.join('nyx.handover-lock');
+    const first = await within(events[Symbol.asyncIterator]().next(), handover.timeoutMs);
+    const isAlone = first && !first.done && first.value.type !== 'message' && first.value.members.length === 1;
+    if (!isAlone) refuseFor(['Another nyxctl adopt is running in this cluster']);
+    return work(handover);
+  });
+}
+
+/** Resolves like `work`, which must only wait, but rejects as soon as the user presses Ctrl-C. */
+export const unlessInterrupted = <Value>({ context: { signal } }: Handover, work: Promise<Value>): Promise<Value> =>
+  new Promise((resolve, reject) => {
+    const giveUp = (): void => reject(refusal(['The handover was interrupted']));
+    signal.addEventListener('abort', giveUp, { once: true });
+    if (signal.aborted) giveUp();
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', giveUp));
+  });
+
+/** Waits until `look` finds no obstacle, and refuses with its last result after `limitMs`. */
+export async function untilClear(
+  handover: Handover,
+  limitMs: number,
+  look: () => Promise<readonly string[]>,
+): Promise<void> {
+  const deadlineMs = performance.now() + limitMs;
+  for (let obstacles = await look(); obstacles.length > 0; obstacles = await look()) {
+    if (performance.now() > deadlineMs) refuseFor(obstacles);
+    await unlessInterrupted(handover, delay(POLL_MS));
+  }
+}
+
+export async function currentConfiguration({ api }: Handover) {
+  const { document, version } = await api.configuration();
+  const read = readConfiguration(document, ORIGIN);
+  if (!read.ok) throw refusal(read.errors.map(({ message }) => message));
+  return { document, version, configuration: read.configuration, disks: replicatedDisks(read.configuration) };
+}
+
+/** Runs a step on the hosts that can be reached, and names the others. */
+export async function onHosts({ api }: Handover, step: HostStep) {
+  const results = await api.handover.step(step);
+  const absent = (await api.nodes())
+    .map(({ name }) => name)
+    .filter((name) => !results.some(({ node }) => node === name));
+  return { hosts: results.flatMap(({ node, state }): Host[] => (state ? [{ node, ...state }] : [])), absent };
+}
+
+export async function onAllHosts(handover: Handover, step: HostStep): Promise<readonly Host[]> {
+  const { hosts, absent } = await onHosts(handover, step);
+  if (absent.length > 0) refuseFor([`Nyx does not answer on ${listed(absent)}`]);
+  return hosts;
+}
+
+/** Returns the function that asks the operator, or `null` in a script. */
+export const askerOf = ({ context, options }: Handover) => (options.has('yes') ? null : context.terminal.confirm);
+
+/** Prints the steps, and asks on a terminal. A script needs no `--yes`, because no step interrupts a service. */
+export async function confirmSteps(handover: Handover, steps: readonly (string | false)[]): Promise<void> {
+  const { terminal } = handover.context;
+  terminal.print('The resources keep running during these steps:');
+  for (const [index, step] of steps.filter(Boolean).entries()) terminal.print(`  ${index + 1}. ${step}`);
+  if ((await askerOf(handover)?.('Continue?')) === false) refuseFor(['The handover was not confirmed']);
+}
+
+export async function suspendPacemaker(handover: Handover): Promise<void> {
+  await setMaintenanceMode('true');
+  await unlessInterrupted(handover, untilIdle(handover.timeoutMs));
+  if (!isInMaintenance(await readRunningCib(), Date.now()))
+    refuseFor(["Pacemaker's configuration has a second maintenance-mode property that keeps maintenance mode off"]);
+}
+
+export async function probeAgain(handover: Handover): Promise<void> {
+  const { api, timeoutMs } = handover;
+  const { outcome } = await unlessInterrupted(handover, api.cleanup(null, null, { timeoutMs }));
+  if (outcome?.settled !== true) refuseFor(['Nyx did not finish probing all resources in time']);
+}
+
+/** Refuses unless both cluster managers see the same state. `document` is Nyx's configuration in its managing form. */
+export const requireAgreement = (handover: Handover, to: 'Nyx' | 'Pacemaker', document: string): Promise<void> =>
+  untilClear(handover, AGREEMENT_MS, async () =>
+    handOverObstacles({
+      to,
+      cib: await readRunningCib(),
+      document,
+      status: await handover.api.status(),
+      nowMs: Date.now(),
+    }),
+  );

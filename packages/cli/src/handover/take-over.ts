@@ -1,0 +1,260 @@
+/** Hands the resources from Pacemaker to Nyx, and retires Pacemaker. */
+import { readFile } from 'node:fs/promises';
+import { drbdHandlerRemedy, PORTS } from '@nyx/config';
+import type { CommandOutcome } from '@nyx/contract';
+import { listed, listedInFull, withoutPeriod } from '@nyx/foundation';
+import { asManaging, drbdBansIn, PORTS_BESIDE, partedVolumes, soleHolders, withApiPort } from '@nyx/import';
+import { exitCodeOfOutcome, printMoves } from '../change.ts';
+import { newPassword, USER_DEFAULT } from '../commands/user.ts';
+import { EXIT, type ExitCode, exitCodeOf } from '../exit-code.ts';
+import { maintenanceMode, readRunningCib } from '../host-pacemaker.ts';
+import { UsageError } from '../usage-error.ts';
+import { resumePacemaker } from './give-back.ts';
+import {
+  askerOf,
+  confirmSteps,
+  currentConfiguration,
+  type Handover,
+  type Host,
+  ORIGIN,
+  onAllHosts,
+  probeAgain,
+  refuseFor,
+  requireAgreement,
+  suspendPacemaker,
+  unlessInterrupted,
+  untilClear,
+} from './handover.ts';
+import { importAgain, refuseLaterChanges } from './import-again.ts';
+
+const SAVED_CIB = '/var/lib/pacemaker/cib/cib.xml';
+
+const allOf = (
+  hosts: readonly Host[],
+  list: 'units' | 'filesToEdit' | 'weakVolumes' | 'manualVolumes',
+): readonly string[] => [...new Set(hosts.flatMap((host) => host[list]))];
+
+const isPacemakerGone = (hosts: readonly Host[]): boolean => hosts.every(({ pacemaker }) => pacemaker === 'stopped');
+const isResumed = (hosts: readonly Host[]): boolean =>
+  hosts.every(({ hasBegun, pacemaker }) => hasBegun && pacemaker === 'maintenance');
+
+/** An interrupted handover may finish with parted replicas, because no cluster manager is in control until it does. */
+async function checkCluster(handover: Handover, hosts: readonly Host[]): Promise<void> {
+  const { api, context, timeoutMs } = handover;
+  await untilClear(handover, timeoutMs, async () =>
+    (await api.status()).settled ? [] : ['Nyx has not finished probing the resources'],
+  );
+  if (isPacemakerGone(hosts))
+    context.terminal.print(
+      'Pacemaker is stopped on all nodes. Nyx keeps the last import, and will start any stopped resources.',
+    );
+  else {
+    refuseFor(
+      hosts.flatMap(({ node, pacemaker }) => (pacemaker === 'stopped' ? `Pacemaker is not running on ${node}` : [])),
+    );
+    await importAgain(handover, isResumed(hosts));
+    const parted = partedVolumes((await currentConfiguration(handover)).disks, await api.status());
+    if (!isResumed(hosts)) refuseFor(parted.map(({ obstacle }) => obstacle));
+  }
+  const { fencing, overrides } = await api.status();
+  if (overrides.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null))
+    refuseFor(['Nyx is in maintenance mode. End it with: nyxctl maintenance off']);
+  for (const { id } of fencing.devices) {
+    const { attempts } = await api.testDevice(id);
+    refuseFor(
+      attempts.flatMap(({ works, message }) =>
+        works ? [] : `The fence device ${id} does not work: ${withoutPeriod(message)}`,
+      ),
+    );
+    context.terminal.print(`The fence device ${id} works.`);
+  }
+}
+
+async function wantsDrbdFencing(handover: Handover, hosts: readonly Host[]): Promise<boolean> {
+  if (handover.options.has('drbd-fencing')) return true;
+  const weak = allOf(hosts, 'weakVolumes');
+  if (weak.length === 0 || !(await handover.api.status()).fencing.enabled) return false;
+  const { terminal, program } = handover.context;
+  terminal.print(
+    `With the present fencing policy of ${listed(weak)}, a failover can lose the last writes after replication breaks.`,
+  );
+  const ask = askerOf(handover);
+  if (ask) return ask('Set resource-and-stonith, which pauses writes until Nyx has recorded the break?');
+  terminal.print(`To set resource-and-stonith, also afterward: ${program} adopt --drbd-fencing`);
+  return false;
+}
+
+async function editDrbd(handover: Handover, setsFencing: boolean): Promise<void> {
+  await onAllHosts(handover, 'swap-handlers');
+  if (setsFencing) await onAllHosts(handover, 'set-drbd-fencing');
+}
+
+/** Call this after the handlers are replaced. From then on, a break of the replication reaches Nyx directly. */
+async function carryOverBans(handover: Handover, cib: string | null): Promise<void> {
+  const { api, context } = handover;
+  const holders = soleHolders((await currentConfiguration(handover)).disks, await api.status());
+  const bans = cib === null ? [] : drbdBansIn(cib);
+  refuseFor(
+    bans.flatMap(({ id, holder }) => (holder === null ? `Nyx does not understand DRBD's constraint ${id}` : [])),
+  );
+  const claims = new Map([
+    ...holders.map(({ resource, node }) => [resource, node] as const),
+    ...bans.map(({ resource, holder }) => [resource, holder ?? ''] as const),
+  ]);
+  for (const [resource, node] of claims) {
+    await api.handover.claim(resource, node);
+    context.terminal.print(`Nyx will promote ${resource} only on ${node} until its peer has synchronized.`);
+  }
+}
+
+/** Leaves both cluster managers passive, and returns the change that makes Nyx manage the resources. */
+async function prepare(handover: Handover, hosts: readonly Host[], setsFencing: boolean) {
+  const { api, context } = handover;
+  const { document: observing, version } = await currentConfiguration(handover);
+  const [document, isGone] = [asManaging(observing), isPacemakerGone(hosts)];
+  await onAllHosts(handover, 'begin');
+  // Unlike a Pacemaker in maintenance mode, this one would manage the resources after a reboot.
+  if (isGone) await onAllHosts(handover, 'stop-pacemaker');
+  else {
+    await suspendPacemaker(handover);
+    context.terminal.print('Pacemaker is now in maintenance mode.');
+    await refuseLaterChanges(handover);
+  }
+  await probeAgain(handover);
+  if (!isGone) await requireAgreement(handover, 'Nyx', document);
+  await editDrbd(handover, setsFencing);
+  await carryOverBans(handover, await (isGone ? readFile(SAVED_CIB, 'utf8').catch(() => null) : readRunningCib()));
+  const { consequences } = await unlessInterrupted(handover, api.handover.plan(document, version));
+  refuseFor(
+    consequences?.changes.flatMap(({ interrupts, sentence }) =>
+      interrupts ? `Nyx would interrupt a service: ${withoutPeriod(sentence)}` : [],
+    ) ?? [],
+  );
+  return { document, version };
+}
+
+/** After a failure, Pacemaker gets its previous mode back, unless Nyx may already be managing the resources. */
+async function letNyxManage(
+  handover: Handover,
+  hosts: readonly Host[],
+  setsFencing: boolean,
+): Promise<CommandOutcome | null> {
+  const {
+    api,
+    context: { terminal, program },
+    timeoutMs,
+  } = handover;
+  const mayReturn = !isPacemakerGone(hosts) && !isResumed(hosts);
+  const mode = mayReturn ? await maintenanceMode() : null;
+  let isSent = false;
+  try {
+    const { document, version } = await prepare(handover, hosts, setsFencing);
+    isSent = true;
+    return (await api.handover.apply(document, version, { timeoutMs })).outcome;
+  } catch (error) {
+    const isCertain = !isSent || exitCodeOf(error) === EXIT.refused;
+    const hasReturned =
+      mayReturn &&
+      isCertain &&
+      (await resumePacemaker(handover, mode).then(
+        () => true,
+        (cause: Error) => terminal.note(cause.message),
+      ));
+    terminal.note(
+      hasReturned
+        ? 'The handover was taken back. Pacemaker is in its previous mode, and Nyx only observes.'
+        : `The resources may have no cluster manager now. Run ${program} adopt again, or: ${program} adopt --undo`,
+    );
+    throw error;
+  }
+}
+
+async function retirePacemaker(handover: Handover): Promise<void> {
+  const { api, context, timeoutMs } = handover;
+  // Pacemaker stops everywhere first, so that it loses quorum nowhere.
+  await onAllHosts(handover, 'stop-pacemaker');
+  await onAllHosts(handover, 'stop-corosync');
+  context.terminal.print('Pacemaker, Corosync and pcsd are stopped and disabled on all nodes.');
+  const current = await currentConfiguration(handover);
+  const document = withApiPort(current.document, PORTS_BESIDE.api, PORTS.api);
+  if (document === current.document) return;
+  await api.configure({ document, origin: ORIGIN, base: current.version }, { timeoutMs });
+  context.terminal.print(`The console and the API now use port ${PORTS.api}.`);
+}
+
+async function askForPassword(handover: Handover): Promise<void> {
+  const {
+    api,
+    context: { terminal, program },
+  } = handover;
+  const user = (await api.users()).find(({ name }) => name === USER_DEFAULT);
+  if (user?.hasPassword) return;
+  try {
+    if (askerOf(handover)) {
+      await api.putUser(USER_DEFAULT, await newPassword(terminal, USER_DEFAULT), user?.role ?? 'administrator');
+      return;
+    }
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    terminal.note('The password was not set, because it was too short or the two entries differed.');
+  }
+  terminal.print(`To let ${USER_DEFAULT} sign in to the console: ${program} user password`);
+}
+
+function printManualSteps({ context: { terminal } }: Handover, hosts: readonly Host[]): void {
+  const volumes = allOf(hosts, 'manualVolumes');
+  if (volumes.length > 0)
+    terminal.print(
+      `Nyx does not understand the DRBD configuration of ${listedInFull(volumes)}, and leaves it alone. ${drbdHandlerRemedy()}`,
+    );
+}
+
+export async function takeOver(handover: Handover): Promise<ExitCode> {
+  const { context } = handover;
+  const { terminal, program } = context;
+  const found = await onAllHosts(handover, 'inspect');
+  const { observing, ports } = (await currentConfiguration(handover)).configuration;
+  const isObserving = observing !== undefined;
+  refuseFor(
+    found.flatMap(({ node, dependents }) =>
+      dependents.map(
+        (name) => `${name} runs on ${node} and needs Corosync, so this cluster must be migrated with downtime`,
+      ),
+    ),
+  );
+  if (isObserving) await checkCluster(handover, found);
+  else if (!found.some(({ hasBegun }) => hasBegun)) refuseFor(['Nyx is already managing the resources']);
+  // The new import may have added a volume.
+  const hosts = isObserving ? await onAllHosts(handover, 'inspect') : found;
+  const [files, units] = [allOf(hosts, 'filesToEdit'), allOf(hosts, 'units')];
+  const setsFencing = await wantsDrbdFencing(handover, hosts);
+  printManualSteps(handover, hosts);
+  const steps = [
+    hosts.some(({ pacemaker }) => pacemaker === 'managing') && 'Put Pacemaker in maintenance mode.',
+    files.length > 0 && `Replace DRBD's handlers in ${listedInFull(files)}, with backups in /var/lib/nyx/handover.`,
+    setsFencing && "Set DRBD's fencing policy to resource-and-stonith.",
+    isObserving && 'Probe all resources, and let Nyx manage them.',
+    units.length > 0 && `Stop and disable ${listedInFull(units)} on all nodes.`,
+    ports.api === PORTS_BESIDE.api && `Move the console and the API to port ${PORTS.api}.`,
+  ];
+  if (steps.some(Boolean)) await confirmSteps(handover, steps);
+  const outcome = isObserving ? await letNyxManage(handover, hosts, setsFencing) : null;
+  context.result({ managedBy: 'Nyx', outcome });
+  terminal.print('Nyx has taken over resource management from Pacemaker.');
+  if (outcome) printMoves(context, outcome);
+  const code = outcome === null ? EXIT.done : exitCodeOfOutcome(outcome);
+  if (code !== EXIT.done) {
+    terminal.print(
+      `Pacemaker stays in maintenance mode. Check ${program} status, then run ${program} adopt again, with or without --undo.`,
+    );
+    return code;
+  }
+  if (!isObserving) {
+    if (hosts.some(({ pacemaker }) => pacemaker === 'managing')) await suspendPacemaker(handover);
+    await editDrbd(handover, setsFencing);
+  }
+  await retirePacemaker(handover);
+  await askForPassword(handover);
+  terminal.print(terminal.styles.dim(`Next: ${program} doctor. To return to Pacemaker: ${program} adopt --undo`));
+  return EXIT.done;
+}

@@ -1,0 +1,44 @@
+/** The work that `nyxctl adopt` has each node do on its own host (decision 0110). */
+import { type Static, Type } from 'typebox';
+import { Closed, Nullable } from './schema-vocabulary.ts';
+
+/** A request names only a step. Each host derives the units, files and contents itself. */
+export const HostStepRequest = Closed({
+  step: Type.Enum([
+    'inspect',
+    'begin',
+    'swap-handlers',
+    'set-drbd-fencing',
+    'stop-pacemaker',
+    'stop-corosync',
+    'start-pacemaker',
+    'restore-files',
+    'end-undo',
+  ]),
+});
+export type HostStep = Static<typeof HostStepRequest>['step'];
+
+const list = (description: string) => Type.Array(Type.String(), { description });
+
+const HostState = Type.Object({
+  hasBegun: Type.Boolean({ description: 'The host has the record of a handover, which can be undone.' }),
+  pacemaker: Type.Enum(['stopped', 'maintenance', 'managing']),
+  units: list('The units of Pacemaker, Corosync and pcsd that are active or enabled.'),
+  dependents: list('The running programs that need Corosync or Pacemaker: SBD and DLM.'),
+  filesToEdit: list('The DRBD files whose handlers are yet to be replaced.'),
+  weakVolumes: list('The DRBD resources whose fencing policy could be raised to resource-and-stonith.'),
+  manualVolumes: list('The DRBD resources whose configuration Nyx does not understand.'),
+  unrestorableFiles: list("The files that would still have Nyx's handler after an undo."),
+});
+export type HostState = Static<typeof HostState>;
+
+export const HostStepResult = Type.Object({
+  error: Nullable(Type.String()),
+  state: Type.Optional(HostState),
+});
+export type HostStepResult = Static<typeof HostStepResult>;
+
+export const HostStepResults = Type.Array(Type.Object({ node: Type.String(), state: Type.Optional(HostState) }), {
+  description: 'The nodes that have done the step. `inspect` also returns their state.',
+});
+export type HostStepResults = Static<typeof HostStepResults>;

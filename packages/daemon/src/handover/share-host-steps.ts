@@ -1,0 +1,46 @@
+/** Lets `nyxctl adopt` on any node run its steps on this host. Only root on a node can join the process group. */
+import type { ClusterConfiguration } from '@nyx/config';
+import { type HostStep, HostStepRequest, HostStepResult } from '@nyx/contract';
+import { type Log, printable } from '@nyx/foundation';
+import type { RingClient } from '@nyx/membership/client';
+import { GroupSurvey } from '@nyx/membership/survey';
+import { HostSteps } from './host-steps.ts';
+
+const ANSWER_LIMIT_MS = 300_000;
+
+/** Returns the function that runs a step on all hosts. */
+export async function shareHostSteps(
+  ring: RingClient,
+  stateDirectory: string,
+  current: () => ClusterConfiguration | null,
+  log: Log,
+) {
+  async function perform(step: HostStep, requestingNode: number): Promise<HostStepResult> {
+    try {
+      const configuration = current();
+      if (configuration === null) throw new Error('the node does not have the cluster state yet');
+      const steps = new HostSteps(stateDirectory, configuration);
+      if (step === 'inspect') return { error: null, state: await steps.inspect() };
+      log.log('info', 'running a step of nyxctl adopt', { step, requestingNode });
+      await steps.perform(step);
+      return { error: null };
+    } catch (cause) {
+      const error = printable((cause as Error).message.trim().replaceAll('\n', ': '));
+      log.log('warn', 'a step of nyxctl adopt failed', { step, requestingNode, reason: error });
+      return { error };
+    }
+  }
+  // The last step of a command that was killed may still be running.
+  let last: Promise<HostStepResult> = Promise.resolve({ error: null });
+  const survey = new GroupSurvey(await ring.join('nyx.handover'), {
+    command: 'nyxctl adopt',
+    question: HostStepRequest,
+    answer: HostStepResult,
+    respond({ step }, node) {
+      last = last.then(() => perform(step, node));
+      return last;
+    },
+    log,
+  });
+  return (step: HostStep) => survey.ask({ step }, ANSWER_LIMIT_MS);
+}
