@@ -7,12 +7,12 @@ import { documentedLines } from './command-lines.ts';
 
 /** The lines that each test must run, by the test's file name in `test/namespaces`. */
 const SHARES = {
+  adoption: /^nyxctl (import|adopt|join \S+:2225)\b/,
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
   replacing: /^nyxctl (invitation create --replace |fence set power-beta )/,
   'getting-started':
     /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|secret set (bmc|mattermost)|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
   joining: /^nyxctl (setup|join|node remove(?! nyx-third)|backup|restore)\b/,
-  adoption: /^nyxctl (import|adopt)\b/,
   databases:
     /^nyxctl (\w+ (postgresql|mariadb|redis)\b|secret set mariadb|standby NODE --yes|(un)?standby "\$\(hostname)/,
   report: /^nyxctl (report\b|.* --report )/,

@@ -1,16 +1,32 @@
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/**
+ * Runs `docs/guides/migrating-from-pacemaker.md` on the reference cluster, which pcs builds on two hosts with systemd.
+ * `NYX_TEST_RELEASE=bookworm` selects Debian 12, and `NYX_TEST_UNFENCED=1` a cluster without fencing. DRBD needs a separate
+ * kernel, so `Stateful` has its place here, and `pnpm test:drbd-adoption` tests the real one.
+ */
+import type { ChildProcess } from 'node:child_process';
+import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
-import { waitFor } from '../../tools/lab/deadline.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
+import { pageAt } from '../documentation/command-lines.ts';
 import { Share } from '../documentation/shares.ts';
-import { beginCluster, DEADLINE_MS, outputOf } from './bed.ts';
-import { beginPacemaker, canRunPacemaker, endPacemaker } from './pacemaker-bed.ts';
+import { documentedBlock } from '../machines/documented-setup.ts';
+import { useHosts } from './bed.ts';
+import { BMC_USER } from './host-site.ts';
+import { skipReasonForHosts, statusOn, untilServed, untilStatus, webServer } from './installed-hosts.ts';
+import { BUILD_DEADLINE_MS, currentPackage } from './nyx-package.ts';
+import { canMakeNodes } from './permission.ts';
+import type { SystemdHost } from './systemd-host.ts';
+
+const reason = skipReasonForHosts();
+if (reason !== null) process.stderr.write(`the test of the migration guide is skipped: ${reason}\n`);
+
+const GUIDE = 'guides/migrating-from-pacemaker.md';
+const PASSWORD = 'console-Pw-4711';
+const isFenced = !process.env.NYX_TEST_UNFENCED;
 
 /**
- * A client that requests the page every 20 ms on a new connection until its stdin closes. It then waits for all
+ * A client that requests the page every 100 ms on a new connection until its stdin closes. It then waits for all
  * responses and prints the failed requests.
  */
 const ASKING = `
@@ -24,7 +40,7 @@ const asking = setInterval(() => {
   get({ host: process.argv.at(-1), agent: false, timeout: 20000 }, (answer) => {
     answer.resume().on('end', () => (answer.statusCode === 200 ? (answered += 1) : miss(answer.statusCode)));
   }).on('error', miss).on('timeout', function () { this.destroy(new Error('no answer in time')); });
-}, 20);
+}, 100);
 process.stdin.resume().on('end', () => {
   clearInterval(asking);
   setInterval(() => {
@@ -35,100 +51,212 @@ process.stdin.resume().on('end', () => {
 });
 `;
 
-/** Starts nyxd only after the test has written the imported configuration. */
-const SERVICE = `sh -c 'until [ -e /etc/nyx/begin ]; do sleep 0.1; done; exec nyxd'`;
+/** A test host has no runlevel links, without which the init scripts could not be enabled. */
+const PREPARE = `set -e
+printf '127.0.0.1 localhost\n192.168.2.121 nyx-primary\n192.168.2.122 nyx-secondary\n' >/etc/hosts
+mkdir -p /srv/page /srv/nyx
+echo "served by $(hostname)" >/srv/page/index.html
+echo 'server { listen 80 default_server; root /srv/nyx; }' >/etc/nginx/sites-available/default
+echo hacluster:${PASSWORD} | chpasswd
+rm /etc/corosync/corosync.conf
+rm -f /etc/init.d/pcsd /etc/init.d/corosync /etc/init.d/pacemaker
+echo PCSD_WORKER_COUNT=1 >>/etc/default/pcsd
+systemctl enable --now pcsd`;
 
-/** A command timeout that is long enough for a slow machine. */
-const LONG_TIMEOUT = ['--timeout', `${3 * DEADLINE_MS}ms`];
+const FENCING = ['nyx-primary', 'nyx-secondary'].map(
+  (node, index) =>
+    `stonith create power-${node} fence_ipmilan pcmk_host_list=${node} ip=10.0.9.${index + 1} lanplus=1 cipher=3 username=${BMC_USER.user} password=${BMC_USER.password}`,
+);
+
+const RESOURCES = [
+  ...(isFenced ? FENCING : ['property set stonith-enabled=false']),
+  'resource defaults update resource-stickiness=100',
+  'resource create data ocf:pacemaker:Stateful promotable',
+  'resource create files ocf:heartbeat:Filesystem device=/srv/page directory=/srv/nyx fstype=none options=bind --group site',
+  `resource create address ocf:heartbeat:IPaddr2 ip=${SERVICE_ADDRESS} cidr_netmask=24 --group site`,
+  'resource create page ocf:heartbeat:nginx op monitor interval=10s timeout=30s --group site',
+  'resource create message ocf:pacemaker:Dummy fake=first passwd=first --group site',
+  'constraint colocation add site with Promoted data-clone',
+  'constraint order promote data-clone then start site',
+];
+
+const CREATE = `set -e
+pcs host auth nyx-primary nyx-secondary -u hacluster -p ${PASSWORD}
+pcs cluster setup nyx nyx-primary addr=12.0.1.1 addr=10.77.1.1 nyx-secondary addr=12.0.1.2 addr=10.77.1.2 --enable --start
+until pcs cluster cib /tmp/cib.xml; do sleep 1; done
+${RESOURCES.map((line) => `pcs -f /tmp/cib.xml ${line}`).join('\n')}
+until crmadmin --dc_lookup --timeout 5s | grep -q nyx-; do sleep 1; done
+pcs cluster cib-push /tmp/cib.xml --config`;
+
+const MAINTENANCE = 'crm_attribute --name maintenance-mode --query --quiet --default false';
+const UNITS = 'echo $(systemctl is-active pacemaker corosync pcsd; systemctl is-enabled pacemaker corosync pcsd)';
 
 const pages = new Share('adoption');
+const block = (title: string): string => pages.takeBlock(documentedBlock(GUIDE, title)).trim();
+const type = (host: SystemdHost, title: string): Promise<string> =>
+  host.must(`set -e; exec 2>&1; cd /root\n${block(title)}`);
 
-describe.skipIf(!canRunPacemaker)('a Pacemaker cluster that migrates to Nyx', () => {
-  const parent = mkdtempSync(join(tmpdir(), 'nyx-adoption-test-'));
-  let session: ClusterSession;
-  const on = (node: string, ...command: readonly string[]): Promise<string> => outputOf(session, node, ...command);
-  const type = (node: string, line: string, ...more: readonly string[]): Promise<string> =>
-    on(node, 'sh', '-c', ['cd /etc/nyx &&', pages.take(line), ...more].join(' '));
+/** Runs a block on a terminal, and types each answer once its question has appeared. */
+const converse = (host: SystemdHost, title: string, answers: Readonly<Record<string, string>>): Promise<string> =>
+  host.must(`: >/tmp/screen
+    { ${Object.entries(answers)
+      .map(
+        ([question, answer]) =>
+          `until grep -q '${question}\\|Script done' /tmp/screen; do sleep 0.2; done; echo ${answer};`,
+      )
+      .join(' ')} } | script -qefc '${block(title)}' /tmp/screen`);
+
+async function joinWith(host: SystemdHost, output: string, command: string): Promise<void> {
+  expect(output).toContain(command);
+  await host.must(`echo '${/^\S{40,}$/m.exec(output)?.[0]}' | ${command}`);
+}
+
+it('has the same commands in the Japanese guide', () => {
+  const commandsOf = (page: string) =>
+    [...pageAt(page).matchAll(/^```sh\n#[^\n]*\n(.*?)^```/gms)].map(([, commands]) => commands);
+  expect(commandsOf(`docs/ja/${GUIDE}`)).toEqual(commandsOf(`docs/${GUIDE}`));
+});
+
+describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeout: BUILD_DEADLINE_MS }, () => {
+  const site = useHosts(2, { release: 'trixie', hasPacemaker: true });
+  const onBoth = (script: string) => Promise.all(site().hosts.map((host) => host.must(script)));
+  let client: ChildProcess;
+  let server: string;
+
+  async function expectControlBy(manager: 'Nyx' | 'Pacemaker'): Promise<void> {
+    const { first } = site();
+    const isNyx = manager === 'Nyx';
+    expect((await statusOn(first))?.resources.map(({ managed }) => managed)).toEqual(Array(5).fill(isNyx));
+    const units = isNyx
+      ? 'inactive inactive inactive disabled disabled disabled'
+      : 'active active active enabled enabled enabled';
+    expect(await onBoth(UNITS)).toEqual([units, units]);
+    await first.until(`curl -fsSk https://nyx-secondary:${isNyx ? 2224 : 2225}/healthz`);
+    if (!isNyx) expect(await first.must(MAINTENANCE)).toBe('false');
+  }
 
   beforeAll(async () => {
-    session = await beginCluster(parent, { service: SERVICE });
-    await beginPacemaker(session.lab, session.nodes);
-    await waitFor('a page from Pacemaker', DEADLINE_MS, () => session.watch.firstPage(null, 0));
-    await on('nyx-primary', 'crm_resource', '--wait');
-    await type('nyx-primary', 'nyxctl import --beside');
-    const diskOf = (node: string) => join(session.lab.directory.diskOf(node), 'etc-nyx');
-    for (const node of session.nodes) {
-      copyFileSync(join(diskOf('nyx-primary'), 'nyx-import', 'nyx.yaml'), join(diskOf(node), 'nyx.yaml'));
-      await on(node, 'touch', '/etc/nyx/begin');
-    }
-    await session.untilServing(3 * DEADLINE_MS);
-  });
-  afterAll(async () => {
-    await session?.end();
-    rmSync(parent, { recursive: true, force: true });
-  });
-
-  it('imports the same configuration from the live cluster and from its files', async () => {
-    const imported = (): Promise<string> =>
-      on('nyx-secondary', 'sh', '-c', "cd /etc/nyx && grep -v '^#' nyx-import/nyx.yaml && rm -r nyx-import");
-    await type('nyx-secondary', 'nyxctl import');
-    const live = await imported();
-    expect(live).toContain('ocf:heartbeat:nginx');
-    await on(
-      'nyx-secondary',
-      'sh',
-      '-c',
-      'cd /etc/nyx && cibadmin --query >cib.xml && cp /etc/corosync/corosync.conf .',
-    );
-    await type('nyx-secondary', 'nyxctl import cib.xml --corosync corosync.conf');
-    expect(await imported()).toBe(live);
-  });
-
-  it('stays with Pacemaker while Pacemaker runs a resource that Nyx does not know', async () => {
-    const resource = '<primitive id="unknown" class="ocf" provider="pacemaker" type="Dummy"/>';
-    await on('nyx-primary', 'cibadmin', '--create', '--scope', 'resources', '--xml-text', resource);
-    await on('nyx-primary', 'crm_resource', '--wait');
-    const { status, stderr } = await session.nyxctl('nyx-primary', 'adopt', ...LONG_TIMEOUT);
-    expect(stderr).toContain('Pacemaker runs unknown on');
-    expect(status).toBe(4);
-    const maintenance = ['--name', 'maintenance-mode', '--query', '--quiet', '--default', 'false'];
-    expect(await on('nyx-primary', 'crm_attribute', ...maintenance)).toBe('false');
-    expect((await session.status())?.resources.map(({ managed }) => managed)).toEqual([false, false, false]);
-    await on('nyx-primary', 'cibadmin', '--delete', '--scope', 'resources', '--xml-text', resource);
-    await on('nyx-primary', 'crm_resource', '--wait');
-  });
-
-  it('stays with Pacemaker while something blocks the import', async () => {
-    const option = ['crm_attribute', '--name', 'shutdown-lock'];
-    await on('nyx-primary', ...option, '--update', 'true');
-    const { status, stderr } = await session.nyxctl('nyx-primary', 'adopt', ...LONG_TIMEOUT);
-    expect([status, stderr]).toEqual([4, expect.stringContaining('The import is blocked by option shutdown-lock')]);
-    await on('nyx-primary', ...option, '--delete');
-    await on('nyx-primary', 'crm_resource', '--wait');
-  });
-
-  it('answers every request during the handover, the rollback and a second handover', async () => {
+    const { first, hosts, shared } = site();
+    copyFileSync(currentPackage(), join(shared, 'nyx-cluster_test.deb'));
+    for (const host of hosts) host.powerOn();
+    for (const host of hosts) await host.until('systemctl is-system-running');
+    await onBoth(PREPARE);
+    await first.must(CREATE);
+    server = await webServer(await untilServed(site()));
+    await first.must('crm_resource --wait');
     const program = [process.execPath, '--input-type=module', '--eval', ASKING, '--', SERVICE_ADDRESS];
-    const client = await session.lab.spawnIn(CLIENT_NAME, program, { stdio: ['pipe', 'pipe', 'inherit'] });
+    client = site().spawnIn(CLIENT_NAME, program, { stdio: ['pipe', 'pipe', 'inherit'] });
+  }, BUILD_DEADLINE_MS);
+
+  it('leads to an observer whose advice is the handover', async () => {
+    const { first, second } = site();
+    await onBoth(`cd /mnt/shared && ${block('on every node, to install')} --no-install-recommends`);
+    await joinWith(second, await type(first, 'on nyx-primary'), block('on nyx-secondary'));
+    await untilStatus(first, 'all resources found', ({ resources }) =>
+      resources.every(({ state }) => state === 'started'),
+    );
+    await expectControlBy('Pacemaker');
+    for (const command of ['status', 'doctor']) {
+      const { stdout } = await first.run(`nyxctl ${command}`);
+      expect(stdout).toMatch(/nyxctl\s+adopt/);
+      expect(stdout).not.toMatch(/is-managed|disable --now/);
+    }
+    await second.must(
+      `cd /tmp && ${pages.take('nyxctl import --beside')} && cmp nyx-import/nyx.yaml /etc/nyx/nyx.yaml`,
+    );
+  });
+
+  it('refuses while a process needs Corosync', async () => {
+    const { first, second } = site();
+    await second.must('cp /bin/sleep /opt/sbd && systemd-run --service-type=exec --unit=named-sbd /opt/sbd infinity');
+    expect(await first.run('nyxctl adopt')).toMatchObject({
+      status: 4,
+      stderr: expect.stringContaining('sbd runs on nyx-secondary'),
+    });
+    await second.must('systemctl stop named-sbd');
+  });
+
+  it('lets no request put both cluster managers in control, or stop a managing Pacemaker', async () => {
+    const post = (path: string, body: object) =>
+      site().first.must(
+        `curl -s --unix-socket /run/nyx/api.sock --json '${JSON.stringify(body)}' http://nyx/api/v1/handover${path}`,
+      );
+    expect(await post('', { document: '', base: 0 })).toContain('Pacemaker may still manage');
+    await post('/steps', { step: 'begin' });
+    expect(await post('/steps', { step: 'stop-pacemaker' })).toContain('Nyx does not manage');
+  });
+
+  it('returns control to Pacemaker if the two disagree', async () => {
+    const { first, hosts } = site();
+    const holder = await untilServed(site());
+    const idle = hosts.find((host) => host !== holder)?.name;
+    expect((await first.run(`nyxctl standby ${idle}`)).stdout).toContain('is now in standby');
+    expect(await first.run('nyxctl adopt')).toMatchObject({
+      status: 4,
+      stderr: expect.stringContaining('is in standby in Nyx'),
+    });
+    await first.must(`nyxctl unstandby ${idle}`);
+    await expectControlBy('Pacemaker');
+  });
+
+  it('hands over with the later changes, retires Pacemaker, and opens the console to hacluster', async () => {
+    const { first, second } = site();
+    await first.must('pcs resource update message fake=later passwd=later-secret && crm_resource --wait');
+    const screen = await converse(first, 'on either node, to hand over', {
+      Continue: 'y',
+      'New password': PASSWORD,
+      'Repeat the': PASSWORD,
+    });
+    expect(screen).toContain('fake: later');
+    expect(screen).not.toContain('later-secret');
+    expect(await second.must('cat /etc/nyx/secrets/message-passwd')).toBe('later-secret');
+    await expectControlBy('Nyx');
+    await first.must(
+      `curl -fsSk --json '{"name":"hacluster","password":"${PASSWORD}"}' https://nyx-secondary:2224/api/v1/session`,
+    );
+    expect(await second.must('nyxctl audit --json')).toContain('stop-corosync');
+  });
+
+  it('rolls back', async () => {
+    await converse(site().second, 'on either node, to roll back', { Continue: 'y' });
+    await expectControlBy('Pacemaker');
+    await site().first.must('crm_resource --wait && pcs status pcsd');
+  });
+
+  it('admits one handover at a time, and finishes one that was killed', async () => {
+    const { first, second } = site();
+    await type(first, 'on an old node');
+    await first.must(`systemd-run --unit=adopt --property=StandardOutput=file:/tmp/adopt nyxctl adopt
+      until grep -qs 'now in maintenance' /tmp/adopt; do sleep 0.05; done; systemctl kill --signal=STOP adopt`);
+    expect((await second.run('nyxctl adopt --undo')).stderr).toContain('Another nyxctl adopt');
+    await first.must('systemctl kill --signal=KILL adopt');
+    await type(second, 'on either node, to hand over');
+    await expectControlBy('Nyx');
+  });
+
+  it('removes Pacemaker, and has answered every request', async () => {
+    await Promise.all(site().hosts.map((host) => type(host, 'on every node, to remove')));
     const told = new Promise<string>((resolve) => client.stdout?.once('data', (data) => resolve(String(data))));
-    await type('nyx-primary', 'nyxctl adopt', ...LONG_TIMEOUT);
-    expect((await session.status())?.resources.map(({ managed }) => managed)).toEqual([true, true, true]);
-    await type('nyx-secondary', 'nyxctl adopt --undo', ...LONG_TIMEOUT);
-    expect((await session.status())?.resources.map(({ managed }) => managed)).toEqual([false, false, false]);
-    await type('nyx-secondary', 'nyxctl adopt', ...LONG_TIMEOUT);
-    for (const node of session.nodes) await type(node, 'nyxctl config show > /etc/nyx/nyx.yaml');
-    await endPacemaker(session.lab, session.nodes);
-    await session.untilServing();
     client.stdin?.end();
     const { asked, missed } = JSON.parse(await told) as { asked: number; missed: readonly string[] };
     expect(missed).toEqual([]);
     expect(asked).toBeGreaterThan(0);
-    await session.untilStatus('configuration files that match the current configuration', DEADLINE_MS, ({ verdict }) =>
-      verdict.problems.every(({ code }) => code !== 'NYX_CLUSTER_FILE_DIFFERS'),
+    expect(await webServer(await untilServed(site()))).toBe(server);
+    await untilStatus(
+      site().first,
+      'no problem with the files or the resources',
+      ({ verdict, failures }) =>
+        failures.length === 0 && verdict.problems.every(({ code }) => code !== 'NYX_CLUSTER_FILE_DIFFERS'),
     );
   });
 
-  it('has run every documented command line assigned to this test', () => {
+  it('moves the saved configuration to hosts without a cluster', async () => {
+    const { first, second } = site();
+    await onBoth('systemctl stop nyxd && rm -rf /etc/nyx/* /var/lib/nyx /run/nyx');
+    expect(await site().page()).toBeNull();
+    await type(first, 'on the first new host, to convert');
+    await joinWith(second, await type(first, 'on the first new host, to start'), 'nyxctl join 12.0.1.1');
+    await untilServed(site());
     expect(pages.left).toEqual([]);
   });
 });

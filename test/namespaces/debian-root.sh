@@ -1,10 +1,11 @@
 #!/bin/sh
 # Prints the directory of a small Debian installation for test hosts, and builds it first if it is not cached.
 #
-#   debian-root.sh RELEASE [equipped]
+#   debian-root.sh RELEASE [equipped|pacemaker]
 #
 # It lacks the agents that Nyx depends on, so apt has to resolve them. `equipped` adds them, and the software that tests
-# otherwise take from this machine. The mirror, the proxy and the name servers are this machine's.
+# otherwise take from this machine. `pacemaker` adds them with Pacemaker and pcs.
+# The mirror, the proxy and the name servers are this machine's.
 #
 # The cache is $NYX_TEST_ROOTS, by default .cache/roots. If several processes call this, one builds and the others wait.
 set -eu
@@ -15,11 +16,14 @@ cache=${NYX_TEST_ROOTS:-$repository/.cache/roots}
 packages=systemd-sysv,dbus,ca-certificates,curl,iproute2,nftables,procps,python3,python3-apt,openssh-server
 root=$cache/$release-$(echo "$packages" | cksum | cut -d ' ' -f 1)
 build=bootstrap
-if [ "${2:-}" = equipped ]; then
+if [ "${2:-}" ]; then
   small=$(sh "$0" "$release")
   software=$(sed -n '/^Depends:/,/misc:Depends/{s/^Depends://;/misc:/!p}' "$repository/deploy/debian/control" | xargs)
-  software="$software e2fsprogs, iputils-arping, libpam-systemd, login, man-db, nginx"
-  root=$small-$(echo "$software" | cksum | cut -d ' ' -f 1).equipped
+  case $2 in
+    equipped) software="$software e2fsprogs, iputils-arping, libpam-systemd, login, man-db, nginx" ;;
+    pacemaker) software="$software corosync, nginx, pacemaker, pacemaker-cli-utils, pcs, psmisc" ;;
+  esac
+  root=$small-$(echo "$software" | cksum | cut -d ' ' -f 1).$2
   build=equip
 fi
 

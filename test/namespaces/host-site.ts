@@ -90,13 +90,15 @@ export interface SiteOptions {
    * machine's release and software. `NYX_TEST_RELEASE` overrides the release in both cases.
    */
   readonly release?: 'bookworm' | 'trixie';
+  /** The hosts of that release also have Pacemaker, pcs, the agents and nginx. */
+  readonly hasPacemaker?: boolean;
 }
 
 /** Returns the root directory for hosts of a release. The first call for a release builds it, which takes minutes. */
 async function rootOf(options: SiteOptions): Promise<string> {
   const release = process.env.NYX_TEST_RELEASE || options.release;
   if (release === undefined) return '/';
-  const variant = options.release === undefined ? ['equipped'] : [];
+  const variant = options.hasPacemaker ? ['pacemaker'] : options.release === undefined ? ['equipped'] : [];
   return (await requireCommand('sh', [join(import.meta.dirname, 'debian-root.sh'), release, ...variant])).trim();
 }
 

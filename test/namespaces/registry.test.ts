@@ -4,8 +4,13 @@ import { promisify } from 'node:util';
 import type { Registry, RegistryType, RegistryValue } from '@nyx/membership/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { RingBed } from '../../packages/membership/test/real-rings.ts';
+import { findProgram } from '../../tools/lab/packages.ts';
 import { pageAt } from '../documentation/command-lines.ts';
-import { canRunPacemaker } from './pacemaker-bed.ts';
+import { canMakeNodes } from './permission.ts';
+
+const canRunCorosync = canMakeNodes && process.getuid?.() === 0 && findProgram('corosync') !== null;
+if (canMakeNodes && !canRunCorosync)
+  process.stderr.write('the tests with Corosync are skipped: they need root and the package corosync\n');
 
 const CONFIGURATION = `totem {
 version: 2
@@ -89,7 +94,7 @@ async function perform(registry: Registry, step: Step): Promise<string> {
   return '';
 }
 
-describe.skipIf(!canRunPacemaker)('the registry and corosync-cmapctl', () => {
+describe.skipIf(!canRunCorosync)('the registry and corosync-cmapctl', () => {
   let bed: RingBed;
   let corosync: readonly string[];
   beforeAll(async () => {

@@ -76,9 +76,15 @@ function configurationFor(guests: Pair, sections: object): object {
 export async function startNyx(guest: Guest, configuration: string, key: Buffer): Promise<void> {
   await guest.must('base64 -d | install -D -m 600 /dev/stdin /etc/nyx/cluster.key', key.toString('base64'));
   await guest.write('/etc/nyx/nyx.yaml', configuration);
+  await installUnits(guest);
+  await guest.must('systemctl enable --now nyxd');
+}
+
+/** Does what the installation of the package would. */
+export async function installUnits(guest: Guest): Promise<void> {
   await guest.write('/etc/systemd/system/nyxd.service.d/slow.conf', `${SLOW_MACHINE}WatchdogSec=10min\n`);
   await guest.must(`cp -r /opt/lib/systemd/system/. /lib/systemd/system &&
-    systemd-sysusers /opt/usr/lib/sysusers.d/nyx.conf && systemctl enable --now nyxd`);
+    systemd-sysusers /opt/usr/lib/sysusers.d/nyx.conf`);
 }
 
 /** Starts the cluster with additional configuration `sections` and `secrets`. Does not wait for the service. */
