@@ -36,7 +36,8 @@ export function reviewClaim(cluster: ConfiguredState, self: string, volume: Loca
     const isObsolete = claimant === self && copy.connection === 'Connected' && copy.donePercent === null;
     return isObsolete ? { command: { type: 'release-promotion', resource }, thaws: false } : null;
   }
-  if (!isVolumeManaged(cluster, disk, self)) return null;
+  // Like the handler whose work it finishes, the review resumes I/O even in maintenance mode.
+  if (copy.frozen ? configuration.observing : !isVolumeManaged(cluster, disk, self)) return null;
   const claim = (node: string, thaws: boolean): ClaimStep => ({
     command: { type: 'claim-promotion', resource, node },
     thaws,

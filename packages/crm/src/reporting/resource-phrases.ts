@@ -94,8 +94,6 @@ export const RESOURCE_PHRASES = {
       ? t`I/O on ${resource} is suspended on ${node} until ${lost} is fenced`
       : t`I/O on ${resource} is suspended on ${node} until the cluster has recorded that ${node} has the up-to-date data`,
   'recover-if-off': ({ lost }: With<'lost'>) => t`If ${lost} is powered off, run: nyxctl recover`,
-  'manage-to-resume': ({ resource }: With<'resource'>) =>
-    t`Nyx resumes I/O only while it manages ${resource}. To see why it does not, run: nyxctl why ${resource}`,
   'check-log': ({ node }: With<'node'>) =>
     t`Check the log on ${node} for the cause, such as a full disk: journalctl -u nyxd -n 20`,
 

@@ -26,8 +26,8 @@ const ALONE = { ...PARTED, primary: true };
 const FROZEN = { ...ALONE, frozen: true };
 
 /** Sets up node alpha. DRBD's last event reported `copy`, and a fresh query reports the peer's disk as `peerDisk`. */
-function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: string | null = null) {
-  const reading = readConfiguration(document(DISK).replace('fencing:\n', `$&${FABRIC}`), 'test');
+function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: string | null = null, settings = '') {
+  const reading = readConfiguration(document(DISK).replace('fencing:\n', `${settings}$&${FABRIC}`), 'test');
   assert(reading.ok, 'the test configuration is valid');
   const state = settledState();
   const claim = (node: string | null): void => {
@@ -164,11 +164,17 @@ test.each(['DUnknown', 'Outdated', 'Inconsistent'])(
   },
 );
 
-test.each([ALONE, FROZEN])('neither claims nor resumes an unmanaged volume', async (copy) => {
-  const node = nodeWith(copy, 'DUnknown');
-  node.state.committed.overrides = [MAINTENANCE];
+test.each([ALONE, FROZEN])('an observer neither claims a volume nor resumes it', async (copy) => {
+  const node = nodeWith(copy, 'DUnknown', null, 'observing: { nodes: c1 }\n');
   await minutePasses();
   expect(node.done).toEqual([]);
+});
+
+test('in maintenance mode, claims a volume only to resume its writes', async () => {
+  const nodes = [ALONE, FROZEN].map((copy) => nodeWith(copy, 'DUnknown'));
+  for (const { state } of nodes) state.committed.overrides = [MAINTENANCE];
+  await minutePasses();
+  expect(nodes.map(({ done }) => done[0])).toEqual([undefined, 'claim-promotion']);
 });
 
 test('a secondary claims for a peer that has written alone', async () => {

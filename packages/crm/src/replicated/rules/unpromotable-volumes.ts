@@ -12,7 +12,7 @@ import { type ClusterState, findNode, onlineNames } from '../state/cluster-state
 import type { InstanceKey } from '../state/instance.ts';
 import { isPromoted, mayRunAt, stateOf } from '../state/instance-queries.ts';
 import { claimantOf } from '../state/overrides.ts';
-import { isVolumeManaged, UNFIT_DISK_STATES, unclaimedLeaderOver } from '../state/volume-standing.ts';
+import { UNFIT_DISK_STATES, unclaimedLeaderOver } from '../state/volume-standing.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { isDurable } from './durability.ts';
 import { peerWaitOf } from './peer-wait.ts';
@@ -92,14 +92,10 @@ export function suspendedVolume(
       };
     // The winner at the witness can commit its promotion claim without fencing.
     const lost = usesWitness(state) ? null : (state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null);
-    const isManaged = replicatedDisks(configuration).some(
-      (disk) => disk.resource === resource && isVolumeManaged({ state, configuration }, disk, node),
-    );
-    const otherwise = isManaged ? phrase('check-log', { node }) : phrase('manage-to-resume', { resource });
     return {
       node,
       why: phrase('io-suspended', { resource, node, lost }),
-      remedy: lost ? phrase('recover-if-off', { lost }) : otherwise,
+      remedy: lost ? phrase('recover-if-off', { lost }) : phrase('check-log', { node }),
       lostNode: lost,
     };
   }
