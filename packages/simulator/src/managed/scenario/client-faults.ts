@@ -178,7 +178,8 @@ export class ClientFaults implements ManagedChecker {
       const [name, fault] = random.pick(Object.entries(FAULTS));
       const [known, unservedMs] = [this.#outages().map(({ id }) => id), clients.unservedMs];
       this.#alerts.clear();
-      const sick = random.pick(cluster.hosts);
+      const dc = cluster.hosts.find((host) => host.name === holder.manager?.core.state.dc) ?? holder;
+      const sick = random.pick([dc, dc, dc, idle]);
       sick.alertRoute = random.pick(['working', 'working', 'failing', 'hung'] as const);
       cluster.say(`FAULT: ${name}; the alerts of ${sick.name} are ${sick.alertRoute}`);
       fault.strike({ cluster, clients, random, holder, idle, ask, wait: (durationMs) => this.#wait(durationMs) });
