@@ -116,12 +116,10 @@ export const releaseSteps = (): readonly Step[] => [
   ...divided('test-drbd-witness', 12, 'pnpm test:drbd-witness', Object.keys(WITNESS_FAULTS), 2),
   step('test-drbd-adoption', 30, 'pnpm test:drbd-adoption'),
   ...Object.entries({
-    '12': 'NYX_TEST_RELEASE=bookworm',
+    '12-fenced': 'NYX_TEST_RELEASE=bookworm',
     '12-unfenced': 'NYX_TEST_RELEASE=bookworm NYX_TEST_UNFENCED=1',
     '13-unfenced': 'NYX_TEST_UNFENCED=1',
-  }).map(([name, variables]) =>
-    step(`adoption-debian-${name}`, 8, `${variables} pnpm vitest run --project namespaces adoption`),
-  ),
+  }).map(([name, variables]) => step(`adoption-debian-${name}`, 8, `${variables} pnpm test:adoption`)),
   step('compare-pacemaker', 15, 'pnpm compare:pacemaker'),
   step('fuzz-scheduler', 2, 'pnpm fuzz:scheduler'),
   step('fuzz-membership', 2, 'pnpm fuzz:membership'),

@@ -94,14 +94,14 @@ export async function onAllHosts(handover: Handover, step: HostStep): Promise<re
 }
 
 /** Returns the function that asks the operator, or `null` in a script. */
-export const askerOf = ({ context, options }: Handover) => (options.has('yes') ? null : context.terminal.confirm);
+export const promptOf = ({ context, options }: Handover) => (options.has('yes') ? null : context.terminal.confirm);
 
 /** Prints the steps, and asks on a terminal. A script needs no `--yes`, because no step interrupts a service. */
 export async function confirmSteps(handover: Handover, steps: readonly (string | false)[]): Promise<void> {
   const { terminal } = handover.context;
   terminal.print('The resources keep running during these steps:');
   for (const [index, step] of steps.filter(Boolean).entries()) terminal.print(`  ${index + 1}. ${step}`);
-  if ((await askerOf(handover)?.('Continue?')) === false) refuseFor(['The handover was not confirmed']);
+  if ((await promptOf(handover)?.('Continue?')) === false) refuseFor(['The handover was not confirmed']);
 }
 
 export async function suspendPacemaker(handover: Handover): Promise<void> {

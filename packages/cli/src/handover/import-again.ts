@@ -11,7 +11,7 @@ import { readInputFile } from '../input-file.ts';
 import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { differenceLines } from '../screens/document-difference.ts';
 import { riskLines } from '../screens/import-lines.ts';
-import { askerOf, currentConfiguration, type Handover, ORIGIN, refuseFor } from './handover.ts';
+import { currentConfiguration, type Handover, ORIGIN, promptOf, refuseFor } from './handover.ts';
 
 export async function importRunning({ options }: Handover, current: ClusterConfiguration, carriesDrbdBans: boolean) {
   const source = { cib: await readRunningCib(), corosync: readInputFile(COROSYNC_CONF) };
@@ -63,7 +63,7 @@ export async function importAgain(handover: Handover, carriesDrbdBans: boolean):
   for (const line of lines) terminal.print(line);
   if (conflicts.length > 0 && !options.has('yes')) {
     const conflict = `These sections were also edited in Nyx: ${listedInFull(conflicts)}`;
-    if (!(await askerOf(handover)?.(`${conflict}. Replace them with Pacemaker's?`)))
+    if (!(await promptOf(handover)?.(`${conflict}. Replace them with Pacemaker's?`)))
       refuseFor([conflict, "To replace them with Pacemaker's, add --yes"]);
   }
   for (const [name, value] of secrets) await api.setSecret(name, value);

@@ -11,7 +11,6 @@ import { maintenanceMode, readRunningCib } from '../host-pacemaker.ts';
 import { UsageError } from '../usage-error.ts';
 import { resumePacemaker } from './give-back.ts';
 import {
-  askerOf,
   confirmSteps,
   currentConfiguration,
   type Handover,
@@ -19,6 +18,7 @@ import {
   ORIGIN,
   onAllHosts,
   probeAgain,
+  promptOf,
   refuseFor,
   requireAgreement,
   suspendPacemaker,
@@ -78,7 +78,7 @@ async function wantsDrbdFencing(handover: Handover, hosts: readonly Host[]): Pro
   terminal.print(
     `With the present fencing policy of ${listed(weak)}, a failover can lose the last writes after replication breaks.`,
   );
-  const ask = askerOf(handover);
+  const ask = promptOf(handover);
   if (ask) return ask('Set resource-and-stonith, which pauses writes until Nyx has recorded the break?');
   terminal.print(`To set resource-and-stonith, also afterward: ${program} adopt --drbd-fencing`);
   return false;
@@ -190,7 +190,7 @@ async function askForPassword(handover: Handover): Promise<void> {
   const user = (await api.users()).find(({ name }) => name === USER_DEFAULT);
   if (user?.hasPassword) return;
   try {
-    if (askerOf(handover)) {
+    if (promptOf(handover)) {
       await api.putUser(USER_DEFAULT, await newPassword(terminal, USER_DEFAULT), user?.role ?? 'administrator');
       return;
     }

@@ -19,8 +19,8 @@ import { type DrbdFiles, isUnderstood, NYX_HANDLER, policyOf, withNyxHandler, wi
 
 const [PACEMAKER, COROSYNC] = ['pacemaker.service', 'corosync.service'];
 /** It holds no port, and sometimes ignores its stop for 90 s. */
-const PCSD_HELPER = 'pcsd-ruby.service';
-const PCSD = ['pcsd.service', PCSD_HELPER];
+const PCSD_RUBY = 'pcsd-ruby.service';
+const PCSD = ['pcsd.service', PCSD_RUBY];
 const SAVED_CIB = '/var/lib/pacemaker/cib/cib.xml';
 /** SBD resets a host that loses Corosync, and DLM blocks its file systems. */
 const DEPENDENTS = ['sbd', 'dlm_controld'];
@@ -240,7 +240,7 @@ export class HostSteps {
     const { enabled, active } = await readUnits();
     await systemctl('disable', among(units, enabled));
     for (const unit of among(units, active))
-      await systemctl('stop', unit === PCSD_HELPER ? ['--no-block', unit] : [unit]);
+      await systemctl('stop', unit === PCSD_RUBY ? ['--no-block', unit] : [unit]);
   }
 
   async #startPacemaker(record: UndoRecord): Promise<void> {

@@ -10,7 +10,12 @@ function adapted(draft: ProblemDraft): ProblemDraft {
   if (OF_RESOURCES.includes(draft.kind))
     return { ...draft, nextStep: nextStepOf(t`Check the resources in Pacemaker: crm_mon -1`) };
   if (OF_NODES.includes(draft.kind))
-    return { ...draft, nextStep: nextStepOf(t`Start Nyx on every node before you run: nyxctl adopt`) };
+    return {
+      ...draft,
+      nextStep: nextStepOf(
+        t`Start Nyx on every node. If a handover was interrupted and a node has died, run: nyxctl adopt --undo`,
+      ),
+    };
   return draft;
 }
 
