@@ -272,8 +272,9 @@ const withConsoleLink = (
   manager: () => RunningManager | null,
 ): Agents['alerts'] => ({
   send(delivery) {
-    const own = { node: local.settings.self, port: local.settings.ports.api };
-    const consoleUrl = consoleUrlOf(manager()?.configuration() ?? local.configuration, own, addressesOfHost);
+    const configuration = manager()?.configuration() ?? local.configuration;
+    const own = { node: local.settings.self, port: configuration.ports.api };
+    const consoleUrl = consoleUrlOf(configuration, own, addressesOfHost);
     return alerts.send({ ...delivery, payload: { ...delivery.payload, ...(consoleUrl && { consoleUrl }) } });
   },
 });
