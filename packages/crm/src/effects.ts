@@ -25,7 +25,7 @@ import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages
 import type { AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
 import type { ArmedWatchdog } from './replicated/messages/witness-messages.ts';
 import type { Membership } from './replicated/replica.ts';
-import type { ReportingFailure } from './replicated/reporting/isolation.ts';
+import type { ReportingFailure } from './replicated/reporting/guard.ts';
 import type { ClusterState } from './replicated/state/cluster-state.ts';
 import type { OperationInFlight } from './replicated/state/instance.ts';
 import type { StoredEntry } from './reporting/catalog.ts';

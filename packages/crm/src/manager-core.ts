@@ -39,7 +39,7 @@ import type { ApplyContext, Consequence, ConsequenceOf } from './replicated/appl
 import { reportingUnexpectedEvents } from './replicated/machines/machine.ts';
 import { type Envelope, isNote, type Note } from './replicated/messages/messages.ts';
 import { Replica } from './replicated/replica.ts';
-import { isolated } from './replicated/reporting/isolation.ts';
+import { guarded } from './replicated/reporting/guard.ts';
 import { entriesAfter, reportingOf } from './replicated/reporting/journal.ts';
 import { may } from './replicated/rules/authority.ts';
 import { owesPowerOn } from './replicated/rules/departure.ts';
@@ -154,7 +154,7 @@ export class ManagerCore {
     });
     this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
     this.#repair.finishStep(this.#nowMs, this.#effects);
-    isolated(this.state, 'reporting the problems', () => this.#problems.follow(this.#effects));
+    guarded(this.state, 'reporting the problems', () => this.#problems.follow(this.#effects));
     return this.#effects;
   }
 
@@ -167,14 +167,14 @@ export class ManagerCore {
     this.#followWriteHold();
     if (this.#replica.state !== state || plannedRevision(state) !== planned) this.#noteChange();
     else if (state.revision !== revision) this.#disk.noteChange(state, this.#effects);
-    isolated(this.state, 'publishing the events', () => this.#publishJournal());
-    isolated(this.state, 'sending alerts', () =>
+    guarded(this.state, 'publishing the events', () => this.#publishJournal());
+    guarded(this.state, 'sending alerts', () =>
       this.#alerting.follow(this.#replica, this.#isDc(), this.#epochMs, this.#effects),
     );
     this.#reports.reportRingVotes(this.#effects);
     this.#reports.reach.follow(this.#effects);
     // The details go first, so that a silence arrives with its reason.
-    isolated(this.state, 'reporting the probes', () =>
+    guarded(this.state, 'reporting the probes', () =>
       this.#probeDetails.follow(this.#replica, this.#options.self.name, this.#reports.probes.results, this.#effects),
     );
     this.#reports.probes.follow(this.#effects);
@@ -384,7 +384,7 @@ export class ManagerCore {
         this.#bootstrapper.noteRefused(consequence.commandId, this.#effects);
         return this.#submissions.take(consequence, view, this.#effects);
       case 'accepted':
-        isolated(view.state, 'following a command', () => this.#outcomes.noteAccepted(view.state, consequence));
+        guarded(view.state, 'following a command', () => this.#outcomes.noteAccepted(view.state, consequence));
         return this.#submissions.take(consequence, view, this.#effects);
       case 'written':
       case 'state-written':
@@ -425,11 +425,11 @@ export class ManagerCore {
     this.#disk.takeTimer(id, this.#replica, this.#effects);
     this.#localWork.takeTimer(id, this.#replica, this.#effects);
     this.#submissions.takeTimer(id, this.#effects);
-    isolated(this.state, 'reporting the problems', () => this.#problems.takeTimer(id, this.#effects));
+    guarded(this.state, 'reporting the problems', () => this.#problems.takeTimer(id, this.#effects));
     this.#unsent.takeTimer(id, this.#effects);
     this.#reports.reach.takeTimer(id);
     this.#reports.probes.takeTimer(id);
-    isolated(this.state, 'sending alerts', () => this.#alerting.takeTimer(id));
+    guarded(this.state, 'sending alerts', () => this.#alerting.takeTimer(id));
     this.#checkpoint.takeTimer(id, this.#nowMs, this.#effects);
     if (this.#writeHold.takeTimer(id, this.#effects)) this.#noteChange();
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
@@ -568,7 +568,7 @@ export class ManagerCore {
   /** The recovery of the service that is waiting for a response to the client probe. */
   recoveredMs(service: string): number | null {
     const read = () => findIncident(reportingOf(this.state).incidents, service)?.recoveredMs ?? null;
-    return isolated(this.state, 'reading an incident', read);
+    return guarded(this.state, 'reading an incident', read);
   }
 
   sample(): TrendSample {

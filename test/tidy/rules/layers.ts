@@ -44,7 +44,7 @@ const REPORTING = [
 ];
 
 /** Any code may write through these. They return no reporting data, and never throw. */
-const WRITERS = ['replicated/reporting/record.ts', 'replicated/reporting/isolation.ts'];
+const WRITERS = ['replicated/reporting/record.ts', 'replicated/reporting/guard.ts'];
 
 /** The code that only passes reporting data on, with the reporting code that it may import. */
 const CARRIERS: Readonly<Record<string, readonly string[]>> = {

@@ -20,7 +20,8 @@ const PROSE = /[a-z_]+[,:;]? [a-z]+[,:;]? [a-z_]|[a-z]+ _ [a-z]/i;
 const VERBATIM = /^(nyxctl|systemctl|journalctl|drbdadm|update-rc\.d) |^(\S+, )+\S+$|^viewer or peer$/;
 
 /** Calls whose text is for developers, the log or a shell. */
-const ENGLISH_CALL = /^(assert\w*|invariant|Error|guard|raise|change|adoptState|log|createMachine|acceptAt)$/;
+const ENGLISH_CALL =
+  /^(assert\w*|invariant|Error|guard|guarded|recorder|raise|change|adoptState|log|createMachine|acceptAt)$/;
 const ENGLISH_NAME = /^(command|description|HARMLESS_\w+|logLine|meta|schema|untriedBecause)$/;
 
 const nameOf = (node: unknown): string => (isNode(node) ? String(node.name ?? nameOf(node.property)) : '');

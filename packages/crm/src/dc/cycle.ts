@@ -27,7 +27,7 @@ import { blockedResources } from '../health/resource-waits.ts';
 import type { Dispatch } from '../replicated/messages/messages.ts';
 import { drainingNodes, drainModel } from '../replicated/model/draining.ts';
 import { wholeModel } from '../replicated/model/whole-model.ts';
-import { isolated } from '../replicated/reporting/isolation.ts';
+import { guarded } from '../replicated/reporting/guard.ts';
 import { may } from '../replicated/rules/authority.ts';
 import { type ClusterState, plannedRevision } from '../replicated/state/cluster-state.ts';
 import { operationsOf } from '../replicated/state/instance-queries.ts';
@@ -163,7 +163,7 @@ function gate(cycle: Cycle, model: ClusterModel, plan: Schedule): DispatchWork {
 /** A shutdown is dispatched once. The DC's own waits until its alerts are sent. */
 function isShutdownDue({ view, memory, effects }: Cycle, model: ClusterModel, node: string | null): boolean {
   const awaitsAlerts = () => memory.shutdownAlerts.delaysShutdown(view, model, effects);
-  if (node === view.state.dc && isolated(view.state, 'awaiting the last alerts', awaitsAlerts)) return false;
+  if (node === view.state.dc && guarded(view.state, 'awaiting the last alerts', awaitsAlerts)) return false;
   return node !== null && !memory.shutdownsSent.includes(node);
 }
 
@@ -212,5 +212,5 @@ function report(
   if (beginsTransition || isIdle) memory.knownAttributes = state.agentAttributes;
   // The review would delay the next step. The cycle at the end of the pause does it instead.
   if (continuesTransition && memory.pause.isActive) return;
-  isolated(state, 'reviewing the services', () => memory.alerts.reviewServices(view, model, plan, effects));
+  guarded(state, 'reviewing the services', () => memory.alerts.reviewServices(view, model, plan, effects));
 }

@@ -43,7 +43,7 @@ import { ManagerCore } from '../manager-core.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { nameOfId } from '../replicated/apply/names.ts';
-import { isolated } from '../replicated/reporting/isolation.ts';
+import { guarded } from '../replicated/reporting/guard.ts';
 import { entriesAfter, reportingOf } from '../replicated/reporting/journal.ts';
 import { goneNames } from '../replicated/state/cluster-state.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
@@ -311,7 +311,7 @@ class Manager implements RunningManager {
     const { seq, kind, node, resource, cause } = entry;
     this.#options.log.log('info', entry.message, { event: seq, kind, about: node, resource, cause });
     for (const listener of this.#eventListeners)
-      isolated(this.#core.state, 'publishing an event', () => listener(entry));
+      guarded(this.#core.state, 'publishing an event', () => listener(entry));
   }
 
   /** Schedules one scheduler run after pending messages and events, so that a burst of results causes only one run. */
@@ -331,7 +331,7 @@ class Manager implements RunningManager {
     setImmediate(() => {
       this.#statusQueued = false;
       if (this.#over) return;
-      for (const listener of this.#statusListeners) isolated(this.#core.state, 'publishing the status', listener);
+      for (const listener of this.#statusListeners) guarded(this.#core.state, 'publishing the status', listener);
     });
   }
 

@@ -9,7 +9,7 @@ import { isMember } from '../replicated/machines/node-machine.ts';
 import type { ReplicatedCopy } from '../replicated/messages/agent-messages.ts';
 import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { claimantOf } from '../replicated/state/overrides.ts';
-import { isAhead, isVolumeManaged, unclaimedLeaderOver } from '../replicated/state/volume-standing.ts';
+import { isAhead, isVolumeManaged, nodeAheadOf } from '../replicated/state/volume-standing.ts';
 
 export interface ClaimStep {
   readonly command: Extract<ClusterCommand, { type: 'claim-promotion' | 'release-promotion' }>;
@@ -51,7 +51,7 @@ export function reviewClaim(cluster: ConfiguredState, self: string, volume: Loca
   const writer = state.nodes.find(
     (node) => isMember(node) && node.replicas.some((each) => each.name === disk.name && each.primary && isAhead(each)),
   );
-  // The leader may have died before it could claim.
-  const leader = writer?.name ?? (isAhead(copy) ? self : unclaimedLeaderOver(state, disk, self));
-  return leader === null ? null : claim(leader, false);
+  // The node that is ahead may have died before it could claim.
+  const holder = writer?.name ?? (isAhead(copy) ? self : nodeAheadOf(state, disk, self));
+  return holder === null ? null : claim(holder, false);
 }

@@ -4,7 +4,7 @@ import { t } from '@nyx/foundation';
 import type { Effects, InputOf } from '../effects.ts';
 import type { Observed } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
-import { isolated } from '../replicated/reporting/isolation.ts';
+import { guarded } from '../replicated/reporting/guard.ts';
 import { unrecordedLinks } from '../replicated/reporting/link-outages.ts';
 import { votesOf } from '../replicated/rules/authority.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
@@ -104,7 +104,7 @@ export class MemberReports {
   reportLinks(effects: Effects): void {
     const { state, epoch, inSync } = this.#replica;
     const links =
-      (inSync && isolated(state, 'comparing the links', () => unrecordedLinks(state, this.#self, this.#ring.links))) ||
+      (inSync && guarded(state, 'comparing the links', () => unrecordedLinks(state, this.#self, this.#ring.links))) ||
       [];
     const report = JSON.stringify([epoch, links]);
     if (links.length > 0 && report !== this.#sentLinks) this.observe({ links }, effects);

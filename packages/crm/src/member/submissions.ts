@@ -19,7 +19,7 @@ import { commandLevel, featureLevelRefusal } from '../replicated/apply/feature-l
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { isMember } from '../replicated/machines/node-machine.ts';
 import { activityIn, activityOf } from '../replicated/model/activity.ts';
-import { isolated } from '../replicated/reporting/isolation.ts';
+import { guarded } from '../replicated/reporting/guard.ts';
 import { commitRefusal, type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { isDurable } from '../replicated/rules/durability.ts';
 import {
@@ -87,7 +87,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   if (command.type === 'leave' && !command.stopServices)
     return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(configured, self);
   if (command.type === 'acknowledge')
-    return acknowledgmentRefusal(isolated(view.state, 'listing the problems', view.problems) ?? [], command.id);
+    return acknowledgmentRefusal(guarded(view.state, 'listing the problems', view.problems) ?? [], command.id);
   if (command.type === 'move') return moveRefusal(configured, command.resource, command.node);
   if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
   if (command.type === 'measure-fencing') return measurementRefusal(configured, self, command.node);

@@ -77,8 +77,8 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
     case 'unanswered':
       return joinSentences([
         cause.isUnmonitored
-          ? t`No node gets a response to the client probe, and maintenance mode prevents a recovery.`
-          : t`The resources are running on ${cause.node}, but no node gets a response to the client probe.`,
+          ? t`The client probe fails on every node, and maintenance mode prevents a recovery.`
+          : t`The resources are running on ${cause.node}, but the client probe fails on every node.`,
         cause.failure && renderPhrase(cause.failure),
       ]);
     // These sentences do not say where the resources ran, because some may only depend on a resource of that node.

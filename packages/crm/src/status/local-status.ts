@@ -10,7 +10,7 @@ import type { WitnessHandler } from '../member/witness/witness-handler.ts';
 import type { Environment } from '../replicated/apply/context.ts';
 import { requiredFeatureLevel } from '../replicated/apply/feature-level.ts';
 import type { Membership, Replica } from '../replicated/replica.ts';
-import { isolated } from '../replicated/reporting/isolation.ts';
+import { guarded } from '../replicated/reporting/guard.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { emptyReporting, sealed } from '../replicated/state/reporting-data.ts';
 import { statusView } from './status-view.ts';
@@ -37,7 +37,7 @@ export interface StatusSources {
 /** If the whole status cannot be computed, returns as much as can, and the exception becomes a problem. */
 export function localStatus(sources: StatusSources): StatusView {
   const { state } = sources.replica;
-  const attempt = (input: () => StatusInput) => isolated(state, 'computing the status', () => statusView(input()));
+  const attempt = (input: () => StatusInput) => guarded(state, 'computing the status', () => statusView(input()));
   const withoutEvents = (): ClusterState => ({ ...state, reporting: sealed(emptyReporting()) });
   return (
     attempt(() => statusInputOf(sources)) ??

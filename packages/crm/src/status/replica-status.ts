@@ -6,7 +6,7 @@ import type { DetailedWarning } from '@nyx/contract/problems';
 import { listedInFull, t } from '@nyx/foundation';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import { claimantOf } from '../replicated/state/overrides.ts';
-import { hasLostDisk, isInSync, unclaimedLeaderOver } from '../replicated/state/volume-standing.ts';
+import { hasLostDisk, isInSync, nodeAheadOf } from '../replicated/state/volume-standing.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -15,8 +15,8 @@ const replicasOf = ({ state }: StatusInput, disk: ReplicatedDisk): ReplicaStatus
     const copy = replicas.find(({ name }) => name === disk.name);
     if (!copy) return [];
     const { name: _name, primary: _primary, ...shown } = copy;
-    const leader = claimantOf(state, disk.resource) ?? unclaimedLeaderOver(state, disk, node) ?? node;
-    return { resource: disk.resource, node, ...shown, ...(leader !== node && !isInSync(copy) && { outdated: true }) };
+    const holder = claimantOf(state, disk.resource) ?? nodeAheadOf(state, disk, node) ?? node;
+    return { resource: disk.resource, node, ...shown, ...(holder !== node && !isInSync(copy) && { outdated: true }) };
   });
 
 const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>

@@ -95,14 +95,7 @@ export async function collectHostFacts(
   const node = self?.name ?? look.host.hostName;
   const addresses = [...(own?.keys() ?? [])];
   const misnamed = part(t`DRBD's host names`, misnamedSectionsIn('/etc', look.host.hostName, addresses), []);
-  const policies =
-    configuration && replicatedDisks(configuration).length > 0
-      ? part(
-          t`the host's DRBD configuration`,
-          printed('drbdadm', 'dump').then((dump) => drbdPoliciesIn(dump ?? '')),
-          [],
-        )
-      : [];
+  const policies = part(t`the host's DRBD configuration`, readDrbdPolicies(configuration), []);
   const cyclic = cyclicUnits();
   const testingWitness = lacksSecrets
     ? null
@@ -293,4 +286,9 @@ async function freeSpace(path: string): Promise<HostFacts['disk']> {
     if (isReadFault(error) || path === dirname(path)) throw error;
     return freeSpace(dirname(path));
   }
+}
+
+async function readDrbdPolicies(configuration: ClusterConfiguration | null): Promise<HostFacts['drbdPolicies']> {
+  if (!configuration || replicatedDisks(configuration).length === 0) return [];
+  return drbdPoliciesIn((await printed('drbdadm', 'dump')) ?? '');
 }

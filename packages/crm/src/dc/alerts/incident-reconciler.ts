@@ -13,7 +13,7 @@ import { assessResources, assessServices, type ServiceView } from '../../health/
 import { holdersIn, recordsSuccessors, successorsOf, takeoverGap } from '../../health/takeover.ts';
 import type { Environment } from '../../replicated/apply/context.ts';
 import type { IncidentUpdate, Successor } from '../../replicated/messages/alert-messages.ts';
-import { isolated } from '../../replicated/reporting/isolation.ts';
+import { guarded } from '../../replicated/reporting/guard.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { areAllMembersLeaving } from '../../replicated/rules/departure.ts';
 import { plannedRevision } from '../../replicated/state/cluster-state.ts';
@@ -259,4 +259,4 @@ const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !
 
 /** A bug in the verdict must not keep the alerts about outages from being sent. */
 const problemsOrNull = ({ state, problems }: IncidentView): readonly HealthProblem[] | null =>
-  isolated(state, 'listing the problems', problems);
+  guarded(state, 'listing the problems', problems);

@@ -12,7 +12,7 @@ import { splitSnapshot } from '../../replicated/agreement/round.ts';
 import type { Environment } from '../../replicated/apply/context.ts';
 import type { MessageBody, MessageOf } from '../../replicated/messages/messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
-import { isolated, takeFailure } from '../../replicated/reporting/isolation.ts';
+import { guarded, takeFailure } from '../../replicated/reporting/guard.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { summarizeReporting } from '../../replicated/reporting/summary.ts';
 import { emptyReporting, sealed } from '../../replicated/state/reporting-data.ts';
@@ -45,7 +45,7 @@ export class ReportingRepair {
   /** The digest leaves out the parameters of events, which are large and may be worded differently. Empty if it fails. */
   digest(): string {
     const { state } = this.#replica;
-    const digest = isolated(state, 'comparing the events', () => {
+    const digest = guarded(state, 'comparing the events', () => {
       const { journal, ...rest } = reportingOf(state);
       const events = journal.map(({ seq, code, cause }) => `${seq} ${code} ${cause}`);
       return this.#environment.digest(`${canonicalText(rest)} ${events.join()}`);
@@ -58,7 +58,7 @@ export class ReportingRepair {
     const { state, epoch, inSync, integrity } = this.#replica;
     const { position } = integrity;
     if (!inSync || integrity.fault !== null || !('epoch' in body) || body.epoch !== epoch) return;
-    isolated(state, 'copying the events', () => {
+    guarded(state, 'copying the events', () => {
       if (body.type === 'reporting-differs' && isDc) {
         for (const piece of splitSnapshot(epoch, JSON.stringify(state.reporting)))
           effects.send.push({ ...piece, type: 'reporting-copy', position });
@@ -108,7 +108,7 @@ export class ReportingRepair {
     if (this.#failure === null) effects.reportingFailure = failure;
     this.#failure ??= failure.reason;
     this.#repairedMs = nowMs;
-    const repaired = isolated(state, 'repairing', () =>
+    const repaired = guarded(state, 'repairing', () =>
       this.#environment.readReporting(JSON.stringify(state.reporting)),
     );
     state.reporting = repaired ?? sealed(emptyReporting());

@@ -3,7 +3,7 @@
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { ReportingData } from '../state/reporting-data.ts';
-import { isolated } from './isolation.ts';
+import { guarded } from './guard.ts';
 import { entriesAfter, reportingOf, reusableSeq } from './journal.ts';
 
 export class JournalCursor {
@@ -23,7 +23,7 @@ export class JournalCursor {
     this.#written = current;
     // After an exception, the next write has the whole log.
     this.#writtenSeq = 0;
-    const entries = isolated(state, 'storing the events', () => {
+    const entries = guarded(state, 'storing the events', () => {
       // After another member's part was adopted, the same numbers may refer to different entries.
       const keptSeq = written === current ? writtenSeq : reusableSeq(written.journal, current.journal);
       const fresh = entriesAfter(state, Math.min(writtenSeq, keptSeq));

@@ -11,7 +11,7 @@ import { JOURNAL_MAX } from '../state/reporting-data.ts';
 import type { Writer } from '../state/writer.ts';
 import { isoTime } from '../state/writer.ts';
 
-/** Opens the reporting part. Inside a step of the core, the caller must run under `isolated`. */
+/** Opens the reporting part. Inside a step of the core, the caller must run under `guarded`. */
 export const reportingOf = ({ reporting }: Pick<ClusterState, 'reporting'>): ReportingData =>
   reporting as unknown as ReportingData;
 

@@ -16,6 +16,7 @@ import type { Bookmark, ReportingData } from '../state/reporting-data.ts';
 import { JOURNAL_MAX, noWork } from '../state/reporting-data.ts';
 import type { Writer } from '../state/writer.ts';
 import { networkFailureBehind, noteArrival, noteDecided, unfitSeq } from './causes.ts';
+import { guarded } from './guard.ts';
 import type { ReportingContext } from './incident-alerts.ts';
 import {
   applyAlertsDelivered,
@@ -24,7 +25,6 @@ import {
   mergeAlertedIncidents,
   queueAlerts,
 } from './incident-alerts.ts';
-import { isolated } from './isolation.ts';
 import type { EntryDraft } from './journal.ts';
 import { appendEntry, entriesAbout, reportingOf, seqAt, setBookmark } from './journal.ts';
 import { linkDownSince } from './link-outages.ts';
@@ -37,7 +37,7 @@ const recorder =
   ) =>
   (subject: Subject, ...rest: Rest): void => {
     const given: ClusterState | ReportingContext = subject;
-    isolated('state' in given ? given.state : given, activity, () => work(subject, ...rest));
+    guarded('state' in given ? given.state : given, activity, () => work(subject, ...rest));
   };
 
 // Events
@@ -52,7 +52,7 @@ export type EventDraft = EntryDraft<Cause> & {
   readonly hasOrigin?: boolean;
 };
 
-/** A function keeps the code that builds an event inside the isolation. */
+/** A function keeps the code that builds an event inside the guard. */
 type LazyDraft = EventDraft | (() => EventDraft);
 
 const seqOf = (state: ClusterState, cause: Cause | null = null): number | null =>

@@ -4,7 +4,7 @@ import Type, { type Static } from 'typebox';
 import { Value } from 'typebox/value';
 import { Summary } from '../messages/messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { isolated } from './isolation.ts';
+import { guarded } from './guard.ts';
 import { reportingOf } from './journal.ts';
 
 const { lastSeq, lastEventAt, alertedOutsidePrimary } = Summary.properties;
@@ -15,7 +15,7 @@ const ReportingSummary = Type.Object({ lastSeq, lastEventAt, alertedOutsidePrima
  * `canBeOverruled`: another member's state may win, so even the alerts of a primary partition may be unknown there.
  */
 export const summarizeReporting = (state: ClusterState, canBeOverruled: boolean): Static<typeof ReportingSummary> =>
-  isolated(state, 'summarizing the events', () => {
+  guarded(state, 'summarizing the events', () => {
     const reporting = reportingOf(state);
     const fields = {
       lastSeq: reporting.lastSeq,

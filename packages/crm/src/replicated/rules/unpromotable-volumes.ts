@@ -12,7 +12,7 @@ import { type ClusterState, findNode, onlineNames } from '../state/cluster-state
 import type { InstanceKey } from '../state/instance.ts';
 import { isPromoted, mayRunAt, stateOf } from '../state/instance-queries.ts';
 import { claimantOf } from '../state/overrides.ts';
-import { UNFIT_DISK_STATES, unclaimedLeaderOver } from '../state/volume-standing.ts';
+import { nodeAheadOf, UNFIT_DISK_STATES } from '../state/volume-standing.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { isDurable } from './durability.ts';
 import { peerWaitOf } from './peer-wait.ts';
@@ -36,8 +36,7 @@ export function unpromotableVolumes(
       // The agent can set its score before the node has reported the disk.
       if (isPromoted(stateOf(state, primitive, node)) || !(copy || mayRunAt(state, primitive, node))) return [];
       const flaw =
-        UNFIT_DISK_STATES.find((each) => each === copy?.disk) ??
-        (unclaimedLeaderOver(state, volume, node) ? 'Outdated' : null);
+        UNFIT_DISK_STATES.find((each) => each === copy?.disk) ?? (nodeAheadOf(state, volume, node) ? 'Outdated' : null);
       const why = flaw
         ? phrase('replica-unfit', { resource, node, disk: flaw })
         : copy && claimObstacle(state, configuration, { resource: primitive, node });

@@ -49,7 +49,7 @@ const standingOf = ({ standings }: NodeRecord, name: string): Standing | null =>
 const copyOn = ({ replicas }: NodeRecord, name: string) => replicas.find((each) => each.name === name);
 
 /** Returns another node that is ahead of `node` without a claim, or `null`. */
-export const unclaimedLeaderOver = (state: ClusterState, { name }: ReplicatedDisk, node: string): string | null =>
+export const nodeAheadOf = (state: ClusterState, { name }: ReplicatedDisk, node: string): string | null =>
   state.nodes.find((each) => each.name !== node && standingOf(each, name) === 'ahead')?.name ?? null;
 
 /** Updates the node's standings from the report that is now in `node.replicas`. */

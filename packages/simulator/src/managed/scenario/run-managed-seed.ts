@@ -83,6 +83,11 @@ export interface ManagedRunResult {
 const mayFenceReachableNodes = ({ settings, tickets = [] }: DocumentTerms): boolean =>
   fencesOnFailure(settings) || tickets.some(({ onLoss }) => onLoss === 'fence');
 
+const appliesTo = (scenario: ManagedScenario, checker: ManagedChecker): boolean =>
+  !(checker.isAboutReporting && scenario.damagesReporting) &&
+  !(checker.needsOneHistory && scenario.hasRecoveries) &&
+  !(checker.needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms));
+
 /** Returns the checkers that apply only to some scenarios. */
 const checkersOf = (
   cluster: ManagedCluster,
@@ -138,16 +143,8 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     cluster.devices.disconnect(requester, null, kind);
   if (scenario.hasProcedures) shareStateDisks(cluster);
   else if (!isScripted) drawDifferingSettings(cluster, random.stream('differing settings'));
-  const isWanted = ({
-    property,
-    needsOneHistory,
-    needsNoFencingOnFailure,
-    isAboutReporting,
-  }: ManagedChecker): boolean =>
-    !(isAboutReporting && scenario.damagesReporting) &&
-    !(needsOneHistory && scenario.hasRecoveries) &&
-    !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
-    !except.some((word) => property.includes(word));
+  const isWanted = (checker: ManagedChecker): boolean =>
+    appliesTo(scenario, checker) && !except.some((word) => checker.property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
   const availability = new ServiceIsAvailable(cluster, watchedService(scenario.terms));
   const promises = scenario.testsPromises

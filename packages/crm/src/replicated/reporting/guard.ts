@@ -12,13 +12,12 @@ export interface ReportingFailure {
 const failures = new WeakMap<ClusterState['reporting'], ReportingFailure>();
 
 /** Returns the result of `work`, which may change only the reporting part. If it throws, keeps the failure and returns `null`. */
-export function isolated<Result>(state: ClusterState, activity: string, work: () => Result): Result | null {
+export function guarded<Result>(state: ClusterState, activity: string, work: () => Result): Result | null {
   try {
     return work();
   } catch (error) {
     const { message, stack = '' } = error instanceof Error ? error : new Error(String(error));
-    if (!failures.has(state.reporting))
-      failures.set(state.reporting, { reason: `${activity} failed: ${message}`, stack });
+    if (!failures.has(state.reporting)) failures.set(state.reporting, { reason: `${activity}: ${message}`, stack });
     return null;
   }
 }
