@@ -65,6 +65,7 @@ const CAUGHT: readonly Case[] = [
     "import '../replicated/reporting/journal.ts';",
   ],
   ['layers', 'a decision that reads incidents', 'packages/crm/src/dc/a.ts', "import '../health/services.ts';"],
+  ['lazy-events', 'an event that a call builds', REPLICA, 'writeEntry(state, writer, { ...eventOf(step) });'],
   ['layers', 'a file above its folders', 'packages/crm/src/dc/planning/a.ts', "import '../cycle.ts';"],
   ['layers', 'a folder that is not in the table', 'packages/crm/src/shared/a.ts', 'x();'],
   ['core-rule', 'a Node.js module', CORE, "import { readFileSync } from 'node:fs';"],

@@ -180,10 +180,13 @@ export function rankProblems(
   return { state: worstState([...decisive, { state: resting }]), severity: worstSeverity(open), problems };
 }
 
-function describeAbsence(node: string, why: 'starting' | 'down'): Pick<ProblemDraft, 'summary' | 'nextStep'> {
+function describeAbsence(node: string, why: 'starting' | 'down' | 'bug'): Pick<ProblemDraft, 'summary' | 'nextStep'> {
   if (why === 'starting') return { summary: t`The manager on ${node} is starting.`, nextStep: null };
   return {
-    summary: t`The manager on ${node} is down.`,
+    summary:
+      why === 'bug'
+        ? t`${node} cannot assess the cluster, because of a bug in Nyx.`
+        : t`The manager on ${node} is down.`,
     nextStep: nextStepOf(t`Check the log on ${node}: journalctl -u nyxd -n 20`),
   };
 }
@@ -191,7 +194,7 @@ function describeAbsence(node: string, why: 'starting' | 'down'): Pick<ProblemDr
 /** Completes a status for which no manager has computed a verdict. `found` are the problems that the caller knows. */
 export function withUnknownVerdict(
   status: Omit<StatusView, 'verdict' | 'services'>,
-  why: 'starting' | 'down',
+  why: 'starting' | 'down' | 'bug',
   found: readonly Warning[] = [],
 ): StatusView {
   const { seenBy, manager, nodes } = status;

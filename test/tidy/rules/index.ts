@@ -8,6 +8,7 @@ import { fileNames } from './file-names.ts';
 import { importCycles } from './import-cycles.ts';
 import { importTable } from './import-table.ts';
 import { layers } from './layers.ts';
+import { lazyEvents } from './lazy-events.ts';
 import { leftovers } from './leftovers.ts';
 import { messageCatalog } from './message-catalog.ts';
 import { nameLists } from './name-lists.ts';
@@ -24,6 +25,7 @@ export type Rule = (file: RepositoryFile) => readonly Violation[];
 export const RULES: Readonly<Record<string, Rule>> = {
   'import-table': importTable,
   layers,
+  'lazy-events': lazyEvents,
   'core-rule': coreRule,
   'blocking-io': blockingIo,
   'file-creation': fileCreation,

@@ -54,7 +54,10 @@ const CARRIERS: Readonly<Record<string, readonly string[]>> = {
   'member/member-reports.ts': ['replicated/reporting/link-outages.ts'],
   'storage/state-log.ts': ['replicated/reporting/journal.ts'],
   'manager-core.ts': REPORTING,
-  'io/': REPORTING,
+  'io/manager.ts': REPORTING,
+  'io/alerts.ts': ['member/alerts/'],
+  'io/ring-session.ts': ['status/local-services.ts'],
+  'io/stored-cluster.ts': ['replicated/reporting/journal.ts'],
   'core.ts': REPORTING,
   'index.ts': REPORTING,
 };

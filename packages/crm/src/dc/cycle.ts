@@ -103,6 +103,7 @@ function decideWhileFrozen(cycle: Cycle): void {
     ({ kind, node }) => mayRunWhileFrozen(view, kind, node) && (kind !== 'shutdown' || mayShutDown(node)),
   );
   dispatchOnly(cycle, plan, ready);
+  report(cycle, model, plan, null);
 }
 
 // 2. Fence
@@ -156,7 +157,9 @@ function gate(cycle: Cycle, model: ClusterModel, plan: Schedule): DispatchWork {
       ({ resource, node }) =>
         !operationsOf(state, [resource]).some((each) => [each.node, each.migration?.target].includes(node)),
     ),
-    attributeChanges: placementAttributeChanges(memory.knownAttributes, state.agentAttributes, model),
+    attributeChanges: guarded(state, 'comparing the attributes', () =>
+      placementAttributeChanges(memory.knownAttributes, state.agentAttributes, model),
+    ),
   };
 }
 
@@ -194,7 +197,8 @@ function settle({ view, memory, effects }: Cycle, model: ClusterModel, plan: Sch
   const hasDecided = effects.send.length > 0;
   const isAboutToDecide = memory.unfit.isDeciding(state) || memory.departures.awaitsFirstReply;
   if (state.settled || hasDecided || isAboutToDecide || !hasSettled(view)) return;
-  const blocked = blockedResources(state, configuration, model, plan);
+  const blocked =
+    guarded(state, 'explaining the waits', () => blockedResources(state, configuration, model, plan)) ?? [];
   effects.send.push({ type: 'settled', epoch, revision: plannedRevision(state), blocked });
 }
 

@@ -15,6 +15,7 @@ import type {
 import type { Effects, InputBody } from '../effects.ts';
 import type { ManagerCore } from '../manager-core.ts';
 import type { AttributeChange } from '../replicated/messages/messages.ts';
+import { findNode } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
 import type { PromotionClaims } from './promotion-claims.ts';
 
@@ -24,7 +25,7 @@ export interface AgentProgramsParts {
   readonly self: ProgramCluster['self'];
   readonly cluster: string;
   readonly core: Pick<ManagerCore, 'configuration' | 'schedulerModel' | 'state'>;
-  readonly service: Pick<ClusterService, 'submit' | 'simulate' | 'eventsAfter' | 'onEvent'>;
+  readonly service: Pick<ClusterService, 'submit' | 'simulate' | 'eventsAfter' | 'onEvent' | 'onStatus'>;
   readonly promotionClaims: Pick<PromotionClaims, 'forHandler'>;
   readonly feed: (input: InputBody) => void;
   readonly epochMs: () => number;
@@ -170,19 +171,18 @@ export class AgentPrograms {
   }
 
   async #fence(node: string, toleranceMs: number): Promise<void> {
-    const { service, epochMs } = this.#parts;
-    const isDone = ({ kind, node: target }: { readonly kind: string; readonly node: string | null }): boolean =>
-      kind === 'fencing-succeeded' && target === node;
-    const latest = service.eventsAfter(0).findLast(isDone);
-    if (latest && epochMs() - Date.parse(latest.at) < toleranceMs) return;
+    const { service, core, epochMs } = this.#parts;
+    const fencedMs = (): number => findNode(core.state, node)?.fencedMs ?? -Infinity;
+    const before = fencedMs();
+    if (toleranceMs > 0 && epochMs() - before < toleranceMs) return;
     const end = Promise.withResolvers<boolean>();
-    const stopListening = service.onEvent((entry) => {
-      if (isDone(entry)) end.resolve(true);
+    const stopListening = service.onStatus(() => {
+      if (fencedMs() > before) end.resolve(true);
     });
     const timer = setTimeout(() => end.resolve(false), FENCING_WAIT_MS);
     try {
       await service.submit({ type: 'fence', node, confirm: node }).catch((error: unknown) => {
-        // The target may have been lost while the request was pending. The event log still shows whether it is fenced.
+        // The target may have been lost while the request was pending. The state still shows whether it is fenced.
         if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_OUTCOME_UNKNOWN') throw error;
       });
       if (await end.promise) return;

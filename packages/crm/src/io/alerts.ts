@@ -53,7 +53,7 @@ export class Alerts {
     const configured = this.#options.configured() ?? [];
     for (const alert of this.#queue.due(this.#options.wallClock.epochMs())) {
       const receiver = configured.find(({ id }) => id === alert.alert);
-      if (receiver) void this.#attempt(alert, receiver);
+      if (receiver) this.#inBackground(() => this.#attempt(alert, receiver));
       else this.#queue.delivered(alert);
     }
     const nextAtMs = this.#queue.nextAtMs();
@@ -62,7 +62,16 @@ export class Alerts {
 
   #arm(delayMs: number): void {
     if (this.#timer) clearTimeout(this.#timer);
-    if (!this.#isClosed) this.#timer = setTimeout(() => this.#proceed(), delayMs);
+    if (!this.#isClosed) this.#timer = setTimeout(() => this.#inBackground(async () => this.#proceed()), delayMs);
+  }
+
+  /** An exception here must not end the manager. */
+  #inBackground(work: () => Promise<void>): void {
+    work().catch((error: unknown) => {
+      this.#options.log.log('error', 'found a bug in Nyx; please report it', { bug: String(error) });
+      this.#deliveryError = t`its alerts, because of a bug in Nyx (${String(error)})`;
+      this.#options.onDeliveryError(this.#deliveryError);
+    });
   }
 
   async #attempt(alert: QueuedAlert, receiver: AlertConfiguration): Promise<void> {

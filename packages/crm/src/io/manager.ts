@@ -292,7 +292,7 @@ class Manager implements RunningManager {
     for (const reply of effects.replies) this.#commands.take(reply);
     this.#programs.take(effects.attributesWritten);
     this.#promotionClaims.noteFencedNodes();
-    if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);
+    guarded(this.#core.state, 'queuing alerts', () => effects.alerts && this.#alerts.setPending(effects.alerts));
     for (const entry of effects.journal) this.#publish(entry);
     for (const bug of effects.bugs) this.#options.log.log('error', 'found a bug in Nyx; please report it', { bug });
     if (effects.reportingFailure)
@@ -582,15 +582,24 @@ function awaitOutcome(
   timeoutMs: number,
 ): Promise<CommandOutcome> {
   const waiting = Promise.withResolvers<CommandOutcome>();
-  const stopListening = manager.onEvent((entry) => {
-    if (entry.kind === 'settled' && now().settled) waiting.resolve(now());
+  // An exception in a timer would end the manager.
+  const finishIf = (isDue: (outcome: CommandOutcome) => boolean | undefined): void => {
+    try {
+      const outcome = now();
+      if (isDue(outcome)) waiting.resolve(outcome);
+    } catch (error) {
+      waiting.reject(error);
+    }
+  };
+  const stopListening = manager.onEvent(({ kind }) => {
+    if (kind === 'settled') finishIf(({ settled }) => settled);
     // This is the last chance to tell the requester why the host loses power.
-    if (entry.kind === 'fencing-started' && now().errors?.some(({ node }) => node === manager.status().seenBy))
-      waiting.resolve(now());
+    if (kind === 'fencing-started')
+      finishIf(({ errors }) => errors?.some(({ node }) => node === manager.status().seenBy));
   });
-  const timer = setTimeout(() => waiting.resolve(now()), timeoutMs);
-  void manager.ended.then(() => waiting.resolve(now()));
-  if (now().settled) waiting.resolve(now());
+  const timer = setTimeout(() => finishIf(() => true), timeoutMs);
+  void manager.ended.then(() => finishIf(() => true));
+  finishIf(({ settled }) => settled);
   return waiting.promise.finally(() => {
     clearTimeout(timer);
     stopListening();

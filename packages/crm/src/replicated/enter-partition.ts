@@ -123,12 +123,12 @@ function logClusterRestart(
       ({ name, boot }) => boot !== null && summaries.some((summary) => summary.name === name && summary.boot !== boot),
     )
     .map(({ name }) => name);
-  writeEntry(state, writer, {
+  writeEntry(state, writer, () => ({
     code: booted.length > 0 ? 'cluster-rebooted' : 'cluster-restarted',
     parameters: { nodes: booted.length > 0 ? booted : members.map(({ name }) => name), areOthersOff },
     data: { fromDisk: true },
     bookmark: 'origin',
-  });
+  }));
   for (const { name } of members) recordBookmark(state, `node ${name}`, 'origin');
 }
 

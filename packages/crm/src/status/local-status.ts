@@ -1,6 +1,7 @@
 /** Collects the status from the parts of the manager's core. */
 
 import type { StatusView } from '@nyx/contract';
+import { withUnknownVerdict } from '@nyx/contract/problems';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Freeze } from '../member/freeze.ts';
 import type { LocalRole } from '../member/local-role.ts';
@@ -11,9 +12,8 @@ import type { Environment } from '../replicated/apply/context.ts';
 import { requiredFeatureLevel } from '../replicated/apply/feature-level.ts';
 import type { Membership, Replica } from '../replicated/replica.ts';
 import { guarded } from '../replicated/reporting/guard.ts';
-import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { emptyReporting, sealed } from '../replicated/state/reporting-data.ts';
-import { statusView } from './status-view.ts';
+import { statusView, statusWithoutVerdict } from './status-view.ts';
 import type { StatusInput } from './view-input.ts';
 
 export interface StatusSources {
@@ -37,13 +37,20 @@ export interface StatusSources {
 /** If the whole status cannot be computed, returns as much as can, and the exception becomes a problem. */
 export function localStatus(sources: StatusSources): StatusView {
   const { state } = sources.replica;
-  const attempt = (input: () => StatusInput) => guarded(state, 'computing the status', () => statusView(input()));
-  const withoutEvents = (): ClusterState => ({ ...state, reporting: sealed(emptyReporting()) });
+  const attempt = (view: () => StatusView) => guarded(state, 'computing the status', view);
+  const withoutEvents = (input: StatusInput): StatusInput => ({
+    ...input,
+    state: { ...state, reporting: sealed(emptyReporting()) },
+  });
+  const minimal = () => withoutEvents({ ...inputWithoutPlan(sources), configuration: null, isCurrent: false });
+  const unjudged = (input: StatusInput) =>
+    withUnknownVerdict(statusWithoutVerdict(input), 'bug', [...input.frozenBy, ...input.ownProblems]);
   return (
-    attempt(() => statusInputOf(sources)) ??
-    attempt(() => ({ ...statusInputOf(sources), state: withoutEvents() })) ??
+    attempt(() => statusView(statusInputOf(sources))) ??
+    attempt(() => unjudged(withoutEvents(statusInputOf(sources)))) ??
     // The status must report a fault even if the scheduler fails on this state.
-    statusView({ ...inputWithoutPlan(sources), state: withoutEvents(), configuration: null, isCurrent: false })
+    (sources.freeze.isFrozen ? attempt(() => statusView(minimal())) : null) ??
+    unjudged(minimal())
   );
 }
 

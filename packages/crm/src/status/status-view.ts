@@ -40,11 +40,14 @@ const MANAGER_STATES = {
 /** The status lists only the latest failures. */
 const FAILURES_SHOWN = 100;
 
-export function statusView(input: StatusInput): StatusView {
+export const statusView = (input: StatusInput): StatusView =>
+  withVerdict(collectHealthFacts(input, statusWithoutVerdict(input)));
+
+export function statusWithoutVerdict(input: StatusInput): HealthFacts['status'] {
   const { state, membership } = input;
   const resources = resourceStatuses(input);
   const witness = witnessStatus(input);
-  const status: HealthFacts['status'] = {
+  return {
     cluster: input.cluster,
     seenBy: input.self.name,
     at: isoTime(input.epochMs),
@@ -81,7 +84,6 @@ export function statusView(input: StatusInput): StatusView {
       .map(({ intervalMs: _, ...failure }) => failure),
     lastEvent: reportingOf(state).lastSeq,
   };
-  return withVerdict(collectHealthFacts(input, status));
 }
 
 const observingStatus = ({ state, configuration, isCurrent }: StatusInput): Pick<StatusView, 'observing'> =>

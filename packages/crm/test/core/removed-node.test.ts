@@ -25,6 +25,7 @@ it.each([
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
+  replica.state.committed.document = BEFORE;
   const requester = { by: 'ada', reason: '' };
   nodeRecord(replica.state, 'beta', 2).condition = 'fenced';
   replica.state.committed.overrides = [

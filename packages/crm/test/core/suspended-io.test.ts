@@ -12,6 +12,7 @@ const frozen = { health: { is: 'down', cause }, isCritical: true };
 const facts = {
   assessments: new Map(['data', 'site'].map((id) => [id, frozen])),
   servicesWith: () => ['site'],
+  probeProblems: [],
   attemptFor: () => null,
 } as unknown as HealthFacts;
 const fencing: ProblemDraft = {

@@ -31,7 +31,7 @@ const recoveryTime = (incidents: readonly ServiceIncident[]): Entry['data'] => (
 
 /** An alert is logged after its grace period, but carries this time. */
 const beginningTime = (incidents: readonly ServiceIncident[]): Entry['data'] => ({
-  beganAt: isoTime(Math.min(...incidents.map(({ notedMs }) => notedMs))),
+  beganAt: isoTime(Math.min(...incidents.map(({ lastHealthyMs, notedMs }) => lastHealthyMs ?? notedMs))),
 });
 
 /** The other partition may be running the services, so an alert about quorum must not suggest `nyxctl recover`. */

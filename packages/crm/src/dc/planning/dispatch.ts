@@ -5,6 +5,7 @@ import type { GraphAction, Schedule } from '@nyx/scheduler';
 import type { Dispatch, DispatchedOperation } from '../../replicated/messages/messages.ts';
 import { isNotified } from '../../replicated/model/clone-model.ts';
 import { SECRET_PREFIX } from '../../replicated/model/whole-model.ts';
+import { guarded } from '../../replicated/reporting/guard.ts';
 import { MONITOR_TIMING_PARAMETER, operationModels } from '../../replicated/rules/operation-settings.ts';
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
 import { findInstance, type InstanceKey } from '../../replicated/state/instance.ts';
@@ -83,7 +84,7 @@ function announcement(
   const isNew = attributeChanges !== null || triggers === 0 || announcedTriggers !== triggers;
   const changes = operations.some(({ kind }) => kind !== 'probe' && kind !== 'monitor');
   if (!isNew || !changes) return null;
-  return announcementOf(plan, configuration);
+  return guarded(state, 'describing a plan', () => announcementOf(plan, configuration));
 }
 
 const PARAMETER_CHECK_LEVEL = 'OCF_CHECK_LEVEL';

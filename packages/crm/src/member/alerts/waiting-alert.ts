@@ -30,6 +30,7 @@ export class WaitingAlert {
       round?.agreement?.kind === 'waiting' && state.committed.bootstrap !== null && configuration !== null;
     if (!isWaiting) {
       this.#dueMs = null;
+      this.#isAlerted &&= !replica.inSync;
       return;
     }
     if (this.#dueMs === null) {

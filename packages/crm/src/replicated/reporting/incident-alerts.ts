@@ -1,6 +1,7 @@
 /** Applies the DC's updates to service incidents, and tracks the alerts that have not been delivered yet. */
 
 import type { ClusterConfiguration } from '@nyx/config';
+import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { PartitionRole } from '../agreement/primary-component.ts';
 import type { MessageOf, Summary } from '../messages/messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -15,6 +16,7 @@ import {
 } from '../state/incidents.ts';
 import type { Writer } from '../state/writer.ts';
 import { alertsCausedBy } from './alert-selection.ts';
+import { guarded } from './guard.ts';
 import { appendEntry, entriesAfter, reportingOf } from './journal.ts';
 
 /** What reporting code needs of the context in which a message is applied. */
@@ -92,8 +94,12 @@ export function queueAlerts({ state, configuration, writer }: ReportingContext):
   // Pacemaker still runs the same alert agents, and some of them act on the hosts.
   const alerts = configuration && !configuration.observing ? configuration.alerts : [];
   if (alerts.length === 0 && reportingOf(state).pendingAlerts.length === 0) return;
+  // An alert that the recipient has not asked for is better than an outage without one.
+  const selected = (alert: (typeof alerts)[number], entry: StoredEntry) =>
+    guarded(state, 'selecting alerts', () => alertsCausedBy(reportingOf(state).journal, alert, entry)) ??
+    (['service-down', 'service-back', 'problem'].includes(entry.kind) ? [{ alert: alert.id, seq: entry.seq }] : []);
   const fresh = entriesAfter(state, since)
-    .flatMap((entry) => alerts.flatMap((alert) => alertsCausedBy(reportingOf(state).journal, alert, entry)))
+    .flatMap((entry) => alerts.flatMap((alert) => selected(alert, entry)))
     .map(({ alert, seq }): PendingAlert => ({ alert, seq, atMs: writer.epochMs }));
   const isConfigured = ({ alert }: PendingAlert): boolean => alerts.some(({ id }) => id === alert);
   const known = reportingOf(state).pendingAlerts.filter(

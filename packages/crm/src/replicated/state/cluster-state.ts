@@ -165,6 +165,8 @@ export const NodeRecord = Type.Object({
   access: AccessRecord,
   /** The incarnation that was last fenced, and the device that reported it, if any. */
   lastFenced: Nullable(ReadonlyFields({ incarnation: NumOrNull, device: TextOrNull })),
+  /** When a fencing of it last succeeded, by the agreed clock. */
+  fencedMs: Type.Optional(Num),
   /**
    * The duration of its last fencing, if that took so long that it hit a later incarnation; otherwise 0. The next
    * fencing waits this long so that the node can rejoin. Without that wait, each fencing would hit the next

@@ -2,8 +2,16 @@
 import type { ClusterState } from './cluster-state.ts';
 import type { Digest } from './lineage.ts';
 
-/** Fields that may hold text instead of a code. Two releases with the same feature level may word it differently. */
-const PROSE_FIELDS: ReadonlySet<string> = new Set(['reason', 'exitReason', 'lastError', 'distrustReason', 'failure']);
+/** Fields that hold a text, a phrase or an event. Only their presence counts, because two releases may word them differently. */
+const PROSE_FIELDS: ReadonlySet<string> = new Set([
+  'reason',
+  'exitReason',
+  'lastError',
+  'distrustReason',
+  'failure',
+  'summary',
+  'why',
+]);
 
 /** JSON with sorted keys, because the order of keys may also differ between releases. */
 export function canonicalText(value: unknown): string {
@@ -13,7 +21,7 @@ export function canonicalText(value: unknown): string {
   for (const key of Object.keys(value).sort()) {
     const field = (value as Record<string, unknown>)[key];
     if (field === undefined) continue;
-    const isProse = typeof field === 'string' && PROSE_FIELDS.has(key);
+    const isProse = field !== null && PROSE_FIELDS.has(key);
     fields.push(`${JSON.stringify(key)}:${canonicalText(isProse ? '' : field)}`);
   }
   return `{${fields.join()}}`;

@@ -420,10 +420,10 @@ function commit(context: ApplyContext, proposal: Proposal): void {
   }
   if (before) applyToInstances(state, before, after, held);
   unsettle(state);
-  writeTrigger(state, context.writer, {
+  writeTrigger(state, context.writer, () => ({
     ...attributed(proposal.summary, { version: version.sequence, requester: proposal.requester }),
     data: { version: version.sequence, digest: version.digest, author: proposal.author, ...proposal.requester },
-  });
+  }));
   const acceptance = { seq: replySeq(state), version: version.sequence, summary: proposal.summary };
   const { commandId } = proposal;
   context.consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: 'now' });

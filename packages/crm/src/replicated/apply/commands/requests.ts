@@ -67,12 +67,12 @@ export function applyRequest<Command>(
   if ('code' in outcome) return refuseCommand(context, message.commandId, outcome);
   const priorLocations = locationsBeforeCommand(context);
   unsettle(state);
-  writeTrigger(state, writer, {
+  writeTrigger(state, writer, () => ({
     ...attributed(outcome.summary, isSelfRequested(requester, context.sender) ? {} : { requester }),
     node: outcome.node ?? null,
     resource: outcome.resource ?? null,
     data: { command: command.type, ...requester },
-  });
+  }));
   outcome.then();
   // Members write nothing to disk until they may commit.
   const durable = outcome.durable && may(context, 'commit');

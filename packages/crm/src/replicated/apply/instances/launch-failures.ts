@@ -61,13 +61,13 @@ export function recordLaunchFailure(
   if (!isNew || (configuration && isDiscoveryDisabled(state, configuration, resource, node) && kind === 'probe'))
     return;
   unsettle(state);
-  writeTrigger(state, writer, {
+  writeTrigger(state, writer, () => ({
     ...launchFailureEvent(instance),
     node,
     resource,
     cause: 'result',
     data: { operation: kind, reason },
-  });
+  }));
 }
 
 /** The sender can launch the resource's agent again, so the next plan can include the operations that were withheld. */

@@ -76,7 +76,7 @@ export function reportMultipleActive(
     .filter((each) => isConclusive(state, resource, each, each.name !== node && !isManagedOn(each.name)))
     .map(({ name }) => name);
   if (nodes.length < 2 || !nodes.includes(node)) return;
-  writeEntry(state, writer, {
+  writeEntry(state, writer, () => ({
     code: 'multiple-active',
     parameters: { resource, role, nodes },
     node,
@@ -84,7 +84,7 @@ export function reportMultipleActive(
     cause: 'result',
     bookmark: `restart ${resource}`,
     data: { nodes: nodes.join(', ') },
-  });
+  }));
   const placed = configuration && primitiveOf(configuration, resource);
   if (!placed || !isManagedOn(node) || !restartsIfTwice(configuration, placed)) return;
   if (state.transition.restarts.some((restart) => restart.resource === resource)) return;

@@ -137,6 +137,7 @@ function applySelfFenced({ state, writer }: ApplyContext, target: string, silent
   unsettle(state);
   writeTrigger(state, writer, { ...event, node: target, cause: `node ${node.name}` });
   sendNodeEvent(state, node, 'FENCED');
+  node.fencedMs = writer.epochMs;
   noteAbsenceTriggered(state, node);
 }
 

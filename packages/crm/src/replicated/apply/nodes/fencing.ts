@@ -191,14 +191,14 @@ function applyStarted(context: ApplyContext, step: Fencing, operation: FencingOp
   Object.assign(operation, { attempt, device, agent, action, by });
   operation.triedDevices = operation.triedDevices.includes(device) ? [device] : [...operation.triedDevices, device];
   operation.incarnation = findNode(state, step.target)?.incarnation ?? null;
-  writeEntry(state, writer, {
+  writeEntry(state, writer, () => ({
     code: 'fencing-started',
     parameters: { by, target, device, agent, action, attempt },
     node: step.target,
     cause: `fence-reason ${target}`,
     bookmark: `fence-attempt ${target}`,
     data: eventData(step),
-  });
+  }));
   context.consequences.push({ type: 'fence', node: step.by, order: { ...step, incarnation: operation.incarnation } });
 }
 
@@ -233,13 +233,13 @@ function applyFoundOff(context: ApplyContext, step: Fencing, operation: FencingO
   const node = findNode(state, step.target);
   if (node?.condition !== (step.isLost ? 'lost' : 'left') || node.incarnation !== step.incarnation) return;
   unsettle(state);
-  writeTrigger(state, writer, {
+  writeTrigger(state, writer, () => ({
     code: 'found-powered-off',
     parameters: { target: step.target, device: step.device },
     node: step.target,
     cause: operation ? [`fence-reason ${node.name}`, `node ${node.name}`] : `node ${node.name}`,
     data: resultData(step),
-  });
+  }));
   markIncarnationFenced(context, node, step);
 }
 
@@ -249,6 +249,7 @@ function markIncarnationFenced(context: ApplyContext, node: NodeRecord, step: Fe
   node.lastFenced = { incarnation: step.incarnation, device: step.device };
   recordFencedAccess(context, node, step.device);
   node.lateFencingMs = 0;
+  node.fencedMs = writer.epochMs;
   interruptProbation(node, writer.epochMs);
   noteFencedRetries(state, node.name);
   // The ring treats a fenced incarnation as ended forever, so it is not notified of fabric fencing. A fabric-fenced
@@ -270,7 +271,7 @@ function applyLateFabricFencing({ state, writer }: ApplyContext, step: Fencing):
   const event = { code: 'fabric-fencing-late', parameters: { target, device } } as const;
   sendAccessEvent(findNode(state, target), 'FENCE_AGENT_ENDED');
   unsettle(state);
-  writeTrigger(state, writer, { ...event, node: target, data: eventData(step) });
+  writeTrigger(state, writer, () => ({ ...event, node: target, data: eventData(step) }));
 }
 
 function applySucceeded(context: ApplyContext, step: Fencing, operation: FencingOperation | undefined): void {
@@ -286,13 +287,13 @@ function applySucceeded(context: ApplyContext, step: Fencing, operation: Fencing
     if (step.offMs !== null) device.offDurationsMs = [...device.offDurationsMs, step.offMs].slice(-OFF_DURATIONS_MAX);
   }
   unsettle(state);
-  writeTrigger(state, writer, {
+  writeTrigger(state, writer, () => ({
     code: 'fencing-succeeded',
     parameters: { target: step.target, device: step.device },
     node: step.target,
     cause: operation ? `fence-attempt ${step.target}` : null,
     data: resultData(step),
-  });
+  }));
   const isTest = failoverTestOf(state, step.target) !== undefined;
   const finished = isCurrentAttempt(step, operation) ? operation : undefined;
   if (finished) {
@@ -302,6 +303,7 @@ function applySucceeded(context: ApplyContext, step: Fencing, operation: Fencing
   const node = findNode(state, step.target);
   if (!node) return;
   node.fenceRequests = [];
+  node.fencedMs = writer.epochMs;
   if (node.incarnation === step.incarnation) {
     // Attempts can overlap after a partition. The first success schedules the power-on, and the second must not end it.
     if (node.fencing?.phase === 'powered-off') return;
@@ -342,13 +344,13 @@ function applyUnsuccessful(context: ApplyContext, step: Fencing, operation: Fenc
     device.state = 'failing';
     device.failure = step.reason;
   }
-  writeEntry(state, writer, {
+  writeEntry(state, writer, () => ({
     ...failureEvent(step),
     node: step.target,
     cause: operation ? `fence-attempt ${step.target}` : null,
     ...(isCurrentAttempt(step, operation) && { bookmark: `fence-attempt ${step.target}` }),
     data: { ...resultData(step), outcomeUnknown: step.mayTakeEffect },
-  });
+  }));
   if (!operation || !isCurrentAttempt(step, operation)) return;
   sendFencingEvent(operation, 'ATTEMPT_FAILED');
   operation.by = null;

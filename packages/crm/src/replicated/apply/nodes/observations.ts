@@ -132,12 +132,12 @@ function replicaEventCode(before: ReplicatedCopy, copy: ReplicatedCopy) {
 /** Records that a member has saved a diverged history. All members warn about it until a configuration is applied. */
 export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverged'>): void {
   const { state, sender } = context;
-  writeEntry(state, context.writer, {
+  writeEntry(state, context.writer, () => ({
     code: 'configuration-diverged',
     parameters: { node: sender, versions: diverged.versions, file: diverged.file },
     node: sender,
     data: { file: diverged.file, versions: renderPhrase(diverged.versions) },
-  });
+  }));
   state.divergences.push({ node: sender, versions: diverged.versions, file: diverged.file });
 }
 
