@@ -13,6 +13,7 @@ const DELIVERY = 'only the code that delivers an alert reads it, and the simulat
  * as `KEY=VALUE`.
  */
 export const IRRELEVANT: Readonly<Record<string, string>> = {
+  'defaults.accept-data-loss': 'it only lets a new configuration pass its validation',
   'link-policy': IN_RING_SIMULATION,
   listener: 'the simulator has no REST API',
   transport: IN_RING_SIMULATION,
@@ -43,6 +44,7 @@ export const IRRELEVANT: Readonly<Record<string, string>> = {
 
 /** The keys that matter to the manager, but that the random clusters cannot use yet. */
 export const NOT_SUPPORTED: Readonly<Record<string, string>> = {
+  observing: 'the random clusters have no Pacemaker that would run the resources',
   watchdog: 'a watchdog needs real links, and random clusters use modeled ones',
 };
 
