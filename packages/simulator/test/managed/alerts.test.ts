@@ -359,7 +359,7 @@ describe('delivery', () => {
     const { events, times, cluster } = alertsWith(route, nodeCount);
     expect(events).toEqual(['service-down', 'service-back']);
     const [incident] = clusterHistory(cluster.core('node-1'), []).incidents({ only: 'outages' });
-    expect(times[0]).toBeCloseTo(Date.parse(incident?.cause.at ?? ''), -3.7);
+    expect(times[0]).toBe(Date.parse(incident?.outage?.startedAt ?? ''));
     expect(times[1]).toBe(Date.parse(incident?.outage?.endedAt ?? ''));
   });
 
