@@ -144,7 +144,6 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl config show', 'cluster: nyx-lab');
     await type('nyxctl config show > nyx.yaml');
     await shell(`${change(3, 4)} nyx.yaml`);
-    await says('nyxctl config check nyx.yaml', 'is valid');
     await says('nyxctl config check FILE', 'is valid', { FILE: 'nyx.yaml' });
     await says('nyxctl config plan nyx.yaml', /^\+.*threshold: 4/m);
     await says('nyxctl config plan FILE', /^\+.*threshold: 4/m, { FILE: 'nyx.yaml' });

@@ -166,7 +166,8 @@ export function describeIncompleteRecovery(
     subject === DATA
       ? cluster.hosts.some(({ agents }) => agents?.promoted.has(DATA))
       : (subject === SERVICE ? SERVICE_MEMBERS : [subject]).every(isFound);
-  const staleAlert = reportingOf(state).incidents.find(
+  const isDamaged = cluster.hosts.some(({ manager }) => manager?.toleratesDamagedReporting);
+  const staleAlert = (isDamaged ? [] : reportingOf(state).incidents).find(
     ({ subject, isAlerted }) => !subject.includes(' ') && isAlerted && isThere(subject),
   );
   if (staleAlert) return `the last alert reported ${staleAlert.subject} as down, but it is running`;
