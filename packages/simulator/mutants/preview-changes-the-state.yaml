@@ -3,6 +3,6 @@ caught-by: --matrix procedures --cell cleanup/bmc/alone/none
 edits:
   - file: packages/crm/src/member/dry-run.ts
     find: |
-      return { ...condition, state: { ...state, journal: [] }, partitionRole, members, sender, ...clock };
+      return { ...condition, state: withLatestEvents(state, 0), partitionRole, members, sender, ...clock };
     replace: |
-      return { ...condition, state: Object.assign(state, { journal: [] }), partitionRole, members, sender, ...clock };
+      return { ...condition, state: Object.assign(state, withLatestEvents(state, 0)), partitionRole, members, sender, ...clock };

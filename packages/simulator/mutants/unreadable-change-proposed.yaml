@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/new-value-during-upgrade.tx
 edits:
   - file: packages/crm/src/replicated/apply/commands/changes.ts
     find: |
-      featureLevelRefusal(state, reading.featureLevel) ?? nodeIdRefusal
+      featureLevelRefusal(state, reading.featureLevel) ?? (command.isHandover
     replace: |
-      nodeIdRefusal
+      (command.isHandover
