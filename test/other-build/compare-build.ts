@@ -76,12 +76,16 @@ function checkOut(commit: string): string {
   return cwd;
 }
 
-/** Returns the test files of one part. A mutant differs from every build on purpose, so its test is left out. */
+/**
+ * Returns the test files of one part. Two tests make this build differ on purpose: one applies mutants, and one changes
+ * how messages are stored. `cluster-scripts.test.ts` runs the scripts of the second with both builds.
+ */
 function testsFor(commit: string, part: number, parts: number): readonly string[] {
   const changed = [git('diff', '--name-only', commit), git('ls-files', '--others', '--exclude-standard')].join('\n');
   return filesOf('simulated')
     .filter((file) => !file.endsWith('/mutants.test.ts'))
-    .filter((file, index) => index % parts === part - 1 || changed.includes(file));
+    .filter((file, index) => index % parts === part - 1 || changed.includes(file))
+    .filter((file) => !file.endsWith('/japanese.test.ts'));
 }
 
 function compareWith(commit: string, options: { readonly from: string; readonly part: string }): never {
