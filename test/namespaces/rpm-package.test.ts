@@ -23,8 +23,9 @@ describe.skipIf(reason !== null)('the .rpm', () => {
       execFileSync(join(import.meta.dirname, '../../deploy/package-rpm'), [debian], { stdio: 'pipe' });
       const built =
         readdirSync(directory).find((file) => file.startsWith('nyx-cluster-') && file.endsWith('.rpm')) ?? '';
+      const debianOnly = ['./usr/share/lintian/', './etc/apt/', './usr/lib/nyx/check-upgrade'];
       const files = linesOf(`dpkg-deb --fsys-tarfile "$0" | tar --list | grep -v '/$'`, debian)
-        .filter((file) => !file.startsWith('./usr/share/lintian/'))
+        .filter((file) => !debianOnly.some((start) => file.startsWith(start)))
         .map((file) => file.slice(1).replace(/^\/lib\//, '/usr/lib/'));
       const query = `rpm --query --package --queryformat '[%{FILEMODES:perms} %{FILENAMES}\\n]' "$0"`;
       const own = linesOf(query, join(directory, built)).filter((line) => !line.startsWith('d'));
