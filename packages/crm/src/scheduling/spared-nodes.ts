@@ -21,7 +21,7 @@ import { type ClusterState, type ConfiguredState, findNode, isInStandby } from '
 import { failedStopsOn, hasFailedStop } from '../replicated/state/failures.ts';
 import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../replicated/state/fencing-operation.ts';
 import { isFit } from '../replicated/state/fitness.ts';
-import { findInstance, type Instance } from '../replicated/state/instance.ts';
+import { findInstance, type Instance, instancesOn } from '../replicated/state/instance.ts';
 import { instanceHistory } from '../replicated/state/instance-queries.ts';
 import { isOnProbationFor } from '../replicated/state/probation.ts';
 import { isRetried, retriesOf } from '../replicated/state/retries.ts';
@@ -125,8 +125,13 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
 
   // The blocked resource can also hold up others, for example those that must stop after it.
   const now = schedule(blocking);
-  const roleOf = ({ resource, nextRole }: ResourceAssignment): string => `${idOf(resource)} ${nextRole === 'Promoted'}`;
+  const roleOf = ({ resource, nextRole }: Pick<ResourceAssignment, 'resource' | 'nextRole'>): string =>
+    `${idOf(resource)} ${nextRole === 'Promoted'}`;
   const served = new Set(running(now).flatMap((each) => [roleOf(each), roleOf({ ...each, nextRole: 'Started' })]));
+  // A promoted instance whose move is blocked keeps serving, unless its node has to be vacated.
+  const mayStay = findNode(state, node)?.condition === 'online' && !isInStandby(state, node);
+  for (const { resource, state: role } of instancesOn(state, node))
+    if (mayStay && role === 'promoted') served.add(roleOf({ resource, nextRole: 'Promoted' }));
   if (takenOver.some((each) => !failed.map(idOf).includes(idOf(each.resource)) && !served.has(roleOf(each))))
     return true;
 
