@@ -1,7 +1,7 @@
 /** Checks that the managers of one ring converge on one DC and one state. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { ClusterState } from '@nyx/crm/core';
+import type { ClusterState, Effects, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -26,9 +26,20 @@ export class ARingHasOneState implements ManagedChecker {
    * repeated.
    */
   #compared = '';
+  /** The epochs that each manager has begun. */
+  readonly #epochs = new WeakMap<object, readonly string[]>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
+  }
+
+  /** A manager that begins an epoch twice takes the summaries of the first agreement for those of the second. */
+  onStep({ name, manager }: ManagedHost, input: InputBody, { send }: Effects): void {
+    const epoch = input.type === 'group' && send.findLast((body) => body.type === 'summary')?.epoch;
+    if (!epoch || !manager) return;
+    const earlier = this.#epochs.get(manager) ?? [];
+    if (earlier.includes(epoch)) throw new Violation(this.property, `${name} began the epoch ${epoch} twice`);
+    this.#epochs.set(manager, [...earlier, epoch]);
   }
 
   onLook(): void {
