@@ -20,15 +20,26 @@ const RETRY_MS = 1000;
 const WARNING_TIMER = 'unsent/warning';
 const WARNING_MS = 60_000;
 
+const NO_ACTIONS = { operations: [], cancels: [], clearFailCounts: [], reprobes: [], shutdowns: [] };
+
+/** The DC announces a plan only together with operations, so such a dispatch is a result of {@link halvesOf}. */
+const isOnlyAnnouncement = (body: MessageBody): boolean =>
+  body.type === 'dispatch' && body.announce !== null && body.operations.length === 0;
+
 /** Returns two dispatches that together have the effect of `dispatch`, or `null` if it cannot be divided. */
 function halvesOf(dispatch: Dispatch): readonly Dispatch[] | null {
   const { operations, announce } = dispatch;
-  if (operations.length < (announce === null ? 2 : 1)) return null;
+  if (isOnlyAnnouncement(dispatch)) return null;
+  if (announce !== null)
+    return [
+      { ...dispatch, ...NO_ACTIONS },
+      { ...dispatch, announce: null, because: null },
+    ];
+  if (operations.length < 2) return null;
   const middle = Math.floor(operations.length / 2);
-  const nothingElse = { announce: null, because: null, cancels: [], clearFailCounts: [], reprobes: [], shutdowns: [] };
   return [
     { ...dispatch, operations: operations.slice(0, middle) },
-    { ...dispatch, ...nothingElse, operations: operations.slice(middle) },
+    { ...dispatch, ...NO_ACTIONS, operations: operations.slice(middle) },
   ];
 }
 
@@ -53,8 +64,13 @@ export class UnsentMessages {
       return;
     }
     if (this.problems.length === 0) effects.bugs.push(reason);
-    if (this.#paused.push(body) > 1) return;
-    effects.timers.push({ type: 'arm', id: RETRY_TIMER, delayMs: RETRY_MS });
+    if (isOnlyAnnouncement(body)) {
+      // A missing event must not delay the actions that it would have described.
+      this.#controller.noteUnsent(body, effects);
+    } else {
+      if (this.#paused.push(body) > 1) return;
+      effects.timers.push({ type: 'arm', id: RETRY_TIMER, delayMs: RETRY_MS });
+    }
     const message = t`${node} could not send a message to the other nodes (${reason})`;
     this.problems = [{ ...warning(CODE, message), nodes: [node], isCritical: true }];
     effects.statusChanged = true;

@@ -51,10 +51,12 @@ describe('a dispatch', () => {
     expect(scene.warnings('node-2')).not.toContain(UNSENT);
   });
 
-  it('whose announcement is invalid still runs its operations', () => {
+  it('whose announcement is invalid is reported, and delays no step of a move', () => {
     const { scene } = damaging((body) => body.type === 'dispatch' && body.announce !== null);
-    scene.ask('node-2', { type: 'stop', resource: 'mail' });
-    scene.runUntil(() => scene.placeOf('mail') === null);
+    scene.ask('node-2', { type: 'move', resource: 'service', node: 'node-2' });
+    scene.runUntil(() => scene.placeOf('web') === 'node-2', 1000, 'the move, without the pause before a retry');
+    scene.settle();
+    expect(scene.warnings('node-2')).toContain(UNSENT);
   });
 });
 
