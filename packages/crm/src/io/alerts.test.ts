@@ -2,7 +2,7 @@ import { readConfiguration } from '@nyx/config';
 import { keepMessagesAsData, t, translated } from '@nyx/foundation';
 import { assert, expect, it, onTestFinished } from 'vitest';
 import type { AlertPort } from '../ports.ts';
-import { deliverAlert } from './alerts.ts';
+import { Alerts, deliverAlert } from './alerts.ts';
 
 const DOCUMENT = `
 cluster: shop
@@ -32,4 +32,20 @@ it('gives each recipient its own language', async () => {
     'これは root が alpha から送信したテストアラートです。対応は不要です。',
     'This is a test alert sent by root from alpha. No action is needed.',
   ]);
+});
+
+it('reports an exception in the background as a delivery error, so that the process continues', async () => {
+  const reported = Promise.withResolvers<string | null>();
+  const alerts = new Alerts({
+    sender: { send: async () => ({ delivered: true }) },
+    resolveSecret: async () => '',
+    configured: () => assert.fail('the list is damaged'),
+    onDelivered: () => {},
+    onDeliveryError: reported.resolve,
+    wallClock: { epochMs: () => 0 },
+    log: { log: () => {} },
+  });
+  onTestFinished(() => alerts.close());
+  alerts.setPending([]);
+  expect(await reported.promise).toMatch(/a bug in Nyx.*the list is damaged/);
 });

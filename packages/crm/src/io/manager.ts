@@ -55,6 +55,7 @@ import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
+import { awaitOutcome } from './await-outcome.ts';
 import { CheckpointFiles } from './checkpoint-files.ts';
 import { ClusterUsers } from './cluster-users.ts';
 import { compileNextSchema } from './codec.ts';
@@ -566,44 +567,8 @@ class Manager implements RunningManager {
   }
 
   settle(command: ClusterCommand, { seq, isUnchanged }: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
-    return awaitOutcome(
-      this,
-
-      () => this.#core.outcomeOf(seq, isUnchanged, command),
-      timeoutMs,
-    );
+    return awaitOutcome(this, () => this.#core.outcomeOf(seq, isUnchanged, command), timeoutMs);
   }
-}
-
-/** Resolves to `now()` once that outcome is settled, the timeout expires, or this node stops or is being fenced. */
-function awaitOutcome(
-  manager: Pick<ClusterService, 'onEvent' | 'status'> & { readonly ended: Promise<unknown> },
-  now: () => CommandOutcome,
-  timeoutMs: number,
-): Promise<CommandOutcome> {
-  const waiting = Promise.withResolvers<CommandOutcome>();
-  // An exception in a timer would end the manager.
-  const finishIf = (isDue: (outcome: CommandOutcome) => boolean | undefined): void => {
-    try {
-      const outcome = now();
-      if (isDue(outcome)) waiting.resolve(outcome);
-    } catch (error) {
-      waiting.reject(error);
-    }
-  };
-  const stopListening = manager.onEvent(({ kind }) => {
-    if (kind === 'settled') finishIf(({ settled }) => settled);
-    // This is the last chance to tell the requester why the host loses power.
-    if (kind === 'fencing-started')
-      finishIf(({ errors }) => errors?.some(({ node }) => node === manager.status().seenBy));
-  });
-  const timer = setTimeout(() => finishIf(() => true), timeoutMs);
-  void manager.ended.then(() => finishIf(() => true));
-  finishIf(({ settled }) => settled);
-  return waiting.promise.finally(() => {
-    clearTimeout(timer);
-    stopListening();
-  });
 }
 
 /** Returns operations that forward to `ring`. */
