@@ -31,7 +31,6 @@ export { withWrite } from './io/disk-writer.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';
 export { ManagerCore } from './manager-core.ts';
 export { AlertQueue } from './member/alerts/alert-queue.ts';
-export { ALERT_TURN_MS } from './member/alerts/alert-turns.ts';
 export { reviewClaim } from './member/claim-review.ts';
 export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
 export type { Environment } from './replicated/apply/context.ts';
@@ -44,6 +43,7 @@ export type { ClusterState } from './replicated/state/cluster-state.ts';
 export { documentRevisions } from './replicated/state/document-revisions.ts';
 export { listFailures } from './replicated/state/failures.ts';
 export { fencingOperations, isFencingRequested, pendingFencing } from './replicated/state/fencing-operation.ts';
+export { ALERT_TURN_MS } from './replicated/state/incidents.ts';
 export {
   DETECTION_BY_KERNEL,
   DETECTION_SUSPENDED,

@@ -163,11 +163,11 @@ function gate(cycle: Cycle, model: ClusterModel, plan: Schedule): DispatchWork {
   };
 }
 
-/** A shutdown is dispatched once. The DC's own waits until its alerts are sent. */
+/** A shutdown is dispatched once. Those of the last members wait until the alerts are sent. */
 function isShutdownDue({ view, memory, effects }: Cycle, model: ClusterModel, node: string | null): boolean {
-  const awaitsAlerts = () => memory.shutdownAlerts.delaysShutdown(view, model, effects);
-  if (node === view.state.dc && guarded(view.state, 'awaiting the last alerts', awaitsAlerts)) return false;
-  return node !== null && !memory.shutdownsSent.includes(node);
+  if (node === null || memory.shutdownsSent.includes(node)) return false;
+  const awaitsAlerts = () => memory.shutdownAlerts.delaysShutdown(view, model, node, effects);
+  return !guarded(view.state, 'awaiting the last alerts', awaitsAlerts);
 }
 
 // 4. Dispatch

@@ -363,6 +363,31 @@ describe('delivery', () => {
     expect(times[1]).toBe(Date.parse(incident?.outage?.endedAt ?? ''));
   });
 
+  it.each([
+    ['the first of two nodes', 2, 'node-1', 10],
+    ['the second of two nodes', 2, 'node-2', 10],
+    ['the idle node, while the other one stops slowly', 2, 'node-2', 20_000],
+    ['the last of three nodes', 3, 'node-3', 10],
+  ] as const)('precedes the shutdown of all nodes if it is possible only on %s', (_, nodeCount, healthy, stopMs) => {
+    const scene = Scene.started({
+      nodeCount,
+      agent: ({ operation }) => (operation === 'stop' ? { durationMs: stopMs / 2 } : null),
+    });
+    const { hosts } = scene.cluster;
+    for (const host of hosts) if (host.name !== healthy) host.alertRoute = 'failing';
+    for (const { name } of hosts) scene.ask(name, { type: 'leave', stopServices: true });
+    scene.runUntil(() => hosts.every(({ hasLeft }) => hasLeft));
+    expect(scene.alerts).toContainEqual(expect.stringMatching(/^service is down/));
+  });
+
+  it('does not prevent the shutdown of all nodes if it is impossible', () => {
+    const scene = Scene.started();
+    const { hosts } = scene.cluster;
+    for (const host of hosts) host.alertRoute = 'hung';
+    for (const { name } of hosts) scene.ask(name, { type: 'leave', stopServices: true });
+    scene.runUntil(() => hosts.every(({ hasLeft }) => hasLeft));
+  });
+
   it('does not end with a late duplicate of "down"', () => {
     expect(alertsWith('slow', 2).events).toEqual(['service-down', 'service-back', 'service-down', 'service-back']);
   });

@@ -8,10 +8,8 @@
 import type { Effects } from '../../effects.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { ClusterState, NodeRecord } from '../../replicated/state/cluster-state.ts';
-import type { PendingAlert } from '../../replicated/state/incidents.ts';
+import { ALERT_TURN_MS, type PendingAlert } from '../../replicated/state/incidents.ts';
 
-/** Longer than the default timeout of a delivery, so that a slow recipient gets no duplicates. */
-export const ALERT_TURN_MS = 12_000;
 const TIMER = 'alerts/turn/';
 
 /** Returns how many members have their turn before this one. The DC is first, unless its network has failed. */

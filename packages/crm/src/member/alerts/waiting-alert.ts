@@ -9,11 +9,10 @@ import { joinSentences, listed, t } from '@nyx/foundation';
 import type { AlertEffect, Effects } from '../../effects.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
-import { alertedElsewhere } from '../../replicated/state/incidents.ts';
+import { ALERT_TURN_MS, alertedElsewhere } from '../../replicated/state/incidents.ts';
 import { isKeptStopped } from '../../replicated/state/overrides.ts';
 import { usesWitness } from '../../replicated/state/witness-terms.ts';
 import { isoTime } from '../../replicated/state/writer.ts';
-import { ALERT_TURN_MS } from './alert-turns.ts';
 
 const TIMER = 'alerts/waiting';
 /** After a power failure, the boot times of the hosts can differ by more than half a minute. */

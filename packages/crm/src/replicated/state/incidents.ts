@@ -100,3 +100,9 @@ const incidentsAbout = indexBy(({ subject }: ServiceIncident) => subject);
 /** Returns the incident of a top-level resource or a problem. Each subject has at most one. */
 export const findIncident = (incidents: readonly ServiceIncident[], subject: string): ServiceIncident | undefined =>
   incidentsAbout(incidents, subject)[0];
+
+/**
+ * How long an alert stays pending before one more member sends it. Longer than the default timeout of a delivery, so that
+ * a slow recipient gets no duplicates.
+ */
+export const ALERT_TURN_MS = 12_000;
