@@ -30,7 +30,7 @@ const PIN_FILE = join(import.meta.dirname, 'pinned-commit');
 const SCENES = 'packages/simulator/test/replay/replay.test.ts';
 /** Each gets fresh seeds, besides the fully random clusters. */
 const SCENARIOS = ['witness', 'settings', 'shapes', 'recoveries', 'migrations'];
-/** CI gives this run only idle processor time, so it can stand still for minutes. Each simulation has a limit in virtual time. */
+/** The second build makes every test slower. Each simulation has a limit in virtual time. */
 const NO_TIMEOUTS = ['--testTimeout', '0', '--hookTimeout', '0'];
 const SEEDS_PER_SCENARIO = 10;
 
