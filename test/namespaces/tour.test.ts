@@ -401,9 +401,11 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     expect((await api().events(lastEvent)).events.filter(({ kind }) => kind.startsWith('fencing-'))).toEqual([]);
   });
 
-  it('fence a node', async () => {
+  it('fence a node, and power it on', async () => {
     await type('nyxctl node fence NODE --confirm=NODE', { NODE: SECONDARY });
     expect(await cluster().lab.machine(SECONDARY)).toMatchObject({ power: 'off' });
+    await type('nyxctl node power-on NODE', { NODE: SECONDARY });
+    expect(await cluster().lab.machine(SECONDARY)).toMatchObject({ power: 'on' });
     await cluster().bringBack(SECONDARY);
   });
 

@@ -113,6 +113,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'POST', url: '/api/v1/nodes/standby', payload: { nodes: 'all', stopServices: true } },
   { method: 'POST', url: '/api/v1/nodes/unstandby', payload: { nodes: ['nyx-primary'] } },
   { method: 'POST', url: '/api/v1/nodes/nyx-secondary/fence', payload: { confirm: 'nyx-secondary' } },
+  { method: 'POST', url: '/api/v1/nodes/nyx-secondary/power-on' },
   { method: 'POST', url: '/api/v1/nodes/nyx-secondary/fence-measurement', payload: { device: 'power-secondary' } },
   { method: 'POST', url: '/api/v1/nodes/nyx-secondary/failover-test' },
   {

@@ -46,6 +46,7 @@ describe('a change', () => {
     [post('/nodes/unstandby', { nodes: 'all' }), { type: 'unstandby', nodes: 'all' }],
     [post('/nodes/nyx-primary/unstandby'), { type: 'unstandby', nodes: ['nyx-primary'] }],
     [post('/nodes/nyx-primary/fence', { confirm: 'x' }), { type: 'fence', node: 'nyx-primary', confirm: 'x' }],
+    [post('/nodes/nyx-primary/power-on', { device: 'x' }), { type: 'power-on', node: 'nyx-primary', device: 'x' }],
     [post('/recovery', { confirm: ['nyx-secondary'] }), { type: 'recover', confirm: ['nyx-secondary'] }],
     [post('/resources/res_ip/move'), { type: 'move', resource: 'res_ip', node: null }],
     [

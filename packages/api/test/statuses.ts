@@ -124,6 +124,7 @@ function assessed(
     countdownFor: () => null,
     attemptFor: () => null,
     absenceOf: () => null,
+    canPowerOn: () => false,
     addresses: new Map(),
     standbyRequestOf: () => undefined,
     ...known,

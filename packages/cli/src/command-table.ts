@@ -112,6 +112,7 @@ export const COMMANDS: readonly TableSection[] = [
       }),
       ...entriesOf(() => import('./commands/fence.ts'), {
         fence: action('node fence', 'Fence a node immediately'),
+        powerOn: action('node power-on', 'Power a fenced node on'),
       }),
       ...entriesOf(() => import('./commands/fence-measure.ts'), {
         fenceMeasure: action('fence measure', 'Measure fence devices by power-cycling a node in standby'),

@@ -44,6 +44,7 @@ const LINES =
 /** These need a whole nyxd, a witness or another host to succeed, or do not end. `test/namespaces` runs them. */
 const NEEDS_MORE = [
   'node fence beta --confirm=beta',
+  'node power-on beta',
   'fence measure beta',
   'failover test',
   'leave',

@@ -132,6 +132,10 @@ export const ClusterCommand = Type.Union(
       confirm: Type.String({ description: 'The name of the node to fence, repeated as confirmation.' }),
     }),
     Type.Object(
+      { type: Type.Literal('power-on'), node: Type.String(), device: Type.Optional(Type.String()) },
+      { description: 'Power a fenced node on. Refused while a fencing of that node is unsettled.' },
+    ),
+    Type.Object(
       { type: Type.Literal('test-failover'), node: Type.String() },
       {
         description:
@@ -221,6 +225,7 @@ const PLANNED = [
   'unstandby',
   'maintenance',
   'fence',
+  'power-on',
   'recover',
 ] as const;
 
@@ -263,8 +268,8 @@ export type CommandAcceptance = Static<typeof CommandAcceptance> & {
 };
 
 const CommandError = Type.Object({
-  kind: Type.Enum(['fencing', 'not-stopped', 'not-running', 'not-restarted', 'not-moved']),
-  node: Nullable(Type.String(), { description: 'The target of a fencing that no operator requested.' }),
+  kind: Type.Enum(['fencing', 'not-stopped', 'not-running', 'not-restarted', 'not-moved', 'not-powered-on']),
+  node: Nullable(Type.String(), { description: 'The node that was fenced without a request, or was not powered on.' }),
   resources: Type.Array(Type.String(), { description: 'The resources that missed the goal of the command.' }),
   message: Type.String(),
 });

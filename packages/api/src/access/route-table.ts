@@ -86,6 +86,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   // Root runs the named program to read its metadata.
   'GET /api/v1/agents/:id': 'administrator',
   'POST /api/v1/nodes/:name/fence': 'administrator',
+  'POST /api/v1/nodes/:name/power-on': 'administrator',
   'POST /api/v1/recovery': 'administrator',
   'POST /api/v1/nodes/:name/fence-measurement': 'administrator',
   'POST /api/v1/nodes/:name/failover-test': 'administrator',

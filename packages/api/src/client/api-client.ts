@@ -123,6 +123,8 @@ export interface ApiClient {
   standby(nodes: readonly string[] | 'all', stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   unstandby(nodes: readonly string[] | 'all', wait: Wait | null): Promise<CommandAnswer>;
   fence(node: string, confirm: string, wait: Wait | null): Promise<CommandAnswer>;
+  /** Powers a fenced node on, by default through the fencing level that fenced it. */
+  powerOn(node: string, device: string | undefined, wait: Wait | null): Promise<CommandAnswer>;
   /** Power-cycles a node in standby through the fencing level that begins with `device`. */
   measureFencing(node: string, device: string, wait: Wait | null): Promise<CommandAnswer>;
   /** Powers the node off and on again to verify that the other nodes take over. */
@@ -501,6 +503,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     standby: (nodes, stopServices, wait) => change('/api/v1/nodes/standby', { nodes, stopServices }, wait),
     unstandby: (nodes, wait) => change('/api/v1/nodes/unstandby', { nodes }, wait),
     fence: (node, confirm, wait) => change(`/api/v1/nodes/${segment(node)}/fence`, { confirm }, wait),
+    powerOn: (node, device, wait) => change(`/api/v1/nodes/${segment(node)}/power-on`, { device }, wait),
     ...failoverTestCalls(change),
     recovery: () => ask('/api/v1/recovery'),
     ...inspectionCalls(question),

@@ -1,4 +1,4 @@
-/** Routes under `nodes`: list nodes, put them in or out of standby, and fence them. */
+/** Routes under `nodes`: list nodes, put them in or out of standby, fence them and power them on. */
 import type { ClusterService } from '@nyx/contract';
 import { Type } from 'typebox';
 import {
@@ -103,7 +103,7 @@ function routesOfOneNode(app: App, service: ClusterService): void {
   );
 }
 
-function fenceRoute(app: App, service: ClusterService): void {
+function fencingRoutes(app: App, service: ClusterService): void {
   app.post(
     '/nodes/:name/fence',
     {
@@ -124,6 +124,28 @@ function fenceRoute(app: App, service: ClusterService): void {
       return executeCommand(service, { type: 'fence', node: params.name, confirm: body.confirm }, query, reply);
     },
   );
+
+  app.post(
+    '/nodes/:name/power-on',
+    {
+      schema: {
+        operationId: 'powerOnNode',
+        summary: 'Power a fenced node on',
+        description:
+          'Refused while a fencing of the node is unsettled. `device` selects a fencing level; the default is the level that fenced the node. ' +
+          '`wait` waits for the result of the device, but not for the boot.',
+        tags: ['nodes'],
+        params: NodeParams,
+        querystring: ChangeQuery,
+        body: optionalBody(Type.Object({ device: Type.Optional(Type.String()) }, { additionalProperties: false })),
+        response: COMMAND_RESPONSES,
+      },
+    },
+    async ({ params, body, query }, reply) => {
+      requireKnownNode(service, params.name);
+      return executeCommand(service, { type: 'power-on', node: params.name, ...body }, query, reply);
+    },
+  );
 }
 
 export const nodeRoutes: RoutePlugin = async (app, { service }) => {
@@ -141,7 +163,7 @@ export const nodeRoutes: RoutePlugin = async (app, { service }) => {
   );
   routesOfSeveralNodes(app, service);
   routesOfOneNode(app, service);
-  fenceRoute(app, service);
+  fencingRoutes(app, service);
 };
 
 export const attributeRoutes: RoutePlugin = async (app, { service }) => {

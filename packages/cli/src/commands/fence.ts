@@ -1,4 +1,4 @@
-/** `node fence`: fences a node manually. Fencing cannot be undone, so the node name must be given twice. */
+/** `node fence` and `node power-on`. Fencing interrupts services, so its node name must be given twice. */
 import { NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
@@ -28,4 +28,17 @@ export const fence: Command = {
       next: 'status',
     });
   },
+};
+
+export const powerOn: Command = {
+  argumentsUsage: 'NODE [DEVICE]',
+  options: CHANGE_OPTIONS,
+  details: [
+    'Uses the fence device that powered the node off, unless you name another one. The command is refused while a ' +
+      'fencing of the node is in progress, or an earlier order can still switch its power.',
+    'The command returns when the device has switched the power on. The node rejoins after it has booted.',
+  ],
+  examples: ['nyxctl node power-on nyx-secondary'],
+  run: (context, [node = '', device], options) =>
+    runChange(context, options, { ask: (wait) => context.api().powerOn(node, device, wait), next: 'status --watch' }),
 };

@@ -67,6 +67,11 @@ export function levelDefect(configuration: ClusterConfiguration, device: FenceDe
 export const isFabricLevel = (configuration: ClusterConfiguration, device: FenceDevice): boolean =>
   device.unfence || fencingLevelOf(configuration, device).some(({ agent }) => isFabricAgent(agent));
 
+/** True if the `on` action of the fencing level that begins with `device` powers its target on, and restores no access. */
+export const restoresPower = (configuration: ClusterConfiguration, device: FenceDevice): boolean =>
+  // fence_kdump only waits for a message from the crash kernel.
+  !isFabricLevel(configuration, device) && device.agent !== 'fence_kdump';
+
 /**
  * Returns the fencing levels that can report the power status of `target`, that is, those without `unfence` devices.
  */

@@ -133,6 +133,7 @@ function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
   const nodes = () => namedIn(entry, 'node');
   switch (entry.code) {
     case 'power-off-confirmed':
+    case 'power-on-requested':
     case 'change-awaits-fencing':
       return nodes().map((node) => tie('follows', `node ${node}`));
     case 'fencing-requested':

@@ -18,7 +18,7 @@ export function awaitOutcome(
     }
   };
   const stopListening = manager.onEvent(({ kind }) => {
-    if (kind === 'settled') finishIf(({ settled }) => settled);
+    if (kind === 'settled' || kind === 'powered-on' || kind === 'power-on-failed') finishIf(({ settled }) => settled);
     // This is the last chance to tell the requester why the host loses power.
     if (kind === 'fencing-started')
       finishIf(({ errors }) => errors?.some(({ node }) => node === manager.status().seenBy));

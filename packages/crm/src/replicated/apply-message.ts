@@ -39,6 +39,7 @@ import {
   decideFailoverTest,
   decideFence,
   decideMeasurement,
+  decidePowerOn,
   recordFailoverTest,
 } from './apply/commands/fence-requests.ts';
 import {
@@ -317,6 +318,7 @@ const COMMANDS: { readonly [Type in ClusterCommand['type']]: Handler<CommandMess
   fence: request(decideFence),
   'test-failover': request(decideFailoverTest),
   'measure-fencing': request(decideMeasurement),
+  'power-on': request(decidePowerOn),
   'report-failover-test': request(recordFailoverTest),
   recover: request(decideRecover),
   leave: request(decideLeave),

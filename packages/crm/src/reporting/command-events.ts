@@ -153,6 +153,9 @@ export const COMMAND_EVENTS = {
     },
   ),
 
+  'power-on-requested': command<{ node: string; device: string }>(
+    ({ node, device }) => t`${node} will be powered on using ${device}`,
+  ),
   'failover-test-started': command<{ node: string }>(
     ({ node }) => t`failover test started: ${node} will be power-cycled`,
   ),

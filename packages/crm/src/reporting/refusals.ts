@@ -398,6 +398,38 @@ const REFUSALS = {
     message: t`no other node is online to fence ${name}`,
     remedy: t`A node cannot fence itself.`,
   }),
+  'power-on-during-fencing': ({ name }: With<'name'>) => ({
+    code: 'NYX_CLUSTER_POWER_ON_REFUSED',
+    message: t`${name} cannot be powered on until its fencing has finished`,
+  }),
+  'power-on-not-fenced': ({ name }: With<'name'>) => ({
+    code: 'NYX_CLUSTER_POWER_ON_REFUSED',
+    message: t`${name} is not fenced, and Nyx powers on only a fenced node`,
+  }),
+  'power-order-unsettled': ({ name }: With<'name'>) => ({
+    code: 'NYX_CLUSTER_POWER_ON_REFUSED',
+    message: t`an earlier order to switch the power of ${name} may still take effect`,
+    remedy: t`Try again when the timeouts of the fence device have passed, usually within two minutes.`,
+  }),
+  'power-on-begun': ({ name }: With<'name'>) => ({
+    code: 'NYX_CLUSTER_POWER_ON_REFUSED',
+    message: t`Nyx is already powering ${name} on, or does so after the takeover`,
+  }),
+  'power-on-without-device': ({ name }: With<'name'>) => ({
+    code: 'NYX_CLUSTER_POWER_ON_REFUSED',
+    message: t`no usable fence device controls the power of ${name}`,
+    remedy: t`Power the host on manually.`,
+  }),
+  'power-on-with-other-device': ({ name, device, devices }: With<'name' | 'device'> & { devices: Names }) => ({
+    code: 'NYX_CLUSTER_POWER_ON_REFUSED',
+    message: t`${device} is not the first device of a usable fencing level that can power ${name} on`,
+    remedy: t`Name one of these devices: ${listedInFull(devices)}`,
+  }),
+  'power-on-from-offline': ({ name }: With<'name'>) => ({
+    code: 'NYX_CLUSTER_POWER_ON_REFUSED',
+    message: t`${name} cannot run a fence agent, because it is not online`,
+    remedy: t`Repeat the command on a node that is online.`,
+  }),
   'test-from-target': ({ name, other }: With<'name'> & { other: string | null }) => ({
     code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
     message: t`cannot run this test from ${name}: it would power off the node that runs the command`,

@@ -178,6 +178,11 @@ export const CLUSTER_ERRORS = {
     meaning: 'A fence device cannot be measured now, because powering off the node could interrupt a service.',
     remedy: 'Check the cluster with: nyxctl status',
   },
+  NYX_CLUSTER_POWER_ON_REFUSED: {
+    meaning:
+      'A node cannot be powered on: it is not fenced, its fencing is unsettled, or no device controls its power.',
+    remedy: 'Check the cluster with: nyxctl status',
+  },
   NYX_CLUSTER_RESTART_REFUSED: {
     meaning:
       'The request to restart nyxd while its resources keep running was refused, because the other nodes would not wait for this node to return.',

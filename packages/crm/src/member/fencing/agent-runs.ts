@@ -207,9 +207,10 @@ function isOrderRecorded(state: ClusterState, { order, hasEnded }: AgentRun): bo
  */
 function isObsolete(state: ClusterState, { order, switchesPower }: AgentRun): boolean {
   const node = findNode(state, order.target);
-  if (order.action === 'on') return node?.condition !== 'fenced';
   const isSame = node?.incarnation === order.incarnation;
   const isRequested = isFencingRequested(state, order.target);
+  // Of an administrator's two commands, the later one counts.
+  if (order.action === 'on') return node?.condition !== 'fenced' || (order.ground === 'request' && isRequested);
   // The target was fenced by other means, such as an operator's confirmation, which also ends earlier requests.
   if (node?.condition === 'fenced' && isSame) return !isRequested;
   // A fabric agent is left to finish, because the target's unfencing is ordered after it.

@@ -9,12 +9,13 @@ import { listed, t } from '@nyx/foundation';
 import type { ResourceLocations } from '../../replicated/apply/context.ts';
 import { primitivesNamed } from '../../replicated/apply/names.ts';
 import { entriesAfter } from '../../replicated/reporting/journal.ts';
-import { awaitsManager, type ClusterState } from '../../replicated/state/cluster-state.ts';
+import { awaitsManager, type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { hasFailedStop } from '../../replicated/state/failures.ts';
 import { pendingFencing } from '../../replicated/state/fencing-operation.ts';
 import { type Instance, instancesOf } from '../../replicated/state/instance.ts';
 import { effectiveOverrides, hasClusterMaintenance } from '../../replicated/state/overrides.ts';
 import type { StoredEntry } from '../../reporting/catalog.ts';
+import { type Phrase, renderPhrase } from '../../reporting/phrases.ts';
 
 /** The cluster at the time when it accepted a command. */
 export interface Baseline {
@@ -101,7 +102,22 @@ function missedGoals(evidence: Evidence): readonly CommandError[] {
     ...error('not-running', down, (names) => t`The command has left ${names} stopped or blocked.`),
     ...error('not-restarted', unrestarted, (names) => t`The cluster did not restart ${names}.`),
     ...error('not-moved', notMoved(evidence), (names) => t`The cluster did not complete the move of ${names}.`),
+    ...notPoweredOn(evidence),
   ];
+}
+
+/** The agent is canceled without a result if the node rejoins first, or is fenced again. */
+function notPoweredOn({ command, before, state }: Evidence): readonly CommandError[] {
+  if (command.type !== 'power-on' || findNode(state, command.node)?.condition !== 'fenced') return [];
+  const { node } = command;
+  const result = entriesAfter(state, before.seq).find(
+    (entry) => entry.node === node && (entry.code === 'powered-on' || entry.code === 'power-on-failed'),
+  );
+  if (result?.code === 'powered-on') return [];
+  const message = result
+    ? t`${node} could not be powered on: ${renderPhrase(result.parameters.reason as Phrase)}`
+    : t`The power-on of ${node} was interrupted, and its outcome is unknown.`;
+  return [{ kind: 'not-powered-on', node, resources: [], message }];
 }
 
 /** Returns the instances of a primitive on which `operation` has ended since the command. */

@@ -6,6 +6,7 @@ import type { ConsequenceOf } from '../../replicated/apply/context.ts';
 import { reportingOf, seqAt } from '../../replicated/reporting/journal.ts';
 import { denialOf, type Partition } from '../../replicated/rules/authority.ts';
 import type { ClusterState } from '../../replicated/state/cluster-state.ts';
+import { fencingOf } from '../../replicated/state/fencing-operation.ts';
 import { selfFencingMs } from '../../replicated/state/witness-terms.ts';
 import { wallClock } from '../../scheduling/cluster-model.ts';
 import { type Baseline, baselineOf, withErrors } from './command-errors.ts';
@@ -49,7 +50,8 @@ export class CommandOutcomes {
     );
     // Nor has it while this node is asking the witness.
     const awaitsWin = !view.isDefeated && denialOf(view, { kind: 'commit' }) === 'witness-not-won';
-    const isIdle = state.settled && !awaitsReset && !awaitsWin;
+    const awaitsPower = command?.type === 'power-on' && fencingOf(state, command.node)?.phase === 'powering-on';
+    const isIdle = state.settled && !awaitsReset && !awaitsWin && !awaitsPower;
     const settled = isIdle && (isUnchanged || (since !== undefined && since.seq > seq));
     const before = this.#baselines.get(keyOf(seq, isUnchanged));
     if (!configuration || !before) return { settled, moved: [], restarted: [], blocked: [] };

@@ -30,6 +30,7 @@ const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
   recover: 1,
   'test-failover': 1,
   'measure-fencing': 1,
+  'power-on': 1,
   'release-promotion': 1,
   'remove-user': 1,
   'report-failover-test': 1,

@@ -9,7 +9,7 @@ export type FencingPhase = (typeof FENCING_PHASES)[number];
 export type FencingPhaseEvent =
   | `FENCING_${'WANTED' | 'CANCELED' | 'ENDED'}`
   | `ATTEMPT_${'STARTED' | 'REFUSED' | 'FAILED' | 'SUCCEEDED'}`
-  | `POWER_ON_${'SCHEDULED' | 'STARTED' | 'ENDED'}`
+  | `POWER_ON_${'SCHEDULED' | 'REQUESTED' | 'STARTED' | 'ENDED'}`
   | 'NO_DEVICE';
 
 const UNTIL_RESULT = { ATTEMPT_FAILED: '#retrying', ATTEMPT_SUCCEEDED: '#ended' } as const;
@@ -21,7 +21,7 @@ export const fencingRegion = {
     ended: {
       id: 'ended',
       description: 'No fencing is in progress. The record of the last operation is kept while an order is unsettled.',
-      on: { FENCING_WANTED: '#delayed', POWER_ON_SCHEDULED: '#powered-off' },
+      on: { FENCING_WANTED: '#delayed', POWER_ON_SCHEDULED: '#powered-off', POWER_ON_REQUESTED: '#powering-on' },
     },
     waiting: {
       initial: 'delayed',

@@ -46,7 +46,7 @@ export const Fencing = Type.Object({
   agentMs: Type.Number({ minimum: 0 }),
   /** With `succeeded`: the duration of the `off` alone, or `null` if the host may have had no power to cut. */
   offMs: Nullable(Type.Number({ minimum: 0 })),
-  /** With `wanted`: whether an operator, the target's loss, its unfitness or a plan calls for the fencing. */
+  /** With `wanted`: whether an operator, the target's loss, its unfitness or a plan calls for the fencing. `request` also marks an administrator's power-on. */
   ground: Nullable(OneOf('request', 'loss', 'unfit', 'plan')),
   /**
    * With `started` in a fence race: the order is sent only if the device has answered a query by this time. It is

@@ -10,6 +10,7 @@ const ACTING: readonly ClusterCommand['type'][] = [
   'restart',
   'move',
   'fence',
+  'power-on',
   'test-failover',
   'measure-fencing',
 ];

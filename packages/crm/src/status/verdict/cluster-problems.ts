@@ -163,7 +163,11 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
       const summary = status.witness
         ? t`${name} counts as fenced and has not rejoined.`
         : t`${name} was fenced and has not rejoined.`;
-      return [{ ...about, summary, nextStep: start }];
+      const powerOn = nextStepOf(
+        t`If ${name} is off, fix the cause and run: nyxctl node power-on ${name}. If it has booted, check its network and run there: systemctl start nyxd`,
+        { type: 'power-on', node: name },
+      );
+      return [{ ...about, summary, nextStep: facts.canPowerOn(name) ? powerOn : start }];
     }
     case 'left':
       return [{ ...about, summary: t`${name} has left the cluster.`, nextStep: start }];

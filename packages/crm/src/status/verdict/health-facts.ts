@@ -9,6 +9,8 @@ import { assessResources, type ResourceAssessment } from '../../health/services.
 import type { NodeCondition } from '../../replicated/machines/node-machine.ts';
 import { seqAt } from '../../replicated/reporting/journal.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/reporting/link-outages.ts';
+import { may } from '../../replicated/rules/authority.ts';
+import { powerOnDevice } from '../../replicated/rules/power-on.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
@@ -41,6 +43,7 @@ export interface HealthFacts {
   readonly absenceOf: (node: string) => number | null;
   /** More exact than the status, which lists a node without a manager as joining, and a lost one as being fenced. */
   readonly conditionOf: (node: string) => NodeCondition | undefined;
+  readonly canPowerOn: (node: string) => boolean;
   readonly hasPeerWon: boolean;
   readonly probeProblems: readonly ProblemDraft[];
   readonly countdownFor: (node: string) => Countdown | null;
@@ -102,6 +105,8 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
       ...new Set(resources.flatMap((each) => layout?.usersOf.get(tops.get(each) ?? each) ?? [])),
     ],
     conditionOf: (node) => findNode(state, node)?.condition,
+    canPowerOn: (node) =>
+      view !== null && !status.observing && may(view, 'commit') && !('code' in powerOnDevice(view, node)),
     hasPeerWon: hasPeerWon(input),
     probeProblems: view ? probeProblems(view, assessments) : [],
     countdownFor: (node) => countdownFor(input, node),

@@ -1,6 +1,6 @@
 /**
  * Checks that a host that Nyx has powered off with `action: reboot` is powered on again after the takeover, that this
- * happens only once, and that no other host is powered on.
+ * happens only once, and that no other host is powered on. An administrator's command permits one more power-on.
  */
 import type { Effects, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -16,7 +16,8 @@ const PROBATION_MS = 600_000;
 const SETTLED_MS = 5000;
 
 export class RedundancyComesBack implements ManagedChecker {
-  readonly property = 'a host is powered on again if and only if Nyx powered it off with reboot, and only once';
+  readonly property =
+    'a host is powered on again if and only if Nyx powered it off with reboot or is told to, and only once';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   /** The hosts that an agent has powered off, as far as the agent could tell, and that no agent has powered on since. */
@@ -25,6 +26,8 @@ export class RedundancyComesBack implements ManagedChecker {
   readonly #poweredOn = new Map<string, { readonly by: ManagerProcess | null; readonly atMs: number }>();
   /** The hosts whose first power-on is due, with the DC that knows it and the last time that this DC had work to do. */
   readonly #due = new Map<string, { readonly dc: ManagerProcess; busyMs: number }>();
+  /** The `power-on` commands that have led to a power-on. */
+  readonly #served = new Set<unknown>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
@@ -64,6 +67,14 @@ export class RedundancyComesBack implements ManagedChecker {
     const fail = (why: string): never => {
       throw new Violation(this.property, `${host.name} is powering on ${target}, ${why}`);
     };
+    const request = this.#cluster.requests.find(
+      (each) =>
+        each.command.type === 'power-on' &&
+        each.command.node === target &&
+        !(each.answer && 'refusal' in each.answer) &&
+        !this.#served.has(each),
+    );
+    if (request) return void this.#served.add(request);
     const last = this.#poweredOn.get(target);
     this.#due.delete(target);
     this.#poweredOn.set(target, { by: host.manager, atMs: nowMs });

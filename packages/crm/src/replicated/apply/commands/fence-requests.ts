@@ -1,7 +1,7 @@
 /**
  * Validates requests to fence a node: from `nyxctl node fence`, and as a failover test, in which a node is powered off and on
  * again to verify that the other nodes take over. The result of a test is recorded in the replicated state. A
- * measurement is such a test of one device, on a node that runs nothing.
+ * measurement is such a test of one device, on a node that runs nothing. Also validates a request to power a fenced node on.
  */
 
 import { devicesFor, isFabricLevel } from '@nyx/config';
@@ -10,6 +10,7 @@ import { refusalFor } from '../../../reporting/refusals.ts';
 import { isUncertainGap } from '../../../reporting/service-events.ts';
 import { isMember, isOnline } from '../../machines/node-machine.ts';
 import { recordBookmark, recordFailoverTestResult } from '../../reporting/record.ts';
+import { powerOnDevice } from '../../rules/power-on.ts';
 import { canResetItself } from '../../rules/self-reset.ts';
 import type { ClusterState } from '../../state/cluster-state.ts';
 import { findNode } from '../../state/cluster-state.ts';
@@ -18,6 +19,7 @@ import { mayRunSomething } from '../../state/instance-queries.ts';
 import { isoTime } from '../../state/writer.ts';
 import type { CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 import { unknownNode } from '../names.ts';
+import { startRequestedPowerOn } from '../nodes/fencing.ts';
 
 function addRequest(state: ClusterState, name: string, request: RequestedFencing): void {
   findNode(state, name)?.fenceRequests.push(request);
@@ -40,6 +42,28 @@ export function decideFence(
     node: name,
     durable: true,
     then: () => addRequest(state, name, { reason: phrase('target-requested'), isFailoverTest: false }),
+  };
+}
+
+/** The same message checks the request and starts the agent on its sender, so no fencing can begin in between. */
+export function decidePowerOn(
+  context: CommandContext,
+  { node: name, device: wanted }: CommandOf<'power-on'>,
+): RequestOutcome {
+  const { state, configuration, sender } = context;
+  const known = configuration.nodes.map((node) => node.name as string);
+  if (!known.includes(name)) return unknownNode(name, known);
+  const device = powerOnDevice(context, name, wanted);
+  if ('code' in device) return device;
+  if (!isOnline(findNode(state, sender))) return refusalFor('power-on-from-offline', { name: sender });
+  return {
+    summary: { code: 'power-on-requested', parameters: { node: name, device: device.id } },
+    node: name,
+    durable: true,
+    then() {
+      startRequestedPowerOn(context, name, device);
+      recordBookmark(state, `fence-attempt ${name}`, 'trigger');
+    },
   };
 }
 

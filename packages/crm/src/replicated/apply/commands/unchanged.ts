@@ -96,6 +96,7 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
     case 'create-invitation':
     case 'end-sessions':
     case 'fence':
+    case 'power-on':
     case 'leave':
     case 'measure-fencing':
     case 'recover':

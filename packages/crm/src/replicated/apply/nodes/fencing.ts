@@ -3,11 +3,11 @@
  * applied here, in the agreed order, and nowhere else.
  */
 
-import { devicesFor } from '@nyx/config';
+import { devicesFor, type FenceDevice } from '@nyx/config';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import { phrase } from '../../../reporting/phrases.ts';
 import { isOnline } from '../../machines/node-machine.ts';
-import type { Fencing } from '../../messages/fencing-messages.ts';
+import { type Fencing, fencingStep } from '../../messages/fencing-messages.ts';
 import { recordFailoverTestResult, recordFenceReason, writeEntry, writeTrigger } from '../../reporting/record.ts';
 import { isFabricDevice } from '../../rules/access.ts';
 import { mustResetItself } from '../../rules/self-reset.ts';
@@ -122,6 +122,18 @@ function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step
     unsettled: node.fencing?.unsettled ?? null,
   };
   return node.fencing;
+}
+
+/** Has the sender power a fenced node on. As after a press of the power button, the node's probation is unchanged. */
+export function startRequestedPowerOn(context: ApplyContext, target: string, { id, agent }: FenceDevice): void {
+  const { state, epoch, sender } = context;
+  const node = findNode(state, target);
+  if (!node) return;
+  const run = { by: sender, device: id, agent };
+  const { incarnation } = node;
+  const order = fencingStep({ epoch, target, incarnation, step: 'started', action: 'on', ground: 'request', ...run });
+  sendFencingEvent(Object.assign(createOperation(context, node, order), run), 'POWER_ON_REQUESTED');
+  context.consequences.push({ type: 'fence', node: sender, order });
 }
 
 /** An order may still take effect. The target's record says so, even if the order belongs to an earlier operation. */
