@@ -37,9 +37,9 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
   ];
   if (differences.length > 0) return differences;
   const model = to === 'Nyx' ? asFound(after) : { ...written, options: { ...written.options, maintenanceMode: false } };
-  // A planned start is no obstacle to the handover, because starting a stopped resource interrupts no service.
+  // A start or a promotion interrupts no service. Both are due if a host has rebooted during an interrupted handover.
   return schedule(model).summary.flatMap((entry) =>
-    entry.verb === 'Start' ? [] : [`${to} would ${describeAction(entry)}`],
+    entry.verb === 'Start' || entry.verb === 'Promote' ? [] : [`${to} would ${describeAction(entry)}`],
   );
 }
 

@@ -66,6 +66,17 @@ describe('a handover', () => {
     expect(handOverObstacles({ ...SAME, to })).toEqual([]);
   });
 
+  it('is allowed if a promotion is due, because no instance is promoted', () => {
+    const score = '<nvpair id="s-1" name="master-web" value="5"/>';
+    const cib = cibWith()
+      .replace(/<primitive .*?>/, '<master id="web-clone">$&</master>')
+      .replace(
+        '<lrm ',
+        `<transient_attributes id="1"><instance_attributes id="s">${score}</instance_attributes></transient_attributes>$&`,
+      );
+    expect(handOverObstacles({ ...SAME, to: 'Pacemaker', cib })).toEqual([]);
+  });
+
   it.each<readonly [string, Partial<HandOverInput>, string]>([
     [
       'Nyx sees the resource on another node',
