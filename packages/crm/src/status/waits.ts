@@ -90,6 +90,7 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
     return t`the outcome of a canceled order to power off ${name} is unknown, so ${name} may still lose power`;
   if (record.condition === 'lost') {
     const { configuration, state } = input;
+    if (configuration?.observing) return t`Nyx does not fence ${name} while it only observes`;
     if (configuration?.fencing.enabled === false)
       return input.inGracePeriod?.includes(name)
         ? t`${name} has ${durationInWords(fencingGracePeriodOf(configuration))} to return; after that, its resources are taken over without fencing`

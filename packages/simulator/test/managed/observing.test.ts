@@ -1,5 +1,5 @@
 /** Tests a cluster that only observes resources which another cluster manager starts and stops. */
-import type { ClusterCommand } from '@nyx/crm/core';
+import { type ClusterCommand, cachingEnvironment, dryRunCommand } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -32,6 +32,23 @@ it('neither recovers nor fences, even if a resource asks to be managed', () => {
   expect(cluster.core('node-2').status().observing).toEqual({ mayEnd: false });
   for (const { nextStep } of cluster.core('node-2').status().verdict.problems)
     expect(nextStep?.text).toMatch(/nyxctl adopt|crm_mon/);
+  expect(JSON.stringify(cluster.core('node-2').status())).not.toContain('nyxctl node fence');
+});
+
+it('unfences no node before the handover, and restarts nothing for the unfencing after it', () => {
+  const device = 'reservation: { agent: fence_disk, targets: [node-1, node-2], unfence: true }';
+  const sharedDisk = document().replace(/fencing:(\n {2}.*)+/, `fencing:\n  ${device}`);
+  const cluster = observer(sharedDisk);
+  const unfencings = () => cluster.log.filter((line) => line.startsWith('unfenced'));
+  expect(unfencings()).toEqual([]);
+  expect(cluster.core('node-1').status().verdict.problems).toHaveLength(1);
+  const basis = structuredClone(cluster.core('node-2').dryRunBasis());
+  const { consequences } = dryRunCommand(basis, cachingEnvironment(), handover(sharedDisk), { by: 'root', reason: '' });
+  expect(consequences?.changes.filter(({ interrupts }) => interrupts)).toEqual([]);
+  expect(cluster.ask('node-2', handover(sharedDisk)).refusal).toBeUndefined();
+  cluster.settle();
+  expect(unfencings()).toHaveLength(2);
+  expect(actionsOf(cluster)).toEqual([]);
 });
 
 it('follows a move without reporting a failure, and advises only the handover', () => {

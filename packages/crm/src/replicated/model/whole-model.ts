@@ -188,7 +188,7 @@ function accessModel(
   name: string,
 ): Pick<NodeModel, 'unfencedAt' | 'fabricFencedReason'> {
   if (!configuration.fencing.devices.some(({ unfence }) => unfence)) return {};
-  if (accessDefinitionOf(configuration, name) === '') return { unfencedAt: 1 };
+  if (configuration.observing || accessDefinitionOf(configuration, name) === '') return { unfencedAt: 1 };
   const { phase, unfencedMs } = accessRecord(state, name);
   if (unfencedMs !== null) return { unfencedAt: Math.floor(unfencedMs / 1000) };
   // A fabric-fenced node must still be probed, or its resources could not be started elsewhere.

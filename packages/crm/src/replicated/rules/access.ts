@@ -76,6 +76,8 @@ function resourcesToStop(
 
 /** Whether the node needs unfencing now. `dc/fencing/unfencing-reconciler.ts` decides when a failed attempt is retried. */
 export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfiguration, node: NodeRecord): boolean {
+  // Pacemaker may have revoked the node's access, and Nyx would not know.
+  if (configuration.observing) return false;
   const definition = accessDefinitionOf(configuration, node.name);
   if (node.condition !== 'online' || isBeingFenced(state, node.name)) return false;
   const record = accessRecord(state, node.name);
@@ -114,7 +116,7 @@ export function describeAccessWait(
   const record = accessRecord(state, node);
   if (record.phase !== 'fabric-fenced') {
     const wasUnfenced = record.phase === 'unfenced' || record.phase === 'unverified' || record.phase === 'unknown';
-    if (accessDefinitionOf(configuration, node) === '' || wasUnfenced) return null;
+    if (accessDefinitionOf(configuration, node) === '' || wasUnfenced || configuration.observing) return null;
     return record.failure
       ? phraseText('unfencing-retried', { node, error: record.failure })
       : phraseText('being-unfenced', { node });

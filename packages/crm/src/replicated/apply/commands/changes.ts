@@ -51,6 +51,7 @@ import { migrationRefusal } from '../instances/migrations.ts';
 import { passOnRecords } from '../instances/retirement.ts';
 import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
+import { inheritAccess } from '../nodes/unfencing.ts';
 import { lastNodeRefusal } from './last-node.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { dropUnconfiguredAttributes, updateDeviceRecords, updateNodeRecords } from './obsolete-records.ts';
@@ -418,6 +419,7 @@ function commit(context: ApplyContext, proposal: Proposal): void {
     dropUnconfiguredAttributes(state, after);
     updateDeviceRecords(state, before, after);
   }
+  if (before?.observing && !after.observing) inheritAccess(context, after);
   if (before) applyToInstances(state, before, after, held);
   unsettle(state);
   writeTrigger(state, context.writer, () => ({

@@ -3,12 +3,14 @@
  * control.
  */
 
+import type { ClusterConfiguration } from '@nyx/config';
 import { type AccessEvent, type AccessRecord, isUnfencing, NO_ACCESS } from '../../machines/access-region.ts';
 import { isOnline, nextAccessPhase } from '../../machines/node-machine.ts';
 import type { Unfencing } from '../../messages/messages.ts';
 import { writeTrigger } from '../../reporting/record.ts';
-import { isFabricDevice } from '../../rules/access.ts';
+import { accessDefinitionOf, isFabricDevice } from '../../rules/access.ts';
 import { findNode, isBeingFenced, type NodeRecord, unsettle } from '../../state/cluster-state.ts';
+import { mayRunOn } from '../../state/instance-queries.ts';
 import type { ApplyContext } from '../context.ts';
 import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
 
@@ -69,6 +71,19 @@ export function recordFencedAccess(context: ApplyContext, node: NodeRecord, devi
   if (isFabricDevice(context.configuration, device)) return sendAccessEvent(node, 'FABRIC_FENCED');
   endFabricFencedInstancesOn(context.state, node.name);
   sendAccessEvent(node, 'POWER_FENCED');
+}
+
+/**
+ * Replaces the access records when observing ends, because Pacemaker has fenced and unfenced the nodes until then. A node
+ * that runs resources is presumed to have access, so that its unfencing does not restart them.
+ */
+export function inheritAccess({ state, writer }: ApplyContext, configuration: ClusterConfiguration): void {
+  for (const node of state.nodes.filter(isOnline)) {
+    const { name, incarnation, access } = node;
+    if (accessDefinitionOf(configuration, name) === '' || access.phase === 'fabric-fenced') continue;
+    const isInUse = mayRunOn(state, name).length > 0;
+    node.access = isInUse ? { ...NO_ACCESS, phase: 'unknown', incarnation, unfencedMs: writer.epochMs } : NO_ACCESS;
+  }
 }
 
 /**
