@@ -203,7 +203,7 @@ async function serveApi({
       examiner,
       secrets,
     }),
-    askHosts: await shareHostSteps(ring, stateDirectory, () => manager.configuration(), log),
+    askHosts: await shareHostSteps(ring, stateDirectory, manager, log),
     certificateSource: () => certificateSource(local, network),
     clusterKey: await currentKeyIn(local.settings.keyFile, (keys) =>
       manager.noteKeys(keys.map(keyDigest), retiredKeys),

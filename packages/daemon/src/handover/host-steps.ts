@@ -5,6 +5,7 @@
  * undo is on disk before anything changes.
  */
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -21,6 +22,7 @@ const [PACEMAKER, COROSYNC] = ['pacemaker.service', 'corosync.service'];
 /** It holds no port, and sometimes ignores its stop for 90 s. */
 const PCSD_RUBY = 'pcsd-ruby.service';
 const PCSD = ['pcsd.service', PCSD_RUBY];
+const PACEMAKERD = '/usr/sbin/pacemakerd';
 const SAVED_CIB = '/var/lib/pacemaker/cib/cib.xml';
 /** SBD resets a host that loses Corosync, and DLM blocks its file systems. */
 const DEPENDENTS = ['sbd', 'dlm_controld'];
@@ -81,6 +83,12 @@ async function requirePassivePacemaker(): Promise<void> {
   if (dependents.length > 0) throw new Error(`${dependents[0]} is running`);
 }
 
+/** A Pacemaker that was stopped before the handover would otherwise manage the resources as soon as it is started. */
+async function saveMaintenanceMode(): Promise<void> {
+  if (!existsSync(PACEMAKERD) || !existsSync(SAVED_CIB) || (await isInMaintenance(SAVED_CIB))) return;
+  await run('crm_attribute', ['--name', 'maintenance-mode', '--update', 'true'], { CIB_file: SAVED_CIB });
+}
+
 async function readDrbdFiles(): Promise<DrbdFiles> {
   const files = new Map<string, string>();
   for (const { path } of await drbdFilesIn('/etc')) files.set(path, await readFile(path, 'utf8').catch(() => ''));
@@ -120,6 +128,11 @@ export class HostSteps {
     this.#volumes = replicatedDisks(configuration).map(({ name }) => name);
   }
 
+  /** For an observer, this means that Pacemaker may be in maintenance mode, or that DRBD has Nyx's handlers. */
+  async hasBegun(): Promise<boolean> {
+    return (await stat(this.#recordFile).catch(() => null)) !== null;
+  }
+
   async inspect(): Promise<HostState> {
     const [record, { enabled, active }, files] = await Promise.all([this.#read(), readUnits(), readDrbdFiles()]);
     const restored = record ? await this.#restored(record, files) : files;
@@ -152,7 +165,8 @@ export class HostSteps {
       case 'set-drbd-fencing':
         return this.#setPolicy(record);
       case 'stop-pacemaker':
-        return this.#retire([PACEMAKER]);
+        await this.#retire([PACEMAKER]);
+        return saveMaintenanceMode();
       case 'stop-corosync':
         return this.#retire([COROSYNC, ...PCSD]);
       case 'start-pacemaker':

@@ -160,6 +160,10 @@ export const CLUSTER_ERRORS = {
     meaning: 'A host could not do its part of the handover between Pacemaker and Nyx.',
     remedy: 'Fix the cause that the message names, and repeat the command.',
   },
+  NYX_CLUSTER_HANDOVER_UNFINISHED: {
+    meaning: 'A handover between Pacemaker and Nyx is in progress or was interrupted.',
+    remedy: 'Unless nyxctl adopt is still running, run it again. To return to Pacemaker, run: nyxctl adopt --undo',
+  },
   NYX_CLUSTER_NOT_MANAGED: {
     meaning: 'The resource cannot be started or stopped, because it is unmanaged or in maintenance mode.',
     remedy: 'See who made the resource unmanaged or put it in maintenance mode with: nyxctl status',

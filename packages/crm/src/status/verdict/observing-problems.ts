@@ -23,7 +23,8 @@ export function whileObserving(
   { status, services }: HealthFacts,
   drafts: readonly ProblemDraft[],
 ): readonly ProblemDraft[] {
-  if (!status.observing) return drafts;
+  // The hosts withdraw this problem a moment after the handover, when it would already cause an alert.
+  if (!status.observing) return drafts.filter(({ code }) => code !== 'NYX_CLUSTER_HANDOVER_UNFINISHED');
   return [
     ...drafts.map(adapted),
     {
