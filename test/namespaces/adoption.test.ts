@@ -2,6 +2,7 @@
  * Runs `docs/guides/migrating-from-pacemaker.md` on the reference cluster, which pcs builds on two hosts with systemd.
  * `NYX_TEST_RELEASE=bookworm` selects Debian 12, and `NYX_TEST_UNFENCED=1` a cluster without fencing. DRBD needs a separate
  * kernel, so `Stateful` has its place here, and `pnpm test:drbd-adoption` tests the real one.
+ * `NYX_TEST_FAULTS=1` adds the slower interruptions of the handover.
  */
 import type { ChildProcess } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
@@ -105,6 +106,14 @@ const converse = (host: SystemdHost, title: string, answers: Readonly<Record<str
           `until grep -q '${question}\\|Script done' /tmp/screen; do sleep 0.2; done; echo ${answer};`,
       )
       .join(' ')} } | script -qefc '${block(title)}' /tmp/screen`);
+
+/** Starts a handover, and sends it a signal while neither cluster manager is in control. */
+const signalHandover = (host: SystemdHost, signal: string): Promise<string> =>
+  host.must(`rm -f /tmp/adopt; systemd-run --collect --unit=adopt --property=StandardOutput=file:/tmp/adopt nyxctl adopt
+    until grep -qs 'now in maintenance' /tmp/adopt; do sleep 0.05; done; systemctl kill --signal=${signal} adopt`);
+
+const outputOfHandover = (host: SystemdHost): Promise<string> =>
+  host.must('while systemctl --quiet is-active adopt; do sleep 0.5; done; cat /tmp/adopt');
 
 async function joinWith(host: SystemdHost, output: string, command: string): Promise<void> {
   expect(output).toContain(command);
@@ -223,13 +232,43 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     await site().first.must('crm_resource --wait && pcs status pcsd');
   });
 
+  describe.runIf(process.env.NYX_TEST_FAULTS)('with faults', () => {
+    it('takes the handover back after Ctrl-C', async () => {
+      await signalHandover(site().first, 'INT');
+      expect(await outputOfHandover(site().first)).toContain('was taken back');
+      await expectControlBy('Pacemaker');
+    });
+
+    it('yields to a command that took the lock during a restart of nyxd', async () => {
+      const { first, second } = site();
+      await signalHandover(first, 'STOP');
+      await first.must('systemctl restart nyxd');
+      await untilStatus(first, 'both nodes online', ({ nodes }) => nodes.every(({ state }) => state === 'online'));
+      await second.must(`systemd-run --unit=undo sh -c 'sleep infinity | script -qfc "nyxctl adopt --undo" /tmp/undo'`);
+      await second.until('grep Continue /tmp/undo');
+      await first.must('systemctl kill --signal=CONT adopt');
+      expect(await outputOfHandover(first)).toContain('Another nyxctl adopt');
+      await second.must('systemctl stop undo');
+      expect((await statusOn(first))?.observing).toBeDefined();
+      expect(await first.must(MAINTENANCE)).toBe('true');
+    });
+
+    it('rolls back a handover from a Pacemaker that was stopped outside maintenance mode', async () => {
+      // The mode is removed only after the stop, so that the client is still served.
+      await onBoth(`systemctl stop pacemaker &&
+        CIB_file=/var/lib/pacemaker/cib/cib.xml crm_attribute --name maintenance-mode --delete`);
+      await site().first.must('nyxctl adopt && nyxctl adopt --undo && crm_resource --wait');
+      await expectControlBy('Pacemaker');
+    });
+  });
+
   it('admits one handover at a time, and finishes one that was killed', async () => {
     const { first, second } = site();
     await type(first, 'on an old node');
-    await first.must(`systemd-run --unit=adopt --property=StandardOutput=file:/tmp/adopt nyxctl adopt
-      until grep -qs 'now in maintenance' /tmp/adopt; do sleep 0.05; done; systemctl kill --signal=STOP adopt`);
+    await signalHandover(first, 'STOP');
     expect((await second.run('nyxctl adopt --undo')).stderr).toContain('Another nyxctl adopt');
     await first.must('systemctl kill --signal=KILL adopt');
+    await second.until('nyxctl status | grep NYX_CLUSTER_HANDOVER_UNFINISHED');
     await type(second, 'on either node, to hand over');
     await expectControlBy('Nyx');
   });

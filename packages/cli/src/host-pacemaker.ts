@@ -14,6 +14,7 @@ export const OUTPUT_MAX = 256 * 1024 * 1024;
 
 interface Failure extends Error {
   readonly code?: number | string;
+  readonly signal?: string | null;
   readonly stderr?: string;
 }
 
@@ -37,6 +38,8 @@ async function run(program: string, words: readonly string[], remedy?: string): 
   try {
     return (await promisify(execFile)(`${PROGRAMS}/${program}`, words, { maxBuffer: OUTPUT_MAX })).stdout.trim();
   } catch (cause) {
+    // The loss of the terminal also kills the programs of a handover, which itself continues.
+    if ((cause as Failure).signal === 'SIGHUP') return run(program, words, remedy);
     const reason = lastLineOf(cause as Failure);
     const message = `${program} ${words.join(' ')} failed: ${reason}.`;
     throw new NyxError('NYX_CLI_PACEMAKER_FAILED', message, { cause, ...(remedy === undefined ? {} : { remedy }) });

@@ -3,7 +3,6 @@
  * Entry point of `nyxctl`: parses the command line, runs the command, prints any error, and sets the exit code that
  * scripts rely on.
  */
-import { getEventListeners } from 'node:events';
 import { errorMessage, withoutCredentials } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
 import {
@@ -17,6 +16,7 @@ import {
 import { groupEntries } from './command-table.ts';
 import { refuseCredentials } from './credential-argument.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
+import { withInterrupts } from './interrupts.ts';
 import { reportCheck } from './monitoring-plugin.ts';
 import { commandOutput, type ResultPrinter, showResult } from './output.ts';
 import { processTerminal, type Terminal } from './terminal.ts';
@@ -110,29 +110,8 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
   }
 }
 
-/** 128 plus the number of SIGINT: the shell convention for an interrupted command. */
-const EXIT_INTERRUPTED = 130;
-/**
- * How long after Ctrl-C `nyxctl` waits for a command that handles the abort signal to exit by itself. Such a command
- * needs this long only on an overloaded host.
- */
-const GRACEFUL_EXIT_MS = 5000;
-/** How long after Ctrl-C `nyxctl` is forced to exit, for commands that do not handle the abort signal. */
-const FORCED_EXIT_MS = 200;
-
 export async function main(): Promise<void> {
-  const interrupt = new AbortController();
-  let end: NodeJS.Timeout | undefined;
-  // Handle only the first Ctrl-C, so that a second one kills the process immediately.
-  process.once('SIGINT', () => {
-    const endsItself = getEventListeners(interrupt.signal, 'abort').length > 0;
-    interrupt.abort();
-    end = setTimeout(() => process.exit(EXIT_INTERRUPTED), endsItself ? GRACEFUL_EXIT_MS : FORCED_EXIT_MS);
-  });
-  // A closed pipe (`nyxctl events | head`) is not a failure.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : EXIT.failed));
-  process.exitCode = await nyxctl(process.argv.slice(2), processTerminal(), interrupt.signal);
-  clearTimeout(end);
+  process.exitCode = await withInterrupts((signal) => nyxctl(process.argv.slice(2), processTerminal(), signal));
 }
 
 if (import.meta.main) await main();

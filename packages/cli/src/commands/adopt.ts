@@ -4,7 +4,7 @@ import type { Command } from '../command.ts';
 import { YES } from '../confirmation.ts';
 import { durationOption } from '../duration-option.ts';
 import { giveBack } from '../handover/give-back.ts';
-import { exclusively } from '../handover/handover.ts';
+import { exclusively, refuseFor } from '../handover/handover.ts';
 import { takeOver } from '../handover/take-over.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -32,7 +32,9 @@ export const adopt: Command = {
         'Run it on a cluster node.',
       );
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
-    const handover = { context, options, api: context.api(), timeoutMs };
+    const handover = { context, options, api: context.api(), timeoutMs, lock: { members: 0 } };
+    const { configuration, manager } = await handover.api.status();
+    if (configuration.version === 0) refuseFor([`Run nyxctl join on the other nodes first: ${manager.reason}`]);
     return exclusively(handover, options.has('undo') ? giveBack : takeOver);
   },
 };

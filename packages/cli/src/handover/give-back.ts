@@ -19,9 +19,11 @@ import {
   setMaintenanceMode,
   untilIdle,
 } from '../host-pacemaker.ts';
+import { withoutSuddenExit } from '../interrupts.ts';
 import {
   confirmSteps,
   currentConfiguration,
+  exclusively,
   type Handover,
   type Host,
   onAllHosts,
@@ -70,11 +72,13 @@ async function requireObserver({ api }: Handover): Promise<void> {
 export async function resumePacemaker(handover: Handover, mode: string | null): Promise<void> {
   const { terminal, program } = handover.context;
   await requireObserver(handover);
-  await onHosts(handover, 'restore-files');
-  if ((await maintenanceMode()) === 'true') await carryOverClaims(handover);
-  await requireObserver(handover);
-  await setMaintenanceMode(mode);
-  const { absent } = await onHosts(handover, 'end-undo');
+  const { absent } = await exclusively(handover, async () => {
+    await onHosts(handover, 'restore-files');
+    if ((await maintenanceMode()) === 'true') await carryOverClaims(handover);
+    await requireObserver(handover);
+    await setMaintenanceMode(mode);
+    return onHosts(handover, 'end-undo');
+  });
   if (absent.length > 0)
     terminal.note(`${listed(absent)} could not be restored. As soon as Nyx runs there, run: ${program} adopt --undo`);
   for (const { resource, node } of (await handover.api.status()).replicas.filter(({ frozen }) => frozen))
@@ -111,6 +115,8 @@ async function stopManaging(handover: Handover): Promise<void> {
   terminal.print('Waiting for Pacemaker, which starts in maintenance mode.');
   await untilPacemakerRuns(handover, []);
   await suspendPacemaker(handover);
+  // The saved CIB may have a ban from before the handover. After an interruption, `adopt` would take it for a new one.
+  await carryOverClaims(handover);
   const { document, version, configuration } = await currentConfiguration(handover);
   const imported = (await importRunning(handover, configuration, true)).document;
   const differing = differingSections(document, imported);
@@ -124,7 +130,9 @@ async function stopManaging(handover: Handover): Promise<void> {
     await carryOverClaims(handover);
     await requireAgreement(handover, 'Pacemaker', document);
   } catch (error) {
-    await api.handover.apply(document, acceptance.version, null).catch((cause: Error) => terminal.note(cause.message));
+    await exclusively(handover, () => api.handover.apply(document, acceptance.version, null)).catch((cause: Error) =>
+      terminal.note(cause.message),
+    );
     throw error;
   }
 }
@@ -147,23 +155,9 @@ async function checkCluster(handover: Handover, hosts: readonly Host[], absent: 
   ]);
 }
 
-export async function giveBack(handover: Handover): Promise<ExitCode> {
+async function performSteps(handover: Handover, isManaging: boolean, absent: readonly string[]): Promise<void> {
   const { api, context } = handover;
   const { terminal, program } = context;
-  const { hosts, absent } = await onHosts(handover, 'inspect');
-  const isManaging = (await api.status()).observing === undefined;
-  if (isManaging) await checkCluster(handover, hosts, absent);
-  else if (!hosts.some(({ hasBegun }) => hasBegun)) {
-    context.result({ managedBy: 'Pacemaker' });
-    terminal.print('unchanged: Nyx only observes the resources, and there is no handover to undo.');
-    return EXIT.done;
-  }
-  await confirmSteps(handover, [
-    'Start Corosync and Pacemaker where they are stopped.',
-    isManaging && 'Let Nyx only observe, and free port 2224.',
-    'Let Pacemaker probe all resources.',
-    "Restore DRBD's files and pcsd, and end Pacemaker's maintenance mode.",
-  ]);
   try {
     if (isManaging) await stopManaging(handover);
     else {
@@ -182,6 +176,26 @@ export async function giveBack(handover: Handover): Promise<ExitCode> {
     terminal.note(`Run ${program} adopt --undo again. To stay with Nyx instead: ${program} adopt`);
     throw error;
   }
+}
+
+export async function giveBack(handover: Handover): Promise<ExitCode> {
+  const { api, context } = handover;
+  const { terminal } = context;
+  const { hosts, absent } = await onHosts(handover, 'inspect');
+  const isManaging = (await api.status()).observing === undefined;
+  if (isManaging) await checkCluster(handover, hosts, absent);
+  else if (!hosts.some(({ hasBegun }) => hasBegun)) {
+    context.result({ managedBy: 'Pacemaker' });
+    terminal.print('unchanged: Nyx only observes the resources, and there is no handover to undo.');
+    return EXIT.done;
+  }
+  await confirmSteps(handover, [
+    'Start Corosync and Pacemaker where they are stopped.',
+    isManaging && 'Let Nyx only observe, and free port 2224.',
+    'Let Pacemaker probe all resources.',
+    "Restore DRBD's files and pcsd, and end Pacemaker's maintenance mode.",
+  ]);
+  await withoutSuddenExit(() => performSteps(handover, isManaging, absent));
   context.result({ managedBy: 'Pacemaker' });
   terminal.print('Pacemaker has taken back resource management. Nyx only observes the resources.');
   return EXIT.done;

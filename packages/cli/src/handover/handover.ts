@@ -8,8 +8,8 @@ import { readConfiguration, replicatedDisks } from '@nyx/config';
 import type { HostState, HostStep } from '@nyx/contract';
 import { listed, NyxError, within } from '@nyx/foundation';
 import { handOverObstacles, isInMaintenance } from '@nyx/import';
+import type { GroupHandle } from '@nyx/membership/client';
 import type { CommandContext, GivenOptions } from '../command.ts';
-import type { ExitCode } from '../exit-code.ts';
 import { readRunningCib, setMaintenanceMode, untilIdle } from '../host-pacemaker.ts';
 
 export const ORIGIN = 'nyxctl adopt';
@@ -22,6 +22,8 @@ export interface Handover {
   readonly options: GivenOptions;
   readonly api: ApiClient;
   readonly timeoutMs: number;
+  /** The number of commands in the lock's process group, or 0 while this one is no member. */
+  readonly lock: { members: number };
 }
 
 export type Host = HostState & { readonly node: string };
@@ -33,19 +35,41 @@ export function refuseFor(obstacles: readonly string[]): void {
   if (obstacles.length > 0) throw refusal(obstacles);
 }
 
-/** Runs `work` unless another `adopt` is running, which could end Pacemaker's maintenance mode at the wrong moment. */
-export async function exclusively(
+async function followLock({ lock }: Handover, events: GroupHandle['events'], onChange: () => void): Promise<void> {
+  try {
+    for await (const event of events) {
+      if (event.type === 'message') continue;
+      lock.members = event.members.length;
+      onChange();
+    }
+  } catch {
+    // The connection has ended, and with it the membership.
+  }
+  lock.members = 0;
+  onChange();
+}
+
+/**
+ * Runs `work` unless another `adopt` is running, which could end Pacemaker's maintenance mode at the wrong moment.
+ * The command outlives a restart of nyxd, but its lock does not. So each step that gives control to a cluster manager
+ * calls this again.
+ */
+export async function exclusively<Value>(
   handover: Handover,
-  work: (handover: Handover) => Promise<ExitCode>,
-): Promise<ExitCode> {
-  const { configuration, manager } = await handover.api.status();
-  if (configuration.version === 0) refuseFor([`Run nyxctl join on the other nodes first: ${manager.reason}`]);
-  return handover.context.withRing(async (ring) => {
-    const { events } = await ring.join('nyx.handover-lock');
-    const first = await within(events[Symbol.asyncIterator]().next(), handover.timeoutMs);
-    const isAlone = first && !first.done && first.value.type !== 'message' && first.value.members.length === 1;
-    if (!isAlone) refuseFor(['Another nyxctl adopt is running in this cluster']);
+  work: (handover: Handover) => Promise<Value>,
+): Promise<Value> {
+  const { context, lock, timeoutMs } = handover;
+  // A second command is a member for a moment, until it finds that it is not alone.
+  if (lock.members > 1) await delay(POLL_MS);
+  const ifAlone = (): Promise<Value> => {
+    if (lock.members !== 1) refuseFor(['Another nyxctl adopt is running in this cluster']);
     return work(handover);
+  };
+  if (lock.members > 0) return ifAlone();
+  return context.withRing(async (ring) => {
+    const { events } = await ring.join('nyx.handover-lock');
+    await within(new Promise<void>((resolve) => void followLock(handover, events, resolve)), timeoutMs);
+    return ifAlone();
   });
 }
 

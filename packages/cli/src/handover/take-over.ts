@@ -8,11 +8,13 @@ import { exitCodeOfOutcome, printMoves } from '../change.ts';
 import { newPassword, USER_DEFAULT } from '../commands/user.ts';
 import { EXIT, type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { maintenanceMode, readRunningCib } from '../host-pacemaker.ts';
+import { withoutSuddenExit } from '../interrupts.ts';
 import { UsageError } from '../usage-error.ts';
 import { resumePacemaker } from './give-back.ts';
 import {
   confirmSteps,
   currentConfiguration,
+  exclusively,
   type Handover,
   type Host,
   ORIGIN,
@@ -149,8 +151,10 @@ async function letNyxManage(
   let isSent = false;
   try {
     const { document, version } = await prepare(handover, hosts, setsFencing);
-    isSent = true;
-    return (await api.handover.apply(document, version, { timeoutMs })).outcome;
+    return await exclusively(handover, async () => {
+      isSent = true;
+      return (await api.handover.apply(document, version, { timeoutMs })).outcome;
+    });
   } catch (error) {
     const isCertain = !isSent || exitCodeOf(error) === EXIT.refused;
     const hasReturned =
@@ -209,9 +213,34 @@ function printManualSteps({ context: { terminal } }: Handover, hosts: readonly H
     );
 }
 
-export async function takeOver(handover: Handover): Promise<ExitCode> {
+async function performSteps(
+  handover: Handover,
+  hosts: readonly Host[],
+  { isObserving, setsFencing }: { readonly isObserving: boolean; readonly setsFencing: boolean },
+): Promise<ExitCode> {
   const { context } = handover;
   const { terminal, program } = context;
+  const outcome = isObserving ? await letNyxManage(handover, hosts, setsFencing) : null;
+  context.result({ managedBy: 'Nyx', outcome });
+  terminal.print('Nyx has taken over resource management from Pacemaker.');
+  if (outcome) printMoves(context, outcome);
+  const code = outcome === null ? EXIT.done : exitCodeOfOutcome(outcome);
+  if (code !== EXIT.done) {
+    terminal.print(
+      `Pacemaker stays in maintenance mode. Check ${program} status, then run ${program} adopt again, with or without --undo.`,
+    );
+    return code;
+  }
+  if (!isObserving) {
+    if (hosts.some(({ pacemaker }) => pacemaker === 'managing')) await suspendPacemaker(handover);
+    await editDrbd(handover, setsFencing);
+  }
+  await retirePacemaker(handover);
+  return EXIT.done;
+}
+
+export async function takeOver(handover: Handover): Promise<ExitCode> {
+  const { terminal, program } = handover.context;
   const found = await onAllHosts(handover, 'inspect');
   const { observing, ports } = (await currentConfiguration(handover)).configuration;
   const isObserving = observing !== undefined;
@@ -238,22 +267,8 @@ export async function takeOver(handover: Handover): Promise<ExitCode> {
     ports.api === PORTS_BESIDE.api && `Move the console and the API to port ${PORTS.api}.`,
   ];
   if (steps.some(Boolean)) await confirmSteps(handover, steps);
-  const outcome = isObserving ? await letNyxManage(handover, hosts, setsFencing) : null;
-  context.result({ managedBy: 'Nyx', outcome });
-  terminal.print('Nyx has taken over resource management from Pacemaker.');
-  if (outcome) printMoves(context, outcome);
-  const code = outcome === null ? EXIT.done : exitCodeOfOutcome(outcome);
-  if (code !== EXIT.done) {
-    terminal.print(
-      `Pacemaker stays in maintenance mode. Check ${program} status, then run ${program} adopt again, with or without --undo.`,
-    );
-    return code;
-  }
-  if (!isObserving) {
-    if (hosts.some(({ pacemaker }) => pacemaker === 'managing')) await suspendPacemaker(handover);
-    await editDrbd(handover, setsFencing);
-  }
-  await retirePacemaker(handover);
+  const code = await withoutSuddenExit(() => performSteps(handover, hosts, { isObserving, setsFencing }));
+  if (code !== EXIT.done) return code;
   await askForPassword(handover);
   terminal.print(terminal.styles.dim(`Next: ${program} doctor. To return to Pacemaker: ${program} adopt --undo`));
   return EXIT.done;
