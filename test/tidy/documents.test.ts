@@ -42,12 +42,12 @@ describe('documents', () => {
     expect(broken.map(([link]) => link)).toEqual([]);
   });
 
-  test.each(documents.filter(({ path }) => path.endsWith('.ja.md')))(
-    '$path has the commands of its English original',
-    ({ path, text }) => {
-      expect(commandLinesIn(text)).toEqual(commandLinesIn(pageAt(path.replace('.ja.md', '.md'))));
-    },
-  );
+  test.each([
+    ['README.ja.md', 'README.md'],
+    ['docs/ja/troubleshooting.md', 'docs/troubleshooting.md'],
+  ])('%s has the commands of its English original', (translation, original) => {
+    expect(commandLinesIn(pageAt(translation))).toEqual(commandLinesIn(pageAt(original)));
+  });
 
   test('Getting started has the same commands in Japanese', () => {
     const commandsOf = (text: string) => [
