@@ -275,6 +275,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
 
   it('removes Pacemaker, and has answered every request', async () => {
     await Promise.all(site().hosts.map((host) => type(host, 'on every node, to remove')));
+    await onBoth('! ls /usr/sbin/pacemaker*');
+    expect((await site().first.run('nyxctl adopt --undo')).stderr).toContain('Pacemaker is not installed on');
     const told = new Promise<string>((resolve) => client.stdout?.once('data', (data) => resolve(String(data))));
     client.stdin?.end();
     const { asked, missed } = JSON.parse(await told) as { asked: number; missed: readonly string[] };

@@ -97,6 +97,7 @@ const ADOPTED_HOST: HostState = {
   pacemaker: 'stopped',
   units: [],
   dependents: [],
+  isPacemakerInstalled: true,
   filesToEdit: [],
   weakVolumes: [],
   manualVolumes: [],

@@ -23,6 +23,7 @@ const list = (description: string) => Type.Array(Type.String(), { description })
 const HostState = Type.Object({
   hasBegun: Type.Boolean({ description: 'The host has the record of a handover, which can be undone.' }),
   pacemaker: Type.Enum(['stopped', 'maintenance', 'managing']),
+  isPacemakerInstalled: Type.Boolean(),
   units: list('The units of Pacemaker, Corosync and pcsd that are active or enabled.'),
   dependents: list('The running programs that need Corosync or Pacemaker: SBD and DLM.'),
   filesToEdit: list('The DRBD files whose handlers are yet to be replaced.'),

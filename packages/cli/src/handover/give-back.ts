@@ -77,6 +77,7 @@ export async function resumePacemaker(handover: Handover, mode: string | null): 
     if ((await maintenanceMode()) === 'true') await carryOverClaims(handover);
     await requireObserver(handover);
     await setMaintenanceMode(mode);
+    terminal.print('Restoring the units of Pacemaker and pcsd.');
     return onHosts(handover, 'end-undo');
   });
   if (absent.length > 0)
@@ -89,6 +90,7 @@ export async function resumePacemaker(handover: Handover, mode: string | null): 
 
 /** Pacemaker assumes that the resources are where it left them, but Nyx may have moved some. */
 async function letPacemakerProbe(handover: Handover): Promise<void> {
+  handover.context.terminal.print('Pacemaker is probing all resources.');
   await refreshResources();
   await unlessInterrupted(handover, untilIdle(handover.timeoutMs));
 }
@@ -145,6 +147,9 @@ async function checkCluster(handover: Handover, hosts: readonly Host[], absent: 
   refuseFor([
     ...absent.map((node) => `Nyx does not answer on ${node}`),
     ...hosts.flatMap(({ node, hasBegun }) => (hasBegun ? [] : `${node} was not taken over from Pacemaker`)),
+    ...hosts.flatMap(({ node, isPacemakerInstalled }) =>
+      isPacemakerInstalled ? [] : `Pacemaker is not installed on ${node}`,
+    ),
     ...parted.map(({ obstacle }) => obstacle),
     ...hosts.flatMap(({ node, unrestorableFiles }) =>
       unrestorableFiles.map(
@@ -193,7 +198,7 @@ export async function giveBack(handover: Handover): Promise<ExitCode> {
     'Start Corosync and Pacemaker where they are stopped.',
     isManaging && 'Let Nyx only observe, and free port 2224.',
     'Let Pacemaker probe all resources.',
-    "Restore DRBD's files and pcsd, and end Pacemaker's maintenance mode.",
+    "Restore any edited DRBD files, end Pacemaker's maintenance mode, and restore pcsd.",
   ]);
   await withoutSuddenExit(() => performSteps(handover, isManaging, absent));
   context.result({ managedBy: 'Pacemaker' });

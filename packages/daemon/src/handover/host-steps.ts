@@ -139,6 +139,7 @@ export class HostSteps {
     return {
       ...(await readPacemaker()),
       hasBegun: record !== null,
+      isPacemakerInstalled: existsSync(PACEMAKERD),
       units: [...new Set([...active, ...enabled])],
       filesToEdit: changedPaths(files, this.#volumes.reduce(withNyxHandler, files)),
       weakVolumes: this.#weakVolumes(files),
