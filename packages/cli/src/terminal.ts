@@ -86,6 +86,11 @@ async function askSecret(question: string): Promise<string> {
   }
 }
 
+/** Prints prose. On a terminal, long lines break between words; a pipe gets each line whole. */
+export function printFolded(terminal: Terminal, lines: readonly string[]): void {
+  for (const line of lines) terminal.print(terminal.isInteractive ? foldMessage(line, terminal.columns) : line);
+}
+
 export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
   // Using `process.stdin` makes a pipe non-blocking, and reading it would then fail while its writer is still busy.

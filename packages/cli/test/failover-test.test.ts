@@ -57,6 +57,12 @@ describe('failover test', () => {
     expect(reported?.type === 'report-failover-test' && (reported.downtimeMs ?? 0) > 0).toBe(true);
   });
 
+  it('refuses a cluster without fencing before it asks for a confirmation', async () => {
+    bed.service.show({ fencing: { ...bed.service.status().fencing, enabled: false } });
+    const { code, stderr } = await bed.ask('failover', 'test');
+    expect([code, stderr]).toEqual([4, expect.stringContaining('has no fencing')]);
+  });
+
   it('does not record a test as passed if no other node took over', async () => {
     stopServerOnFencing(false);
     const { stdout } = await bed.ask('failover', 'test', '--yes', '--ask', url);

@@ -117,6 +117,11 @@ async function statusAfterTakeoverCheck(context: CommandContext): Promise<Status
 
 /** Throws if the cluster would refuse the test, so that the user is not asked to confirm it first. */
 function checkTestPossible(status: StatusView, node: string, program: string): void {
+  if (!status.fencing.enabled)
+    throw refusal(
+      `the cluster has no fencing, so it cannot power off ${node}`,
+      `Add a fence device or a witness first. To test only a switchover: ${program} standby ${node}`,
+    );
   const gap = status.takeoverGaps?.find((each) => each.node === node);
   if (gap) throw refusal(`no other node can take over ${listed(gap.resources)}: ${gap.why}`);
   if (status.seenBy !== node) return;

@@ -23,7 +23,7 @@ import { ownConfiguration, refuseMember } from '../own-membership.ts';
 import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { importLines } from '../screens/import-lines.ts';
-import { plainStyles } from '../terminal.ts';
+import { plainStyles, printFolded } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { createInvitation, printInvitation } from './invite.ts';
 
@@ -109,7 +109,7 @@ async function importToFiles(
   const { imported, failures, result } = await convert(named, options, options.has('beside'));
   await write(directory, imported, `${importLines(imported, failures, directory, plainStyles).join('\n')}\n`);
   context.result(result);
-  for (const line of importLines(imported, failures, directory, terminal.styles)) terminal.print(line);
+  printFolded(terminal, importLines(imported, failures, directory, terminal.styles));
   return imported.isComplete ? EXIT.done : EXIT.failed;
 }
 
@@ -118,7 +118,7 @@ async function installObserver(context: CommandContext, options: GivenOptions) {
   const { terminal } = context;
   await refuseMember(context);
   const { imported, failures, result } = await convert(undefined, options, true);
-  for (const line of importLines(imported, failures, null, terminal.styles)) terminal.print(line);
+  printFolded(terminal, importLines(imported, failures, null, terminal.styles));
   if (!imported.isComplete) return result;
   const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
   const files = [...secretFiles(Object.fromEntries(imported.secrets)), ...key];

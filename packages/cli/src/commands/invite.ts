@@ -48,7 +48,7 @@ export async function printInvitation(
   );
   terminal.print(created.invitation);
   if (created.replaces !== undefined) await adviseOnReplacement(context, created.replaces);
-  terminal.note(terminal.noteStyles.dim(`Next, on the new host: nyxctl join ${created.address}`));
+  terminal.note(terminal.noteStyles.dim(`Next, on the joining host: nyxctl join ${created.address}`));
 }
 
 /** A device that still controls the old host would report a successful fencing while the new host keeps running. */

@@ -30,7 +30,7 @@ function urlOf(address: string): string {
  * host can see command lines.
  */
 async function readInvitation({ terminal }: CommandContext): Promise<Invitation> {
-  return parseInvitation(await terminal.askSecret('Invitation (from nyxctl invitation create): '));
+  return parseInvitation(await terminal.askSecret('Paste the invitation: '));
 }
 
 interface Admission {

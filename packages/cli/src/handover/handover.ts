@@ -11,6 +11,7 @@ import { handOverObstacles, isInMaintenance } from '@nyx/import';
 import type { GroupHandle } from '@nyx/membership/client';
 import type { CommandContext, GivenOptions } from '../command.ts';
 import { readRunningCib, setMaintenanceMode, untilIdle } from '../host-pacemaker.ts';
+import { printFolded } from '../terminal.ts';
 
 export const ORIGIN = 'nyxctl adopt';
 const POLL_MS = 1000;
@@ -124,7 +125,8 @@ export const promptOf = ({ context, options }: Handover) => (options.has('yes') 
 export async function confirmSteps(handover: Handover, steps: readonly (string | false)[]): Promise<void> {
   const { terminal } = handover.context;
   terminal.print('The resources keep running during these steps:');
-  for (const [index, step] of steps.filter(Boolean).entries()) terminal.print(`  ${index + 1}. ${step}`);
+  const numbered = steps.filter(Boolean).map((step, index) => `  ${index + 1}. ${step}`);
+  printFolded(terminal, numbered);
   if ((await promptOf(handover)?.('Continue?')) === false) refuseFor(['The handover was not confirmed']);
 }
 

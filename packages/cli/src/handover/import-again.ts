@@ -11,6 +11,7 @@ import { readInputFile } from '../input-file.ts';
 import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { differenceLines } from '../screens/document-difference.ts';
 import { riskLines } from '../screens/import-lines.ts';
+import { printFolded } from '../terminal.ts';
 import { currentConfiguration, type Handover, ORIGIN, promptOf, refuseFor } from './handover.ts';
 
 export async function importRunning({ options }: Handover, current: ClusterConfiguration, carriesDrbdBans: boolean) {
@@ -60,7 +61,7 @@ export async function importAgain(handover: Handover, carriesDrbdBans: boolean):
     ...riskLines(risks, terminal.styles),
     '',
   ];
-  for (const line of lines) terminal.print(line);
+  printFolded(terminal, lines);
   if (conflicts.length > 0 && !options.has('yes')) {
     const conflict = `These sections were also edited in Nyx: ${listedInFull(conflicts)}`;
     if (!(await promptOf(handover)?.(`${conflict}. Replace them with Pacemaker's?`)))
@@ -68,8 +69,8 @@ export async function importAgain(handover: Handover, carriesDrbdBans: boolean):
   }
   for (const [name, value] of secrets) await api.setSecret(name, value);
   if (changed.length === 0) return;
-  const { acceptance } = await api.configure({ document, origin: ORIGIN, base: current.version }, { timeoutMs });
-  terminal.print(acceptance.summary);
+  await api.configure({ document, origin: ORIGIN, base: current.version }, { timeoutMs });
+  terminal.print('Nyx now observes with these changes. They affect no resource.');
 }
 
 /** The confirmation may have taken a long time. */

@@ -196,6 +196,7 @@ async function askForPassword(handover: Handover): Promise<void> {
   try {
     if (promptOf(handover)) {
       await api.putUser(USER_DEFAULT, await newPassword(terminal, USER_DEFAULT), user?.role ?? 'administrator');
+      terminal.print(`${USER_DEFAULT} can now sign in to the console.`);
       return;
     }
   } catch (error) {

@@ -26,7 +26,7 @@ export function importLines(
   });
   const all = taken + changed + blocking;
   return [
-    `${verdict} ${taken} of ${all} elements, attributes and keys were imported unchanged${below.length === 0 ? '' : `. Listed below: ${below.join(', ')}`}.`,
+    `${verdict} ${taken} of ${all} elements, attributes and keys were imported unchanged${below.length === 0 ? '' : `. Findings about the others: ${below.join(', ')}`}.`,
     ...riskLines(risks, styles),
     ...findingLines('Blocking', account.findings, 'blocking', styles),
     ...(lacksCorosync

@@ -180,6 +180,8 @@ function widthsOf(resources: readonly ResourceStatus[], columns: number): Widths
 export function resourcesLines(status: StatusView, columns: number, styles: Styles): string[] {
   const { resources } = status;
   if (status.manager.state === 'down') return [styles.dim('  resource states are unknown until the manager responds')];
+  if (resources.length === 0 && status.configuration.version === 0)
+    return [styles.dim('  unknown until this node has joined a cluster')];
   if (resources.length === 0) return [styles.dim('  none configured; to add one: nyxctl resource add --help')];
   const widths = widthsOf(resources, columns);
   const shown = new Set<string>();

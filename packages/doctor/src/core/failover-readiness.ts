@@ -211,7 +211,7 @@ const vmTimingUnused: FindingKind = {
     return [
       {
         nodes,
-        message: t`the hypervisor can pause ${listed(nodes)}, for example for a snapshot: with the current timing, a short pause gets a node fenced`,
+        message: t`the hypervisor can pause ${listed(nodes)}, for example for a snapshot: with the current timing, a short pause counts as the failure of a node`,
         remedy: t`To tolerate a pause of 30 s, set timing: vm. Failover from a hung node then takes 35 s longer. See /usr/share/doc/nyx-cluster/guides/virtual-machines.md`,
       },
     ];
@@ -305,7 +305,7 @@ const serviceUnprobed: FindingKind = {
 const failoverUntested: FindingKind = {
   severity: 'hint',
   look: ({ lastFailoverTest, configuration }) =>
-    lastFailoverTest !== null || (configuration?.nodes.length ?? 0) < 2
+    lastFailoverTest !== null || !configuration?.fencing.enabled || configuration.nodes.length < 2
       ? []
       : [
           {
