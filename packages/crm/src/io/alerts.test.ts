@@ -1,5 +1,5 @@
 import { readConfiguration } from '@nyx/config';
-import { keepMessagesAsData, t, translated } from '@nyx/foundation';
+import { keepMessagesAsData, silentLog, t, translated } from '@nyx/foundation';
 import { assert, expect, it, onTestFinished } from 'vitest';
 import type { AlertPort } from '../ports.ts';
 import { Alerts, deliverAlert } from './alerts.ts';
@@ -43,7 +43,7 @@ it('reports an exception in the background as a delivery error, so that the proc
     onDelivered: () => {},
     onDeliveryError: reported.resolve,
     wallClock: { epochMs: () => 0 },
-    log: { log: () => {} },
+    log: silentLog,
   });
   onTestFinished(() => alerts.close());
   alerts.setPending([]);
