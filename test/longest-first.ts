@@ -28,6 +28,7 @@ const LONGEST = [
   'namespaces/package',
   'namespaces/package-metadata',
   'namespaces/unit-stops',
+  'namespaces/applications',
   'namespaces/former-node',
   'namespaces/adoption',
   'namespaces/clones',

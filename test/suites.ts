@@ -24,9 +24,8 @@ const SLOW: readonly string[] = [
   // Slow tests that compare Nyx with the OCF agent scripts and with Pacemaker.
   'packages/agents/test/builtin-parity.test.ts',
   'packages/import/test/conformance.test.ts',
-  // Tests that are slow because they first build an installation or a library.
+  // Slow because it first builds an installation.
   'packages/crm/test/query-worker/installed-worker.test.ts',
-  'packages/membership/test/packed-client.test.ts',
   // Every routine procedure runs in dozens of simulated clusters.
   'packages/simulator/test/managed/no-disturbance.test.ts',
   // Counts the work of a large simulated cluster.

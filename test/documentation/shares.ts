@@ -8,6 +8,7 @@ import { documentedLines } from './command-lines.ts';
 /** The lines that each test must run, by the test's file name in `test/namespaces`. */
 const SHARES = {
   adoption: /^nyxctl (import|adopt|join \S+:2225)\b/,
+  applications: /^nyxctl registry get counter\./,
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
   replacing: /^nyxctl (invitation create --replace |fence set power-beta )/,
   'getting-started':

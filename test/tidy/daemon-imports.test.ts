@@ -4,7 +4,10 @@ import { build } from 'esbuild';
 import { expect, test } from 'vitest';
 
 test.each([
-  ['nyxd', ['crm/src/index.ts', 'scheduler/src/index.ts', 'api/src/index.ts', 'report/src/part.ts']],
+  [
+    'nyxd',
+    ['agents/src/index.ts', 'crm/src/index.ts', 'scheduler/src/index.ts', 'api/src/index.ts', 'report/src/part.ts'],
+  ],
   ['nyx-manager', ['membership/src/index.ts', 'report/src/part.ts']],
   ['nyx-listener', ['api/src/index.ts', 'api/src/http/schemas.ts', 'contract/src/index.ts']],
 ])('%s does not load the code of other processes', async (program, foreign) => {

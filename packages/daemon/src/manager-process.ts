@@ -83,6 +83,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     name: MANAGER_SUPERVISION_NAME,
     intervalMs: BEAT_LIMIT_MS + pauseAllowanceMs(local.configuration.timing),
     recovery: 'report',
+    vital: true,
   });
   await supervision.start();
   const beat = setInterval(() => supervision.beat(), BEAT_EVERY_MS);

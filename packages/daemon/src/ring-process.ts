@@ -17,6 +17,7 @@ import { BlackBox } from './report/black-box.ts';
 import { serveReports } from './report/collector-starter.ts';
 import { ServiceNotices } from './service-notices.ts';
 import { MANAGER_SUPERVISION_NAME, type ManagerChild, superviseManager } from './supervision/manager-child.ts';
+import { findStarter } from './supervision/program-starter.ts';
 
 export interface RingProcessOptions {
   readonly options: DaemonOptions;
@@ -79,6 +80,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
     manager: () =>
       manager?.view ?? { state: 'restarting', restarts: 0, reason: 'the manager has not been started yet' },
     onSupervision,
+    findStarter: (processId) => findStarter(processId, parts.options.configurationFile, log),
     onStep: (step) => blackBox.record(step),
   });
   log.log('info', 'the ring is up', { socket: ring.socketPath, realtime: realtime.reason });

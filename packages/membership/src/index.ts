@@ -7,6 +7,7 @@ export type { LinkedNode, LinkPolicy } from './core/links/links-io.ts';
 export type { SupervisionReport } from './core/supervision/terms.ts';
 export { formatKeyFile, generateKey, readKeyFile, replaceKeyFile } from './io/key-file.ts';
 export { keyIdOf } from './io/node-keyring.ts';
+export type { ProgramStarter, StartOutcome } from './io/process-control.ts';
 export type { ProtocolStep } from './io/protocol-steps.ts';
 export {
   type DatagramInFlight,

@@ -123,7 +123,7 @@ describe('a node with an armed watchdog', () => {
     const [one] = await bed.startGuarded(1);
     if (!one) throw new Error('one was started');
     const client = await one.client();
-    const supervised = await client.supervise({ name: 'manager', intervalMs: 100, recovery: 'report' });
+    const supervised = await client.supervise({ name: 'manager', intervalMs: 100, recovery: 'report', vital: true });
     await supervised.start();
     await reached(
       () => one.watchdog.firedAtMs !== null,

@@ -160,8 +160,8 @@ class Frames {
     const name = `p${chance.below(40)}`;
     const intervalMs = chance.isOneIn(50) ? 2 ** 32 - 1 : ([0, 1, 20, 5000][chance.below(4)] ?? 0);
     const processId = NO_PROCESS + chance.below(9);
-    const [byPing, whileQuorate, expendable] = [chance.isOneIn(2), chance.isOneIn(4), chance.isOneIn(2)];
-    return { type: 'supervise', name, intervalMs, processId, byPing, recovery, whileQuorate, expendable };
+    const [byPing, whileQuorate, vital] = [chance.isOneIn(2), chance.isOneIn(4), chance.isOneIn(2)];
+    return { type: 'supervise', name, intervalMs, processId, byPing, recovery, whileQuorate, vital };
   }
 
   /** Returns the next length-prefixed frame. One in `faultyOneIn` frames is mutated. */

@@ -70,6 +70,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/membership*',
     '@nyx/scheduler',
     '@nyx/agents',
+    '@nyx/agents/units',
     '@nyx/config*',
     '@nyx/contract*',
     '@nyx/crm*',
@@ -135,7 +136,7 @@ function packageProblem(path: string, from: string, { specifier, typeOnly }: Mod
       'Import @nyx/scheduler/replay. If a replica planned, every change of placement would need a feature level.';
     return { message: 'replicated code may import only the types of @nyx/scheduler', remedy };
   }
-  // A package may import itself by name, as its examples do.
+  // A package may import itself by name.
   if (!specifier.startsWith('@nyx/') || matches(specifier, [`@nyx/${from}`, `@nyx/${from}/*`])) return null;
   const allowed = MAY_IMPORT[from];
   if (!allowed) return { message: `the package ${from} is not in the import table`, remedy: 'Add it to the table.' };

@@ -25,6 +25,13 @@ function reachable(first: readonly UnitState[], next: (unit: UnitState) => reado
 export const partsOf = (unit: UnitState, lookup: UnitLookup): readonly UnitState[] =>
   reachable([unit], ({ parts, triggers }) => lookup([...parts, ...triggers])).slice(1);
 
+/** Returns `unit` and the units of which it is a part, or that activate it, transitively. */
+export const withOwners = (unit: UnitState, lookup: UnitLookup): readonly UnitState[] =>
+  reachable([unit], ({ id, partOf, triggeredBy, requirements }) => [
+    ...lookup([...partOf, ...triggeredBy]),
+    ...lookup(requirements).filter(({ parts }) => parts.includes(id)),
+  ]);
+
 /**
  * Returns `units` and everything that must now stop with them: the units to which systemd propagates a stop, and the
  * services that ran only for units that have stopped. The result can therefore grow with each unit that stops.

@@ -15,6 +15,8 @@ const RELATIONS = {
   partOf: ['PartOf', 'StopPropagatedFrom'],
   /** The other units that stop when this one stops. */
   dependents: ['RequiredBy', 'RequisiteOf'],
+  /** The units without which this one must not run. */
+  requirements: ['Requires', 'Requisite', 'BindsTo'],
   neededServices: ['Wants', 'Requires', 'BindsTo', 'Upholds'],
   neededBy: ['WantedBy', 'RequiredBy', 'RequisiteOf', 'BoundBy', 'UpheldBy'],
   /** The service that a timer, socket or path activates. */
@@ -39,6 +41,10 @@ export interface UnitState extends UnitRelations {
   /** How the unit ended: `success`, `exit-code`, `signal`, `timeout` and others. */
   readonly result: string;
   readonly exitStatus: string;
+  /** 0 if the unit has no main process. */
+  readonly mainProcessId: number;
+  /** True if systemd was already stopping the unit when its last main process exited. */
+  readonly exitedDuringStop: boolean;
   /** The invocation ID of the unit's last run, used to find its output in the systemd journal. */
   readonly invocation: string;
   /** The path of the unit's cgroup; empty if it has none. */
@@ -70,6 +76,10 @@ export const UNIT_PROPERTIES = [
   'ActiveState',
   'Result',
   'ExecMainStatus',
+  'MainPID',
+  'ExecMainStartTimestampMonotonic',
+  'ExecMainExitTimestampMonotonic',
+  'ActiveExitTimestampMonotonic',
   'InvocationID',
   'ControlGroup',
   'UnitFileState',
@@ -114,6 +124,7 @@ function unitState(printed: string): UnitState {
   const text = unitProperties(printed);
   const related = (relation: keyof UnitRelations): readonly string[] =>
     RELATIONS[relation].flatMap((property) => propertyItems(text, property));
+  const timeOf = (event: string): number => Number(text(`${event}TimestampMonotonic`));
   const accepts = text('Accept') === 'yes';
   return {
     id: text('Id'),
@@ -123,6 +134,8 @@ function unitState(printed: string): UnitState {
     activeState: text('ActiveState'),
     result: text('Result'),
     exitStatus: text('ExecMainStatus'),
+    mainProcessId: Number(text('MainPID')),
+    exitedDuringStop: timeOf('ExecMainStart') < timeOf('ActiveExit') && timeOf('ActiveExit') < timeOf('ExecMainExit'),
     invocation: text('InvocationID'),
     controlGroup: text('ControlGroup'),
     fileState: text('UnitFileState'),
@@ -139,6 +152,7 @@ function unitState(printed: string): UnitState {
     parts: related('parts'),
     partOf: related('partOf'),
     dependents: related('dependents'),
+    requirements: related('requirements'),
     neededServices: related('neededServices').filter((name) => name.endsWith('.service')),
     neededBy: related('neededBy'),
     triggers: accepts ? [] : related('triggers'),

@@ -20,6 +20,7 @@ import { shutdownOrder, type UnitLookup } from '../core/unit-graph.ts';
 import { readUnitStates, runs, UNIT_PROPERTIES, type UnitState } from '../core/unit-state.ts';
 import { type CommandOutput, type HostCommands, Interrupted } from './host-commands.ts';
 import { isPackageManagerRunning } from './package-manager.ts';
+import { queryUnits } from './unit-query.ts';
 
 const exists = (path: string): Promise<boolean> =>
   access(path).then(
@@ -100,26 +101,8 @@ export class SystemdUnits {
     return state;
   }
 
-  /**
-   * Evaluates `question`, a pure function that follows dependencies between units. It is evaluated again until every
-   * unit that it looks up has been read, which costs one request for each level of dependencies.
-   */
-  async query<Answer>(question: (lookup: UnitLookup) => Answer): Promise<Answer> {
-    const known = new Map<string, readonly UnitState[]>();
-    for (;;) {
-      const unread = new Set<string>();
-      const answer = question((names) => {
-        for (const name of names) if (!known.has(name)) unread.add(name);
-        return names.flatMap((name) => known.get(name) ?? []);
-      });
-      if (unread.size === 0) return answer;
-      const { names = [], patterns = [] } = Object.groupBy(unread, (name) =>
-        name.includes('*') ? 'patterns' : 'names',
-      );
-      const states = names.length > 0 ? await this.show(...names) : [];
-      for (const [index, name] of names.entries()) known.set(name, states.slice(index, index + 1));
-      for (const pattern of patterns) known.set(pattern, await this.show(pattern));
-    }
+  query<Answer>(question: (lookup: UnitLookup) => Answer): Promise<Answer> {
+    return queryUnits((...units) => this.show(...units), question);
   }
 
   /**

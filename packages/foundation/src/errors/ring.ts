@@ -18,8 +18,7 @@ export const RING_ERRORS = {
   },
   NYX_RING_CLIENT_MALFORMED: {
     meaning: 'A local client sent the ring process a malformed protocol frame.',
-    remedy:
-      'Use the client library of the same release, or fix the client according to docs/internals/membership/client.md.',
+    remedy: 'Use the client library of the same release, or fix the client according to docs/reference/client.md.',
   },
   NYX_RING_FORMAT_UNKNOWN: {
     meaning: 'The ring process and its client have no protocol version in common.',

@@ -260,7 +260,7 @@ class RingConnection implements RingClient {
       byPing: options.isHealthy !== undefined,
       recovery: options.recovery,
       whileQuorate: options.whileQuorate ?? false,
-      expendable: options.vital === false,
+      vital: options.vital ?? false,
     };
     const { instance, hasState, state } = await this.#ask(request, 'supervised');
     return { instance, state: hasState ? state : null };

@@ -8,7 +8,7 @@ export interface SupervisionOptions {
   readonly intervalMs: number;
   /**
    * Action on failure: `quit` terminates the process, `restart` terminates and restarts it, `report` only reports the
-   * failure.
+   * failure. Under systemd, `restart` needs the main process of a service. The cluster restarts its own resources.
    */
   readonly recovery: SupervisionRecovery;
   /**
@@ -18,10 +18,7 @@ export interface SupervisionOptions {
   readonly isHealthy?: () => boolean | Promise<boolean>;
   /** If true, `start` waits until this partition is quorate, and losing quorum counts as a failure. */
   readonly whileQuorate?: boolean;
-  /**
-   * Whether this process must be healthy for the node's watchdog to be fed. If false, its failure does not cause a
-   * watchdog reset.
-   */
+  /** If true, the node's watchdog is fed only while this process is healthy, so its failure can reset the host. */
   readonly vital?: boolean;
 }
 

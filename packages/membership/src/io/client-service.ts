@@ -352,12 +352,9 @@ export class ClientService implements ConnectionOwner {
     const { supervision } = this.#options;
     const client = connection.number;
     switch (request.type) {
-      case 'supervise': {
-        const registered = supervision.register(client, request.processId, request.terms);
-        state.supervisedAs = request.terms.name;
-        connection.send(ringFrames.supervised(number, registered.instance, registered.state));
+      case 'supervise':
+        void this.#register(connection, state, number, request);
         return;
-      }
       case 'start-checks':
         state.startRequest = number;
         supervision.onClient({ type: 'start', client });
@@ -378,6 +375,30 @@ export class ClientService implements ConnectionOwner {
         assertNever(request, 'unhandled request from a supervised process');
     }
     connection.send(ringFrames.done(number));
+  }
+
+  async #register(
+    connection: ClientConnection,
+    state: ClientState,
+    number: number,
+    { processId, terms }: ClientRequest & { type: 'supervise' },
+  ): Promise<void> {
+    const { supervision } = this.#options;
+    const needsStarter = terms.recovery === 'restart' && processId !== null;
+    // The client's next request may depend on its registration.
+    const resume = needsStarter ? connection.suspend() : null;
+    try {
+      const starter = needsStarter ? await supervision.starterOf(terms.name, processId) : null;
+      if (!this.#clients.has(connection.number)) return;
+      const registered = supervision.register(connection.number, processId, terms, starter);
+      state.supervisedAs = terms.name;
+      connection.send(ringFrames.supervised(number, registered.instance, registered.state));
+    } catch (error) {
+      if (!(error instanceof NyxError)) throw error;
+      this.#refuse(connection, number, error);
+    } finally {
+      resume?.();
+    }
   }
 
   #multicast(connection: ClientConnection, client: ClientState, request: ClientRequest & { type: 'multicast' }): void {

@@ -2,8 +2,8 @@
  * Terminates and restarts supervised processes.
  *
  * A process is identified by its PID and start time, so a process that reuses the PID is never signaled. Its
- * executable, arguments, working directory, environment and user are read from /proc at registration. A restarted
- * program is a child of the ring process but has its own session, so it survives the ring.
+ * executable, arguments, working directory, environment and user are read from /proc at registration. A program
+ * without a {@link ProgramStarter} is restarted as a child of the ring process, in its own session, so it survives the ring.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync, readlinkSync } from 'node:fs';
@@ -12,6 +12,23 @@ import { errorMessage, NyxError } from '@nyx/foundation';
 const WATCH_MS = 50;
 /** Index of `starttime` in /proc/PID/stat, counted from the field after the command name. */
 const START_FIELD = 19;
+
+/** With `retry`, the program is not running, and the ring tries again after its backoff. */
+export type StartOutcome =
+  | { readonly type: 'started'; readonly processId: number }
+  | { readonly type: 'retry' }
+  | { readonly type: 'declined'; readonly reason: string };
+
+/** Restarts one program through the service manager to which it belongs. No method rejects. */
+export interface ProgramStarter {
+  /** Called before the ring terminates the running process. Resolves to the first signal to send. */
+  beforeTermination(): Promise<NodeJS.Signals>;
+  /** Starts nothing once `isWanted` returns false. */
+  start(isWanted: () => boolean): Promise<StartOutcome>;
+}
+
+/** Resolves to `null` if the ring may start the program itself. Rejects with the reason if it cannot be restarted. */
+export type FindStarter = (processId: number) => Promise<ProgramStarter | null>;
 
 /** Everything needed to identify a process and start it again. */
 interface ProcessImage {
@@ -24,6 +41,7 @@ interface ProcessImage {
   readonly environment: Readonly<Record<string, string>>;
   readonly userId: number;
   readonly groupId: number;
+  readonly starter: ProgramStarter | null;
 }
 
 export interface ProcessEvents {
@@ -31,9 +49,8 @@ export interface ProcessEvents {
   onEnded(name: string, processId: number | null): void;
   onRestarted(name: string, processId: number): void;
   onRestartFailed(name: string, reason: string): void;
+  onRestartDeclined(name: string, reason: string): void;
 }
-
-const SIGNALS = { warn: 'SIGTERM', kill: 'SIGKILL' } as const;
 
 export class ProcessControl {
   readonly #events: ProcessEvents;
@@ -45,10 +62,10 @@ export class ProcessControl {
   }
 
   /** Records how the process was started. Throws `NYX_RING_REQUEST_INVALID` if that cannot be read from /proc. */
-  remember(name: string, processId: number): void {
+  remember(name: string, processId: number, starter: ProgramStarter | null): void {
     if (processId === process.pid) throw unusable(processId, 'the ring process cannot supervise itself');
     try {
-      this.#images.set(name, readImage(processId));
+      this.#images.set(name, { ...readImage(processId), starter });
     } catch (cause) {
       throw unusable(processId, (cause as NodeJS.ErrnoException).code ?? String(cause));
     }
@@ -62,12 +79,9 @@ export class ProcessControl {
       setImmediate(() => this.#events.onEnded(name, image?.processId ?? null));
       return;
     }
-    try {
-      process.kill(image.processId, SIGNALS[how]);
-    } catch {
-      // Sending the signal failed: the process has just exited, or permission was denied. The polling that follows
-      // shows whether it is still running.
-    }
+    if (how === 'kill') signal(image, 'SIGKILL');
+    else if (image.starter) void image.starter.beforeTermination().then((first) => signal(image, first));
+    else signal(image, 'SIGTERM');
     this.#watch(name, image);
   }
 
@@ -76,6 +90,10 @@ export class ProcessControl {
     const image = this.#images.get(name);
     if (!image) {
       setImmediate(() => this.#events.onRestartFailed(name, 'the command line of the process is unknown'));
+      return;
+    }
+    if (image.starter) {
+      void this.#startThrough(image.starter, name, image);
       return;
     }
     let child: ChildProcess;
@@ -104,7 +122,23 @@ export class ProcessControl {
   }
 
   close(): void {
+    this.#images.clear();
     for (const name of [...this.#watches.keys()]) this.#stopWatch(name);
+  }
+
+  async #startThrough(starter: ProgramStarter, name: string, image: ProcessImage): Promise<void> {
+    // A registration or a later attempt replaces this copy, and so cancels this attempt.
+    const attempt = { ...image };
+    this.#images.set(name, attempt);
+    const isWanted = (): boolean => this.#images.get(name) === attempt;
+    const outcome = await starter.start(isWanted);
+    if (!isWanted()) return;
+    if (outcome.type === 'declined') return this.#events.onRestartDeclined(name, outcome.reason);
+    if (outcome.type === 'retry') return this.#events.onEnded(name, null);
+    const started = { ...image, processId: outcome.processId, startedAt: startOf(outcome.processId) };
+    this.#images.set(name, started);
+    this.#events.onRestarted(name, started.processId);
+    this.#watch(name, started);
   }
 
   #watch(name: string, image: ProcessImage): void {
@@ -120,6 +154,14 @@ export class ProcessControl {
   #stopWatch(name: string): void {
     clearInterval(this.#watches.get(name));
     this.#watches.delete(name);
+  }
+}
+
+function signal(image: ProcessImage, name: NodeJS.Signals): void {
+  try {
+    if (isThere(image)) process.kill(image.processId, name);
+  } catch {
+    // The process has just exited, or permission was denied. Polling shows whether it is still running.
   }
 }
 
@@ -164,7 +206,7 @@ function isThere({ processId, startedAt }: ProcessImage): boolean {
   }
 }
 
-function readImage(processId: number): ProcessImage {
+function readImage(processId: number): Omit<ProcessImage, 'starter'> {
   const at = `/proc/${processId}`;
   const listOf = (file: string): string[] => readFileSync(`${at}/${file}`, 'utf8').split('\0').slice(0, -1);
   const status = readFileSync(`${at}/status`, 'latin1');

@@ -6,7 +6,7 @@ const decoded = (body: RequestBody) => decodeRequest(ClientFrame.encode({ reques
 
 // Node.js timers fire immediately if the delay exceeds 2^31 ms.
 test('limits intervals to what a timer supports', () => {
-  const terms = { name: 'p', processId: 0, byPing: false, recovery: '', whileQuorate: false, expendable: false };
+  const terms = { name: 'p', processId: 0, byPing: false, recovery: '', whileQuorate: false, vital: false };
   expect(() => decoded({ type: 'supervise', intervalMs: 2 ** 31, ...terms })).toThrow('must be at most');
 });
 

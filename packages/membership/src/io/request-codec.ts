@@ -119,7 +119,7 @@ const isRecovery = (word: string): word is SupervisionTerms['recovery'] =>
   word === 'quit' || word === 'restart' || word === 'report';
 
 function superviseOf(body: Extract<RequestBody, { type: 'supervise' }>): ClientRequest {
-  const { name, intervalMs, processId, whileQuorate } = body;
+  const { name, intervalMs, processId, whileQuorate, vital } = body;
   const recovery = body.recovery || 'report';
   if (name === '' || name.length > PROGRAM_NAME_MAX) {
     throw new MalformedFrame(`the name of a supervised process must have 1 to ${PROGRAM_NAME_MAX} characters`);
@@ -130,7 +130,7 @@ function superviseOf(body: Extract<RequestBody, { type: 'supervise' }>): ClientR
   if (!isRecovery(recovery))
     throw new MalformedFrame('the recovery policy of a supervised process must be quit, restart or report');
   const check = body.byPing ? 'ping' : 'event';
-  const terms: SupervisionTerms = { name, check, intervalMs, recovery, whileQuorate, vital: !body.expendable };
+  const terms: SupervisionTerms = { name, check, intervalMs, recovery, whileQuorate, vital };
   return { type: 'supervise', processId: processId === 0 ? null : processId, terms };
 }
 

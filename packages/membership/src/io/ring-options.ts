@@ -3,6 +3,7 @@ import type { Log, MonotonicClock, NodeName, Random, WallClock } from '@nyx/foun
 import type { RingStatus, TimingView } from '../contract.ts';
 import type { LinkedNode, LinkPolicy } from '../core/links/links-io.ts';
 import type { SupervisionReport } from '../core/supervision/terms.ts';
+import type { FindStarter } from './process-control.ts';
 import type { ProtocolStep } from './protocol-steps.ts';
 import type { WatchdogDevice, WatchdogHost } from './watchdog.ts';
 
@@ -83,6 +84,8 @@ export interface RingOptions {
   readonly operator?: OperatorActions;
   /** Called for every supervision event. It runs inside a step, so it must not throw or block. */
   readonly onSupervision?: (report: SupervisionReport) => void;
+  /** Without this, the ring restarts every supervised program itself. */
+  readonly findStarter?: FindStarter;
   /** For tests: replacement clocks and random source, and a filter that drops datagrams. */
   readonly clock?: MonotonicClock;
   readonly wallClock?: WallClock;

@@ -221,6 +221,7 @@ class Ring implements RunningRing {
     });
     this.#supervision = new Supervision({
       clock,
+      findStarter: options.findStarter,
       ping: (client) => this.#service.ping(client),
       started: (client) => this.#service.checksStarted(client),
       report: (report) => this.#reportSupervision(report),

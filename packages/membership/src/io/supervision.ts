@@ -2,7 +2,7 @@
  * I/O layer of process supervision: feeds client, process and timer events to the state machine and performs its
  * actions.
  */
-import { assertNever, type MonotonicClock, NyxError } from '@nyx/foundation';
+import { assertNever, errorMessage, type MonotonicClock, NyxError } from '@nyx/foundation';
 import type { SupervisedView } from '../contract.ts';
 import { SupervisionCore } from '../core/supervision/supervision-core.ts';
 import type {
@@ -13,11 +13,12 @@ import type {
   SupervisionTerms,
   SupervisionWork,
 } from '../core/supervision/terms.ts';
-import { ProcessControl } from './process-control.ts';
+import { type FindStarter, ProcessControl, type ProgramStarter } from './process-control.ts';
 
 /** Callbacks from supervision to the ring process. */
 export interface SupervisionOwner {
   readonly clock: MonotonicClock;
+  readonly findStarter: FindStarter | undefined;
   /** Sends a ping to the client. */
   ping(client: number): void;
   /** Notifies the client that its health checks have started. */
@@ -41,22 +42,40 @@ export class Supervision {
       onEnded: (name, processId) => this.#step({ type: 'process-ended', name, processId }),
       onRestarted: (name, processId) => this.#core.runsAs(name, processId),
       onRestartFailed: (name, reason) => this.#step({ type: 'restart-failed', name, reason }),
+      onRestartDeclined: (name, reason) => this.#step({ type: 'restart-declined', name, reason }),
     });
+  }
+
+  /** Finds out how the process would be restarted. Rejects with `NYX_RING_REQUEST_INVALID` if it could not be. */
+  async starterOf(name: string, processId: number): Promise<ProgramStarter | null> {
+    try {
+      return (await this.#owner.findStarter?.(processId)) ?? null;
+    } catch (cause) {
+      throw new NyxError('NYX_RING_REQUEST_INVALID', `Cannot supervise ${name}: ${errorMessage(cause)}.`, {
+        remedy: 'Run the program as the main process of a systemd service, or use the recovery quit or report.',
+      });
+    }
   }
 
   /**
    * Registers the process on connection `client`. Throws `NYX_RING_REQUEST_INVALID` with the reason if it is rejected.
    */
-  register(client: number, processId: number | null, terms: SupervisionTerms): Accepted {
+  register(
+    client: number,
+    processId: number | null,
+    terms: SupervisionTerms,
+    starter: ProgramStarter | null,
+  ): Accepted {
     const nowMs = this.#owner.clock.nowMs();
     const { registration, effects } = this.#core.register({ type: 'register', client, processId, terms, nowMs });
     this.#perform(effects);
     if (!registration.accepted) {
       throw new NyxError('NYX_RING_REQUEST_INVALID', `Cannot supervise ${terms.name}: ${registration.reason}.`);
     }
+    this.#processes.forget(terms.name);
     if (terms.recovery === 'report' || processId === null) return registration;
     try {
-      this.#processes.remember(terms.name, processId);
+      this.#processes.remember(terms.name, processId, starter);
     } catch (error) {
       this.onClient({ type: 'gone', client, isClean: true });
       throw error;

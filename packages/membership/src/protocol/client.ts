@@ -23,7 +23,7 @@ const Supervise = message({
   byPing: [4, bool],
   recovery: [5, string],
   whileQuorate: [6, bool],
-  expendable: [7, bool],
+  vital: [7, bool],
 });
 
 const RegistryKey = message({ key: [1, string] });

@@ -1,5 +1,5 @@
 /**
- * Checks the guarantees of process supervision (docs/internals/membership/client.md) against the real behavior of the
+ * Checks the guarantees of process supervision (docs/reference/client.md) against the real behavior of the
  * simulated programs.
  *
  * The checker sees each supervision action before it is executed, and also polls all programs periodically.

@@ -144,7 +144,7 @@ export class Supervised {
    * which include `forget` if the process is no longer supervised.
    */
   ended(processId: number | null, nowMs: number): readonly SupervisionWork[] {
-    const { name, recovery, vital } = this.terms;
+    const { recovery, vital } = this.terms;
     if (this.phase !== 'ending' && this.phase !== 'restarting') return [];
     // Ignore a late exit notification for an earlier process.
     if (processId !== null && processId !== this.processId) return [];
@@ -152,7 +152,13 @@ export class Supervised {
     this.processId = null;
     if (this.phase === 'restarting' || recovery === 'restart') return this.#restart(nowMs);
     if (vital && !this.#isBlameless) return this.giveUp(this.reason, nowMs);
-    return [report({ type: 'withdrawn', name }), { type: 'forget', name }];
+    return this.withdraw();
+  }
+
+  /** Ends the supervision without a failure. */
+  withdraw(reason?: string): readonly SupervisionWork[] {
+    const { name } = this.terms;
+    return [report({ type: 'withdrawn', name, ...(reason && { reason }) }), { type: 'forget', name }];
   }
 
   /** The time of the next timeout or ping, or `null`. */

@@ -114,6 +114,17 @@ describe('a supervised process', () => {
     expect(bed.core.unhealthy).toEqual([]);
   });
 
+  it('does not block the watchdog once its restart is declined', () => {
+    const bed = started();
+    bed.give({ type: 'gone', client: 1, isClean: false });
+    bed.give({ type: 'process-ended', name: 'worker', processId: null });
+    bed.pass(0);
+    bed.give({ type: 'restart-declined', name: 'worker', reason: 'its unit was stopped' });
+    bed.pass(600_000);
+    expect(bed.work.slice(-3)).toEqual(['restart', 'withdrawn', 'forget']);
+    expect(bed.core.unhealthy).toEqual([]);
+  });
+
   it('is restarted with exponential backoff', () => {
     const bed = started();
     const pauses: number[] = [];

@@ -38,6 +38,9 @@ export class SupervisionCore {
       case 'restart-failed':
         this.#take(this.#byName.get(input.name)?.giveUp(`restart failed: ${input.reason}`, nowMs) ?? []);
         break;
+      case 'restart-declined':
+        this.#take(this.#byName.get(input.name)?.withdraw(input.reason) ?? []);
+        break;
       default:
         this.#onClient(input);
     }
@@ -91,9 +94,7 @@ export class SupervisionCore {
     return { accepted: true, instance: 0, state: null };
   }
 
-  #onClient(
-    input: Exclude<SupervisionInput, { type: 'register' | 'timer' | 'quorum' | 'process-ended' | 'restart-failed' }>,
-  ): void {
+  #onClient(input: Exclude<Extract<SupervisionInput, { client: number }>, { type: 'register' }>): void {
     const supervised = this.#ofClient(input.client);
     if (!supervised) return;
     const { nowMs } = input;
@@ -136,15 +137,13 @@ export class SupervisionCore {
   }
 
   #onGone(supervised: Supervised, isClean: boolean, nowMs: number): void {
-    const { name } = supervised.terms;
     supervised.client = null;
     if (supervised.phase === 'ending') return;
     // With policy `restart`, an exit is a failure in every phase. With other policies, it is a failure only during
     // health checks.
     const isUnchecked = supervised.phase === 'registered' || supervised.phase === 'waiting-for-quorum';
     if (isClean || (isUnchecked && supervised.terms.recovery !== 'restart')) {
-      this.#byName.delete(name);
-      this.#work.push({ type: 'report', event: { type: 'withdrawn', name } }, { type: 'forget', name });
+      this.#take(supervised.withdraw());
       return;
     }
     if (supervised.phase === 'failed') return;

@@ -41,6 +41,8 @@ export type SupervisionEventIn =
    */
   | { readonly type: 'process-ended'; readonly name: string; readonly processId: number | null }
   | { readonly type: 'restart-failed'; readonly name: string; readonly reason: string }
+  /** The program was stopped on purpose, or its recovery is the cluster's task. Its supervision ends. */
+  | { readonly type: 'restart-declined'; readonly name: string; readonly reason: string }
   | { readonly type: 'quorum'; readonly quorate: boolean }
   /** {@link SupervisionEffects.dueMs} has been reached. The caller must deliver queued heartbeats first. */
   | { readonly type: 'timer' };
@@ -76,7 +78,7 @@ export type SupervisionReport =
   | { readonly type: 'recovered'; readonly name: string }
   | { readonly type: 'restarting'; readonly name: string; readonly instance: number }
   | { readonly type: 'failed'; readonly name: string; readonly reason: string }
-  | { readonly type: 'withdrawn'; readonly name: string };
+  | { readonly type: 'withdrawn'; readonly name: string; readonly reason?: string };
 
 export interface SupervisionEffects {
   readonly work: readonly SupervisionWork[];
