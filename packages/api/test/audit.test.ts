@@ -51,6 +51,14 @@ async function auditBed() {
 
 const total = (records: AuditListing['records']): number => records.reduce((sum, { count }) => sum + count, 0);
 
+it('checks and records a command without computing the status', async () => {
+  const { local, service } = await auditBed();
+  const status = vi.spyOn(service, 'status');
+  await local.configure({ document: 'cluster: nyx', origin: 'new.yaml' }, null);
+  await local.standby(service.names().nodes.slice(0, 1), false, null);
+  expect(status).not.toHaveBeenCalled();
+});
+
 it('records each change and each refusal of every route once, without text that may be a secret', async () => {
   const { call, signIn, records, logged, service } = await auditBed();
   // Unlike a real cluster, the scripted one would accept unknown names.

@@ -152,6 +152,12 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return this.#journal.filter((entry) => entry.seq > seq && entry.seq >= this.oldest);
   }
 
+  readonly names: ClusterService['names'] = () => {
+    const { nodes, resources } = this.#status;
+    const groups = new Set(resources.flatMap(({ group }) => group ?? []));
+    return { nodes: nodes.map(({ name }) => name), resources: [...resources.map(({ id }) => id), ...groups] };
+  };
+
   readonly history: ClusterService['history'] = (saved) =>
     clusterHistory(
       {

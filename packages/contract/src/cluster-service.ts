@@ -48,6 +48,8 @@ export interface TrendSample {
 
 export interface ClusterQueries {
   status(): StatusView;
+  /** The names in the status, without the cost of computing it. `resources` ends with the groups. */
+  names(): { readonly nodes: readonly string[]; readonly resources: readonly string[] };
   /** Unlike `status`, this is cheap enough to call periodically without a client. Does not run the scheduler. */
   sample(): TrendSample;
   monitoring(): MonitoringView;

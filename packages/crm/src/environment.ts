@@ -1,7 +1,7 @@
 /** The pure functions that the manager core depends on: hashing, parsing a configuration, and scheduling. */
 import { createHash } from 'node:crypto';
 import { readConfiguration, toDocument } from '@nyx/config';
-import { forAnyReader } from '@nyx/foundation';
+import { forAnyReader, RecentResults } from '@nyx/foundation';
 import { VERSION } from '@nyx/foundation/version';
 import { type Schedule, schedule } from '@nyx/scheduler';
 import type { DocumentReading, Environment } from './replicated/apply/context.ts';
@@ -39,24 +39,42 @@ const PLANS_MAX = 4;
  * controller all request the same plan. A cached plan is valid until its `recheckAtMs`.
  */
 function cachingSchedule(plan: Environment['schedule']): Environment['schedule'] {
-  const known = new Map<string, Schedule>();
+  const known = new RecentResults<Schedule>(PLANS_MAX);
   return (model) => {
     const { nowMs, ...rest } = model;
     const key = JSON.stringify(rest);
     const remembered = known.get(key);
-    known.delete(key);
     const isValid = remembered && (remembered.recheckAtMs === null || nowMs < remembered.recheckAtMs);
-    const current = isValid ? remembered : forAnyReader(() => plan(model));
-    known.set(key, current);
-    const oldest = known.keys().next().value;
-    if (known.size > PLANS_MAX && oldest !== undefined) known.delete(oldest);
-    return current;
+    return isValid
+      ? remembered
+      : known.keep(
+          key,
+          forAnyReader(() => plan(model)),
+        );
+  };
+}
+
+/** The configuration cache size: enough for the current one, the proposed ones and those of a removal. */
+const READINGS_MAX = 8;
+
+type ValidReading = Extract<DocumentReading, { ok: true }>;
+
+/** The valid configurations that a thread has read recently. */
+export class Readings {
+  readonly #known = new RecentResults<ValidReading>(READINGS_MAX);
+
+  /** Returns the reading only if that needs no parsing. */
+  readonly known = (document: string): ValidReading | undefined => this.#known.get(document);
+
+  /** Like {@link readDocument}. `origin` appears only in a refusal, so a valid reading serves every origin. */
+  readonly readDocument = (document: string, origin: string): DocumentReading => {
+    const reading = this.known(document) ?? forAnyReader(() => readDocument(document, origin));
+    return reading.ok ? this.#known.keep(document, reading) : reading;
   };
 }
 
 /** Returns an environment that caches recently parsed configurations and plans, which are requested repeatedly. */
-export function cachingEnvironment(plan: Environment['schedule'] = schedule): Environment {
-  const known = new Map<string, DocumentReading>();
+export function cachingEnvironment(plan: Environment['schedule'] = schedule, readings = new Readings()): Environment {
   return {
     nyxVersion: VERSION,
     featureLevel: FEATURE_LEVEL,
@@ -64,15 +82,6 @@ export function cachingEnvironment(plan: Environment['schedule'] = schedule): En
     readSnapshot,
     readReporting: (text) => validReporting(JSON.parse(text)),
     schedule: cachingSchedule(plan),
-    readDocument(document, origin) {
-      const key = `${origin}\n${document}`;
-      const remembered = known.get(key);
-      if (remembered) return remembered;
-      const reading = forAnyReader(() => readDocument(document, origin));
-      known.set(key, reading);
-      const oldest = known.keys().next().value;
-      if (known.size > 8 && oldest !== undefined) known.delete(oldest);
-      return reading;
-    },
+    readDocument: readings.readDocument,
   };
 }

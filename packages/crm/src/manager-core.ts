@@ -49,7 +49,7 @@ import { findIncident } from './replicated/state/incidents.ts';
 import { mayRunSomething } from './replicated/state/instance-queries.ts';
 import { renderEntry } from './reporting/catalog.ts';
 import { clusterModel, wallClock } from './scheduling/cluster-model.ts';
-import { localStatus, type StatusSources, statusInputOf } from './status/local-status.ts';
+import { localStatus, namesInStatus, type StatusSources, statusInputOf } from './status/local-status.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import { countsOf } from './status/trend-sample.ts';
 import type { StatusInput } from './status/view-input.ts';
@@ -563,6 +563,10 @@ export class ManagerCore {
   /** The status as this node sees it, at the time of the last input. */
   status(): StatusView {
     return localStatus(this.#statusSources());
+  }
+
+  names(): ReturnType<typeof namesInStatus> {
+    return namesInStatus(this.#replica, this.#options.self);
   }
 
   /** The recovery of the service that is waiting for a response to the client probe. */

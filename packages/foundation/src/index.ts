@@ -29,6 +29,7 @@ export { memoized } from './memoized.ts';
 export { misspelledWord, nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable, printableMessage, shellWord } from './printable.ts';
+export { RecentResults } from './recent-results.ts';
 export { type ResponseReport, ResponseTracker } from './response-tracker.ts';
 export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
 export * from './secrets/recognition.ts';

@@ -2,6 +2,7 @@
  * Reads the mount table from `/proc/self/mountinfo` (proc(5)). It never accesses the mounted file systems, because a
  * hung one would block the caller.
  */
+import { RecentResults } from '@nyx/foundation';
 import { canonicalPath } from './host-files.ts';
 import { readKernelFile } from './kernel-files.ts';
 
@@ -16,10 +17,15 @@ export interface Mount {
 }
 
 const unescapeOctal = (text: string): string =>
-  Buffer.from(
-    text.replaceAll(/\\([0-7]{3})/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 8))),
-    'latin1',
-  ).toString();
+  !/[\\\x80-\xff]/.test(text)
+    ? text
+    : Buffer.from(
+        text.replaceAll(/\\([0-7]{3})/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 8))),
+        'latin1',
+      ).toString();
+
+/** One operation consults the table about ten times, and it changes at most once meanwhile. */
+const parsed = new RecentResults<readonly Mount[]>(1);
 
 /**
  * Returns the mounts in the manager's namespace, oldest first. Throws if the table cannot be read, because an empty
@@ -28,6 +34,10 @@ const unescapeOctal = (text: string): string =>
 export function mounts(): readonly Mount[] {
   const table = readKernelFile('/proc/self/mountinfo');
   if (table === '') throw new Error('/proc/self/mountinfo cannot be read');
+  return parsed.get(table) ?? parsed.keep(table, mountsIn(table));
+}
+
+function mountsIn(table: string): readonly Mount[] {
   return table
     .trimEnd()
     .split('\n')

@@ -13,10 +13,11 @@ export const fieldOf = (value: unknown, field: string): unknown =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[field] : undefined;
 
 function knownNames(service: ClusterService): readonly unknown[] {
-  const { nodes, resources } = service.status();
+  const { nodes, resources } = service.names();
   return [
-    ...[...nodes, ...service.users.known()].map(({ name }) => name),
-    ...resources.flatMap(({ id, group }) => [id, group]),
+    ...nodes,
+    ...resources,
+    ...service.users.known().map(({ name }) => name),
     'viewer',
     'operator',
     'administrator',
@@ -63,9 +64,6 @@ export const affectedObject = (request: FastifyRequest, response: unknown): Reco
   ...pick(response, RESPONSE_FIELDS),
   ...pick(fieldOf(response, 'acceptance'), ['version']),
 });
-
-export const currentNodeNames = (service: ClusterService): readonly string[] =>
-  service.status().nodes.map(({ name }) => name);
 
 /** Names the nodes that were added or removed while a configuration was applied, because that grants or revokes access. */
 export function nodeChanges(before: readonly string[], after: readonly string[]): Record<string, string> {

@@ -5,7 +5,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { Authenticator, Principal } from '../access/principal.ts';
 import { rateLimit } from '../access/rate-limit.ts';
 import type { AuditClass } from './audit-file.ts';
-import { affectedObject, attemptedObject, currentNodeNames, fieldOf, nodeChanges } from './audit-object.ts';
+import { affectedObject, attemptedObject, fieldOf, nodeChanges } from './audit-object.ts';
 import type { AuditEvent, AuditTrail } from './audit-trail.ts';
 
 /** Operations that change nothing, although their method is not GET. */
@@ -89,7 +89,7 @@ export function auditRequests(app: FastifyInstance, authenticator: Authenticator
   const responses = new WeakMap<FastifyRequest, unknown>();
   app.addHook('preHandler', async (request) => {
     if (!isChange(request) || !isPrivileged(request.principal) || isOverLimit(request.principal)) return;
-    if (actionOf(request) === 'putConfiguration') nodesBefore.set(request, currentNodeNames(service));
+    if (actionOf(request) === 'putConfiguration') nodesBefore.set(request, service.names().nodes);
     startedIds.set(request, await audit.begin(classOf(request.principal), attemptEvent(request, service, 'started')));
   });
   app.addHook('preSerialization', (request, _reply, response, done) => {
@@ -107,7 +107,7 @@ export function auditRequests(app: FastifyInstance, authenticator: Authenticator
         ? successEvent(request, principal, response)
         : attemptEvent(request, service, isOk ? 'unchanged' : String(fieldOf(response, 'code') ?? 'failed'));
     const before = nodesBefore.get(request);
-    if (isOk && before) Object.assign(event.object, nodeChanges(before, currentNodeNames(service)));
+    if (isOk && before) Object.assign(event.object, nodeChanges(before, service.names().nodes));
     const id = startedIds.get(request);
     if (id !== undefined || (token !== null && isPrivileged(principal) && !isOverLimit(principal)))
       audit.record(classOf(principal), event, id);

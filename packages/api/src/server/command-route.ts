@@ -90,13 +90,10 @@ export function refuseUnknown(
 }
 
 export function requireKnownNode(service: ClusterService, name: string): void {
-  const known = service.status().nodes.map((node) => node.name);
-  refuseUnknown('NYX_API_UNKNOWN_NODE', name, known);
+  refuseUnknown('NYX_API_UNKNOWN_NODE', name, service.names().nodes);
 }
 
 /** Throws unless `id` is the ID of a resource or of a group. */
 export function requireResource(service: ClusterService, id: string): void {
-  const { resources } = service.status();
-  const groups = resources.map((resource) => resource.group).filter((group) => group !== null);
-  refuseUnknown('NYX_API_UNKNOWN_RESOURCE', id, [...resources.map((resource) => resource.id), ...new Set(groups)]);
+  refuseUnknown('NYX_API_UNKNOWN_RESOURCE', id, service.names().resources);
 }

@@ -5,18 +5,8 @@
  * parsing the old and new text, and is rejected if anything other than the requested entry changed.
  */
 import { NyxError, t } from '@nyx/foundation';
-import {
-  isMap,
-  isScalar,
-  isSeq,
-  Lexer,
-  type Pair,
-  type ParsedNode,
-  parseDocument,
-  visit,
-  type YAMLMap,
-  type YAMLSeq,
-} from 'yaml';
+import { isMap, isScalar, isSeq, Lexer, type Pair, type ParsedNode, type YAMLMap, type YAMLSeq } from 'yaml';
+import { syntaxTreeOf } from './parse-yaml.ts';
 
 /** A path of mapping keys and zero-based list indices. */
 export type DocumentPath = readonly (string | number)[];
@@ -39,23 +29,32 @@ type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
 export const editDocument = (document: string, edits: readonly DocumentEdit[]): string =>
   edits.reduce(edited, document);
 
-/** Parses YAML into plain data. Returns `undefined` if the text is empty or has syntax errors. */
+/** Parses YAML into plain data. Returns `undefined` if the text is empty, or has a syntax error, an alias or a duplicate key. */
 export function readValue(document: string): unknown {
-  const { contents, errors } = parseDocument(document, { uniqueKeys: false });
-  return errors.length === 0 && contents !== null ? parse(document) : undefined;
+  const { contents, errors } = syntaxTreeOf(document);
+  return errors.length === 0 && contents !== null ? dataOf(contents) : undefined;
 }
 
-/** Agents receive parameters as they are written, so `1.10`, `007` and `True` stay text. Throws on a syntax error. */
-function parse(text: string): unknown {
-  const document = parseDocument(text);
-  if (document.errors[0]) throw document.errors[0];
-  visit(document, {
-    Scalar(_place, scalar) {
-      const isConverted = typeof scalar.value === 'number' || typeof scalar.value === 'boolean';
-      if (isConverted && String(scalar.value) !== scalar.source) scalar.value = scalar.source;
-    },
-  });
-  return document.toJS();
+function dataOf(node: ParsedNode | null): unknown {
+  if (node === null) return null;
+  if (isScalar(node)) {
+    // Agents receive parameters as they are written, so `1.10`, `007` and `True` stay text.
+    const isConverted = typeof node.value === 'number' || typeof node.value === 'boolean';
+    return isConverted && String(node.value) !== node.source ? node.source : node.value;
+  }
+  if (isSeq(node)) {
+    const items = node.items.map(dataOf);
+    return items.includes(undefined) ? undefined : items;
+  }
+  if (!isMap(node)) return undefined;
+  const entries = new Map<string, unknown>();
+  for (const { key, value } of node.items) {
+    const name = String(isScalar(key) ? (dataOf(key) ?? '') : key);
+    const data = dataOf(value);
+    if (data === undefined || entries.has(name)) return undefined;
+    entries.set(name, data);
+  }
+  return Object.fromEntries(entries);
 }
 
 /** Matches text that needs no quotes in YAML, even inside brackets. */
@@ -68,7 +67,8 @@ export const scalarText = (text: string): string =>
 /** Formats plain data as one line of YAML, from which {@link readValue} returns the same data. */
 export function flowYaml(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowYaml).join(', ')}]`;
-  if (typeof value === 'string') return parse(scalarText(value)) === value ? scalarText(value) : JSON.stringify(value);
+  if (typeof value === 'string')
+    return readValue(scalarText(value)) === value ? scalarText(value) : JSON.stringify(value);
   if (typeof value !== 'object' || value === null) return String(value);
   const entries = Object.entries(value).map(([key, inner]) => `${keyText(key)}: ${flowYaml(inner)}`);
   return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
@@ -77,9 +77,10 @@ export function flowYaml(value: unknown): string {
 function edited(document: string, edit: DocumentEdit): string {
   // In plain data, these keys would lead to objects that the whole process shares.
   const isSafe = [...edit.path, ...(edit.type === 'move' ? edit.to : [])].every((key) => !(key in Object.prototype));
-  const after = isSafe ? apply(document, edit) : null;
+  const before = readValue(document);
+  const after = isSafe && before !== undefined ? apply(document, edit) : null;
   const value = after === null ? undefined : readValue(after);
-  if (after !== null && value !== undefined && JSON.stringify(value) === JSON.stringify(change(parse(document), edit)))
+  if (after !== null && value !== undefined && JSON.stringify(value) === JSON.stringify(change(before, edit)))
     return after;
   throw new NyxError('NYX_CLI_NOT_EDITED', t`${edit.path.join('.')} cannot be edited automatically.`);
 }
@@ -99,8 +100,8 @@ function change(root: unknown, edit: DocumentEdit): unknown {
   const last = edit.path.at(-1) ?? '';
   const old = parent[last];
   if (edit.type === 'move') descend(root, edit.to)[last] = old;
-  if (edit.type === 'set') parent[last] = parse(edit.text);
-  else if (edit.type === 'add') parent[last] = [...(Array.isArray(old) ? old : []), parse(edit.text)];
+  if (edit.type === 'set') parent[last] = readValue(edit.text) ?? null;
+  else if (edit.type === 'add') parent[last] = [...(Array.isArray(old) ? old : []), readValue(edit.text) ?? null];
   else if (edit.type === 'reorder')
     parent[last] = Object.fromEntries(edit.keys.map((key) => [key, (old as Data)[key]]));
   else if (Array.isArray(parent)) parent.splice(Number(last), 1);
@@ -108,7 +109,7 @@ function change(root: unknown, edit: DocumentEdit): unknown {
   return root;
 }
 
-const rootOf = (document: string): ParsedNode | null => parseDocument(document, { uniqueKeys: false }).contents;
+const rootOf = (document: string): ParsedNode | null => syntaxTreeOf(document).contents;
 
 function apply(document: string, edit: DocumentEdit): string | null {
   const text = new DocumentText(document, edit.type === 'set' && edit.isBlock === true);
@@ -305,7 +306,7 @@ class DocumentText {
     const key = from.at(-1) ?? '';
     const path = [...to, key];
     const source = this.#linesAt(from);
-    const text = flowYaml(descend(parse(this.#text), from.slice(0, -1))[key]);
+    const text = flowYaml(descend(readValue(this.#text), from.slice(0, -1))[key]);
     const bare = source ? this.#replace([source.start, source.keyLine], '') : this.#text;
     const copied = apply(bare, { type: 'set', path, text, isBlock: true });
     const moved = copied === null ? null : new DocumentText(copied).remove(from);

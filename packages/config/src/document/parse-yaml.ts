@@ -4,8 +4,8 @@
  * It uses YAML 1.2 with the core schema. Only one document is allowed, and no aliases, so that each value is visible
  * where it applies.
  */
-import { t } from '@nyx/foundation';
-import { Composer, type CST, type Document, Lexer, type ParsedNode, Parser, visit } from 'yaml';
+import { RecentResults, t } from '@nyx/foundation';
+import { Composer, type CST, type Document, Lexer, type ParsedNode, Parser, parseDocument, visit } from 'yaml';
 import { ERRORS_MAX, LIMITS } from '../model/limits.ts';
 import { lineStart, type Place } from './document-text.ts';
 import type { DocumentProblem } from './problem.ts';
@@ -15,7 +15,7 @@ import type { ProblemList } from './problem-list.ts';
 export function parseYaml(text: string, problems: ProblemList): ParsedNode | null {
   const { documents, beyond } = documentsOf(text);
   if (beyond) {
-    problems.report(beyond.place, beyond.problem);
+    problems.report(beyond.place, beyond.problem());
     return null;
   }
   if (documents.some((document) => document.errors.length + document.warnings.length > 0)) {
@@ -38,14 +38,35 @@ export function parseYaml(text: string, problems: ProblemList): ParsedNode | nul
 /** The position at which a size limit was exceeded, and the error to report. */
 interface Beyond {
   readonly place: Place;
-  readonly problem: DocumentProblem;
+  readonly problem: () => DocumentProblem;
+}
+
+interface Syntax {
+  readonly documents: readonly Document.Parsed[];
+  readonly beyond: Beyond | null;
+}
+
+/** Each step of an edit or a validation reads the text before the change or the text after it. */
+const recent = new RecentResults<Syntax>(2);
+
+function documentsOf(text: string): Syntax {
+  // The single values of an edit would displace the files.
+  if (!text.includes('\n')) return parseWithinLimits(text);
+  return recent.get(text) ?? recent.keep(text, parseWithinLimits(text));
+}
+
+/** Returns the syntax tree of any text, with its errors. The tree is shared, so callers must not modify it. */
+export function syntaxTreeOf(text: string): Document.Parsed {
+  const { documents, beyond } = documentsOf(text);
+  const [first, second] = documents;
+  return first && !second && !beyond ? first : parseDocument(text, { uniqueKeys: false });
 }
 
 /**
  * Parses at most two YAML documents. To bound the cost, parsing stops at the first exceeded limit or after too many
  * errors.
  */
-function documentsOf(text: string): { readonly documents: readonly Document.Parsed[]; readonly beyond: Beyond | null } {
+function parseWithinLimits(text: string): Syntax {
   let beyond: Beyond | null = null;
   function* tokens(): Generator<CST.Token> {
     const parser = new Parser();
@@ -59,8 +80,8 @@ function documentsOf(text: string): { readonly documents: readonly Document.Pars
       }
       if (errors > ERRORS_MAX) return;
       count += 1;
-      if (parser.stack.length > LIMITS.nesting) beyond = { place, problem: tooDeep() };
-      else if (count > LIMITS.tokens) beyond = { place, problem: tooLong() };
+      if (parser.stack.length > LIMITS.nesting) beyond = { place, problem: tooDeep };
+      else if (count > LIMITS.tokens) beyond = { place, problem: tooLong };
       if (beyond) return;
     }
     yield* parser.end();

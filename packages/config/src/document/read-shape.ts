@@ -6,7 +6,7 @@
 
 import { nearestWord, t } from '@nyx/foundation';
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
-import type { SchemaNode } from '../schema/schema-vocabulary.ts';
+import type { SchemaNode, SchemaRule } from '../schema/schema-vocabulary.ts';
 import type { Place } from './document-text.ts';
 import { type Path, type Places, showPath } from './places.ts';
 import type { DocumentProblem } from './problem.ts';
@@ -61,6 +61,10 @@ const onlyOfType = (variants: readonly SchemaNode[], type: string): boolean =>
 
 const nameOf = (path: Path): string => (path.length === 0 ? t`the configuration` : `\`${showPath(path)}\``);
 
+/** The name of a value costs more than its check, so only an invalid value gets one. */
+const namedProblem = (text: string, rule: SchemaRule, name: () => string): DocumentProblem | null =>
+  formProblem(text, rule, '') && formProblem(text, rule, name());
+
 function placeOf(node: ParsedNode | null, path: Path, reading: ShapeReading): Place {
   if (node === null || isNothing(node)) return reading.places.key(path);
   const start = node.range?.[0] ?? 0;
@@ -113,12 +117,11 @@ function readOneMapping(
  */
 function chooseVariant(map: YAMLMap.Parsed | null, schemas: readonly SchemaNode[]): SchemaNode | undefined {
   const keys = (map?.items ?? []).map((pair) => keyText(pair.key) ?? '');
+  const named = schemas.findLast((schema) => schema.nyx?.chosenBy !== undefined && keys.includes(schema.nyx.chosenBy));
+  if (named) return named;
   const known = new Set(schemas.flatMap((schema) => Object.keys(schema.properties ?? {})));
   const unknown = keys.filter((key) => !known.has(key));
-  return (
-    schemas.findLast((schema) => schema.nyx?.chosenBy !== undefined && keys.includes(schema.nyx.chosenBy)) ??
-    schemas.find((schema) => unknown.some((key) => nearestWord(key, [schema.nyx?.chosenBy ?? '']) !== null))
-  );
+  return schemas.find((schema) => unknown.some((key) => nearestWord(key, [schema.nyx?.chosenBy ?? '']) !== null));
 }
 
 const usable = (schemas: readonly SchemaNode[]): readonly string[] =>
@@ -193,7 +196,7 @@ function readEntries(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path,
   forEachEntry(map, path, reading, (key, node, keyPlace) => {
     const entryPath = [...path, key];
     recordPlaces(entryPath, keyPlace, node, reading);
-    const problem = formProblem(key, { form: schema.nyx?.keys ?? 'identifier' }, t`a name in ${nameOf(path)}`);
+    const problem = namedProblem(key, { form: schema.nyx?.keys ?? 'identifier' }, () => t`a name in ${nameOf(path)}`);
     if (problem) reading.problems.report(keyPlace, problem);
     entries.push([key, readShape(node, valueSchema, entryPath, reading)]);
   });
@@ -208,11 +211,10 @@ function recordPlaces(path: Path, key: Place | null, node: ParsedNode | null, re
 
 function readMapping(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path, reading: ShapeReading): unknown {
   const properties = schema.properties ?? {};
-  const known = Object.keys(properties);
   const entries: [string, unknown][] = [];
   const meant = new Set<string>();
   forEachEntry(map, path, reading, (key, node, keyPlace) => {
-    const property = known.includes(key) ? properties[key] : undefined;
+    const property = Object.hasOwn(properties, key) ? properties[key] : undefined;
     if (!property) {
       const near = reportUnknownKey(key, schema, keyPlace, path, reading);
       if (near !== null) meant.add(near);
@@ -331,7 +333,7 @@ function readPlain(
   if (schema.type === 'boolean') return node.value;
   if (schema.type === 'integer') return readInteger(node, schema, whole, path, reading);
   const text = node.source ?? String(node.value);
-  const problem = formProblem(text, schema.nyx ?? {}, nameOf(path));
+  const problem = namedProblem(text, schema.nyx ?? {}, () => nameOf(path));
   if (problem) {
     const literals = variantsOf(whole).some((variant) => variant.const !== undefined);
     reading.problems.report(placeOf(node, path, reading), {

@@ -1,13 +1,13 @@
 /** Describes allowed and actual values for validation messages. */
-import { t } from '@nyx/foundation';
+import { memoized, t } from '@nyx/foundation';
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode } from 'yaml';
 import type { SchemaNode } from '../schema/schema-vocabulary.ts';
 import { formWords, quoted } from './text-forms.ts';
 
 /** Returns the variants of a schema, with nested unions flattened. */
-export function variantsOf(schema: SchemaNode): readonly SchemaNode[] {
-  return schema.anyOf ? schema.anyOf.flatMap(variantsOf) : [schema];
-}
+export const variantsOf: (schema: SchemaNode) => readonly SchemaNode[] = memoized((schema) =>
+  schema.anyOf ? schema.anyOf.flatMap(variantsOf) : [schema],
+);
 
 /** Describes the values that a schema allows, such as "a list" or "a whole number from 1 to 8 or `never`". */
 export function allowedWords(schema: SchemaNode): string {

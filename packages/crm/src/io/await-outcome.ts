@@ -4,6 +4,7 @@ import type { ClusterService, CommandOutcome } from '@nyx/contract';
 /** Resolves to `now()` once that outcome is settled, the timeout expires, or this node stops or is being fenced. */
 export function awaitOutcome(
   manager: Pick<ClusterService, 'onEvent' | 'status'> & { readonly ended: Promise<unknown> },
+  isIdle: boolean,
   now: () => CommandOutcome,
   timeoutMs: number,
 ): Promise<CommandOutcome> {
@@ -25,7 +26,8 @@ export function awaitOutcome(
   });
   const timer = setTimeout(() => finishIf(() => true), timeoutMs);
   void manager.ended.then(() => finishIf(() => true));
-  finishIf(({ settled }) => settled);
+  // An outcome examines every resource, which would delay the plan for the command.
+  if (isIdle) finishIf(({ settled }) => settled);
   return waiting.promise.finally(() => {
     clearTimeout(timer);
     stopListening();

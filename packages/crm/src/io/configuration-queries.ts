@@ -1,13 +1,15 @@
 /** Checks, previews and edits configurations in the query worker, with the metadata of this host's agents. */
 import { randomBytes } from 'node:crypto';
-import type { KnownAgents } from '@nyx/config';
+import { type KnownAgents, mayFollow, splitVersionComment } from '@nyx/config';
 import type { ClusterService } from '@nyx/contract';
 import { selectedLanguage } from '@nyx/foundation';
+import type { Readings } from '../environment.ts';
 import type { DryRunBasis } from '../member/dry-run.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 import { agentVerdicts, type ValidationPorts } from './agent-validation.ts';
 import { revisionAt } from './configuration-history.ts';
+import type { LocalFileOptions } from './local-file.ts';
 
 interface QuerySources {
   readonly ask: QueryWorker['ask'];
@@ -16,6 +18,24 @@ interface QuerySources {
   revisions(): readonly KeptDocument[];
   version(): number;
   basis(): DryRunBasis;
+}
+
+/** Compares the texts of the local file. The worker parses only a text that this thread has not already read. */
+export function fileQueries(
+  { known }: Readings,
+  worker: Pick<QueryWorker, 'ask'>,
+  caller: string,
+  gone: () => readonly string[],
+): Pick<LocalFileOptions, 'digestOf' | 'mayFollow'> {
+  return {
+    digestOf: async (text) =>
+      known(splitVersionComment(text).document)?.digest ?? worker.ask(caller, 'digestOf', () => [text]),
+    async mayFollow(before, after) {
+      const [one, other] = [known(before), known(after)];
+      if (one && other) return mayFollow(one.configuration, other.configuration, gone());
+      return worker.ask(caller, 'mayFollow', () => [before, after, gone()]);
+    },
+  };
 }
 
 export function configurationQueries(

@@ -34,6 +34,8 @@ const RETRY_MS = 60_000;
 export class LocalSync {
   readonly #options: LocalSyncOptions;
   #configuration: ClusterConfiguration | null = null;
+  /** Whether the file and the ring have followed the previous configuration. */
+  #isInStep = false;
   #followed: Promise<void> = Promise.resolve();
 
   constructor(options: LocalSyncOptions) {
@@ -97,6 +99,8 @@ export class LocalSync {
     revisions: readonly KeptDocument[],
   ): Promise<void> {
     const { file, ring } = this.#options;
+    const wasInStep = this.#isInStep;
+    this.#isInStep = false;
     const outcome = await file.follow(revisions);
     if (outcome === 'stays') return;
     // The ring may need a reload even if the local file was already up to date: the operator may have edited that file
@@ -105,7 +109,12 @@ export class LocalSync {
       before === null
         ? !(await this.#ringKnows(configuration))
         : localDifferences(before, configuration).ring && mayFollow(before, configuration);
-    if (outcome === 'followed' || isDue) await ring.reloadFiles();
+    const differences = before && localDifferences(before, configuration);
+    const isSame = differences?.ring === false && differences.restart.length === 0;
+    // The ring holds the token while it parses the file, so it is spared the changes that cannot concern it.
+    const reloads = isDue || (outcome === 'followed' && !(wasInStep && isSame));
+    if (reloads) await ring.reloadFiles();
+    this.#isInStep = reloads || before === null || (wasInStep && isSame);
   }
 
   /**

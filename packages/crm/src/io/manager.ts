@@ -34,10 +34,10 @@ import type {
 } from '@nyx/contract';
 import { forAnyReader, type MonotonicClock, NyxError, t, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
-import type { ClusterModel } from '@nyx/scheduler';
+import { type ClusterModel, schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { Effects, InputBody } from '../effects.ts';
-import { cachingEnvironment, readDocument } from '../environment.ts';
+import { cachingEnvironment, Readings } from '../environment.ts';
 import { clusterHistory } from '../history/cluster-history.ts';
 import { ManagerCore } from '../manager-core.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
@@ -60,7 +60,7 @@ import { CheckpointFiles } from './checkpoint-files.ts';
 import { ClusterUsers } from './cluster-users.ts';
 import { compileNextSchema } from './codec.ts';
 import { cachedRedaction, revisionAt } from './configuration-history.ts';
-import { configurationQueries } from './configuration-queries.ts';
+import { configurationQueries, fileQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { watchFreeSpace } from './free-space.ts';
 import { addressConflict, fullDisk, undeliveredAlerts } from './host-problems.ts';
@@ -150,6 +150,7 @@ class Manager implements RunningManager {
   readonly #localSync: LocalSync;
   readonly #queryWorker: QueryWorker;
   readonly #store: StateStore;
+  readonly #readings = new Readings();
   readonly #services = new LocalServices();
   readonly #statusListeners = new Set<() => void>();
   readonly #eventListeners = new Set<(entry: JournalEntry) => void>();
@@ -182,7 +183,7 @@ class Manager implements RunningManager {
       self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll, witnessIdentity },
       cluster: settings.cluster,
       startId,
-      environment: { ...cachingEnvironment(), nyxVersion: version },
+      environment: { ...cachingEnvironment(schedule, this.#readings), nyxVersion: version },
       recovered,
       checkpoint: this.#checkpoint.read(),
       divergedDirectory: join(options.stateDirectory, 'diverged'),
@@ -216,9 +217,7 @@ class Manager implements RunningManager {
     this.#queryWorker = new QueryWorker(options.queryWorkerProgram);
     this.#localFile = new LocalFile({
       ...options.configurationFile,
-      digestOf: (document) => this.#queryWorker.ask(identity.name, 'digestOf', () => [document]),
-      mayFollow: (before, after) =>
-        this.#queryWorker.ask(identity.name, 'mayFollow', () => [before, after, goneNames(this.#core.state)]),
+      ...fileQueries(this.#readings, this.#queryWorker, identity.name, () => goneNames(this.#core.state)),
       onDigest: (digest, differs) => feed({ type: 'file-written', digest, differs }),
       log: options.log,
     });
@@ -389,7 +388,7 @@ class Manager implements RunningManager {
   secretUses(): readonly SecretUse[] | null {
     const { state, configuration } = this.#core;
     // A resource that waits for a removal is not in the effective configuration yet.
-    const committed = state.removal && readDocument(state.committed.document, '');
+    const committed = state.removal && this.#readings.readDocument(state.committed.document, '');
     return configuration && secretUses(state, configuration, committed?.ok ? committed.configuration : configuration);
   }
 
@@ -408,6 +407,8 @@ class Manager implements RunningManager {
   status(): StatusView {
     return this.#core.status();
   }
+
+  readonly names: ClusterService['names'] = () => this.#core.names();
 
   readonly sample: ClusterService['sample'] = () => this.#core.sample();
 
@@ -567,7 +568,12 @@ class Manager implements RunningManager {
   }
 
   settle(command: ClusterCommand, { seq, isUnchanged }: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
-    return awaitOutcome(this, () => this.#core.outcomeOf(seq, isUnchanged, command), timeoutMs);
+    return awaitOutcome(
+      this,
+      this.#core.state.settled,
+      () => this.#core.outcomeOf(seq, isUnchanged, command),
+      timeoutMs,
+    );
   }
 }
 

@@ -43,11 +43,16 @@ import { NyxError } from '@nyx/foundation';
 import { assume, type ClusterModel, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { forecastGates } from '../dc/forecast.ts';
 import { runGates } from '../dc/gates.ts';
-import { cachingEnvironment, readDocument } from '../environment.ts';
+import { cachingEnvironment, Readings } from '../environment.ts';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
 import { heldActionSentences } from '../member/held-actions.ts';
 import { configurationOf } from '../replicated/apply/commands/changes.ts';
 import { explainDeferred } from './deferred-resources.ts';
+
+/** Successive queries are about the same few configurations, but rarely about the same plans. */
+const readings = new Readings();
+const { readDocument } = readings;
+const queryEnvironment = () => cachingEnvironment(schedule, readings);
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: DryRunBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
@@ -61,7 +66,7 @@ function planOf(basis: DryRunBasis, change: ConfigurationChange, check: Configur
   if (!check.valid) return answer;
   const requester = { by: basis.sender, reason: '' };
   const command = { type: 'configure', ...change } as const;
-  const { refusal, consequences, changed } = dryRunCommand(basis, cachingEnvironment(), command, requester);
+  const { refusal, consequences, changed } = dryRunCommand(basis, queryEnvironment(), command, requester);
   if (refusal === null) return { ...answer, changed, consequences };
   const { code, message, remedy } = new NyxError(refusal.code, refusal.message, refusal);
   return { ...answer, refusal: { code, message, remedy } };
@@ -79,7 +84,7 @@ function changedHere({ state, sender }: DryRunBasis, document: string) {
 }
 
 function planCommand(basis: DryRunBasis, command: PlannedCommand, by: string): CommandPlan {
-  const { refusal, consequences } = dryRunCommand(basis, cachingEnvironment(), command, { by, reason: '' });
+  const { refusal, consequences } = dryRunCommand(basis, queryEnvironment(), command, { by, reason: '' });
   if (refusal !== null) throw new NyxError(refusal.code, refusal.message, refusal);
   return consequences;
 }
@@ -159,7 +164,7 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
         planOf(basis, change, result),
       ),
     checkCommands(basis: DryRunBasis, commands: readonly PlannedCommand[]) {
-      const environment = cachingEnvironment();
+      const environment = queryEnvironment();
       return commands.map((command) => predictRefusal(basis, environment, command));
     },
     resourceDefinition,

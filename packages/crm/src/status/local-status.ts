@@ -1,6 +1,7 @@
 /** Collects the status from the parts of the manager's core. */
 
-import type { StatusView } from '@nyx/contract';
+import { placedPrimitives } from '@nyx/config';
+import type { ClusterService, StatusView } from '@nyx/contract';
 import { withUnknownVerdict } from '@nyx/contract/problems';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Freeze } from '../member/freeze.ts';
@@ -12,6 +13,7 @@ import type { Environment } from '../replicated/apply/context.ts';
 import { requiredFeatureLevel } from '../replicated/apply/feature-level.ts';
 import type { Membership, Replica } from '../replicated/replica.ts';
 import { guarded } from '../replicated/reporting/guard.ts';
+import { knownNodes } from '../replicated/state/instance-queries.ts';
 import { emptyReporting, sealed } from '../replicated/state/reporting-data.ts';
 import { statusView, statusWithoutVerdict } from './status-view.ts';
 import type { StatusInput } from './view-input.ts';
@@ -52,6 +54,19 @@ export function localStatus(sources: StatusSources): StatusView {
     (sources.freeze.isFrozen ? attempt(() => statusView(minimal())) : null) ??
     unjudged(minimal())
   );
+}
+
+/** Like the status, this must work on an inconsistent state, or the API would refuse the commands that repair it. */
+export function namesInStatus(
+  { state, configuration }: Replica,
+  { roster }: Membership,
+): ReturnType<ClusterService['names']> {
+  const nodes = configuration && guarded(state, 'computing the status', () => knownNodes(state, configuration));
+  const placed = configuration ? placedPrimitives(configuration) : [];
+  return {
+    nodes: (nodes ?? roster).map(({ name }) => name),
+    resources: [...placed.map(({ primitive }) => primitive.id), ...new Set(placed.flatMap(({ group }) => group ?? []))],
+  };
 }
 
 export function statusInputOf(sources: StatusSources): StatusInput {

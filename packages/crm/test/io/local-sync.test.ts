@@ -6,7 +6,7 @@ import { assert, silentLog } from '@nyx/foundation';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LocalFile } from '../../src/io/local-file.ts';
 import { LocalSync } from '../../src/io/local-sync.ts';
-import { document } from '../core/two-nodes.ts';
+import { document, TWO_NODES } from '../core/two-nodes.ts';
 
 test('retries a failed update of the local file until it succeeds', async () => {
   vi.useFakeTimers();
@@ -31,6 +31,30 @@ test('retries a failed update of the local file until it succeeds', async () => 
   await vi.advanceTimersByTimeAsync(10 * 60_000);
   expect(follow).toHaveBeenCalledTimes(3);
   await part.followed();
+});
+
+test.each([
+  ['a change of the resources', 'followed', document(), 0],
+  ['a change of a link, but not the change after it', 'followed', document().replace('10.2.0.2', '10.2.0.3'), 1],
+  ['any change after one that the file did not follow', 'stays', document(), 1],
+])('reloads the ring only if it may be outdated: %s', async (_, outcome, second, reloads) => {
+  const follow = vi
+    .fn()
+    .mockResolvedValueOnce('up-to-date')
+    .mockResolvedValueOnce(outcome)
+    .mockResolvedValue('followed');
+  const membership = { configuration: { members: TWO_NODES }, absent: [] };
+  const ring = { status: vi.fn().mockResolvedValue({ membership }), reloadFiles: vi.fn() };
+  const port = { watch: () => {} };
+  const ports = { network: port, replication: port, clients: port, log: silentLog };
+  const part = new LocalSync({ self: 'alpha', file: { follow }, ring, ...ports });
+  for (const text of [document(), second, second.replace('web:', 'proxy:')]) {
+    const reading = readConfiguration(text, 'test');
+    assert(reading.ok, 'the test configuration is valid');
+    part.apply(reading.configuration, () => []);
+    await part.followed();
+  }
+  expect(ring.reloadFiles).toHaveBeenCalledTimes(reloads);
 });
 
 test('makes a readable file private when it writes a new configuration, which may contain a secret', async () => {

@@ -64,7 +64,6 @@ export function buildCluster(written: ClusterModel, placementRules: PlacementRul
     actions: [],
     singletons: new Map(),
     lastFailures: [],
-    digests: new Map(),
     recheckAtMs: nextSettingsChange(written),
     resourceCount: 0,
     scoreSteps: 0,

@@ -375,8 +375,6 @@ export interface Cluster {
    * been read.
    */
   readonly lastFailures: { readonly resource: Resource; readonly node: Node; readonly record: OperationRecord }[];
-  /** A cache of digests, keyed by the digested text. */
-  readonly digests: Map<string, string>;
   recheckAtMs: number | null;
   resourceCount: number;
   /** The number of steps taken so far to add the scores of colocated resources. Used to limit the running time. */

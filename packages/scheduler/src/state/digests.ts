@@ -1,6 +1,7 @@
 /** Uses parameter digests to detect whether a recorded operation ran with the currently configured parameters. */
 import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { RecentResults } from '@nyx/foundation';
 import type { OperationRecord, ParameterDigests } from '../model/history.ts';
 import { holds } from '../rules/evaluate.ts';
 import type { Cluster, Node, Resource } from './cluster.ts';
@@ -29,20 +30,13 @@ function digestedText(parameters: Readonly<Record<string, string>>): string {
 /** Pacemaker's history has MD5 digests. They only detect changes, and protect nothing. */
 const hashOf = (text: string): string => bytesToHex(md5(utf8ToBytes(text)));
 
-/** Returns the digest of the parameters as it is stored in the operation history. */
-export const digestOf = (parameters: Readonly<Record<string, string>>): string => hashOf(digestedText(parameters));
+/** Every plan needs the same digests: a few for each resource. */
+const known = new RecentResults<string>(4096);
 
-/**
- * Like {@link digestOf}, but cached for the scheduler run, because a resource has the same parameters on most nodes.
- */
-function knownDigestOf(cluster: Cluster, parameters: Readonly<Record<string, string>>): string {
+/** Returns the digest of the parameters as it is stored in the operation history. */
+export function digestOf(parameters: Readonly<Record<string, string>>): string {
   const text = digestedText(parameters);
-  let digest = cluster.digests.get(text);
-  if (digest === undefined) {
-    digest = hashOf(text);
-    cluster.digests.set(text, digest);
-  }
-  return digest;
+  return known.get(text) ?? known.keep(text, hashOf(text));
 }
 
 /**
@@ -86,7 +80,7 @@ export function digestsFor(
   name: string,
   intervalMs: number,
 ): ParameterDigests {
-  return { all: knownDigestOf(cluster, operationParameters(cluster, resource, node, name, intervalMs)) };
+  return { all: digestOf(operationParameters(cluster, resource, node, name, intervalMs)) };
 }
 
 /** True if any parameter, including private ones, has changed since the recorded operation. */
@@ -106,39 +100,30 @@ export function changeSince(
   const recorded = record.digests;
   if (recorded?.all === undefined) return 'none';
   const parameters = operationParameters(cluster, resource, node, record.operation, record.intervalMs);
-  if (knownDigestOf(cluster, parameters) === recorded.all || onlyPrivateChanged(cluster, parameters, recorded))
-    return 'none';
+  if (digestOf(parameters) === recorded.all || onlyPrivateChanged(parameters, recorded)) return 'none';
   const own = findOperation(resource, record.operation, record.intervalMs)?.parameters;
   // A reload cannot apply parameters that are set on the operation itself, so a change to such a one-time operation
   // needs a restart.
   if (own && record.intervalMs === 0) return 'restart';
-  if (recorded.restart !== undefined && restartChanged(cluster, parameters, recorded)) return 'restart';
+  if (recorded.restart !== undefined && restartChanged(parameters, recorded)) return 'restart';
   return 'reload';
 }
 
-function restartChanged(
-  cluster: Cluster,
-  parameters: Readonly<Record<string, string>>,
-  recorded: ParameterDigests,
-): boolean {
+function restartChanged(parameters: Readonly<Record<string, string>>, recorded: ParameterDigests): boolean {
   // If the record has no list of non-reloadable parameters, a change to any parameter forces a restart.
   const listed = recorded.restartParameters;
   const forcing = Object.entries(parameters).filter(([key]) => listed === undefined || listed.includes(key));
-  return knownDigestOf(cluster, Object.fromEntries(forcing)) !== recorded.restart;
+  return digestOf(Object.fromEntries(forcing)) !== recorded.restart;
 }
 
 /** True if only private parameters differ. Their values may be masked in a sanitized CIB. */
-function onlyPrivateChanged(
-  cluster: Cluster,
-  parameters: Readonly<Record<string, string>>,
-  recorded: ParameterDigests,
-): boolean {
+function onlyPrivateChanged(parameters: Readonly<Record<string, string>>, recorded: ParameterDigests): boolean {
   if (recorded.secure === undefined) return false;
   const listed = recorded.secureParameters ?? [];
   // Exclude the `pcmk_...` parameters, which belong to the fencer and not to the agent.
   const isPublic = ([key]: [string, string]): boolean => !listed.includes(key) && !key.startsWith('pcmk_');
   const rest = Object.fromEntries(Object.entries(parameters).filter(isPublic));
-  if (knownDigestOf(cluster, rest) === recorded.secure) return true;
+  if (digestOf(rest) === recorded.secure) return true;
   const { CRM_meta_timeout: _, ...withoutTimeout } = rest;
-  return knownDigestOf(cluster, withoutTimeout) === recorded.secure;
+  return digestOf(withoutTimeout) === recorded.secure;
 }

@@ -7,6 +7,7 @@
  */
 
 import {
+  type ClusterConfiguration,
   isExcludedFrom,
   locationsOf,
   type PlacedPrimitive,
@@ -16,6 +17,7 @@ import {
   serviceLayout,
   topLevelOf,
 } from '@nyx/config';
+import { memoized } from '@nyx/foundation';
 import { isLeaving } from '../../replicated/machines/node-machine.ts';
 import { onFailOf } from '../../replicated/rules/operation-settings.ts';
 import { bansIn } from '../../replicated/state/agent-attributes.ts';
@@ -25,8 +27,14 @@ import { instancesOn } from '../../replicated/state/instance.ts';
 import { fenceRaceWeights, mayRunAt } from '../../replicated/state/instance-queries.ts';
 import { claimantOf, isKeptStopped, namesOf, unmanagedBy } from '../../replicated/state/overrides.ts';
 
-/** The primitives of a service, with those that it depends on. */
-type Service = readonly PlacedPrimitive[];
+interface Service {
+  /** The service's own primitives. */
+  readonly own: readonly PlacedPrimitive[];
+  /** Its own primitives, and those that it depends on. */
+  readonly primitives: readonly PlacedPrimitive[];
+  /** Whether the configuration bans one of `primitives` from the node. */
+  readonly isBannedOn: (node: string) => boolean;
+}
 /** Whether the node must give the service up, or may not get it. */
 type Bar = (service: Service, node: string) => boolean;
 
@@ -77,20 +85,39 @@ function successorsOf(cluster: ConfiguredState, isBarred: Bar): ReadonlyMap<stri
     const canMove = (placed: PlacedPrimitive): boolean =>
       hasCurrentData(cluster, placed, only) &&
       nodes.every(({ name }) => !unmanagedBy(state, configuration, placed, name));
-    if (service.every(canMove)) for (const { primitive } of service) successors.set(primitive.id, only.name);
+    const { primitives } = service;
+    if (primitives.every(canMove)) for (const { primitive } of primitives) successors.set(primitive.id, only.name);
   }
   return successors;
 }
 
-function wantedServices({ state, configuration }: ConfiguredState): readonly Service[] {
+const servicesOf = memoized((configuration: ClusterConfiguration): readonly Service[] => {
   const { services, members } = serviceLayout(configuration);
-  return services
-    .filter(({ id }) => members.get(id)?.some((placed) => !isKeptStopped(state, placed)))
-    .map(({ parts }) => parts.flatMap((part) => members.get(part) ?? []));
-}
+  const isBanned = (placed: PlacedPrimitive, node: string): boolean =>
+    isExcludedFrom(configuration, placed, node) ||
+    locationsOf(configuration, placed).some(
+      ({ nodes, role, score }) => nodes === node && role === 'Promoted' && score <= -SCORE_INFINITY,
+    );
+  return services.map(({ id, parts }) => {
+    const primitives = parts.flatMap((part) => members.get(part) ?? []);
+    const bans = new Map<string, boolean>();
+    const isBannedOn = (node: string): boolean => {
+      if (!bans.has(node))
+        bans.set(
+          node,
+          primitives.some((placed) => isBanned(placed, node)),
+        );
+      return bans.get(node) === true;
+    };
+    return { own: members.get(id) ?? [], primitives, isBannedOn };
+  });
+});
+
+const wantedServices = ({ state, configuration }: ConfiguredState): readonly Service[] =>
+  servicesOf(configuration).filter(({ own }) => own.some((placed) => !isKeptStopped(state, placed)));
 
 const includes = (service: Service, resource: string): boolean =>
-  service.some((placed) => namesOf(placed).includes(resource));
+  service.primitives.some((placed) => namesOf(placed).includes(resource));
 
 /** The bars that outlast the loss of the peer: a shutdown, standby and bans. The node `departing` is barred in any case. */
 function barOf({ state, configuration }: ConfiguredState, departing: string | null): Bar {
@@ -102,16 +129,11 @@ function barOf({ state, configuration }: ConfiguredState, departing: string | nu
     .filter((node) => isLeaving(node) || isInStandby(state, node.name) || standsByOnFail(node.name))
     .map(({ name }) => name);
   const bansOfAgents = bansIn(state.agentAttributes);
-  const isBanned = (placed: PlacedPrimitive, node: string): boolean =>
-    isExcludedFrom(configuration, placed, node) ||
-    locationsOf(configuration, placed).some(
-      ({ nodes, role, score }) => nodes === node && role === 'Promoted' && score <= -SCORE_INFINITY,
-    );
   return (service, node) =>
     node === departing ||
     unavailable.includes(node) ||
     bansOfAgents.some((ban) => ban.node === node && includes(service, ban.resource)) ||
-    service.some((placed) => isBanned(placed, node));
+    service.isBannedOn(node);
 }
 
 /** Whether the node could be promoted without its peer. True for a resource that is not promotable. */

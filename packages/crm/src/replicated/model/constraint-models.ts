@@ -9,6 +9,7 @@ import {
   placedPrimitives,
   primitiveOf,
 } from '@nyx/config';
+import { memoized } from '@nyx/foundation';
 import type {
   ClusterModel,
   ColocationConstraint,
@@ -32,21 +33,29 @@ type Constraints = ClusterModel['constraints'];
 type OrderedStep = OrderedStage['steps'][number];
 
 export const constraintModels = (state: ClusterState, configuration: ClusterConfiguration): Constraints => ({
+  ...configuredConstraints(configuration),
   locations: locations(state, configuration),
-  colocations: configuration.constraints.flatMap(colocation),
-  orders: configuration.constraints.flatMap(orders),
-  tickets: configuration.constraints.flatMap(tickets),
 });
 
+const configuredConstraints = memoized(
+  ({ constraints }: ClusterConfiguration): Constraints => ({
+    locations: constraints.flatMap(location),
+    colocations: constraints.flatMap(colocation),
+    orders: constraints.flatMap(orders),
+    tickets: constraints.flatMap(tickets),
+  }),
+);
+
+function location(constraint: ConstraintConfiguration): readonly LocationConstraint[] {
+  if (constraint.kind !== 'location') return [];
+  const { id, resource, role, nodes, score, scoreAttribute, discovery } = constraint;
+  const shared = { id, resource, ...(role === null ? {} : { role }), discovery };
+  if (typeof nodes === 'string' && scoreAttribute === null) return [{ ...shared, node: nodes, score }];
+  const condition = typeof nodes === 'string' ? isNode(nodes) : nodes;
+  return [{ ...shared, rules: [{ id, score, ...(scoreAttribute === null ? {} : { scoreAttribute }), condition }] }];
+}
+
 function locations(state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] {
-  const written = configuration.constraints.flatMap((constraint): readonly LocationConstraint[] => {
-    if (constraint.kind !== 'location') return [];
-    const { id, resource, role, nodes, score, scoreAttribute, discovery } = constraint;
-    const shared = { id, resource, ...(role === null ? {} : { role }), discovery };
-    if (typeof nodes === 'string' && scoreAttribute === null) return [{ ...shared, node: nodes, score }];
-    const condition = typeof nodes === 'string' ? isNode(nodes) : nodes;
-    return [{ ...shared, rules: [{ id, score, ...(scoreAttribute === null ? {} : { scoreAttribute }), condition }] }];
-  });
   const moves = state.transition.moves.map((move) => ({
     ...GENERATED.move(move.resource),
     resource: move.resource,
@@ -69,7 +78,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     score: -INFINITY,
   }));
   return [
-    ...written,
+    ...configuredConstraints(configuration).locations,
     ...moves,
     ...bans,
     ...unfit,

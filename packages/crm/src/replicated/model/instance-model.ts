@@ -1,7 +1,7 @@
 /** Translates the instance records into the scheduler's model. See `docs/internals/scheduler/model.md`. */
 
 import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
-import { assert, indexBy, isNyxError, parseAgentName } from '@nyx/foundation';
+import { assert, indexBy, isNyxError, parseAgentName, RecentResults } from '@nyx/foundation';
 import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import {
@@ -14,11 +14,16 @@ import {
 } from '../state/instance.ts';
 import { isSuspected, launchFailures, makesRun } from '../state/instance-queries.ts';
 
+/** Thousands of instances share a few agents. */
+const agents = new RecentResults<ResourceAgent>(64);
+
 /** Parses the agent of a resource. Its name was validated when the configuration was read. */
 export function resourceAgent(name: string): ResourceAgent {
+  const known = agents.get(name);
+  if (known) return known;
   const agent = parseAgentName(name);
   assert(!isNyxError(agent), 'a configured resource must have a valid agent name');
-  return agent;
+  return agents.keep(name, agent);
 }
 
 export function instanceModels(

@@ -9,16 +9,18 @@ import {
   type ConfiguredParameters,
   forbidsMigration,
   nodesNamed,
+  type PlacedPrimitive,
   type PrimitiveConfiguration,
   pauseAllowanceMs,
   placedPrimitive,
+  placedPrimitives,
   primitiveOf,
   type ResourceMeta,
   type SettingsWhile,
   type WrittenMeta,
   withHonoredRequirements,
 } from '@nyx/config';
-import { assert } from '@nyx/foundation';
+import { assert, memoized } from '@nyx/foundation';
 import type {
   CloneModel,
   ClusterModel,
@@ -276,10 +278,19 @@ const withoutMigration = ({ when, ...meta }: WrittenMeta): WrittenMeta => ({
   ...(when && { when: when.map((each) => ({ ...each, settings: { ...each.settings, liveMigration: false } })) }),
 });
 
-function primitiveModel(cluster: ConfiguredState, primitive: PrimitiveConfiguration): PrimitiveModel {
-  const { state, configuration } = cluster;
-  const placed = placedPrimitive(configuration, primitive.id);
-  assert(placed, 'every configured primitive must be found by its ID');
+/** The part of each primitive's model that does not depend on the state, by ID. */
+const configuredModels = memoized(
+  (configuration: ClusterConfiguration) =>
+    new Map(
+      placedPrimitives(configuration).map((placed) => [placed.primitive.id, configuredModel(configuration, placed)]),
+    ),
+);
+
+function configuredModel(
+  configuration: ClusterConfiguration,
+  placed: PlacedPrimitive,
+): Omit<PrimitiveModel, 'operations' | 'utilization'> {
+  const { primitive } = placed;
   const meta = forbidsMigration(configuration, placed) ? withoutMigration(primitive.meta) : primitive.meta;
   return {
     kind: 'primitive',
@@ -291,6 +302,15 @@ function primitiveModel(cluster: ConfiguredState, primitive: PrimitiveConfigurat
       .map(([nodes, parameters]) => ({ parameters: parameterTexts(parameters), condition: conditionFor(nodes) })),
     meta: metaAttributes(meta),
     ...conditionalPart(meta),
+  };
+}
+
+function primitiveModel({ state, configuration }: ConfiguredState, primitive: PrimitiveConfiguration): PrimitiveModel {
+  const placed = placedPrimitive(configuration, primitive.id);
+  const configured = configuredModels(configuration).get(primitive.id);
+  assert(placed && configured, 'every configured primitive must be found by its ID');
+  return {
+    ...configured,
     operations: withoutFutileIgnores(
       operationModels(configuration, placed, state.agents[primitive.agent] ?? null),
       () =>

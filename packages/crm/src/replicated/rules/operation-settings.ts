@@ -9,6 +9,7 @@ import {
   pauseAllowanceMs,
   primitiveOf,
 } from '@nyx/config';
+import { memoized } from '@nyx/foundation';
 import type { OperationModel } from '@nyx/scheduler';
 import type { AgentRecommendations } from '../messages/agent-messages.ts';
 
@@ -32,8 +33,30 @@ export function onFailOf(
   return operations.find((each) => each.name === operation && each.intervalMs === intervalMs)?.onFail;
 }
 
+/** Every model of the cluster needs the operations of all primitives, which change only with their agents' metadata. */
+const resolvedIn = memoized(
+  (_: ClusterConfiguration) =>
+    new WeakMap<
+      PlacedPrimitive,
+      { advertised: AgentRecommendations | null; operations: readonly ResolvedOperation[] }
+    >(),
+);
+
 /** Returns a primitive's operations. Settings come from the configuration, then agent metadata, then the defaults. */
 export function operationModels(
+  configuration: ClusterConfiguration,
+  placed: PlacedPrimitive,
+  advertised: AgentRecommendations | null,
+): readonly ResolvedOperation[] {
+  const resolved = resolvedIn(configuration);
+  const known = resolved.get(placed);
+  if (known?.advertised === advertised) return known.operations;
+  const operations = resolveOperations(configuration, placed, advertised);
+  resolved.set(placed, { advertised, operations });
+  return operations;
+}
+
+function resolveOperations(
   configuration: ClusterConfiguration,
   placed: PlacedPrimitive,
   advertised: AgentRecommendations | null,

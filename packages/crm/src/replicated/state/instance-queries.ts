@@ -11,6 +11,7 @@ import {
   stoppingBefore,
   withoutNumber,
 } from '@nyx/config';
+import { memoized } from '@nyx/foundation';
 import type { GraphAction, OperationRecord } from '@nyx/scheduler';
 import { OCF } from '@nyx/scheduler/replay';
 import type { InstanceState } from '../machines/instance-machine.ts';
@@ -53,8 +54,9 @@ export const operationsOnOnlineNodes = (state: ClusterState): readonly Operation
   operationsInFlight(state).filter(({ node }) => isNodeOnline(state, node));
 
 /** The names of all configured instances in the state. */
-export const instanceNames = (configuration: ClusterConfiguration): readonly string[] =>
-  placedPrimitives(configuration).flatMap((each) => namesInState(configuration, each));
+export const instanceNames = memoized((configuration: ClusterConfiguration): readonly string[] =>
+  placedPrimitives(configuration).flatMap((each) => namesInState(configuration, each)),
+);
 
 /** Returns the parameters that the instance may be running with, or `null` if it counts as not running. */
 export const startParametersOf = (instance: Instance | undefined): StartParameters | null =>

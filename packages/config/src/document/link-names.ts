@@ -2,13 +2,14 @@
  * Replaces host names under `links` with addresses. That happens once, before a configuration reaches the cluster, so
  * a running cluster never depends on DNS (decision 0073).
  */
-import { isMap, isScalar, isSeq, parseDocument } from 'yaml';
+import { isMap, isScalar, isSeq } from 'yaml';
+import { syntaxTreeOf } from './parse-yaml.ts';
 
 /** True if `text` could be resolved. A resolver would also accept a malformed address such as `10.1`. */
 export const isHostName = (text: string): boolean => /^\w[\w.-]{0,252}$/.test(text) && !/^(0x|[\d.]+$)/i.test(text);
 
 function namedLinks(document: string): readonly { name: string; start: number; end: number }[] {
-  const { contents, errors } = parseDocument(document, { logLevel: 'silent', uniqueKeys: false });
+  const { contents, errors } = syntaxTreeOf(document);
   const nodes: unknown = errors.length === 0 && isMap(contents) ? contents.get('nodes') : null;
   return (isMap(nodes) ? nodes.items : []).flatMap(({ value: node }) => {
     const links = isMap(node) ? node.get('links') : null;
