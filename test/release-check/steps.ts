@@ -116,7 +116,7 @@ export const releaseSteps = (): readonly Step[] => [
   ...divided('test-drbd-witness', 12, 'pnpm test:drbd-witness', Object.keys(WITNESS_FAULTS), 2),
   step('test-drbd-adoption', 30, 'pnpm test:drbd-adoption'),
   ...Object.entries({
-    '12-fenced': 'NYX_TEST_RELEASE=bookworm',
+    '12-fenced': 'NYX_TEST_RELEASE=bookworm NYX_TEST_FAULTS=1',
     '12-unfenced': 'NYX_TEST_RELEASE=bookworm NYX_TEST_UNFENCED=1',
     '13-unfenced': 'NYX_TEST_UNFENCED=1',
   }).map(([name, variables]) => step(`adoption-debian-${name}`, 8, `${variables} pnpm test:adoption`)),
