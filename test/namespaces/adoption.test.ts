@@ -24,6 +24,7 @@ if (reason !== null) process.stderr.write(`the test of the migration guide is sk
 
 const GUIDE = 'guides/migrating-from-pacemaker.md';
 const PASSWORD = 'console-Pw-4711';
+const hasFaults = Boolean(process.env.NYX_TEST_FAULTS);
 const isFenced = !process.env.NYX_TEST_UNFENCED;
 
 /**
@@ -232,7 +233,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     await site().first.must('crm_resource --wait && pcs status pcsd');
   });
 
-  describe.runIf(process.env.NYX_TEST_FAULTS)('with faults', () => {
+  describe.runIf(hasFaults)('with faults', () => {
     it('takes the handover back after Ctrl-C', async () => {
       await signalHandover(site().first, 'INT');
       expect(await outputOfHandover(site().first)).toContain('was taken back');
@@ -269,6 +270,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     expect((await second.run('nyxctl adopt --undo')).stderr).toContain('Another nyxctl adopt');
     await first.must('systemctl kill --signal=KILL adopt');
     await second.until('nyxctl status | grep NYX_CLUSTER_HANDOVER_UNFINISHED');
+    // Pacemaker does not notice this stop.
+    if (hasFaults) await onBoth('crm_resource --resource message --force-stop');
     await type(second, 'on either node, to hand over');
     await expectControlBy('Nyx');
   });

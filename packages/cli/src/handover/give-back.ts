@@ -89,7 +89,7 @@ export async function resumePacemaker(handover: Handover, mode: string | null): 
 }
 
 /** Pacemaker assumes that the resources are where it left them, but Nyx may have moved some. */
-async function letPacemakerProbe(handover: Handover): Promise<void> {
+export async function letPacemakerProbe(handover: Handover): Promise<void> {
   handover.context.terminal.print('Pacemaker is probing all resources.');
   await refreshResources();
   await unlessInterrupted(handover, untilIdle(handover.timeoutMs));

@@ -10,7 +10,7 @@ import { EXIT, type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { maintenanceMode, readRunningCib } from '../host-pacemaker.ts';
 import { withoutSuddenExit } from '../interrupts.ts';
 import { UsageError } from '../usage-error.ts';
-import { resumePacemaker } from './give-back.ts';
+import { letPacemakerProbe, resumePacemaker } from './give-back.ts';
 import {
   confirmSteps,
   currentConfiguration,
@@ -109,6 +109,17 @@ async function carryOverBans(handover: Handover, cib: string | null): Promise<vo
   }
 }
 
+/** Pacemaker monitors nothing in maintenance mode, so its view may be out of date after an interruption. */
+async function agreeWithPacemaker(handover: Handover, hosts: readonly Host[], document: string): Promise<void> {
+  try {
+    await requireAgreement(handover, 'Nyx', document);
+  } catch (error) {
+    if (!isResumed(hosts) || handover.context.signal.aborted) throw error;
+    await letPacemakerProbe(handover);
+    await requireAgreement(handover, 'Nyx', document);
+  }
+}
+
 /** Leaves both cluster managers passive, and returns the change that makes Nyx manage the resources. */
 async function prepare(handover: Handover, hosts: readonly Host[], setsFencing: boolean) {
   const { api, context } = handover;
@@ -123,7 +134,7 @@ async function prepare(handover: Handover, hosts: readonly Host[], setsFencing: 
     await refuseLaterChanges(handover);
   }
   await probeAgain(handover);
-  if (!isGone) await requireAgreement(handover, 'Nyx', document);
+  if (!isGone) await agreeWithPacemaker(handover, hosts, document);
   await editDrbd(handover, setsFencing);
   await carryOverBans(handover, await (isGone ? readFile(SAVED_CIB, 'utf8').catch(() => null) : readRunningCib()));
   const { consequences } = await unlessInterrupted(handover, api.handover.plan(document, version));
