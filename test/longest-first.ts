@@ -22,6 +22,7 @@ const LONGEST = [
   'namespaces/replacing',
   'namespaces/databases',
   'namespaces/console-reference',
+  'namespaces/console-tasks',
   'namespaces/doctor',
   'namespaces/witness-guide',
   'namespaces/vm-cluster',

@@ -34,6 +34,7 @@ import { maintenanceRoutes } from './routes/maintenance-routes.ts';
 import { attributeRoutes, nodeRoutes } from './routes/node-routes.ts';
 import { recoveryRoutes } from './routes/recovery-routes.ts';
 import { RegistryEntrySchema, registryReadRoutes, registryWriteRoutes } from './routes/registry-routes.ts';
+import { reportRoutes } from './routes/report-routes.ts';
 import { resourceRoutes } from './routes/resource-routes.ts';
 import { ringRoutes } from './routes/ring-routes.ts';
 import { rootRoutes } from './routes/root-routes.ts';
@@ -133,6 +134,7 @@ const ROUTE_PLUGINS = [
   nodeRoutes,
   recoveryRoutes,
   doctorRoutes,
+  reportRoutes,
   agentRoutes,
   testRoutes,
   attributeRoutes,

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import type { HostState, NodeProblem, ReplicatedVolume } from '@nyx/contract';
 import { NyxError, type Random, silentLog } from '@nyx/foundation';
 import { Invitations } from '../src/access/invitations.ts';
@@ -75,6 +76,7 @@ export const localApi = (
     doctor: service,
     equipment,
     volumes: async () => volumes,
+    createReport: async () => Readable.from(['archive']),
     askHosts: async () => new Map(service.status().nodes.map(({ id }) => [id, { error: null, state: ADOPTED_HOST }])),
     registry,
     // The directory cannot exist, so these tests leave no files behind.

@@ -128,6 +128,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'GET', url: '/api/v1/agents' },
   { method: 'GET', url: '/api/v1/agents/ocf:heartbeat:IPaddr2' },
   { method: 'GET', url: '/api/v1/attributes' },
+  { method: 'POST', url: '/api/v1/report', payload: { hours: 2 } },
   { method: 'GET', url: '/api/v1/outages' },
   { method: 'GET', url: '/api/v1/incidents' },
   { method: 'GET', url: '/api/v1/incidents/1' },

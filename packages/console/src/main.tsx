@@ -7,9 +7,9 @@ import { ActDialog } from './parts/act-dialog.tsx';
 import { mayConfigure, openForm } from './parts/edit-buttons.tsx';
 import { Keys } from './parts/keys.tsx';
 import { LazyScreen } from './parts/lazy-screen.tsx';
+import { StaleBanner } from './parts/own-address.tsx';
 import { openPanelOf, Panel } from './parts/panel.tsx';
-import { StaleBanner } from './parts/stale-banner.tsx';
-import { TopBar } from './parts/top-bar.tsx';
+import { isChangingPassword, TopBar } from './parts/top-bar.tsx';
 import { place } from './place.ts';
 import { ClusterScreen } from './screens/cluster.tsx';
 import { SignInScreen } from './screens/sign-in.tsx';
@@ -44,6 +44,10 @@ function Screen({ view }: { readonly view: StatusView }) {
           status={view}
         />
       );
+    case 'admin':
+      return (
+        <LazyScreen key="admin" load={async () => (await import('./screens/admin.tsx')).AdminScreen} status={view} />
+      );
     case 'health':
       return (
         <LazyScreen key="health" load={async () => (await import('./screens/health.tsx')).HealthScreen} status={view} />
@@ -72,6 +76,9 @@ function Page() {
       <ActDialog status={view} />
       {openForm.value && mayConfigure() ? (
         <LazyScreen load={async () => (await import('./forms/form-dialog.tsx')).FormDialog} status={view} />
+      ) : null}
+      {isChangingPassword.value ? (
+        <LazyScreen load={async () => (await import('./forms/password-dialog.tsx')).PasswordDialog} status={view} />
       ) : null}
       <Keys />
     </>

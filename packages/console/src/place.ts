@@ -1,7 +1,7 @@
 /** Client-side routing. The URL fragment holds the current screen, and the node or resource whose panel is open. */
 import { signal } from '@preact/signals';
 
-export const SCREENS = ['cluster', 'incidents', 'simulate', 'configuration', 'health'] as const;
+export const SCREENS = ['cluster', 'incidents', 'simulate', 'configuration', 'health', 'admin'] as const;
 export type Screen = (typeof SCREENS)[number];
 
 interface Place {

@@ -36,6 +36,18 @@ export function keepSession(next: Session | null): void {
   session.value = next;
 }
 
+let isReplacing = false;
+
+/** Continues with the session that a request returns. Other requests may find the old one revoked before it arrives. */
+export async function replaceSession(next: Promise<Session>): Promise<void> {
+  isReplacing = true;
+  try {
+    keepSession(await next);
+  } finally {
+    isReplacing = false;
+  }
+}
+
 /** An error response from the API, or a failure to reach the node. */
 export class ApiError extends Error {
   /** The HTTP status; 0 if there was no response. */
@@ -96,7 +108,7 @@ export async function send(
   if (answer.ok) return answer;
   const problem = await parseResponse<Partial<Problem>>(answer).catch((): Partial<Problem> => ({}));
   // Sign out only if the rejected token is still the current one: another tab may have signed in again meanwhile.
-  if (answer.status === 401 && token !== undefined && session.value?.token === token) keepSession(null);
+  if (answer.status === 401 && token !== undefined && session.value?.token === token && !isReplacing) keepSession(null);
   throw new ApiError(answer.status, problem.detail ?? texts().page.unreachable, problem.remedy);
 }
 

@@ -34,6 +34,9 @@ export const CommandPlan = Closed({
     description: 'The resources that are not blocked now but would be after the configuration change.',
   }),
   uncertainty: Type.Optional(Type.String({ description: 'Why the real actions may differ.' })),
+  removedAddresses: Type.Optional(
+    Type.Array(Type.String(), { description: 'The active floating addresses that no node would have afterward.' }),
+  ),
 });
 export type CommandPlan = Consequences;
 

@@ -55,6 +55,7 @@ import {
 import { ClientWatch } from './network/client-watch.ts';
 import { addressesOfHost, namesOfHost } from './network/names-of-host.ts';
 import { NetworkEvidence } from './network/network-evidence.ts';
+import { createReport } from './report/report-download.ts';
 import { ResourceLogs } from './resource-logs.ts';
 import { MANAGER_EXIT_STATUS, MANAGER_SUPERVISION_NAME } from './supervision/manager-child.ts';
 
@@ -196,6 +197,7 @@ async function serveApi({
     volumes: () => disks.volumes(),
     registry: registryOnDemand(join(runDirectory, 'ring.sock')),
     doctor: examiner,
+    createReport: (hours) => createReport(join(runDirectory, 'ring.sock'), hours),
     shareAuditTrail: auditSurvey(ring, log),
     askResourceLogs: await logs.share(ring, log),
     equipment: equipmentOf({

@@ -94,6 +94,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'GET /api/v1/audit': 'administrator',
   'POST /api/v1/audit': 'administrator',
   'POST /api/v1/doctor': 'administrator',
+  'POST /api/v1/report': 'administrator',
   'POST /api/v1/fence-devices/:id/test': 'administrator',
   'POST /api/v1/alerts/:id/test': 'administrator',
   'POST /api/v1/tickets/:ticket': 'administrator',

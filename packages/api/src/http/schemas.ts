@@ -259,14 +259,14 @@ export const CertificateView = Type.Object(
 );
 export type CertificateView = Static<typeof CertificateView>;
 
-export const PeerAddresses = Type.Object(
+export const NodeAddresses = Type.Object(
   {
     node: Type.String(),
-    hosts: Type.Array(Type.String(), { description: 'The known host names and addresses of this peer node.' }),
+    hosts: Type.Array(Type.String(), { description: 'The known host names and addresses of the node.' }),
   },
   { additionalProperties: false },
 );
-export type PeerAddresses = Static<typeof PeerAddresses>;
+export type NodeAddresses = Static<typeof NodeAddresses>;
 
 /** The cluster status as seen by another node, or the reason why it is unavailable. */
 export const PeerView = Type.Object(

@@ -25,7 +25,9 @@ import { openOutageStore } from '../storage/outage-store.ts';
 import { type CertificateSource, NodeCertificates } from '../tls/certificate.ts';
 import { asProblem, RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
 
-export interface StartApiOptions extends RemoteAccessOptions, Pick<RouteOptions, 'askResourceLogs' | 'askHosts'> {
+export interface StartApiOptions
+  extends RemoteAccessOptions,
+    Pick<RouteOptions, 'askResourceLogs' | 'askHosts' | 'createReport'> {
   readonly service: ClusterService;
   /** Offers this node's audit records to its peers, and returns the function that asks for theirs. */
   readonly shareAuditTrail?: (read: AuditTrail['read']) => Promise<RouteOptions['askAuditTrails']>;

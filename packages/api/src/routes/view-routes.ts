@@ -1,13 +1,13 @@
 /**
  * `GET views` returns the status as each peer sees it, so that an operator can compare the sides of a partition. Peers
  * are queried on every known address, including the service network, so they stay visible when the cluster links are
- * down. `GET addresses` lists those addresses.
+ * down. `GET addresses` lists those addresses, and this node's own.
  */
 import type { NodeStatus } from '@nyx/contract';
 import { shared, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { createApiClient } from '../client/index.ts';
-import { PeerAddresses, type PeerView } from '../http/schemas.ts';
+import { NodeAddresses, type PeerView } from '../http/schemas.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 const ANSWER_MS = 2000;
@@ -15,6 +15,7 @@ const ANSWER_MS = 2000;
 const REPORTED_HOSTS_MAX = 16;
 const VIEWS_VALID_MS = 1000;
 const ADDRESSES_VALID_MS = 60_000;
+const LOOPBACK = /^(localhost|127\.[\d.]+|::1)$/;
 
 const urlOf = (host: string, port: string): string => `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
 
@@ -84,16 +85,20 @@ export const viewRoutes: RoutePlugin = async (app, options) => {
     {
       schema: {
         operationId: 'getAddresses',
-        summary: 'List all known names and addresses of the other nodes',
+        summary: 'List all known names and addresses of each node',
         description:
-          'Includes their link addresses and the names that each node last reported. Nodes are queried at most once a minute.',
+          'Includes their link addresses and the names that each node last reported, but no floating address. Nodes are queried at most once a minute.',
         tags: ['status'],
-        response: { 200: Type.Array(PeerAddresses) },
+        response: { 200: Type.Array(NodeAddresses) },
       },
     },
     async () => {
       await learnAddresses();
-      return peers().map((peer) => ({ node: peer.name, hosts: hostsOf(peer, reported) }));
+      const { names = [] } = await options.certificate();
+      const { seenBy, nodes, services } = options.service.status();
+      const floating = services.flatMap(({ addresses = [] }) => addresses);
+      const own = [...new Set([seenBy, ...names])].filter((name) => !floating.includes(name) && !LOOPBACK.test(name));
+      return nodes.map((node) => ({ node: node.name, hosts: node.name === seenBy ? own : hostsOf(node, reported) }));
     },
   );
 };

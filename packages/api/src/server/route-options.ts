@@ -1,4 +1,5 @@
 import type { ServerResponse } from 'node:http';
+import type { Readable } from 'node:stream';
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import type {
   AuditQuery,
@@ -35,6 +36,8 @@ export interface RouteOptions {
   readonly askResourceLogs?: (question: ResourceLogQuestion) => Promise<ReadonlyMap<number, ResourceLogPart>>;
   /** Runs a step of a handover on all hosts, and returns the results that arrive in time, by node ID. Never rejects. */
   readonly askHosts?: (step: HostStep) => Promise<ReadonlyMap<number, HostStepResult>>;
+  /** Returns the archive of a support bundle for the last `hours`. Rejects with `NYX_API_REPORT_FAILED`. */
+  readonly createReport?: (hours: number) => Promise<Readable>;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
   /** Returns the current history, including the outages that the event log has already discarded. */

@@ -25,6 +25,7 @@ export interface Act {
     | 'acknowledge'
     | 'unacknowledge'
     | 'fence'
+    | 'power-on'
     | 'confirm-off';
   readonly weight: Weight;
   /** The node, resource or problem that the action applies to; empty for the whole cluster. */
@@ -46,7 +47,7 @@ export interface Act {
 
 /** True if the API accepts the action from a user with this role. */
 export const isPermitted = ({ name }: Act, role: UserRole | undefined): boolean =>
-  role === 'administrator' || (role === 'operator' && name !== 'fence' && name !== 'confirm-off');
+  role === 'administrator' || (role === 'operator' && !['fence', 'power-on', 'confirm-off'].includes(name));
 
 /** Appends the reason, if there is one, to a `nyxctl` command line. */
 export const withReason = (command: string, reason: string): string =>
@@ -140,6 +141,13 @@ export const ACTS = {
       body: { confirm: node },
       command: `nyxctl node fence ${node} --confirm=${node}`,
     }),
+  powerOn: (node: string): Act =>
+    act('power-on', 'light', node, {
+      planned: { type: 'power-on', node },
+      path: at('nodes', node, 'power-on'),
+      body: undefined,
+      command: `nyxctl node power-on ${node}`,
+    }),
   confirmOff: (...nodes: string[]): Act =>
     act('confirm-off', 'grave', nodes.join(), {
       planned: { type: 'recover', confirm: nodes },
@@ -169,6 +177,7 @@ export function actOfStep({ type, resource, node }: StepAction): Act | null {
   if (type === 'start' && resource) return ACTS.start(resource);
   if (type === 'restart' && resource) return ACTS.restart(resource);
   if (type === 'unstandby' && node) return ACTS.unstandby(node);
+  if (type === 'power-on' && node) return ACTS.powerOn(node);
   if (type === 'cleanup') return ACTS.cleanup(resource ?? '');
   if (type !== 'end-maintenance') return null;
   return ACTS.maintenance(false, resource ?? node ?? '', resource ? 'resources' : node ? 'nodes' : null);

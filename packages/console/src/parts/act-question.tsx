@@ -2,19 +2,32 @@
  * The confirmation dialog for an action, with a preview of its effects or the reason why it would be refused. The most
  * disruptive actions require typing the target's name. Cancel has the initial keyboard focus.
  */
+import type { CommandAnswer } from '@nyx/api/client';
 import type { CommandPlan, CommandRefusals } from '@nyx/contract';
 import { useState } from 'preact/hooks';
+import { liveStatus } from '../live.ts';
 import { type Act, withReason } from '../model/acts.ts';
 import { ApiError, post, send } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { Modal } from './modal.tsx';
+import { AddressWarning, FencingWarning } from './own-address.tsx';
 import { PlanEffects } from './plan-effects.tsx';
 import { checkCommand, useQuery } from './queries.ts';
 
+/** An operator can confirm without the preview, so the stop of a whole service warns of its addresses at once. */
+function WithoutPreview({ act, error }: { readonly act: Act; readonly error?: ApiError | null }) {
+  const stopped = liveStatus.value?.services.find(({ id }) => act.name === 'stop' && id === act.target);
+  return (
+    <>
+      <AddressWarning removed={stopped?.addresses ?? []} />
+      <p class="muted">{error?.message ?? texts().page.loading}</p>
+    </>
+  );
+}
+
 function Consequences({ act }: { readonly act: Act }) {
-  const t = texts();
   const plan = useQuery(act.command, (signal) => post<CommandPlan>('plan', act.planned, signal));
-  if (plan === null || plan instanceof ApiError) return <p class="muted">{plan?.message ?? t.page.loading}</p>;
+  if (plan === null || plan instanceof ApiError) return <WithoutPreview act={act} error={plan} />;
   return <PlanEffects {...plan} />;
 }
 
@@ -29,6 +42,16 @@ async function check(act: Act): Promise<Checked> {
   const refusal = await checkCommand(act.planned);
   if (refusal?.code !== 'NYX_CLUSTER_SERVICE_STOPS' || !act.forced) return { act, refusal };
   return { ...(await check(act.forced)), warning: refusal.message };
+}
+
+/** A failed power-on changes nothing on the Cluster screen, so its dialog waits for the result. */
+async function submit({ name, method, path, body }: Act, reason: string): Promise<unknown> {
+  const query = new URLSearchParams(reason === '' ? {} : { reason });
+  if (name !== 'power-on') return send(method, query.size > 0 ? `${path}?${query}` : path, body);
+  query.set('wait', 'settled');
+  const { outcome } = await post<CommandAnswer>(`${path}?${query}`, body);
+  if (outcome?.errors) throw new ApiError(200, outcome.errors.map(({ message }) => message).join(' '));
+  return outcome;
 }
 
 function Form({
@@ -46,21 +69,22 @@ function Form({
   const isComplete =
     (act.weight !== 'grave' || typed === act.target) && (act.name !== 'acknowledge' || reason.trim() !== '');
   const mayGo = isComplete && refusal === null && state !== 'working';
-  const error = refusal ?? (state instanceof ApiError ? state : null);
+  // A running or failed power-on is itself a reason to refuse the next one.
+  const error = state === 'asked' ? refusal : state instanceof ApiError && state;
+  // The dry run cannot know what a host will run once it has booted.
+  const hasPreview = act.planned !== null && act.name !== 'power-on' && !refusal;
   const carryOut = (event: Event): void => {
     event.preventDefault();
     if (!mayGo) return;
     setState('working');
-    const why = reason.trim() === '' ? '' : `?reason=${encodeURIComponent(reason.trim())}`;
-    send(act.method, act.path + why, act.body)
-      .then(close)
-      .then(onDone, setState);
+    submit(act, reason.trim()).then(close).then(onDone, setState);
   };
   return (
     <form onSubmit={carryOut}>
       <p>{t.ask.detail(act)}</p>
       {warning && <p class="refusal">{warning}</p>}
-      {isChecked ? act.planned && !refusal && <Consequences act={act} /> : <p class="muted">{t.page.loading}</p>}
+      {act.name === 'fence' && <FencingWarning node={act.target} />}
+      {isChecked ? hasPreview && <Consequences act={act} /> : <WithoutPreview act={act} />}
       {act.weight === 'grave' ? (
         <label>
           {t.ask.type(act.target)}

@@ -12,6 +12,7 @@ const LETTERS: Readonly<Record<string, Screen>> = {
   t: 'simulate',
   e: 'configuration',
   h: 'health',
+  a: 'admin',
 };
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&

@@ -32,6 +32,7 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
       {mayNeedConfirmation(status, name) ? <StepButton action={{ type: 'recover', node: name }} isMain /> : null}
       <ActButtons
         acts={[
+          ...(node.state === 'fenced' ? [ACTS.powerOn(name)] : []),
           node.standby ? ACTS.unstandby(name) : ACTS.standby(name),
           ACTS.maintenance(!hasMaintenance(status, name), name, 'nodes'),
           ACTS.fence(name),

@@ -9,6 +9,9 @@ import { LANGUAGES, type Language, language, setLanguage, texts } from '../texts
 import { secondsOf } from '../texts/times.ts';
 import { displayedHealth } from './verdict-banner.tsx';
 
+/** True while the password dialog is open. */
+export const isChangingPassword = signal(false);
+
 function Own() {
   const t = texts().page;
   const [refusal, setRefusal] = useState<string | null>(null);
@@ -47,6 +50,15 @@ function Own() {
             ))}
           </select>
         </label>
+        <button
+          type="button"
+          class="quiet"
+          onClick={() => {
+            isChangingPassword.value = true;
+          }}
+        >
+          {t.changePassword}…
+        </button>
         <button type="button" class="quiet" onClick={() => keepSession(null)}>
           {t.signOut}
         </button>
@@ -93,7 +105,7 @@ export const TopBar = ({ status }: { readonly status: StatusView }) => (
       <b title={status.cluster}>{status.cluster}</b>
     </a>
     <nav>
-      {SCREENS.map((screen) => (
+      {SCREENS.filter((screen) => screen !== 'admin' || session.value?.role === 'administrator').map((screen) => (
         <a
           key={screen}
           href={linkTo(screen)}

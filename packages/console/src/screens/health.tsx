@@ -1,6 +1,6 @@
-/** The Health screen: quorum, links, fence devices, alerts, host checks, users and tokens. */
-import type { CertificateView, ClusterSample, LinkTrend, NotedAttribute, TokenSummary } from '@nyx/api/client';
-import type { RingOperations, StatusView, User } from '@nyx/contract';
+/** The Health screen: quorum, links, fence devices, alerts and host checks. */
+import type { CertificateView, ClusterSample, LinkTrend, NotedAttribute } from '@nyx/api/client';
+import type { RingOperations, StatusView } from '@nyx/contract';
 import { minuteMs } from '../live.ts';
 import { roundedUp } from '../model/timeline.ts';
 import { Card, CardRow } from '../parts/card.tsx';
@@ -111,25 +111,6 @@ function Attributes() {
   );
 }
 
-function Access() {
-  const t = texts().health;
-  const row = (entry: User | TokenSummary) => (
-    <CardRow key={JSON.stringify(entry)} name={'user' in entry ? `${entry.name} (${entry.user})` : entry.name}>
-      <span>{t.roles[entry.role]}</span>
-    </CardRow>
-  );
-  return (
-    <>
-      <Card title={t.users} command="nyxctl user list" empty={t.none}>
-        {useLatest<readonly User[]>('users', RARELY_MS)?.map(row)}
-      </Card>
-      <Card title={t.tokens} command="nyxctl token list" empty={t.none}>
-        {useLatest<readonly TokenSummary[]>('tokens', RARELY_MS)?.map(row)}
-      </Card>
-    </>
-  );
-}
-
 function Certificate() {
   const t = texts().health;
   const { expires, node } = useLatest<CertificateView>('certificate', RARELY_MS) ?? {};
@@ -188,7 +169,6 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
           <Metrics />
           <Stalls ring={ring} />
           <Attributes />
-          {session.value?.role === 'administrator' ? <Access /> : null}
           <Certificate />
         </div>
       </div>

@@ -16,12 +16,14 @@ export const english = {
     simulate: 'Simulate',
     configuration: 'Configuration',
     health: 'Health',
+    admin: 'Admin',
   },
   page: {
     skip: 'Skip to content',
     language: 'Language',
     look: { system: 'System', light: 'Light', dark: 'Dark' },
     lookLabel: 'Theme',
+    changePassword: 'Change password',
     signOut: 'Sign out',
     signOutEverywhere: 'Sign out everywhere',
     signedInAs: (name: string, role: string) => `${name} (${role})`,
@@ -38,9 +40,9 @@ export const english = {
   date: (year: number | null, month: number, day: number) =>
     `${MONTHS[month - 1]} ${day}${year === null ? '' : `, ${year}`}`,
   old: {
-    title: (node: string, seconds: number) => `${node} has not responded for ${seconds} s.`,
+    title: (host: string, seconds: number) => `${host} has not responded for ${seconds} s.`,
     detail:
-      'This is the last known state. The page reconnects by itself. If it does not, reload it or try another node:',
+      'This is the last known state. The page reconnects by itself. If it does not, reload it or open a node directly:',
   },
   signIn: {
     title: 'Sign in',
@@ -176,6 +178,7 @@ export const english = {
       acknowledge: 'Acknowledge',
       unacknowledge: 'Withdraw acknowledgment',
       fence: 'Fence',
+      'power-on': 'Power on',
       'confirm-off': 'Confirm powered off',
     })[name],
   steps: { recover: 'Unblock failover…', 'test-fencing': 'Check fence devices', explain: 'Show details' },
@@ -194,6 +197,7 @@ export const english = {
         acknowledge: 'Acknowledge this warning?',
         unacknowledge: 'Withdraw the acknowledgment?',
         fence: `Fence ${target} now?`,
+        'power-on': `Power ${target} on?`,
         'confirm-off': `Have you verified that ${target} is powered off?`,
       })[name],
     detail: ({ name, target, group }: Act): string =>
@@ -214,8 +218,13 @@ export const english = {
         acknowledge: `${target} The warning stays visible, but does not affect the cluster's health until its cause changes.`,
         unacknowledge: `${target} The warning affects the cluster's health again.`,
         fence: `${target} immediately loses power or its access to shared devices, even if it is running services.`,
+        'power-on':
+          'Make sure that no technician is working on the host. After it has booted, it rejoins the cluster and can run resources again.',
         'confirm-off': `If ${target} is still running, its services can run on two nodes at once and data may be lost. Check the host itself, not this page.`,
       })[name],
+    endsPage: (host: string) => `This page will stop working, because its address ${host} goes away.`,
+    mayEndPage: (hosts: readonly string[]) => `This page will stop working if you reach it through ${list(hosts)}.`,
+    useNode: 'To keep control, sign in on a node directly:',
     follows: 'Expected effects',
     nothingFollows: 'No running resources are affected.',
     stays: (resource: string, sentence: string) => `${resource}: ${sentence}`,
@@ -291,8 +300,6 @@ export const english = {
     noStalls: 'No stalls.',
     ago: (time: string) => `${time} ago`,
     attributes: 'Attributes',
-    users: 'Users',
-    tokens: 'API tokens',
     roles: { viewer: 'viewer', operator: 'operator', administrator: 'administrator' },
     certificate: 'Certificate',
     expires: (moment: string) => `Valid until ${moment}`,

@@ -4,7 +4,7 @@
  * message.
  */
 
-import { type ClusterConfiguration, serviceLayout } from '@nyx/config';
+import { type ClusterConfiguration, floatingAddresses, serviceLayout, withoutNumber } from '@nyx/config';
 import type { ClusterCommand, Requester, Warning } from '@nyx/contract';
 import { joinClauses, t } from '@nyx/foundation';
 import {
@@ -164,11 +164,28 @@ export function dryRunCommand(
     planWithFutureScores(configuration, first.model, first.plan, schedule);
   const doubt = hopeful && { uncertainty: t`This prediction is uncertain: ${renderPhrase(hopeful.why)}.` };
   const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));
+  const kept = addressesIn(configuration, changed.at(-1) ?? first, 'nextRole');
+  const removedAddresses = addressesIn(before.configuration, unchanged[0], 'currentRole').filter(
+    (each) => !kept.includes(each),
+  );
+  const removal = changes.some(({ interrupts }) => interrupts) && removedAddresses.length > 0 && { removedAddresses };
   return {
     refusal: null,
-    consequences: { changes: [...changes, ...deferred], blocked: [...blocked, ...others], ...doubt },
+    consequences: { changes: [...changes, ...deferred], blocked: [...blocked, ...others], ...doubt, ...removal },
     changed: !(isUnchanged && quorate),
   };
+}
+
+/** Returns the floating addresses that are active before or after a plan. */
+function addressesIn(
+  configuration: ClusterConfiguration,
+  { plan }: Planned,
+  role: 'currentRole' | 'nextRole',
+): string[] {
+  const active = new Set(
+    plan.assignment.resources.filter((each) => each[role] !== 'Stopped').map(({ resource }) => withoutNumber(resource)),
+  );
+  return floatingAddresses(configuration).flatMap(({ resource, address }) => (active.has(resource) ? address : []));
 }
 
 const partsOfServices = (configuration: ClusterConfiguration) =>

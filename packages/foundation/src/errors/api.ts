@@ -95,6 +95,10 @@ export const API_ERRORS = {
     meaning: 'The invitation has expired, was withdrawn or has already been used.',
     remedy: 'Create a new invitation on a cluster node: nyxctl invitation create',
   },
+  NYX_API_REPORT_FAILED: {
+    meaning: 'The node could not create a support bundle.',
+    remedy: 'Try another node, or a shorter period.',
+  },
   NYX_API_TOO_MANY_CHANGES: {
     meaning: 'A user has changed their password or signed out too often in the last hour.',
     remedy: 'Wait for the time given in the response, or ask an administrator to set the password or end the sessions.',

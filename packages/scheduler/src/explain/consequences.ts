@@ -22,6 +22,8 @@ export interface Consequences {
   readonly blocked: readonly { readonly resource: string; readonly sentence: string }[];
   /** Added by the manager: why the real actions may differ. */
   readonly uncertainty?: string;
+  /** Added by the manager: the floating addresses that are active now, and would be on no node afterward. */
+  readonly removedAddresses?: readonly string[];
 }
 
 /** A plan, and the model that it was made from. */

@@ -129,6 +129,8 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
       });
       accept(scene, 'node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });
       scene.runFor(5000);
+      accept(scene, 'node-2', { type: 'power-on', node: 'node-1' });
+      scene.runFor(1000);
     },
   },
   'an untrue device and a missing manager': {

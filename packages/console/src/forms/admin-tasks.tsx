@@ -1,0 +1,140 @@
+/** The tasks of the Admin screen, each with its fields and its API request. */
+import type { CreatedToken } from '@nyx/api/client';
+import type { User, UserRole } from '@nyx/contract';
+import { ApiError, get, post, put, send } from '../session.ts';
+import { adminTexts } from '../texts/admin.ts';
+import { texts } from '../texts/index.ts';
+import { Choice, NewPasswordFields, newPassword, type Task } from './task-dialog.tsx';
+
+const TOKEN_DAYS = [1, 30, 90, 365];
+const REPORT_HOURS = [2, 24, 72, 168];
+/** The browser reads the downloaded data some time after the click. */
+const DOWNLOAD_MS = 60_000;
+
+type Collection = 'users' | 'tokens' | 'secrets';
+const at = (collection: Collection, name: string): string => `${collection}/${encodeURIComponent(name)}`;
+
+/** The API would replace an entry of the same name. */
+async function newEntry(collection: Collection, name: string): Promise<string> {
+  const entries = await get<readonly { readonly name: string }[]>(collection);
+  if (entries.some((each) => each.name === name)) throw new ApiError(0, adminTexts().exists(name));
+  return at(collection, name);
+}
+
+const NameField = () => (
+  <label>
+    {adminTexts().name}
+    <input name="name" autocomplete="off" autocapitalize="off" spellcheck={false} required />
+  </label>
+);
+
+const RoleField = ({ initial = 'viewer' }: { readonly initial?: UserRole | undefined }) => (
+  <Choice label={adminTexts().role} name="role" options={Object.entries(texts().health.roles)} initial={initial} />
+);
+
+/** Edits the user, or adds one. */
+export function userTask(user?: User): Task {
+  const t = adminTexts();
+  return {
+    title: user ? t.editTitle(user.name) : t.addUser,
+    detail: user ? t.editDetail : t.rolesDetail,
+    verb: t.save,
+    fields: (
+      <>
+        {user ? null : <NameField />}
+        <RoleField initial={user?.role} />
+        <NewPasswordFields isOptional={user !== undefined} />
+      </>
+    ),
+    async run(field) {
+      const body = { role: field('role'), password: newPassword(field) || undefined };
+      await put(user ? at('users', user.name) : await newEntry('users', field('name')), body);
+    },
+  };
+}
+
+export const signOutTask = (name: string): Task => ({
+  title: adminTexts().signOutTitle(name),
+  detail: adminTexts().signOutDetail,
+  verb: texts().page.signOut,
+  run: () => send('DELETE', `${at('users', name)}/sessions`),
+});
+
+export function removalTask(collection: Collection, name: string): Task {
+  const t = adminTexts();
+  return {
+    title: collection === 'tokens' ? t.revokeTitle(name) : t.removeTitle(name),
+    detail: { users: t.removeUserDetail, tokens: t.revokeDetail, secrets: t.removeSecretDetail }[collection],
+    verb: collection === 'tokens' ? t.revoke : t.remove,
+    isGrave: true,
+    run: () => send('DELETE', at(collection, name)),
+  };
+}
+
+export function tokenTask(): Task {
+  const t = adminTexts();
+  const lifetimes = TOKEN_DAYS.map((days) => [`${days}d`, `${days} ${texts().units.d}`] as const);
+  return {
+    title: t.createToken,
+    detail: t.tokenDetail,
+    verb: t.createToken,
+    fields: (
+      <>
+        <NameField />
+        <RoleField />
+        <Choice label={t.lifetime} name="lifetime" options={[...lifetimes, ['', t.unlimited]]} initial="90d" />
+      </>
+    ),
+    async run(field, show) {
+      const wanted = { name: field('name'), role: field('role'), expiresIn: field('lifetime') || undefined };
+      const { changed, token } = await post<CreatedToken>('tokens', wanted);
+      if (!changed) throw new ApiError(0, t.exists(wanted.name));
+      show(
+        <>
+          {t.tokenOnce}
+          <code>{token}</code>
+        </>,
+      );
+    },
+  };
+}
+
+/** Sets the named secret, or adds one. */
+export function secretTask(name?: string): Task {
+  const t = adminTexts();
+  return {
+    title: name ? t.replaceTitle(name) : t.addSecret,
+    detail: t.secretDetail,
+    verb: t.save,
+    fields: (
+      <>
+        {name ? null : <NameField />}
+        <label>
+          {t.value}
+          <input name="value" type="password" autocomplete="new-password" required />
+        </label>
+      </>
+    ),
+    run: async (field) =>
+      put(name ? at('secrets', name) : await newEntry('secrets', field('name')), { value: field('value') }),
+  };
+}
+
+export function reportTask(): Task {
+  const t = adminTexts();
+  const periods = REPORT_HOURS.map((hours) => [String(hours), `${hours} ${texts().units.h}`] as const);
+  return {
+    title: t.report,
+    detail: t.reportDetail,
+    verb: t.download,
+    fields: <Choice label={t.period} name="hours" options={periods} initial="24" />,
+    async run(field, show) {
+      const download = `nyx-report-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}.tar.gz`;
+      const response = await send('POST', 'report', { hours: Number(field('hours')) });
+      const href = URL.createObjectURL(await response.blob());
+      Object.assign(document.createElement('a'), { href, download }).click();
+      setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+      show(t.reportDone(download));
+    },
+  };
+}

@@ -1,0 +1,37 @@
+/** The dialog in which users of any role change their own password. */
+import type { CreatedSession } from '@nyx/api/client';
+import { isChangingPassword } from '../parts/top-bar.tsx';
+import { put, replaceSession } from '../session.ts';
+import { adminTexts } from '../texts/admin.ts';
+import { texts } from '../texts/index.ts';
+import { NewPasswordFields, newPassword, type Task, TaskDialog } from './task-dialog.tsx';
+
+export function PasswordDialog() {
+  const t = adminTexts();
+  const task: Task = {
+    title: texts().page.changePassword,
+    detail: t.passwordDetail,
+    verb: t.save,
+    fields: (
+      <>
+        <label>
+          {t.oldPassword}
+          <input name="old" type="password" autocomplete="current-password" required />
+        </label>
+        <NewPasswordFields />
+      </>
+    ),
+    async run(field, show) {
+      await replaceSession(put<CreatedSession>('session/password', { old: field('old'), new: newPassword(field) }));
+      show(t.passwordChanged);
+    },
+  };
+  return (
+    <TaskDialog
+      task={task}
+      onClose={() => {
+        isChangingPassword.value = false;
+      }}
+    />
+  );
+}

@@ -1,0 +1,138 @@
+/** The Admin screen: users, tokens, secrets, the audit trail and the support report. */
+import type { TokenSummary } from '@nyx/api/client';
+import type { SecretSummary, User } from '@nyx/contract';
+import { signal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { removalTask, reportTask, secretTask, signOutTask, tokenTask, userTask } from '../forms/admin-tasks.tsx';
+import { type Task, TaskDialog } from '../forms/task-dialog.tsx';
+import { minuteMs } from '../live.ts';
+import { Card, CardRow } from '../parts/card.tsx';
+import { useLatest } from '../parts/latest.ts';
+import { session } from '../session.ts';
+import { adminTexts } from '../texts/admin.ts';
+import { texts } from '../texts/index.ts';
+import { moment } from '../texts/times.ts';
+import { AuditTrail } from './audit-trail.tsx';
+
+const openTask = signal<Task | null>(null);
+/** Rises with each completed task, so that the lists are loaded again. */
+const round = signal(0);
+
+function closeTask(): void {
+  openTask.value = null;
+}
+
+const TaskButton = ({ task, words = task.verb }: { readonly task: Task; readonly words?: string }) => (
+  <button
+    type="button"
+    data-weight={task.isGrave ? 'grave' : undefined}
+    onClick={() => {
+      openTask.value = task;
+    }}
+  >
+    {words}…
+  </button>
+);
+
+const joined = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(' · ');
+
+function userRow(user: User) {
+  const t = adminTexts();
+  const { name, role, hasPassword } = user;
+  // An administrator who removed their own access could regain it only as root on a node.
+  const isOwn = name === session.value?.name;
+  return (
+    <CardRow
+      key={name}
+      name={name}
+      detail={joined(texts().health.roles[role], isOwn && t.you, !hasPassword && t.noPassword)}
+    >
+      {isOwn ? null : (
+        <div class="acts">
+          <TaskButton task={userTask(user)} words={t.edit} />
+          <TaskButton task={signOutTask(name)} />
+          <TaskButton task={removalTask('users', name)} />
+        </div>
+      )}
+    </CardRow>
+  );
+}
+
+function tokenRow({ name, user, role, expires }: TokenSummary) {
+  const t = adminTexts();
+  const end =
+    expires && (Date.parse(expires) <= minuteMs.value ? t.expired : t.expires(moment(expires, minuteMs.value)));
+  return (
+    <CardRow key={name} name={name} detail={joined(texts().health.roles[role], user, end ?? t.unlimited)}>
+      <div class="acts">
+        <TaskButton task={removalTask('tokens', name)} />
+      </div>
+    </CardRow>
+  );
+}
+
+function secretRow({ name, usedBy, missingOn }: SecretSummary) {
+  const t = adminTexts();
+  const users = usedBy.map(({ id }) => id).join(', ');
+  return (
+    <CardRow key={name} name={name} detail={users ? t.usedBy(users) : t.unused}>
+      {missingOn.length > 0 ? <span data-tone="warn">{t.missingOn(missingOn.join(', '))}</span> : null}
+      <div class="acts">
+        <TaskButton task={secretTask(name)} words={t.replace} />
+        {users ? null : <TaskButton task={removalTask('secrets', name)} />}
+      </div>
+    </CardRow>
+  );
+}
+
+interface ListProperties<Entry> {
+  readonly kind: 'user' | 'token' | 'secret';
+  readonly row: (entry: Entry) => ComponentChildren;
+  readonly add: Task;
+}
+
+function List<Entry>({ kind, row, add }: ListProperties<Entry>) {
+  const entries = useLatest<readonly Entry[]>(`${kind}s`, undefined, round.value);
+  const last = (
+    <li key="">
+      <TaskButton task={add} words={add.title} />
+    </li>
+  );
+  return (
+    <Card title={adminTexts()[`${kind}s`]} command={`nyxctl ${kind} list`} empty="">
+      {entries ? [...entries.map(row), last] : undefined}
+    </Card>
+  );
+}
+
+export function AdminScreen() {
+  const t = adminTexts();
+  useEffect(() => closeTask, []);
+  if (session.value?.role !== 'administrator') return <p class="waiting">{t.needsAdministrator}</p>;
+  return (
+    <>
+      <header class="screen-head">
+        <h1>{t.title}</h1>
+        <TaskButton task={reportTask()} />
+      </header>
+      <div class="cards admin">
+        <List kind="user" row={userRow} add={userTask()} />
+        <div>
+          <List kind="token" row={tokenRow} add={tokenTask()} />
+          <List kind="secret" row={secretRow} add={secretTask()} />
+        </div>
+        <AuditTrail round={round.value} />
+      </div>
+      {openTask.value && (
+        <TaskDialog
+          task={openTask.value}
+          onClose={closeTask}
+          onDone={() => {
+            round.value += 1;
+          }}
+        />
+      )}
+    </>
+  );
+}
