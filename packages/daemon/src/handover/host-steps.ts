@@ -227,6 +227,8 @@ export class HostSteps {
       const text = before.get(path) ?? '';
       if (text.includes('\uFFFD')) throw new Error(`${path} is not in UTF-8. Convert it with iconv`);
       const isOwn = written[path]?.includes(text);
+      // After an edit by hand, the next backup no longer has Pacemaker's handlers.
+      if (!written[path]) await replaceFile(`${this.#backupOf(path)}.original`, text);
       if (!isOwn) await replaceFile(this.#backupOf(path), text);
       written[path] = [...(isOwn ? [text] : []), after.get(path) ?? ''];
     }
