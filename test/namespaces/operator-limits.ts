@@ -28,7 +28,7 @@ alerts:
         ${CANARY}6
 `;
 const PAGER = '#!/bin/sh\necho paging $token $CRM_alert_recipient failed >&2; exit 127';
-const SYSTEMCTL = '#!/bin/sh\necho "$1" >>/run/starts; echo getty@.service';
+const SYSTEMCTL = '#!/bin/sh\necho "$*" >>/run/starts; touch /run/getty@.service; echo UnitPath=/run';
 
 /** The query or body of the routes that need one, by the end of their path. */
 const INPUTS: Readonly<Record<string, string | object>> = {
@@ -92,7 +92,7 @@ export function testOperatorLimits(cluster: () => ClusterSession): void {
       expect(await call(route, { count: 10 })).toMatch(/^HTTP\S+ 200/);
     expect(await call('GET /api/v1/agents/:id')).toContain('NYX_API_FORBIDDEN');
     const starts = (await sh('rm -r /run/systemd/system /usr/local/sbin/systemctl; cat /run/starts')).split('\n');
-    expect(new Set(starts)).toEqual(new Set(['list-unit-files']));
+    expect(new Set(starts)).toEqual(new Set(['show --property=UnitPath']));
     expect(starts.length).toBeLessThanOrEqual(1 + (performance.now() - startMs) / 2000);
   });
 

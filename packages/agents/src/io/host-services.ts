@@ -14,7 +14,7 @@ import { isSystemdHost, noSystemdReason, SystemdUnits } from './systemd-units.ts
 import { readUnitFacts } from './unit-facts.ts';
 
 const TIMEOUT_MS = 30_000;
-const UNIT_TYPES = '--type=service,socket,mount,timer,path';
+const UNIT_TYPES = /^[\w:\\-][\w:.@\\-]*\.(service|socket|mount|timer|path)$/;
 
 export class HostServices {
   readonly #initScripts: string;
@@ -110,14 +110,10 @@ export class HostServices {
 
   async #units(): Promise<readonly string[]> {
     if (!(await isSystemdHost())) return [];
-    const list = ['list-unit-files', '--no-legend', '--no-pager', '--full', UNIT_TYPES] as const;
-    const printed = await this.#systemd()
-      .systemctl(...list)
-      .then(
-        ({ stdout }) => stdout,
-        () => '',
-      );
-    const units = printed.split('\n').flatMap((line) => line.match(/^\S+/) ?? []);
+    const names = await this.#systemd()
+      .unitFileNames()
+      .catch(() => []);
+    const units = names.filter((name) => UNIT_TYPES.test(name));
     return units.map((unit) => `systemd:${unit.replace(/\.service$/, '')}`);
   }
 

@@ -6,7 +6,7 @@
  * until systemd replies or the timeout expires.
  */
 
-import { access, readFile, rm, rmdir } from 'node:fs/promises';
+import { access, readdir, readFile, rm, rmdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { assert, type MonotonicClock, t } from '@nyx/foundation';
@@ -17,7 +17,14 @@ import { restartLimitMs } from '../core/service-metadata.ts';
 import { isSystemdAnswer } from '../core/systemctl-answer.ts';
 import { DEPENDENCIES_TARGET, type DropIn, dropInsFor } from '../core/unit-drop-in.ts';
 import { shutdownOrder, type UnitLookup } from '../core/unit-graph.ts';
-import { readUnitStates, runs, UNIT_PROPERTIES, type UnitState } from '../core/unit-state.ts';
+import {
+  propertyItems,
+  readUnitStates,
+  runs,
+  UNIT_PROPERTIES,
+  type UnitState,
+  unitProperties,
+} from '../core/unit-state.ts';
 import { type CommandOutput, type HostCommands, Interrupted } from './host-commands.ts';
 import { isPackageManagerRunning } from './package-manager.ts';
 import { queryUnits } from './unit-query.ts';
@@ -93,6 +100,18 @@ export class SystemdUnits {
     const answer = await this.systemctl('show', `--property=${UNIT_PROPERTIES}`, '--', ...units);
     if (answer.exitCode === 0) return readUnitStates(answer.stdout);
     throw new Error(`systemctl show failed for ${units.join(', ')}: ${errorLine(answer.stderr)}`);
+  }
+
+  /**
+   * Returns the names in systemd's unit directories. `systemctl list-unit-files` would also find out which units are
+   * enabled, which blocks systemd for so long that a slow host times out.
+   */
+  async unitFileNames(): Promise<readonly string[]> {
+    const { stdout } = await this.systemctl('show', '--property=UnitPath');
+    const names: string[] = [];
+    for (const directory of propertyItems(unitProperties(stdout), 'UnitPath'))
+      names.push(...(await readdir(directory).catch(() => [])));
+    return [...new Set(names)];
   }
 
   async stateOf(unit: string): Promise<UnitState> {
