@@ -29,6 +29,8 @@ export interface Behaviour {
   readonly steps: readonly Step[];
   /** The expected exit codes of the actions, in order. */
   readonly exitCodes: readonly number[];
+  /** The only program that the reason of the failed stop names as holding the mount. */
+  readonly holder?: string;
   /** The exit codes for the versions of the script that behave differently. */
   readonly exitCodesIn?: Readonly<Partial<Record<ScriptVersion, readonly number[]>>>;
   /**
@@ -441,6 +443,7 @@ const LAZY_ROWS: readonly Behaviour[] = ['$DISK.link', '-L $LABEL'].map((device)
     parameters: { ...DISK, device },
     steps: ['start', UNMOUNT_LAZILY, 'monitor', FAILING_STOP, END_SLEEPERS, 'stop', 'monitor'],
     exitCodes: [0, 1, 1, 0, 7],
+    holder: 'sleep',
   }),
 );
 
@@ -457,6 +460,22 @@ const HIDDEN_DISK_ROWS: readonly Behaviour[] = [
     parameters: DISK,
     steps: [inOtherNamespace('private', 'mount $DISK $BED/source'), FAILING_STOP, END_SLEEPERS, 'stop'],
     exitCodes: [1, 0],
+    holder: 'sleep',
+  }),
+  mount('another namespace has a copy of a mount that is gone here', {
+    parameters: DISK,
+    steps: ['start', inOtherNamespace('private'), sh('umount $BED/target'), FAILING_STOP, END_SLEEPERS, 'stop'],
+    exitCodes: [0, 1, 0],
+    holder: 'sleep',
+    isBuiltInOnly: true,
+  }),
+  mount('a process that must not be killed has a file open', {
+    parameters: { ...DISK, force_unmount: 'false' },
+    steps: ['start', sh(`exec 3>$BED/target/open; ${SLEEPER}`), FAILING_STOP, END_SLEEPERS, 'stop'],
+    exitCodes: [0, 1, 0],
+    holder: 'sleep',
+    handsOver: true,
+    isBuiltInOnly: true,
   }),
 ];
 

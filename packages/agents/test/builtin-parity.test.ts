@@ -85,6 +85,8 @@ describe.skipIf(typeof namespaces === 'string').for(LATEST_BUILDS)(
               .soft(exitCodes, context)
               .toEqual(expected[index]?.exitCodesIn?.[version] ?? expected[index]?.exitCodes);
             expect.soft(withoutNumbers(seen), context).toEqual(withoutNumbers(runs.script?.seen ?? seen));
+            const holder = expected[index]?.holder;
+            if (holder) expect.soft(/held by (\w+)\[\d+\];/.exec(context)?.[1], context).toBe(holder);
             if (by === 'builtIn') expect.soft(handsOver, context).toBe(expected[index]?.handsOver ?? false);
           }
         }

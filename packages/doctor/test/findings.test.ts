@@ -133,6 +133,15 @@ const of = <Item>(items: readonly Item[] | null, index = 0): Item => {
 };
 const withWatchdog = `${DOCUMENT}watchdog: { device: /dev/watchdog, timeout: 10s }\n`;
 
+const PAGE = 'page: { agent: ocf:heartbeat:nginx }';
+const symlink = (id: string, link: string, policy = 'stop-start'): string =>
+  `${id}: { agent: ocf:heartbeat:symlink, parameters: { link: ${link}, target: /srv/${id} }, multiple-active: ${policy} }`;
+const withGroup =
+  (...members: readonly string[]) =>
+  (cluster: Cluster): void => {
+    cluster.document += `resources: { site: { group: { ${members.join(', ')} } } }\n`;
+  };
+
 /** Adds a DRBD volume. `policy` differs from the safe one on beta only. */
 const withDrbd =
   (policy: Partial<HostFacts['drbdPolicies'][number]>) =>
@@ -340,6 +349,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'fencing-unmeasured': (cluster) => {
     cluster.unmeasuredDevices = ['power-beta'];
   },
+  'state-survives-boot': withGroup(symlink('jobs', '/etc/cron.d/site'), PAGE),
   'service-unprobed': (cluster) => {
     const address = (ip: string) => `{ agent: "ocf:heartbeat:IPaddr2", parameters: { ip: "${ip}" } }`;
     cluster.document += `resources:
@@ -518,4 +528,26 @@ test.each([null, '/bin/own'])('warns of a DRBD volume whose fence-peer handler i
   expect(judge(examined(withDrbd({ handler }))).findings).toMatchObject([
     { kind: 'drbd-can-lose-writes', nodes: ['beta'] },
   ]);
+});
+
+test.each([
+  ['is last', [PAGE, symlink('a', '/etc/a')], [/^Let Nyx .*=stop-unexpected$/]],
+  ['has the setting, but is first', [symlink('a', '/etc/a', 'stop-unexpected'), PAGE], [/order a last.*\/run\.$/]],
+  [
+    'has the setting, and only links follow',
+    [PAGE, symlink('a', '/etc/a', 'stop-unexpected'), symlink('b', '/etc/b', 'stop-unexpected')],
+    [],
+  ],
+  ['is in memory', [symlink('a', '/run/a'), PAGE], []],
+  [
+    'moves with a file system',
+    [
+      'files: { agent: ocf:heartbeat:Filesystem, parameters: { device: /dev/sdb, directory: /srv/, fstype: ext4 } }',
+      symlink('a', '/srv/b/a'),
+    ],
+    [],
+  ],
+])('suggests only the missing steps for a link that %s', (_, members, remedies) => {
+  const { findings } = judge(examined(withGroup(...members)));
+  expect(findings.map(({ remedy }) => remedy)).toEqual(remedies.map((each) => expect.stringMatching(each)));
 });

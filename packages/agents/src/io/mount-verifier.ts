@@ -7,7 +7,7 @@
  * resource counts as stopped when its mount point is no longer in the mount table.
  */
 import { basename } from 'node:path';
-import { t } from '@nyx/foundation';
+import { joinClauses, t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { directoryOf, exclusiveDeviceOf, FILESYSTEM_AGENT } from '../core/filesystem-parameters.ts';
 import { handOverParameters } from '../core/implementation.ts';
@@ -18,6 +18,7 @@ import { type Mount, mountPointOf, mounts } from '../host/mount-table.ts';
 import type { MountedDevices } from '../host/mounted-devices.ts';
 import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
+import { describeHolders, type HeldMount } from './mount-holders.ts';
 import { inSteps, type OperationSteps } from './operation-steps.ts';
 
 /**
@@ -107,7 +108,8 @@ export class MountVerifier implements ResourceAgentClass {
     const checked = (body: (steps: OperationSteps) => Promise<RunOutcome>): OperationRun =>
       inSteps(request, this.#surroundings, body);
     if (agent !== FILESYSTEM_AGENT || directoryOf(parameters) === '') return this.#agent.run(request);
-    if (action === 'stop') return checked((steps) => this.#stop(request, steps));
+    if (action === 'stop')
+      return checked(async (steps) => this.#withHolders(request, await this.#stop(request, steps)));
     if (exclusiveDeviceOf(parameters) === null) return this.#agent.run(request);
     if (action === 'start') return checked((steps) => this.#start(request, steps));
     return action === 'monitor' ? checked((steps) => this.#monitor(request, steps)) : this.#agent.run(request);
@@ -179,6 +181,26 @@ export class MountVerifier implements ResourceAgentClass {
     }
     this.#devices.forget(directoryOf(parameters));
     return outcome;
+  }
+
+  /** Adds the processes that hold the mount to the reason of a failed stop. Fencing is about to destroy that evidence. */
+  async #withHolders(request: OperationRequest, outcome: RunOutcome): Promise<RunOutcome> {
+    const { status, exitCode, exitReason } = outcome;
+    const hasFailed = status === 'timed-out' || (status === 'done' && exitCode !== OCF_EXIT.success);
+    const held = hasFailed ? await this.#heldMount(request) : null;
+    const holders = held && (await describeHolders(held, this.#surroundings));
+    // The holders come first, because a long reason is truncated.
+    return holders ? { ...outcome, exitReason: joinClauses(exitReason ? [holders, exitReason] : [holders]) } : outcome;
+  }
+
+  async #heldMount(request: OperationRequest): Promise<HeldMount | null> {
+    const [directory, device] = [directoryOf(request.parameters), exclusiveDeviceOf(request.parameters)];
+    const [own, table] = [await mountPointIn(request), mounts()];
+    const left = this.#devices.mountsOf(directory, table).at(-1) ?? table.find(({ mountPoint }) => mountPoint === own);
+    if (left) return { mountPoint: left.mountPoint };
+    if (device === null) return null;
+    const fileSystem = this.#devices.of(directory)?.fileSystem ?? (await deviceNumberOf(device).catch(() => null));
+    return fileSystem === null || table.some((each) => each.fileSystem === fileSystem) ? null : { fileSystem };
   }
 
   /**

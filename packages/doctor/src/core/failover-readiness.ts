@@ -21,6 +21,7 @@ import { isFalselyOff, isSlow, usualFix } from './device-report.ts';
 import type { HostFacts } from './facts.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
 import { fromStatus } from './finding-kind.ts';
+import { stateSurvivesBoot } from './surviving-state.ts';
 
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
@@ -361,6 +362,7 @@ export const FAILOVER_READINESS = {
   'node-unfit': fromStatus('NYX_CLUSTER_NODE_UNFIT'),
   'disk-nearly-full': diskNearlyFull,
   'failover-test-failed': failoverTestFailed,
+  'state-survives-boot': stateSurvivesBoot,
   'fencing-slow': fencingSlow,
   'bmc-password-exposed': bmcPasswordExposed,
   'watchdog-unused': watchdogUnused,
