@@ -4,11 +4,15 @@
  */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
+/** This file has a rotation of its own, so it is in every part of `--shard`. */
+const RECIPES = 'namespaces/recipes';
+
 /** Path suffixes of the slowest test files, in start order. */
 const LONGEST = [
   'agents/test/builtin-parity',
   'simulator/test/seeds',
   'simulator/test/cluster-scripts',
+  RECIPES,
   'namespaces/console',
   'namespaces/host-faults',
   'namespaces/tour',
@@ -20,7 +24,6 @@ const LONGEST = [
   'namespaces/getting-started',
   'namespaces/joining',
   'namespaces/replacing',
-  'namespaces/databases',
   'namespaces/console-reference',
   'namespaces/console-tasks',
   'namespaces/doctor',
@@ -55,7 +58,7 @@ export class LongestFirst extends BaseSequencer {
     const { index, count } = this.ctx.config.shard ?? { index: 1, count: 1 };
     return files
       .toSorted((one, other) => rankOf(one) - rankOf(other) || (one.moduleId < other.moduleId ? -1 : 1))
-      .filter((_, at) => at % count === index - 1);
+      .filter(({ moduleId }, at) => at % count === index - 1 || moduleId.endsWith(`/${RECIPES}.test.ts`));
   }
 
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

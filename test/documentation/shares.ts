@@ -14,8 +14,8 @@ const SHARES = {
   'getting-started':
     /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|secret set (bmc|mattermost)|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
   joining: /^nyxctl (setup|join|node remove(?! nyx-third)|backup|restore)\b/,
-  databases:
-    /^nyxctl (\w+ (postgresql|mariadb|redis)\b|secret set mariadb|standby NODE --yes|(un)?standby "\$\(hostname)/,
+  recipes:
+    /^nyxctl (\w+ (postgresql|mariadb|redis)\b|move (nfs|app|nightly)$|secret set mariadb|standby NODE --yes|(un)?standby "\$\(hostname)/,
   report: /^nyxctl (report\b|.* --report )/,
   tour: /./,
 } as const;

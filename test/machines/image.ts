@@ -81,7 +81,7 @@ export interface Image {
 const INTERFACES = ['management', 'link0', 'link1', 'service', 'bmc'] as const;
 
 /** Returns the MAC address of machine `index` on `network`. The guest names its interfaces by MAC address. */
-export const macAddress = (network: (typeof INTERFACES)[number], index: 0 | 1): string =>
+export const macAddress = (network: (typeof INTERFACES)[number], index: number): string =>
   `52:54:00:00:0${INTERFACES.indexOf(network)}:0${index + 1}`;
 
 const ERROR_LINES = 15;

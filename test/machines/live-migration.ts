@@ -1,5 +1,5 @@
 /**
- * Tests live migration with the recipe in `docs/guides/recipes.md`: the unmodified `VirtualDomain` agent and a real
+ * Tests live migration with `docs/guides/recipes/virtual-machine.md`: the unmodified `VirtualDomain` agent and a real
  * libvirt on each of three lab nodes. Prints one line per check, and exits with status 1 if any fails.
  *
  * Usage: `node test/machines/live-migration.ts [--tell] [SCENARIO...]`
@@ -35,7 +35,7 @@ const POLL_INTERVAL_MS = 500;
  * down, so each stop uses almost the whole timeout. The timeout must still cover the 30 s for which libvirt can be busy
  * with an incoming migration.
  */
-const DOCUMENT = recipe('A virtual machine').documents.join().replace('timeout: 90s', 'timeout: 45s');
+const DOCUMENT = recipe('virtual-machine').documents.join().replace('timeout: 90s', 'timeout: 45s');
 
 interface Ends {
   readonly source: string;

@@ -37,9 +37,7 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
   const cluster = useCluster({ nodes: 3, configuration }, (session) =>
     session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) => nodes.every(({ state }) => state === 'online')),
   );
-  const [withPing = '', withInterface = ''] = recipe(
-    'A service on every node, and an address that follows the network',
-  ).documents;
+  const [withPing = '', withInterface = ''] = recipe('apache').documents;
 
   it('a call that Nyx refuses is in the log and in the failure, although the agent discards the message', async () => {
     const session = cluster();
@@ -149,7 +147,7 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
   it('a warm standby keeps its nginx process through a move and a power cut', async () => {
     const session = cluster();
     const { lab, watch, nodes } = session;
-    await applyResources(session, recipe('Warm standby').documents[0] ?? '');
+    await applyResources(session, recipe('warm-standby').documents[0] ?? '');
     await untilOnAll(session, 'server');
     const first = await untilAddressed(session);
     const second = otherThan(session, first);

@@ -27,15 +27,15 @@ const divided = (name: string, minutes: number, command: string, words: readonly
     step(`${name}-${part + 1}`, minutes, [command, ...words.filter((_, at) => at % count === part)].join(' ')),
   );
 
-const DATABASE_TEST = 'test/namespaces/databases.test.ts';
+const RECIPE_TEST = 'test/namespaces/recipes.test.ts';
 /** The slow suite omits some tests of this file, and `pnpm test:ansible` runs all. */
 const ANSIBLE_TEST = 'test/namespaces/ansible.test.ts';
 
 function slowSuite(command: string): readonly Step[] {
-  const files = filesOf('slow').filter((file) => file !== DATABASE_TEST && file !== ANSIBLE_TEST);
+  const files = filesOf('slow').filter((file) => file !== RECIPE_TEST && file !== ANSIBLE_TEST);
   return [
     ...divided('test-slow', 5, command, files, 6),
-    step('test-databases', 20, `NYX_TEST_RECIPE=all ${command} ${DATABASE_TEST}`),
+    step('test-recipes', 30, `NYX_TEST_RECIPE=all ${command} ${RECIPE_TEST}`),
     step('test-ansible', 10, 'pnpm test:ansible'),
   ];
 }

@@ -1,5 +1,5 @@
 /** Checks that the YAML examples in the documentation are valid and that the reference lists every key. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { editorSchema, readConfiguration } from '../src/index.ts';
@@ -49,8 +49,11 @@ describe('docs/reference/configuration.md', () => {
   });
 });
 
-describe('docs/guides/recipes.md', () => {
-  const recipes = readFileSync(join(import.meta.dirname, '../../../docs/guides/recipes.md'), 'utf8');
+describe('docs/guides/recipes', () => {
+  const directory = join(import.meta.dirname, '../../../docs/guides/recipes');
+  const recipes = readdirSync(directory)
+    .map((name) => readFileSync(join(directory, name), 'utf8'))
+    .join('');
   const nodes = `cluster: nyx
 nodes:
   nyx-primary: { id: 1, links: [12.0.1.1] }
@@ -62,7 +65,10 @@ fencing:
   test.each([...recipes.matchAll(/```yaml\n(.*?)```/gs)].map(([, document = '']) => document))(
     'has a valid example: %s',
     (document) => {
-      const result = readConfiguration(nodes + document, 'docs/guides/recipes.md');
+      const result = readConfiguration(
+        nodes + document.replace('resources:\n', `$&${dummy('data-files')}`),
+        'docs/guides/recipes',
+      );
       expect(result.ok ? result.warnings : result.errors.map(({ rendered }) => rendered)).toEqual([]);
     },
   );

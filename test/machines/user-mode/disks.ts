@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CACHE, once, REPOSITORY, run } from '../image.ts';
-import { GUEST_NAMES, guestAddress, NETWORKS } from './networks.ts';
+import { ALL_GUEST_NAMES, guestAddress, NETWORKS } from './networks.ts';
 
 const MODULES = '/usr/lib/uml/modules';
 const UNPACK_DEBIAN = join(import.meta.dirname, 'unpack-debian');
@@ -43,7 +43,7 @@ const FILES: Readonly<Record<string, string>> = {
   'etc/systemd/system/guest.service': GUEST_UNIT,
   // Logs address changes to the console, where the test observes them without starting a process in the guest.
   'etc/systemd/system/addresses.service': '[Service]\nExecStart=ip -4 -oneline monitor address\n',
-  ...Object.fromEntries(GUEST_NAMES.map((name, index) => [`etc/${name}.ip`, networkCommands(index)])),
+  ...Object.fromEntries(ALL_GUEST_NAMES.map((name, index) => [`etc/${name}.ip`, networkCommands(index)])),
 };
 /** These paths are links to the product disk, which is mounted at `/opt`. */
 const PRODUCT_PATHS = ['usr/lib/nyx', 'usr/sbin/nyxd', 'usr/sbin/nyxctl'];

@@ -28,7 +28,7 @@ const API_DEADLINE_MS = 120_000;
 
 export interface GuestOptions {
   readonly name: string;
-  readonly index: 0 | 1;
+  readonly index: number;
   /** The directory to create for the guest's disks. */
   readonly directory: string;
   readonly rootDisk: string;

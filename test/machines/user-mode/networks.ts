@@ -5,6 +5,8 @@ import { run } from '../image.ts';
 export const GUEST_USER = 65_534;
 
 export const GUEST_NAMES = ['nyx-primary', 'nyx-secondary'] as const;
+/** The nodes, and a client for protocols that need a kernel. */
+export const ALL_GUEST_NAMES = [...GUEST_NAMES, 'client'] as const;
 
 const SUBNETS = { management: '10.0.2', link0: '12.0.1', link1: '10.77.1', service: '192.168.2', bmc: '10.0.9' };
 export type Network = keyof typeof SUBNETS;
@@ -25,7 +27,7 @@ export function createNetworks(): void {
     // Without a fixed MAC address, a bridge changes its address when a port is removed.
     ip(`link add name ${network} address 52:54:00:00:0${position}:fe up type bridge`);
     ip(`address add ${hostAddress(network)}/24 dev ${network}`);
-    for (const index of [0, 1]) {
+    for (const index of ALL_GUEST_NAMES.keys()) {
       ip(`tuntap add ${tapDevice(network, index)} mode tap user ${GUEST_USER}`);
       setConnected(network, index, true);
     }

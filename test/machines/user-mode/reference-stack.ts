@@ -16,25 +16,28 @@ const SITE = '/etc/nginx/sites-enabled/default';
 /** A guest on a busy host can stall for seconds. */
 const TIMING = { profile: 'wide-area', 'heartbeat-interval': '1s', 'suspicion-timeout': '6s' };
 /** One run of a shell agent costs a guest seconds of processor time. */
-const MONITOR_SECONDS = 180;
+export const MONITOR_SECONDS = 180;
 /** Longer timeouts, and a resynchronization that starts at full speed. `nyxctl replicate` writes all other settings. */
 const DRBD_DEFAULTS = `global { usage-count no; cmd-timeout-short 600; cmd-timeout-medium 600; }
 common { disk { c-plan-ahead 0; c-min-rate 0; resync-rate 20M; } net { ping-timeout 60; } }
 `;
 
-/** Runs the `nyxctl replicate` of the getting-started guide, and returns whether it changed anything. */
-export async function runReplicate(guest: Guest, options = ''): Promise<boolean> {
-  const line = guideLines('on both hosts, one after the other').join().replace('/dev/sdb', DATA_DISK);
+const guideReplicate = (): string =>
+  guideLines('on both hosts, one after the other').join().replace('/dev/sdb', DATA_DISK);
+
+/** Runs `nyxctl replicate`, by default that of the getting-started guide, and returns whether it changed anything. */
+export async function runReplicate(guest: Guest, options = '', line = guideReplicate()): Promise<boolean> {
   return JSON.parse(await guest.must(`${line} --json --no-wait ${options}`)).changed;
 }
 
 /** Adds the volume in maintenance mode, so that nothing starts before its timeouts have been increased. */
-async function addVolume([first, second]: Pair<Guest>): Promise<void> {
+async function addVolume([first, second]: Pair<Guest>, replicate: string): Promise<void> {
   await eventually('the cluster forms', async () => {
     return (await statusOf(second))?.nodes.every(({ state }) => state === 'online') === true;
   });
   await submitChange(second, 'maintenance', { on: true });
-  for (const guest of [first, second]) report(`replicate sets up ${guest.name}`, await runReplicate(guest));
+  for (const guest of [first, second])
+    report(`replicate sets up ${guest.name}`, await runReplicate(guest, '', replicate));
   const current = await until('the configuration', DEADLINE_MS, () =>
     second.api<{ document: string }>('configuration'),
   );
@@ -92,6 +95,7 @@ export async function startReferenceStack(
   guests: Pair<Guest>,
   sections: object,
   secrets: Readonly<Record<string, string>>,
+  replicate = guideReplicate(),
 ): Promise<void> {
   listenToChat(CHAT_PORT, hostAddress('service'));
   const mattermost = `http://${hostAddress('service')}:${CHAT_PORT}/hooks/nyx`;
@@ -106,6 +110,6 @@ export async function startReferenceStack(
       await startNyx(guest, configuration, key);
     }),
   );
-  await addVolume(guests);
+  await addVolume(guests, replicate);
   await Promise.all(guests.map((guest) => guest.must('sync')));
 }

@@ -12,7 +12,7 @@ import { PowerControl } from '../power-control.ts';
 import { hasPrerequisites, runScenario } from '../scenarios.ts';
 import { buildInstalledDisk, buildRootDisk } from './disks.ts';
 import { Guest } from './guest.ts';
-import { createNetworks, GUEST_NAMES } from './networks.ts';
+import { ALL_GUEST_NAMES, createNetworks } from './networks.ts';
 
 const TOOLS = {
   'linux.uml': 'user-mode-linux',
@@ -38,10 +38,10 @@ function enterNamespaces(): never {
 /**
  * Boots two guests, which also have the Debian `packages`, and runs `scenario`. Returns the exit code: 0 on success, 1 if a
  * check failed, 3 if a prerequisite is missing. The calling program is started a second time, so it must have no side effects
- * before this call.
+ * before this call. The `client` is a third guest, which is off until the scenario powers it on.
  */
 export async function runOnTwoGuests(
-  scenario: (guests: Pair<Guest>) => Promise<void>,
+  scenario: (guests: Pair<Guest>, client: Guest) => Promise<void>,
   packages: readonly string[] = [],
 ): Promise<number> {
   const missing = missingPackages(TOOLS);
@@ -60,16 +60,17 @@ export async function runOnTwoGuests(
   run('mount', ['--bind', tun, '/dev/net/tun']);
   createNetworks();
   buildInstalledDisk(productDisk);
-  const guestAt = (index: 0 | 1, name: string): Guest =>
+  const guestAt = (index: number, name: string): Guest =>
     new Guest({ name, index, directory: join(SCRATCH, name), rootDisk, productDisk, sshKey, powerPort: POWER_PORT });
-  const guests = [guestAt(0, GUEST_NAMES[0]), guestAt(1, GUEST_NAMES[1])] as const;
+  const guests = [guestAt(0, ALL_GUEST_NAMES[0]), guestAt(1, ALL_GUEST_NAMES[1])] as const;
+  const client = guestAt(2, ALL_GUEST_NAMES[2]);
   const power = new PowerControl(POWER_PORT);
   for (const guest of guests) power.take(guest);
   await runScenario(guests, async () => {
     await Promise.all(guests.map((guest) => guest.plugIn()));
-    await scenario(guests);
+    await scenario(guests, client);
   });
-  await Promise.all(guests.map((guest) => guest.unplug()));
+  await Promise.all([...guests, client].map((guest) => guest.unplug()));
   power.close();
   return failureCount() > 0 ? 1 : 0;
 }

@@ -1,13 +1,11 @@
-/** Describes a database to the test of the recipes in `docs/guides/recipes.md`, and runs the commands of its recipe. */
+/** Describes a database to the test of the recipes in `docs/guides/recipes`, and runs the commands of its recipe. */
 import type { StatusView } from '@nyx/contract';
 import type { ClusterSession } from '../../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS, waitFor } from '../../../tools/lab/deadline.ts';
 import type { Share } from '../../documentation/shares.ts';
-import { type Recipe, recipe, runOn } from '../recipes.ts';
+import { blockWith, type Recipe, recipe, runOn } from '../recipes.ts';
 
 export interface Database {
-  /** The heading of the recipe. */
-  readonly heading: string;
   /** The promotable resource. Its floating address is the resource `ID-ip`. */
   readonly id: string;
   /**
@@ -58,7 +56,7 @@ export class DatabasePair {
 
   constructor(session: ClusterSession, database: Database, pages: Share) {
     this.session = session;
-    this.recipe = recipe(database.heading);
+    this.recipe = recipe(database.id);
     this.#database = database;
     this.#pages = pages;
   }
@@ -68,9 +66,7 @@ export class DatabasePair {
    * Throws if there is not exactly one such block, or if a command fails.
    */
   runBlock(node: string, words: string, placeholders: Readonly<Record<string, string>> = {}): Promise<string> {
-    const [block, ...others] = this.recipe.commands.filter((each) => each.includes(words));
-    if (block === undefined || others.length > 0) throw new Error(`not exactly one block of the recipe has: ${words}`);
-    let script = this.#pages.takeBlock(block);
+    let script = this.#pages.takeBlock(blockWith(this.recipe, words));
     for (const [word, value] of Object.entries(placeholders)) script = script.replaceAll(word, value);
     return runOn(this.session, node, script);
   }

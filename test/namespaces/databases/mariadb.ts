@@ -13,7 +13,6 @@ CREATE TABLE application.written (n int PRIMARY KEY);
 GRANT ALL ON application.* TO application IDENTIFIED BY 'application';`;
 
 export const mariadb: Database = {
-  heading: 'MariaDB',
   id: 'mariadb',
   write: `sed 's/.*/INSERT INTO written VALUES (&); SELECT &;/' | ${CLIENT}`,
   read: `${CLIENT} -e 'SELECT n FROM written'`,

@@ -30,7 +30,6 @@ async function rebuild(pair: DatabasePair, { replica }: Roles): Promise<void> {
 }
 
 export const postgresql: Database = {
-  heading: 'PostgreSQL',
   id: 'postgresql',
   write: `sed 's/.*/INSERT INTO written VALUES (&) RETURNING n;/' | ${CLIENT}`,
   read: `${CLIENT} -c 'SELECT n FROM written'`,

@@ -3,7 +3,7 @@ import { SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';
 import { recipe } from '../recipes.ts';
 import type { Database } from './database.ts';
 
-const [, PASSWORD = ''] = /^requirepass (\S+)/m.exec(recipe('Redis').text) ?? [];
+const [, PASSWORD = ''] = /^requirepass (\S+)/m.exec(recipe('redis').text) ?? [];
 const CLIENT = `REDISCLI_AUTH=${PASSWORD} redis-cli`;
 
 /**
@@ -16,7 +16,6 @@ ask 'AUTH ${PASSWORD}' || exit
 while read -r n && ask "SADD written $n" && ask 'WAIT 1 1000'; do echo "$n"; done`;
 
 export const redis: Database = {
-  heading: 'Redis',
   id: 'redis',
   write: WRITE,
   read: `${CLIENT} -h ${SERVICE_ADDRESS} smembers written`,
