@@ -160,7 +160,7 @@ export function stopHazards(unit: UnitState, lookup: UnitLookup): readonly UnitH
   // Packaged units often start daemons that serve the whole host, so only the site's own units are suspected.
   const abandoned = lookup(unit.neededServices).filter(
     ({ id, isLocalDaemon, stopsWhenUnneeded, fileState }) =>
-      isLocalDaemon && !stopsWhenUnneeded && !stopped.has(id) && !fileState.startsWith('enabled'),
+      isLocalDaemon && !stopsWhenUnneeded && !stopped.has(id) && !/^(enabled|masked)/.test(fileState),
   );
   return [
     ...whole.filter(orderedAfterCluster(lookup)).map(
