@@ -2,7 +2,7 @@
  * Runs the recipes for databases and for services on the cluster's file system as `docs/guides/recipes` prints them, with a
  * client that checks every acknowledged write. For a database, it prints how long writes paused.
  *
- * `NYX_TEST_RECIPE` selects the recipes. The name of a page such as `redis`, or `all`, runs every fault. A number, by default
+ * `NYX_TEST_RECIPE` selects the recipes. A list of pages such as `redis,nfs`, or `all`, runs every fault. A number, by default
  * 0, selects one recipe in rotation, and runs only the single faults of a database.
  */
 import { spawn } from 'node:child_process';
@@ -21,13 +21,13 @@ import { mariadb } from './databases/mariadb.ts';
 import { postgresql } from './databases/postgresql.ts';
 import { redis } from './databases/redis.ts';
 import { Writer } from './databases/writer.ts';
-import { skipReasonForHosts } from './installed-hosts.ts';
 import { canMakeDisks, canRunSoftware } from './permission.ts';
 import { applyResources, recipe } from './recipes.ts';
 import { docker } from './services/docker.ts';
 import { scheduledJob } from './services/scheduled-job.ts';
 import { testService } from './services/service.ts';
 import { startOnSharedDisk } from './services/shared-disk-cluster.ts';
+import { skipReasonForSystemd } from './systemd-host.ts';
 
 const DATABASES: readonly Database[] = [redis, mariadb, postgresql];
 const SERVICES = [
@@ -42,7 +42,8 @@ const NAMES = [...DATABASES, ...SERVICES, ...IN_GUESTS].map(({ id }) => id);
 const selection = process.env.NYX_TEST_RECIPE || '0';
 const isRotating = /^\d+$/.test(selection);
 const selected = isRotating ? NAMES[Number(selection) % NAMES.length] : selection;
-const isSelected = ({ id }: { readonly id: string }): boolean => selected === id || selected === 'all';
+const isSelected = ({ id }: { readonly id: string }): boolean =>
+  selected === 'all' || selected?.split(',').includes(id) === true;
 if (!NAMES.some((id) => isSelected({ id }))) throw new Error(`NYX_TEST_RECIPE names no recipe: ${selection}`);
 const faults = isRotating ? SINGLE_FAULTS : [...SINGLE_FAULTS, ...FURTHER_FAULTS];
 
@@ -90,7 +91,7 @@ describe.skipIf(!canRunSoftware).each(DATABASES.filter(isSelected))('the recipe 
   });
 });
 
-const canRunHosts = canRunSoftware && canMakeDisks && skipReasonForHosts() === null;
+const canRunHosts = canRunSoftware && canMakeDisks && skipReasonForSystemd() === null;
 
 describe.skipIf(!canRunHosts).each(SERVICES.filter(isSelected))('the recipe $id', ({ id, on }) => {
   const site = useHosts();

@@ -1,9 +1,8 @@
 /** Starts a cluster on two hosts with systemd and IPMI fencing, which mounts an ext4 file system from a disk that both share. */
 import { execFileSync } from 'node:child_process';
-import { onTestFinished } from 'vitest';
+import { inject, onTestFinished } from 'vitest';
 import { DEADLINE_MS } from '../../../tools/lab/deadline.ts';
 import { BMC_USER, type HostSite } from '../host-site.ts';
-import { installUnconfigured } from '../installed-hosts.ts';
 import type { SystemdHost } from '../systemd-host.ts';
 import { type Cluster, writeCommand } from './service.ts';
 
@@ -28,6 +27,8 @@ resources:
 const HOLD = '/etc/hold-boot';
 const HOLD_DROP_IN = `[Unit]\nConditionPathExists=!${HOLD}\n`;
 
+const HAS_BOOTED = "systemctl is-system-running | grep -qE 'running|degraded'";
+
 /** Returns the major and minor number of a loop device that lasts for the current test. */
 function createDisk(directory: string): string {
   const run = (script: string): string =>
@@ -39,7 +40,14 @@ function createDisk(directory: string): string {
 
 export async function startOnSharedDisk(site: HostSite): Promise<Cluster<SystemdHost>> {
   const disk = createDisk(site.shared);
-  await installUnconfigured(site);
+  // The bundles of this test run save the build of a package. Their launchers name the directory that they were built in.
+  const copy = `set -e; cd '${inject('installed')}/../..'
+    cp -r usr/lib usr/sbin /usr; cp -r lib/systemd /lib/; sed -i "s#'$PWD'##g" /usr/sbin/nyxd /usr/sbin/nyxctl`;
+  for (const host of site.hosts) host.powerOn();
+  for (const host of site.hosts) {
+    await host.until(HAS_BOOTED);
+    await host.must(copy);
+  }
   await site.first.must('nyxctl key generate --out /mnt/shared/cluster.key');
   const install = `set -e; systemd-sysusers; mknod /var/disk b ${disk}
     install -d -m 700 /etc/nyx/secrets; cp -p /mnt/shared/cluster.key /etc/nyx
@@ -61,9 +69,7 @@ export async function startOnSharedDisk(site: HostSite): Promise<Cluster<Systemd
     },
     async boot(host) {
       host.powerOn();
-      await host.until(
-        `rm -f ${HOLD}; systemctl is-system-running | grep -qE 'running|degraded' && systemctl start nyxd`,
-      );
+      await host.until(`rm -f ${HOLD}; ${HAS_BOOTED} && systemctl start nyxd`);
     },
     report: (passed) => process.stdout.write(`${passed}\n`),
   };
