@@ -15,8 +15,8 @@ Id=rpc-statd.service\nUnitFileState=${fileState}\nFragmentPath=/etc/systemd/syst
 test.each([
   ['nfs-server.service', 0],
   ['nfs-server.service multi-user.target', 1],
-])('a bound helper that is wanted by %s causes %i warnings about the start', (wantedBy, count) => {
+])('a bound part that is wanted by %s causes %i warnings about the start', (wantedBy, count) => {
   const unit = unitProperties('Id=nfs-server.service\nBoundBy=nfs-idmapd.service');
-  const helper = unitProperties(`Id=nfs-idmapd.service\nActiveState=active\nWantedBy=${wantedBy}`);
-  expect(startHazards({ unit, starters: [helper], busFiles: [], restartFiles: [] })).toHaveLength(count);
+  const part = unitProperties(`Id=nfs-idmapd.service\nActiveState=active\nWantedBy=${wantedBy}`);
+  expect(startHazards({ unit, starters: [part], busFiles: [], restartFiles: [] })).toHaveLength(count);
 });

@@ -97,15 +97,15 @@ const outsideStart = (message: string, command: string): UnitHazard => ({
   command,
 });
 
-/** True if only `unit` starts `helper`, and also stops it, as nfs-server.service does with nfs-mountd.service. */
-const isHelperOf = (unit: Unit, helper: Unit): boolean =>
-  startersOf(helper).join() === unit('Id') &&
-  ['BoundBy', 'RequiredBy'].some((property) => propertyItems(unit, property).includes(helper('Id')));
+/** True if only `unit` starts `part`, and also stops it, as nfs-server.service does with nfs-mountd.service. */
+const isPartOf = (unit: Unit, part: Unit): boolean =>
+  startersOf(part).join() === unit('Id') &&
+  ['BoundBy', 'RequiredBy'].some((property) => propertyItems(unit, property).includes(part('Id')));
 
 function starterHazard(unit: Unit, starter: Unit): UnitHazard | null {
   const [name, other] = [unit('Id'), starter('Id')];
   if (!isEnabled(starter) && starter('ActiveState') !== 'active') return null;
-  if (!isEnabled(starter) && isHelperOf(unit, starter)) return null;
+  if (!isEnabled(starter) && isPartOf(unit, starter)) return null;
   const message = t`${other} can start ${name} on this host, even if the cluster is running it on another node`;
   if (propertyItems(unit, 'TriggeredBy').includes(other)) {
     // Stopping a socket also stops a service that requires it, and masking it keeps that service from starting.
