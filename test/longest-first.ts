@@ -4,7 +4,7 @@
  */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** This file has a rotation of its own, so it is in every part of `--shard`. */
+/** This file has a rotation of its own, so it is in no part of `--shard`. */
 const RECIPES = 'namespaces/recipes';
 
 /** Path suffixes of the slowest test files, in start order. */
@@ -58,7 +58,8 @@ export class LongestFirst extends BaseSequencer {
     const { index, count } = this.ctx.config.shard ?? { index: 1, count: 1 };
     return files
       .toSorted((one, other) => rankOf(one) - rankOf(other) || (one.moduleId < other.moduleId ? -1 : 1))
-      .filter(({ moduleId }, at) => at % count === index - 1 || moduleId.endsWith(`/${RECIPES}.test.ts`));
+      .filter(({ moduleId }) => !moduleId.endsWith(`/${RECIPES}.test.ts`))
+      .filter((_, at) => at % count === index - 1);
   }
 
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
