@@ -41,11 +41,11 @@ const mainProcess = (unit: string): string => `systemctl show --value -p MainPID
 
 describe.skipIf(!canMakeNodes || skipReasonForHosts() !== null)('an application', () => {
   const site = useHosts();
-  const share = new Share('applications');
+  const pages = new Share('applications');
   let host: SystemdHost;
 
   async function untilCounted(value: number): Promise<void> {
-    for (const each of site().hosts) await each.until(`${share.take(READ)} | grep -w ${value}`);
+    for (const each of site().hosts) await each.until(`${pages.take(READ)} | grep -w ${value}`);
   }
   const untilReady = (unit: string, instance = '.*'): Promise<string> =>
     host.until(logged(unit, `^instance ${instance} is ready as $(${mainProcess(unit)})$`));
@@ -96,7 +96,8 @@ describe.skipIf(!canMakeNodes || skipReasonForHosts() !== null)('an application'
     await host.must('systemctl kill --signal=KILL counter');
     await second.must(ADD);
     await untilCounted(22);
-    expect([...share.left, ...UNUSED]).toEqual([]);
+    expect(pages.left).toEqual([]);
+    expect(UNUSED).toEqual([]);
   });
 
   it('is restarted in its unit and with its state after a hang and a crash', async () => {

@@ -1,7 +1,7 @@
 export { checkDocument } from './check-document.ts';
 export type { ConfigurationError, ConfigurationErrorCode } from './document/configuration-error.ts';
 export * from './document/edit-document.ts';
-export { isHostName, linkNames, withLinkAddresses } from './document/link-names.ts';
+export { linkNames, withLinkAddresses } from './document/link-names.ts';
 export { localPartOf } from './document/local-part.ts';
 export type { NeededSecret } from './document/needed-secrets.ts';
 export { neededSecrets } from './document/needed-secrets.ts';
@@ -77,7 +77,14 @@ export * from './model/fence-devices.ts';
 export { type FloatingAddress, floatingAddresses } from './model/floating-addresses.ts';
 export { type HostIdentity, nodeNamedLike, nodeOfHost } from './model/host-identity.ts';
 export * from './model/instances.ts';
-export { isInNetwork, isLoopback, isMulticastGroup, parseAddress, parseNetwork } from './model/ip-address.ts';
+export {
+  isHostName,
+  isInNetwork,
+  isLoopback,
+  isMulticastGroup,
+  parseAddress,
+  parseNetwork,
+} from './model/ip-address.ts';
 export { LIMITS } from './model/limits.ts';
 export { consoleUrlOf, isListenAddress, listenAddresses } from './model/listen-addresses.ts';
 export { forbidsMigration, mayMigrate } from './model/live-migration.ts';

@@ -3,10 +3,8 @@
  * a running cluster never depends on DNS (decision 0073).
  */
 import { isMap, isScalar, isSeq } from 'yaml';
+import { isHostName } from '../model/ip-address.ts';
 import { syntaxTreeOf } from './parse-yaml.ts';
-
-/** True if `text` could be resolved. A resolver would also accept a malformed address such as `10.1`. */
-export const isHostName = (text: string): boolean => /^\w[\w.-]{0,252}$/.test(text) && !/^(0x|[\d.]+$)/i.test(text);
 
 function namedLinks(document: string): readonly { name: string; start: number; end: number }[] {
   const { contents, errors } = syntaxTreeOf(document);

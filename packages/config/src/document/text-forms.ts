@@ -14,9 +14,8 @@ import {
 import { serviceAddress, serviceAddressWords } from '@nyx/foundation/service';
 import { type Condition, isTimeZoneName, readCondition } from '@nyx/scheduler/rules';
 import type { InstanceRole } from '../model/cluster-configuration.ts';
-import { isMulticastGroup, parseAddress, parseNetwork } from '../model/ip-address.ts';
+import { isHostName, isMulticastGroup, parseAddress, parseNetwork } from '../model/ip-address.ts';
 import type { SchemaRule, TextForm } from '../schema/schema-vocabulary.ts';
-import { isHostName } from './link-names.ts';
 import type { DocumentProblem } from './problem.ts';
 
 const CLUSTER_NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$/;

@@ -102,3 +102,6 @@ export const prefixLengthOf = (text: string): number | null =>
 /** True for an address that no other host can reach. */
 export const isLoopback = (address: string): boolean =>
   /^127\.|^(0:){7}1$/.test(parseAddress(address)?.canonical ?? '');
+
+/** True if `text` could be resolved. A resolver would also accept a malformed address such as `10.1`. */
+export const isHostName = (text: string): boolean => /^\w[\w.-]{0,252}$/.test(text) && !/^(0x|[\d.]+$)/i.test(text);

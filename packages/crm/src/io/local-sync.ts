@@ -35,7 +35,7 @@ export class LocalSync {
   readonly #options: LocalSyncOptions;
   #configuration: ClusterConfiguration | null = null;
   /** Whether the file and the ring have followed the previous configuration. */
-  #isInStep = false;
+  #isInSync = false;
   #followed: Promise<void> = Promise.resolve();
 
   constructor(options: LocalSyncOptions) {
@@ -99,8 +99,8 @@ export class LocalSync {
     revisions: readonly KeptDocument[],
   ): Promise<void> {
     const { file, ring } = this.#options;
-    const wasInStep = this.#isInStep;
-    this.#isInStep = false;
+    const wasInSync = this.#isInSync;
+    this.#isInSync = false;
     const outcome = await file.follow(revisions);
     if (outcome === 'stays') return;
     // The ring may need a reload even if the local file was already up to date: the operator may have edited that file
@@ -112,9 +112,9 @@ export class LocalSync {
     const differences = before && localDifferences(before, configuration);
     const isSame = differences?.ring === false && differences.restart.length === 0;
     // The ring holds the token while it parses the file, so it is spared the changes that cannot concern it.
-    const reloads = isDue || (outcome === 'followed' && !(wasInStep && isSame));
+    const reloads = isDue || (outcome === 'followed' && !(wasInSync && isSame));
     if (reloads) await ring.reloadFiles();
-    this.#isInStep = reloads || before === null || (wasInStep && isSame);
+    this.#isInSync = reloads || before === null || (wasInSync && isSame);
   }
 
   /**
