@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/config';
 import { DOCTOR_GROUP } from '@nyx/doctor';
 import { NyxError, within } from '@nyx/foundation';
-import { createFile } from '@nyx/foundation/files';
+import { createFile, setOomScoreAdjustment } from '@nyx/foundation/files';
 import { connectRing, DEFAULT_RING_SOCKET } from '@nyx/membership/client';
 import {
   COLLECTION_MS_MAX,
@@ -129,6 +129,8 @@ export const reportCommand: Command = {
     if (limitMs > COLLECTION_MS_MAX) throw new UsageError(`--timeout can be at most ${COLLECTION_MS_MAX / 60_000}min.`);
     if (process.geteuid?.() !== 0) throw new UsageError('Only root can create a report.', 'Run the command with sudo.');
     lowerPriority();
+    // For a download, the manager runs this command, which must not inherit the protection of nyxd.
+    setOomScoreAdjustment(1000);
     const name = `nyx-report-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}`;
     const path = given ?? `${name}.tar.gz`;
     await writeNewFile(path, async () => {
