@@ -53,7 +53,10 @@ function Own() {
         <button
           type="button"
           class="quiet"
-          onClick={() => {
+          onClick={({ currentTarget }) => {
+            const menu = currentTarget.closest('details');
+            menu?.removeAttribute('open');
+            menu?.querySelector('summary')?.focus();
             isChangingPassword.value = true;
           }}
         >
