@@ -404,6 +404,8 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   it('fence a node, and power it on', async () => {
     await type('nyxctl node fence NODE --confirm=NODE', { NODE: SECONDARY });
     expect(await cluster().lab.machine(SECONDARY)).toMatchObject({ power: 'off' });
+    // If the node is found off before the agent returns, the agent's order stays unsettled for a while.
+    await expect.poll(async () => JSON.stringify((await api().status()).verdict)).toContain('"power-on"');
     await type('nyxctl node power-on NODE', { NODE: SECONDARY });
     expect(await cluster().lab.machine(SECONDARY)).toMatchObject({ power: 'on' });
     await cluster().bringBack(SECONDARY);

@@ -179,7 +179,7 @@ function forEachEntry(
       reading.problems.report(place, {
         code: 'NYX_CONFIG_DUPLICATE_KEY',
         message: t`the key ${quoted(key)} appears twice in ${nameOf(path)}`,
-        remedy: t`Remove one of the two.`,
+        remedy: t`Merge the two entries into one.`,
       });
     } else {
       seen.set(key, place);
