@@ -453,7 +453,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await says(watching, `nyx-service is running on ${other}`);
     await watching.getByText('fenced', { exact: true }).first().waitFor();
     const old = orphaned.getByRole('alert');
-    await old.getByText('has not responded for').waitFor();
+    await old.getByText(`${new URL(old.page().url()).hostname} has not responded for`).waitFor();
     expect(await old.getByRole('link', { name: other, exact: true }).count()).toBe(1);
     await session.lab.start(active);
     await untilWhole(session);
