@@ -7,8 +7,8 @@ cluster: nyx
 
 # One address for each heartbeat link, starting with link 0. Use a separate network for each link.
 nodes:
-  nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 
 # Create the key once with `nyxctl key generate`, and copy it to the other node with mode 0600.
 key: /etc/nyx/cluster.key

@@ -24,7 +24,7 @@ const RESET_DEADLINE_MS = 600_000;
 
 const CONFIGURATION = `cluster: guarded
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1] }
+  nyx-primary: { id: 1, links: [10.0.1.1] }
 key: /etc/nyx/cluster.key
 timing: wide-area
 watchdog: { timeout: ${TIMEOUT_S}s }
@@ -72,7 +72,7 @@ async function scenario(machine: VirtualMachine): Promise<void> {
   report('the driver is loaded', true, await ofDevice(machine, 'identity'));
   await installNyx(machine, CONFIGURATION, clusterKey());
   await machine.write('/etc/systemd/system/nyxd.service.d/no-watchdog.conf', NO_SERVICE_WATCHDOG);
-  await machine.must('systemctl daemon-reload; ip link set link0 up; ip address add 12.0.1.1/24 dev link0');
+  await machine.must('systemctl daemon-reload; ip link set link0 up; ip address add 10.0.1.1/24 dev link0');
   const { status, stderr } = await machine.run('systemctl start nyxd.service');
   report('the service starts', status === 0, stderr.trim());
   await isArmed(machine);

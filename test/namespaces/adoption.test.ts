@@ -84,7 +84,7 @@ const RESOURCES = [
 
 const CREATE = `set -e
 pcs host auth nyx-primary nyx-secondary -u hacluster -p ${PASSWORD}
-pcs cluster setup nyx nyx-primary addr=12.0.1.1 addr=10.77.1.1 nyx-secondary addr=12.0.1.2 addr=10.77.1.2 --enable --start
+pcs cluster setup nyx nyx-primary addr=10.0.1.1 addr=10.77.1.1 nyx-secondary addr=10.0.1.2 addr=10.77.1.2 --enable --start
 until pcs cluster cib /tmp/cib.xml; do sleep 1; done
 ${RESOURCES.map((line) => `pcs -f /tmp/cib.xml ${line}`).join('\n')}
 until crmadmin --dc_lookup --timeout 5s | grep -q nyx-; do sleep 1; done
@@ -299,7 +299,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     await onBoth('systemctl stop nyxd && rm -rf /etc/nyx/* /var/lib/nyx /run/nyx');
     expect(await site().page()).toBeNull();
     await type(first, 'on the first new host, to convert');
-    await joinWith(second, await type(first, 'on the first new host, to start'), 'nyxctl join 12.0.1.1');
+    await joinWith(second, await type(first, 'on the first new host, to start'), 'nyxctl join 10.0.1.1');
     await untilServed(site());
     expect(pages.left).toEqual([]);
   });

@@ -20,8 +20,8 @@ const [START_COUNTER = '', ADD = '', READ = '', START_WORKER = '', HANG = '', LO
 /** The timing keeps a busy machine from partitioning the group, which would lose additions. */
 const CONFIGURATION = `cluster: nyx
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2] }
+  nyx-primary: { id: 1, links: [10.0.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2] }
 timing: vm
 fencing: unfenced`;
 

@@ -182,8 +182,8 @@ resources:
 `;
 const TOGETHER = `cluster: nyx
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  nyx-primary: { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 fencing: unfenced
 `;
 const SERVICE = '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n';

@@ -94,7 +94,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       const invitation = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary'))?.[0];
       const joined = await second.must(`echo '${invitation}' | ${linesOf('on nyx-secondary')[0]}`);
       expect(joined).toMatch(/nyx-primary and nyx-secondary are connected over \d links/);
-      expect(joined).toMatch(/link 0 on \w+: 12\.0\.1\.2$/m);
+      expect(joined).toMatch(/link 0 on \w+: 10\.0\.1\.2$/m);
       await type(second, 'on either host, secrets');
       const added = await type(first, 'on either host, fence devices');
       expect(added.match(/^works .*: on\b/gm), added).toHaveLength(2);

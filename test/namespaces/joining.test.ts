@@ -51,7 +51,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     await alpha.must('install -D -m 600 /etc/hostname /etc/nyx/cluster.key');
     const { stdout, stderr } = await alpha.run('nyxctl setup web --protection none');
     expect(stderr).toMatch(/could not start.*is too short/s);
-    expect(stdout).toMatch(/link 0 on \w+: 12\.0\.1\.1\n.*192\.168\.2\.121 \(probably the client LAN.*--link/s);
+    expect(stdout).toMatch(/link 0 on \w+: 10\.0\.1\.1\n.*192\.168\.2\.121 \(probably the client LAN.*--link/s);
     expect(stdout.includes('timing: vm')).toBe(await isVirtualMachine());
     await alpha.must(`rm /etc/nyx/cluster.key && nyxctl key generate
       echo 'resources: { app: { agent: "systemd:absent" } }' >>/etc/nyx/nyx.yaml`);
@@ -71,8 +71,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
 
   it('lets the operator reorder the links as setup advises', async () => {
     const alpha = on('nyx-primary');
-    await alpha.must(`EDITOR="sed -i 's/12.0.1.1, 10.77.1.1/10.77.1.1, 12.0.1.1/'" nyxctl config edit`);
-    await alpha.until(`grep -qF '[10.77.1.1, 12.0.1.1' /etc/nyx/nyx.yaml && ss -uln | grep -qF 10.77.1.1:5405`);
+    await alpha.must(`EDITOR="sed -i 's/10.0.1.1, 10.77.1.1/10.77.1.1, 10.0.1.1/'" nyxctl config edit`);
+    await alpha.until(`grep -qF '[10.77.1.1, 10.0.1.1' /etc/nyx/nyx.yaml && ss -uln | grep -qF 10.77.1.1:5405`);
   });
 
   it('tells a running or stopped member how to undo a change, and never first how to dismantle it', async () => {

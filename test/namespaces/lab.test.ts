@@ -35,7 +35,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
   const starts = async (node: string): Promise<string> => (await lab.exec(node, ['cat', '/var/lib/nyx/starts'])).stdout;
 
   it('connects the nodes with three networks and hides the host from them', async () => {
-    expect(await answered(lab, 'nyx-primary', '12.0.1.2')).toBe(3);
+    expect(await answered(lab, 'nyx-primary', '10.0.1.2')).toBe(3);
     expect(await answered(lab, 'nyx-primary', '10.77.1.3')).toBe(3);
     expect(await answered(lab, 'client', '192.168.2.122')).toBe(3);
     const { stdout } = await lab.exec('nyx-3', [
@@ -51,14 +51,14 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
 
   it('cuts the power so that the node sends nothing more', async () => {
     await lab.exec('nyx-3', ['nginx', '-c', '/etc/nyx-lab/nginx.conf']);
-    const request = ['curl', '-s', '-o', '/dev/null', '--connect-timeout', '1', 'http://12.0.1.3/'];
+    const request = ['curl', '-s', '-o', '/dev/null', '--connect-timeout', '1', 'http://10.0.1.3/'];
     expect((await lab.exec('nyx-primary', request)).status).toBe(0);
-    expect(await answered(lab, 'nyx-primary', '12.0.1.3')).toBe(3);
+    expect(await answered(lab, 'nyx-primary', '10.0.1.3')).toBe(3);
     const carrier = ['cat', '/sys/class/net/enp0s25/carrier_changes'];
     const before = (await lab.exec('nyx-primary', carrier)).stdout;
     await lab.kill('nyx-3');
     // A powered-off node sends no ping reply, TCP reset or ARP reply, so the connection attempt times out.
-    expect(await answered(lab, 'nyx-primary', '12.0.1.3')).toBe(0);
+    expect(await answered(lab, 'nyx-primary', '10.0.1.3')).toBe(0);
     expect((await lab.exec('nyx-primary', request)).status).toBe(28);
     expect((await lab.exec('nyx-primary', carrier)).stdout).toBe(before);
     const machine = await lab.machine('nyx-3');
@@ -107,7 +107,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await lab.request({ command: 'pause', node: 'nyx-secondary' });
     const frozen = size();
     // The kernel of a paused node still answers.
-    expect(await answered(lab, 'nyx-primary', '12.0.1.2')).toBe(3);
+    expect(await answered(lab, 'nyx-primary', '10.0.1.2')).toBe(3);
     expect(size()).toBe(frozen);
     await lab.request({ command: 'resume', node: 'nyx-secondary' });
     await waitFor('the next tick', DEADLINE_MS, () => size() > frozen);
@@ -120,22 +120,22 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
   it('cuts one link between two nodes in one or both directions, and restores it', async () => {
     const fault = { command: 'fault', node: 'nyx-primary', peer: 'nyx-secondary', percent: 100 } as const;
     await lab.request({ ...fault, networks: ['link-0'], oneWay: false });
-    expect(await answered(lab, 'nyx-primary', '12.0.1.2')).toBe(0);
+    expect(await answered(lab, 'nyx-primary', '10.0.1.2')).toBe(0);
     expect(await answered(lab, 'nyx-primary', '10.77.1.2')).toBe(3);
-    expect(await answered(lab, 'nyx-primary', '12.0.1.3')).toBe(3);
+    expect(await answered(lab, 'nyx-primary', '10.0.1.3')).toBe(3);
     await lab.heal();
-    expect(await answered(lab, 'nyx-primary', '12.0.1.2')).toBe(3);
+    expect(await answered(lab, 'nyx-primary', '10.0.1.2')).toBe(3);
     // A one-way cut drops what nyx-primary sends, and delivers what nyx-secondary sends.
     await lab.request({ ...fault, networks: ['link-0'], oneWay: true });
     const received = ['sh', '-c', 'cat /sys/class/net/enp0s25/statistics/rx_packets'];
     const before = Number((await lab.exec('nyx-primary', received)).stdout);
-    expect(await answered(lab, 'nyx-secondary', '12.0.1.1')).toBe(0);
+    expect(await answered(lab, 'nyx-secondary', '10.0.1.1')).toBe(0);
     expect(Number((await lab.exec('nyx-primary', received)).stdout)).toBeGreaterThanOrEqual(before + 3);
     await lab.heal();
   });
 
   it('ends a timed cut automatically', async () => {
-    const echoes = (): Promise<number> => answered(lab, 'nyx-primary', '12.0.1.2');
+    const echoes = (): Promise<number> => answered(lab, 'nyx-primary', '10.0.1.2');
     // Retry, because on a busy machine the timed network cut may be over before the first ping is sent.
     await waitFor('a cut that no ping passes', DEADLINE_MS, async () => {
       await lab.request({ command: 'timed-cut', node: 'nyx-secondary', networks: ['link-0'], durationMs: 2000 });

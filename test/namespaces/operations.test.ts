@@ -63,7 +63,7 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
         trusted,
         host,
       );
-    for (const host of ['12.0.1.1', '10.77.1.1', '192.168.2.235', 'localhost']) {
+    for (const host of ['10.0.1.1', '10.77.1.1', '192.168.2.235', 'localhost']) {
       expect(await ask(authority, host)).toContain('ok');
       expect(await ask(former, host)).toBe('refused');
     }

@@ -14,8 +14,8 @@ const FENCE_AGENT = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'agent
 const RARELY = 'operations: { monitor: { interval: 1h } }';
 const CLUSTER = `cluster: nyx
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  nyx-primary: { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 defaults: { fencing-grace-period: 60s, migration-threshold: 100 }
 fencing:
   power: { agent: fence_nyx_lab, targets: [nyx-primary, nyx-secondary], parameters: { ip: /mnt/shared/power } }

@@ -64,7 +64,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('replacing a host', () => {
   beforeAll(async () => {
     const { first, second } = site();
     await installUnconfigured(site());
-    await first.must('nyxctl setup web --protection fence-device --link 10.77.1.1 --link 12.0.1.1');
+    await first.must('nyxctl setup web --protection fence-device --link 10.77.1.1 --link 10.0.1.1');
     await second.must(`echo ${await first.must('nyxctl invitation create 2>/dev/null')} | nyxctl join 10.77.1.1`);
     for (const [index, { name }] of [first, second].entries()) {
       const bmc = `ip=10.0.9.${index + 1} username=${BMC_USER.user} password=${BMC_USER.password} lanplus=1 cipher=3`;

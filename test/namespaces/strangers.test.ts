@@ -39,7 +39,7 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     const active = await session.activeNode();
     const before = (await session.status())?.lastEvent ?? 0;
     const program = ['--input-type=module', '--eval', GARBAGE, '--'];
-    for (const address of ['12.0.1.1', '10.77.1.1']) {
+    for (const address of ['10.0.1.1', '10.77.1.1']) {
       await outputOf(session, 'nyx-secondary', process.execPath, ...program, address, String(DEFAULT_RING_PORT));
     }
     await session.untilServing();

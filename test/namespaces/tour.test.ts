@@ -362,7 +362,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   });
 
   it('set the expected votes with majority quorum', async () => {
-    await type('nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]', { 'id=3': 'id=4 votes=0' });
+    await type('nyxctl node add nyx-third id=3 links=[10.0.1.3,10.77.1.3]', { 'id=3': 'id=4 votes=0' });
     for (const node of cluster().nodes) await expect.poll(() => shell('nyxctl quorum', node)).not.toContain('two-node');
     const outvoted = await cluster().nyxctl(PRIMARY, 'node', 'set', 'nyx-third', 'votes=2');
     expect(outvoted).toMatchObject({ status: 4, stderr: expect.stringContaining('Start the missing nodes first') });

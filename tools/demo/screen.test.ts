@@ -19,8 +19,8 @@ const status = {
       links: [0, 1].map((link) => ({
         peer: 'nyx-secondary',
         link,
-        localAddress: '12.0.1.1',
-        peerAddress: '12.0.1.2',
+        localAddress: '10.0.1.1',
+        peerAddress: '10.0.1.2',
         state: link === 0 ? 'up' : 'down',
         sinceMs: 10,
         roundTripUs: 300,

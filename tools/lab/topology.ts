@@ -53,7 +53,7 @@ function interfaceOf(network: NetworkName, id: number, port: string): NetworkInt
         network,
         name: 'enp0s25',
         port,
-        address: `12.0.1.${id}`,
+        address: `10.0.1.${id}`,
         prefixLength: 24,
         mac: `02:00:0c:00:01:${hex}`,
       };

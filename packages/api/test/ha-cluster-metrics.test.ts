@@ -8,12 +8,12 @@ import { type Answer, evaluate, hasPromtool, metricsOf, NEEDS_PROMTOOL, seriesOf
 import { failedResourceStatus, failoverStatus, healthyStatus, linkDownStatus, lostUnfencedStatus } from './statuses.ts';
 
 const JOB = 'web';
-const INSTANCE = '12.0.1.1:2224';
+const INSTANCE = '10.0.1.1:2224';
 
 async function expectAnswers(status: StatusView, answers: Readonly<Record<string, Answer>>): Promise<void> {
   const series = [
     ...seriesOf(await metricsOf(status), JOB, INSTANCE),
-    { series: `node_uname_info{job="${JOB}",instance="12.0.1.1:9100",nodename="nyx-primary"}`, values: '1x75' },
+    { series: `node_uname_info{job="${JOB}",instance="10.0.1.1:9100",nodename="nyx-primary"}`, values: '1x75' },
   ];
   const queries = Object.entries(answers).map(
     ([query, answer]) => [query.replaceAll('$dc_instance', INSTANCE).replaceAll('$cluster', JOB), answer] as const,
@@ -39,7 +39,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
     await expectAnswers(healthyStatus(), {
       // The query with which the dashboard finds the DC, whose metrics it shows.
       [`label_replace((${NODES}{job='$cluster',status='dc'} == 1), 'ip', '$1', 'instance', '(.*):.*') + on(node, ip) group_left label_replace(label_replace(0 * node_uname_info{job='$cluster'}, 'node', '$1', 'nodename', '(.*)'), 'ip', '$1', 'instance','(.*):.*')`]:
-        [[`${SCRAPED},ip="12.0.1.1",node="nyx-primary",status="dc",type="member"`, 1]],
+        [[`${SCRAPED},ip="10.0.1.1",node="nyx-primary",status="dc",type="member"`, 1]],
       [`count(${NODES}{${OF_DC}, status="online"} == 1) / count(count(${NODES}{${OF_DC}}) by (node))`]: [['', 1]],
       [`sum(${NODES}{status="unclean", ${OF_DC}}) by (node)`]: [
         ['node="nyx-primary"', 0],
@@ -114,7 +114,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
       ha_cluster_corosync_ring_errors: [[`__name__="ha_cluster_corosync_ring_errors",${SCRAPED}`, 1]],
       [rings]: [
         ['address="10.77.1.1",number="1"', 1],
-        ['address="12.0.1.1",number="0"', 0],
+        ['address="10.0.1.1",number="0"', 0],
       ],
     });
     // Losing a node must not be reported as a link error.

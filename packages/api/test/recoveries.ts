@@ -21,7 +21,7 @@ const primary = (change: Partial<UnconfirmedNode> = {}): UnconfirmedNode => ({
   name: 'nyx-primary',
   how: 'nyx-primary stopped responding; it may be down, unreachable or hung',
   at: '2026-01-01T12:00:00.000Z',
-  addresses: ['12.0.1.1', '10.77.1.1', '192.168.2.235'],
+  addresses: ['10.0.1.1', '10.77.1.1', '192.168.2.235'],
   answers: null,
   mayRun: SERVICE,
   ...change,

@@ -29,8 +29,8 @@ export const ringStatus = (): Awaited<ReturnType<RingOperations['status']>> => (
     {
       peer: nodeName('nyx-secondary'),
       link: 0,
-      localAddress: '12.0.1.1',
-      peerAddress: '12.0.1.2',
+      localAddress: '10.0.1.1',
+      peerAddress: '10.0.1.2',
       state: 'up',
       sinceMs: 60_000,
       roundTripUs: 310.5,

@@ -6,8 +6,8 @@ import { withVerdict } from '@nyx/crm/core';
 const link = (index: number, change: Partial<LinkStatus> = {}): LinkStatus => ({
   peer: 'nyx-secondary',
   link: index,
-  localAddress: index === 0 ? '12.0.1.1' : '10.77.1.1',
-  peerAddress: index === 0 ? '12.0.1.2' : '10.77.1.2',
+  localAddress: index === 0 ? '10.0.1.1' : '10.77.1.1',
+  peerAddress: index === 0 ? '10.0.1.2' : '10.77.1.2',
   state: 'up',
   sinceMs: 7_380_000,
   roundTripUs: index === 0 ? 182 : 240,

@@ -26,7 +26,7 @@ const agents = {
 const read = (resources: string, constraints = '') =>
   readNewConfiguration(
     `cluster: nyx
-nodes: { nyx-primary: { id: 1, links: [12.0.1.1] }, big: { id: 2, links: [12.0.1.2], attributes: { size: big } } }
+nodes: { nyx-primary: { id: 1, links: [10.0.1.1] }, big: { id: 2, links: [10.0.1.2], attributes: { size: big } } }
 fencing: unfenced
 resources: { ${resources} }
 constraints: [${constraints}]`,
@@ -74,7 +74,7 @@ test.each([
 
 test('a clone option of a promotable clone, and a Pacemaker setting of a fence device, are named with their Nyx keys', () => {
   const document = `cluster: nyx
-nodes: { nyx-primary: { id: 1, links: [12.0.1.1] } }
+nodes: { nyx-primary: { id: 1, links: [10.0.1.1] } }
 fencing: { bmc: { agent: fence_ipmilan, targets: [nyx-primary], parameters: { ip: a, pcmk_delay_base: 5s } } }
 resources: { data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: a, notify: "true" } } } }`;
   const result = readNewConfiguration(document, 'nyx.yaml', KNOWN_HOST);

@@ -56,8 +56,8 @@ describe('docs/guides/recipes', () => {
     .join('');
   const nodes = `cluster: nyx
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2] }
+  nyx-primary: { id: 1, links: [10.0.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2] }
 fencing:
   power: { agent: fence_ipmilan, targets: [nyx-primary, nyx-secondary] }
 `;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readConfiguration, readNewConfiguration } from '../src/index.ts';
 
 const documentWith = (agent: string, settings: string): string => `cluster: nyx
-nodes: { a: { id: 1, links: [12.0.1.1, "fd00::1"] }, b: { id: 2, links: [12.0.1.2, "fd00::2"] } }
+nodes: { a: { id: 1, links: [10.0.1.1, "fd00::1"] }, b: { id: 2, links: [10.0.1.2, "fd00::2"] } }
 fencing: unfenced
 resources: { site: { group: { address: { agent: ocf:heartbeat:${agent}, ${settings} } } } }`;
 
@@ -25,7 +25,7 @@ test.each([
   ['IPaddr2', 'parameters: { ip: 10.0.0.9 }, parameters-on: { b: { ip: 10.0.1.999 } }', ['ADDRESS']],
   ['IPaddr2', 'parameters: { ip: 10.0.0.9 }, parameters-on: { b: { cidr_netmask: 64 } }', ['ADDRESS']],
   ['IPaddr2', 'parameters: { ip: "fd01::9", cidr_netmask: 64 }, parameters-on: { b: { ip: 10.0.0.9 } }', ['ADDRESS']],
-  ['IPaddr2', 'parameters: { ip: 12.0.1.2 }', ['DUPLICATE_ADDRESS']],
+  ['IPaddr2', 'parameters: { ip: 10.0.1.2 }', ['DUPLICATE_ADDRESS']],
   ['IPv6addr', 'parameters-on: { a: { ipv6addr: "FD00:0::2" } }', ['DUPLICATE_ADDRESS']],
 ])('%s with `%s` has the errors %j', (agent, settings, expected) => {
   const result = readNewConfiguration(documentWith(agent, settings), 'nyx.yaml');

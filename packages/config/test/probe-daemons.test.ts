@@ -12,7 +12,7 @@ test.each([
   [`{ web: { agent: systemd:nginx }, ${APP} }`, null],
   ['{ engine: { agent: systemd:docker }, app: { agent: ocf:heartbeat:docker-compose } }', null],
 ])('%s must leave %s to the host', (resources, unit) => {
-  const head = 'cluster: nyx\nnodes: { a: { id: 1, links: [12.0.1.1] } }\nfencing: unfenced';
+  const head = 'cluster: nyx\nnodes: { a: { id: 1, links: [10.0.1.1] } }\nfencing: unfenced';
   const result = readNewConfiguration(`${head}\nresources: ${resources}`, 'nyx.yaml');
   const errors = result.ok ? [] : result.errors.filter(({ severity }) => severity === 'error');
   const refusal = { code: 'NYX_CONFIG_PROBE_NEEDS_DAEMON', remedy: expect.stringContaining(`enable --now ${unit}`) };

@@ -12,8 +12,8 @@ import { FINDING_KINDS, judge } from '../src/core/findings.ts';
 
 const DOCUMENT = `cluster: nyx
 nodes:
-  alpha: { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  beta: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  alpha: { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  beta: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 fencing:
   power-alpha: { agent: fence_ipmilan, targets: [alpha], parameters: { ip: 10.0.9.1 } }
   power-beta: { agent: fence_ipmilan, targets: [beta], parameters: { ip: 10.0.9.2 } }
@@ -34,7 +34,7 @@ type Changeable<Value> = Value extends readonly (infer Item)[]
 /** Returns the facts of a healthy host. `id` determines its name and addresses. */
 function healthy(id: 1 | 2): Changeable<HostFacts> {
   const [self, peer, peerId] = id === 1 ? ['alpha', 'beta', 2] : ['beta', 'alpha', 1];
-  const networks = ['12.0.1', '10.77.1'];
+  const networks = ['10.0.1', '10.77.1'];
   return {
     hostName: self,
     version: '1.0.0',
@@ -293,7 +293,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'links-share-switch': ({ alpha }) => alpha.links[0]?.interface?.heard.push('fe80::2:1'),
   'link-0-on-bmc-network': (cluster) => {
-    cluster.document = DOCUMENT.replace('10.0.9.2', '12.0.1.202');
+    cluster.document = DOCUMENT.replace('10.0.9.2', '10.0.1.202');
   },
   'single-link': (cluster) => {
     cluster.document = DOCUMENT.replace(/, 10\.77\.1\.\d/g, '');
@@ -466,7 +466,7 @@ it('does not require fence devices if watchdog self-fencing is enabled', () => {
     examined((cluster) => {
       cluster.document = DOCUMENT.replace(
         /fencing:.*/s,
-        '  gamma: { id: 3, links: [12.0.1.3, 10.77.1.3] }\nwatchdog: { self-fencing: true }\n',
+        '  gamma: { id: 3, links: [10.0.1.3, 10.77.1.3] }\nwatchdog: { self-fencing: true }\n',
       );
     }),
   );
@@ -476,7 +476,7 @@ it('does not require fence devices if watchdog self-fencing is enabled', () => {
 it.each([
   ['none', []],
   ['[192.168.0.0/16]', []],
-  ['[12.0.1.0/24]', ['api-unreachable']],
+  ['[10.0.1.0/24]', ['api-unreachable']],
 ])('reports a closed API port only on an address that is configured to listen: %s', (addresses, kinds) => {
   const closed = examined(({ alpha }) => {
     of(alpha.peers).api = 'refused';

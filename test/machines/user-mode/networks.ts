@@ -8,7 +8,7 @@ export const GUEST_NAMES = ['nyx-primary', 'nyx-secondary'] as const;
 /** The nodes, and a client for protocols that need a kernel. */
 export const ALL_GUEST_NAMES = [...GUEST_NAMES, 'client'] as const;
 
-const SUBNETS = { management: '10.0.2', link0: '12.0.1', link1: '10.77.1', service: '192.168.2', bmc: '10.0.9' };
+const SUBNETS = { management: '10.0.2', link0: '10.0.1', link1: '10.77.1', service: '192.168.2', bmc: '10.0.9' };
 export type Network = keyof typeof SUBNETS;
 export const NETWORKS = Object.keys(SUBNETS) as readonly Network[];
 

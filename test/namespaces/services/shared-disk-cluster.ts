@@ -11,8 +11,8 @@ const LOGIN = `username: ${BMC_USER.user}, password: { secret: bmc }, lanplus: 1
 /** With this timing, a busy machine does not make a host look dead. */
 const CONFIGURATION = `cluster: site
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  nyx-primary: { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 timing: vm
 fencing:
   power-primary: { agent: fence_ipmilan, targets: [nyx-primary], parameters: { ip: 10.0.9.1, ${LOGIN} } }

@@ -2,11 +2,11 @@
 # Start it with: pnpm lab up --nodes 5 --config tools/lab/clusters/large.yaml
 cluster: nyx-lab
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
-  nyx-3: { id: 3, links: [12.0.1.3, 10.77.1.3] }
-  nyx-4: { id: 4, links: [12.0.1.4, 10.77.1.4] }
-  nyx-5: { id: 5, links: [12.0.1.5, 10.77.1.5] }
+  nyx-primary: { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
+  nyx-3: { id: 3, links: [10.0.1.3, 10.77.1.3] }
+  nyx-4: { id: 4, links: [10.0.1.4, 10.77.1.4] }
+  nyx-5: { id: 5, links: [10.0.1.5, 10.77.1.5] }
 key: /etc/nyx/cluster.key
 timing: wide-area
 fencing:

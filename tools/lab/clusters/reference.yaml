@@ -2,8 +2,8 @@
 # Start it with: pnpm lab up --config tools/lab/clusters/reference.yaml
 cluster: nyx-lab
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  nyx-primary: { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 key: /etc/nyx/cluster.key
 timing: wide-area
 quorum: { two-node: true }

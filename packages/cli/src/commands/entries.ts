@@ -207,7 +207,7 @@ export const nodeAdd: Command = {
   argumentsUsage: 'NODE KEY=VALUE...',
   options: ADD_OPTIONS,
   details: ['Afterwards, copy the configuration file and the cluster key to the new node, and start nyxd there.'],
-  examples: ['nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]'],
+  examples: ['nyxctl node add nyx-third id=3 links=[10.0.1.3,10.77.1.3]'],
   run: adding('node'),
 };
 export const nodeSet = setting(NODE);

@@ -22,7 +22,7 @@ function checkSome({ document, places, problems }: CheckContext): void {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
     message: t`\`nodes\` is empty`,
     allowed: t`at least one node`,
-    remedy: t`Add the nodes of the cluster, such as \`nyx-primary: { id: 1, links: [12.0.1.1] }\`.`,
+    remedy: t`Add the nodes of the cluster, such as \`nyx-primary: { id: 1, links: [10.0.1.1] }\`.`,
   });
 }
 

@@ -4,8 +4,8 @@ import { localPartOf } from './local-part.ts';
 
 const LOCAL = `cluster: nyx
 nodes:
-  alpha: { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  beta:  { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  alpha: { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  beta:  { id: 2, links: [10.0.1.2, 10.77.1.2] }
 key: /etc/nyx/cluster.key
 `;
 

@@ -38,7 +38,7 @@ export const formWords = (): Readonly<Record<TextForm, string>> => ({
   'ordered-step': t`a resource ID, optionally preceded by \`start\` (the default), \`stop\`, \`promote\` or \`demote\``,
   'secret-name': t`the name of a file in /etc/nyx/secrets: letters, digits, \`_\`, \`.\` and \`-\``,
   duration: t`a duration: a number and one of the units ms, s, min, h, d, such as \`10s\``,
-  address: t`an IPv4 or IPv6 address, such as \`12.0.1.1\``,
+  address: t`an IPv4 or IPv6 address, such as \`10.0.1.1\``,
   network: t`an IP address or a network, such as \`10.0.0.5\` or \`10.0.0.0/24\``,
   'multicast-group': t`an IPv4 multicast address, or an IPv6 one with more than link-local scope`,
   path: t`an absolute file path`,

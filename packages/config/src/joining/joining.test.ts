@@ -25,8 +25,8 @@ const chosen = (...interfaces: readonly HostInterface[]): readonly string[] =>
 describe('selecting interfaces for links', () => {
   it('picks one per network, with the default route last', () => {
     const wayOut = card('enp2s0', '192.168.2.121', { hasDefaultRoute: true });
-    expect(chosen(wayOut, card('enp0s25', '12.0.1.1'), card('enx00', '10.77.1.1/30'))).toEqual([
-      '12.0.1.1',
+    expect(chosen(wayOut, card('enp0s25', '10.0.1.1'), card('enx00', '10.77.1.1/30'))).toEqual([
+      '10.0.1.1',
       '10.77.1.1',
       '192.168.2.121',
     ]);
@@ -34,7 +34,7 @@ describe('selecting interfaces for links', () => {
 
   it('takes the first network with room for clients for the LAN if there is no default route, and says so', () => {
     const [cable, lan] = [card('eth0', '10.77.1.1/30'), card('eth1', '192.168.2.121')];
-    const { fit } = selectLinkInterfaces([card('bmc0', '10.0.9.101'), cable, lan, card('eth2', '12.0.1.1')]);
+    const { fit } = selectLinkInterfaces([card('bmc0', '10.0.9.101'), cable, lan, card('eth2', '10.0.1.1')]);
     expect(fit.map(({ interfaceName, otherUse }) => [interfaceName, otherUse])).toEqual([
       ['eth0', undefined],
       ['eth2', undefined],

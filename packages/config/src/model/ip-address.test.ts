@@ -28,7 +28,7 @@ describe('parseAddress', () => {
     expect(parseAddress(text)?.usable).toBe(false);
   });
 
-  test.each(['127.0.0.1', '12.0.1.1', '223.255.255.255', '::1', 'fe80::1'])('%s is a usable host address', (text) => {
+  test.each(['127.0.0.1', '10.0.1.1', '223.255.255.255', '::1', 'fe80::1'])('%s is a usable host address', (text) => {
     expect(parseAddress(text)?.usable).toBe(true);
   });
 

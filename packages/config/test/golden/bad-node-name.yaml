@@ -1,9 +1,9 @@
 # A node name is not a valid host name.
 cluster: nyx
 nodes:
-  nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
-  nyx_third: { id: 3, links: [12.0.1.3, 10.77.1.3] }
+  nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
+  nyx_third: { id: 3, links: [10.0.1.3, 10.77.1.3] }
 fencing:
   power: { agent: fence_ipmilan, targets: [nyx-primary, nyx-secondary, nyx_third], parameters: { ip: 10.0.9.1, password: { secret: bmc } } }
 resources:

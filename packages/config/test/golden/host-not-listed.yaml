@@ -1,8 +1,8 @@
 # This host is not among the nodes.
 cluster: nyx
 nodes:
-  nyx-prime:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-second: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  nyx-prime:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-second: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 fencing:
   power: { agent: fence_ipmilan, targets: [nyx-prime, nyx-second], parameters: { ip: 10.0.9.1, password: { secret: bmc } } }
 resources:

@@ -1,8 +1,8 @@
 # All errors are reported at once, sorted by position.
 cluster: nyx
 nodes:
-  nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 1, links: [12.0.1.1, 10.77.1] }
+  nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 1, links: [10.0.1.1, 10.77.1] }
 quorum: { two-nodes: true }
 fencing:
   power: { agent: fence_ipmilan, targets: [nyx-primary, nyx-secundary], timeout: 60, parameters: { ip: 10.0.9.1, pasword: { secret: bmc } } }

@@ -1,8 +1,8 @@
 # A line has inconsistent indentation.
 cluster: nyx
 nodes:
-  nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+  nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 fencing:
   power: { agent: fence_ipmilan, targets: [nyx-primary, nyx-secondary], parameters: { ip: 10.0.9.1, password: { secret: bmc } } }
 resources:

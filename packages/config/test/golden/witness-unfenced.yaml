@@ -1,8 +1,8 @@
 # The winner would not wait for the loser to stop.
 cluster: nyx
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2] }
+  nyx-primary: { id: 1, links: [10.0.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2] }
 fencing: unfenced
 witness:
   backend: etcd

@@ -1,8 +1,8 @@
 # The URL contains credentials.
 cluster: nyx
 nodes:
-  nyx-primary: { id: 1, links: [12.0.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2] }
+  nyx-primary: { id: 1, links: [10.0.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2] }
 witness:
   backend: etcd
   url: https://nyx@w

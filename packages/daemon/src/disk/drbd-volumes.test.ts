@@ -28,9 +28,9 @@ test("reports each volume's state, its resource's role and its peer devices", ()
 
 test('leaves fields empty that DRBD 8.4 does not report', () => {
   const text = `exists resource name:r0 role:Secondary suspended:no
-exists connection name:r0 local:ipv4:12.0.1.1:7789 peer:ipv4:12.0.1.2:7789 connection:Connected role:Primary
+exists connection name:r0 local:ipv4:10.0.1.1:7789 peer:ipv4:10.0.1.2:7789 connection:Connected role:Primary
 exists device name:r0 volume:0 minor:0 disk:UpToDate
-exists peer-device name:r0 local:ipv4:12.0.1.1:7789 peer:ipv4:12.0.1.2:7789 volume:0 replication:Established peer-disk:UpToDate
+exists peer-device name:r0 local:ipv4:10.0.1.1:7789 peer:ipv4:10.0.1.2:7789 volume:0 replication:Established peer-disk:UpToDate
 `;
   expect(parseDrbdVolumes(text, ['r0'])).toMatchObject([
     { role: 'Secondary', quorate: null, copies: [{ nodeId: '', role: 'Primary', disk: 'UpToDate' }] },

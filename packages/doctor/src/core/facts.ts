@@ -18,7 +18,7 @@ const LinkInterface = Type.Object({
   mtu: Type.Integer(),
   /** The physical ports under the interface: the interface itself, or the members of a bond, bridge or VLAN. */
   ports: Names,
-  /** The subnet of the link's address, such as `12.0.1.0/24`. */
+  /** The subnet of the link's address, such as `10.0.1.0/24`. */
   network: Type.String(),
   /**
    * `linkLocal` lists the interface's own IPv6 link-local addresses. `heard` lists the addresses that replied to an

@@ -49,7 +49,7 @@ function portsOf(name: string): readonly string[] {
   return below.length === 0 ? [name] : [...new Set(below.flatMap(portsOf))].sort();
 }
 
-/** Returns the subnet of an address, such as `12.0.1.0/24` for `12.0.1.7` with a 24-bit prefix. */
+/** Returns the subnet of an address, such as `10.0.1.0/24` for `10.0.1.7` with a 24-bit prefix. */
 export function networkOf(address: string, prefixLength: number): string {
   const canonical = parseAddress(address)?.canonical ?? '';
   const [separator, base, width] = isIPv6(address) ? ([':', 16, 16] as const) : (['.', 10, 8] as const);

@@ -6,8 +6,8 @@ const timeoutOf = (operation: string, settings: string): number | undefined => {
   const read = readConfiguration(
     `cluster: nyx
 nodes:
-  alpha: { id: 1, links: [12.0.1.1] }
-  beta:  { id: 2, links: [12.0.1.2] }
+  alpha: { id: 1, links: [10.0.1.1] }
+  beta:  { id: 2, links: [10.0.1.2] }
 key: /etc/nyx/cluster.key
 fencing: unfenced
 resources:
