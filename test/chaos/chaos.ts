@@ -1,7 +1,7 @@
 /**
  * Injects random faults into a cluster of containers, and checks the cluster from outside after each fault.
  *
- * Usage: `pnpm test:chaos [--faults N] [--nodes 2,3,5] [--seed N] [--keep]`
+ * Usage: `pnpm e2e chaos [--faults N] [--nodes 2,3,5] [--seed N] [--keep]`
  *
  * Needs root and the packages that `pnpm lab packages --install --software` installs. The service must never run on two
  * nodes. After each fault, the service and all nodes must recover with no operator action other than powering nodes on.

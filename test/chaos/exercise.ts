@@ -2,9 +2,9 @@
  * Runs the commands of the walkthrough in `docs/guides/containers.md`. Prints one line per check, and exits with status
  * 1 if any fails.
  *
- * Usage: `pnpm test:containers`
+ * Usage: `pnpm e2e containers`
  *
- * Has the same requirements as `pnpm test:chaos`, plus the Docker Compose plugin.
+ * Has the same requirements as `pnpm e2e chaos`, plus the Docker Compose plugin.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

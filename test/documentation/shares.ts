@@ -29,13 +29,13 @@ export const RUN_SEPARATELY = [
   {
     lines: /^nyxctl replicate /,
     page: 'docs/getting-started.md',
-    by: 'test:drbd',
+    by: 'e2e drbd',
     because: 'DRBD needs a separate kernel',
   },
   {
     lines: /^nyxctl fence add hypervisor /,
     page: 'docs/guides/fencing.md',
-    by: 'test:hypervisor',
+    by: 'e2e hypervisor',
     because: 'it needs libvirt with guests',
   },
 ] as const;

@@ -1,5 +1,5 @@
 /**
- * One turn of `pnpm bench:failover --only drbd`: runs DRBD, a file system, an address and nginx under one product on two
+ * One turn of `pnpm bench failover --only drbd`: runs DRBD, a file system, an address and nginx under one product on two
  * user-mode Linux guests, and prints each outage as a line of JSON. It first prints how much slower a guest is than this machine.
  *
  * Usage: `node test/machines/drbd-benchmark.ts nyx|pacemaker [switchover] [failover]`

@@ -2,7 +2,7 @@
  * Tests a DRBD cluster with a witness and `softdog` on two user-mode Linux guests. Prints one line per check, and exits
  * with status 1 if any fails.
  *
- * Usage: `node test/machines/drbd-witness.ts [--keep] [FAULT...]`
+ * Usage: `pnpm e2e drbd-witness [--keep] [FAULT...]`
  */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * One row of `pnpm bench:faults` with DRBD: fills the root file system of the idle guest, and then powers off the active
+ * One row of `pnpm bench faults` with DRBD: fills the root file system of the idle guest, and then powers off the active
  * guest or cuts the replication link. Prints the result as a line of JSON.
  *
  * Usage: `node test/machines/full-disk-benchmark.ts nyx|pacemaker full-disk-failover|full-disk-replication`

@@ -2,7 +2,7 @@
  * Tests fencing through a hypervisor as described in `docs/guides/fencing.md`, with the real `fence_virsh`, ssh and
  * `libvirtd`. Prints one line per check, and exits with status 1 if any fails.
  *
- * Usage: `node test/machines/hypervisor.ts`
+ * Usage: `pnpm e2e hypervisor`
  *
  * Needs root and takes several minutes. Lists any packages that are missing.
  */

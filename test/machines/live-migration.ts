@@ -2,7 +2,7 @@
  * Tests live migration with `docs/guides/recipes/virtual-machine.md`: the unmodified `VirtualDomain` agent and a real
  * libvirt on each of three lab nodes. Prints one line per check, and exits with status 1 if any fails.
  *
- * Usage: `node test/machines/live-migration.ts [--tell] [SCENARIO...]`
+ * Usage: `pnpm e2e migration [--tell] [SCENARIO...]`
  *
  * Needs root and takes about 15 minutes. Lists any packages that are missing. `--tell` prints the status and events
  * that an operator would see. They are also printed for a scenario that fails.

@@ -2,7 +2,7 @@
  * Takes the reference stack through faults on two user-mode Linux guests with DRBD and IPMI fencing. Prints one line per
  * check and the time account of each failover, and exits with status 1 if any check fails.
  *
- * Usage: `node test/machines/replicated-disk.ts [--keep] [--all | FAULT...]`
+ * Usage: `pnpm e2e drbd [--keep] [--all | FAULT...]`
  */
 import { alertTextsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
 import { activeFirst, checkRoles, isSyncedSecondary, statusOf, write } from './disk-checks.ts';

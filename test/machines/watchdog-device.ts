@@ -2,7 +2,7 @@
  * Tests the hardware watchdog with a real kernel driver, on a one-node cluster in a virtual machine with an `i6300esb`.
  * Prints one line per check, and exits with status 1 if any fails.
  *
- * Usage: `node test/machines/watchdog-device.ts [--keep]`
+ * Usage: `pnpm e2e watchdog [--keep]`
  *
  * Needs root, and lists any packages that are missing. When the watchdog fires, QEMU exits instead of rebooting, so
  * that a reset cannot go unnoticed.

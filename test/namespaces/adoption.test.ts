@@ -1,7 +1,7 @@
 /**
  * Runs `docs/guides/migrating-from-pacemaker.md` on the reference cluster, which pcs builds on two hosts with systemd.
  * `NYX_TEST_RELEASE=bookworm` selects Debian 12, and `NYX_TEST_UNFENCED=1` a cluster without fencing. DRBD needs a separate
- * kernel, so `Stateful` has its place here, and `pnpm test:drbd-adoption` tests the real one.
+ * kernel, so `Stateful` has its place here, and `pnpm e2e drbd-adoption` tests the real one.
  * `NYX_TEST_FAULTS=1` adds the slower interruptions of the handover.
  */
 import type { ChildProcess } from 'node:child_process';

@@ -24,7 +24,7 @@ const missing = ['ansible-playbook', 'ansible-lint', 'ssh'].find((program) => fi
 const reason = skipReasonForHosts() ?? (missing ? `${missing} is not installed` : null);
 if (reason !== null) process.stderr.write(`the tests of Ansible are skipped: ${reason}\n`);
 
-/** These tests take minutes, so only `pnpm test:ansible` runs them. */
+/** These tests take minutes, so only `pnpm e2e ansible` runs them. */
 const extended = it.runIf(process.env.NYX_TEST_ANSIBLE === 'all');
 
 const BOOT_ID = 'cat /proc/sys/kernel/random/boot_id';

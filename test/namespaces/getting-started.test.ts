@@ -1,6 +1,6 @@
 /**
  * Runs the commands of `docs/getting-started.md` on two fresh Debian 13 hosts. The DRBD step needs a separate kernel and runs in
- * `pnpm test:drbd`.
+ * `pnpm e2e drbd`.
  */
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

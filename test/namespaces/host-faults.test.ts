@@ -1,7 +1,7 @@
 /**
  * Injects faults into two installed hosts while clients write through the mount. After each fault, no acknowledged line
  * may be missing, each alert must have arrived exactly once, and both nodes' status must match what the client sees.
- * Faults that need a separate kernel are in `pnpm test:drbd`.
+ * Faults that need a separate kernel are in `pnpm e2e drbd`.
  */
 import type { JournalEntry } from '@nyx/contract';
 import { beforeAll, describe, expect, it } from 'vitest';

@@ -10,7 +10,7 @@ import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { LabWitness } from '../../tools/lab/witness.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 
-/** Set by `pnpm test:witness`. */
+/** Set by `pnpm e2e witness`. */
 export const isFullMatrix = process.env.NYX_TEST_WITNESS === 'all';
 
 /** The rows of the slow suite share the machine with other tests, so their timeouts are longer. */

@@ -1,5 +1,5 @@
 /**
- * Failures of two real nodes with a witness. The slow suite runs a few of them. `pnpm test:witness` runs all, and the main ones
+ * Failures of two real nodes with a witness. The slow suite runs a few of them. `pnpm e2e witness` runs all, and the main ones
  * against each backend. Each row starts from a ready witness, and the cluster must return to that without an operator.
  */
 import { beforeAll, describe, expect, it } from 'vitest';

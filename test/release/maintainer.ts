@@ -13,7 +13,7 @@ export const MAINTAINER = 'Test Maintainer <maintainer@example.org>';
 
 /** Runs a shell script in a directory below {@link WORK}, and returns its output. Rejects if any command fails. */
 export async function shell(script: string, directory = '.'): Promise<string> {
-  if (WORK === '') throw new Error('Run this test with: pnpm test:release');
+  if (WORK === '') throw new Error('Run this test with: pnpm e2e release');
   return (await requireCommand('env', ['-C', join(WORK, directory), 'sh', '-euc', script])).trim();
 }
 

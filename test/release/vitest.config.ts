@@ -1,4 +1,4 @@
-/** The configuration of `pnpm test:release`. The test is not named `*.test.ts`, because every such file is in a suite. */
+/** The configuration of `pnpm e2e release`. The test is not named `*.test.ts`, because every such file is in a suite. */
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 

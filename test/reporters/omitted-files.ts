@@ -1,5 +1,5 @@
 /**
- * After the summary of a run, lists the test files that `pnpm test` skips and only `pnpm test:all` runs, one line per
+ * After the summary of a run, lists the test files that `pnpm test` skips and only `pnpm test all` runs, one line per
  * directory.
  */
 import { basename, dirname } from 'node:path';
@@ -17,6 +17,6 @@ export class OmittedFiles implements Reporter {
     const lines = [...Map.groupBy(this.#files, (file) => dirname(file))].map(
       ([directory, files]) => `  ${directory}: ${files.map((file) => basename(file, '.test.ts')).join(', ')}\n`,
     );
-    process.stdout.write(`Only pnpm test:all runs these ${this.#files.length} test files:\n${lines.join('')}\n`);
+    process.stdout.write(`Only pnpm test all runs these ${this.#files.length} test files:\n${lines.join('')}\n`);
   }
 }

@@ -5,6 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { argumentRange, findCommand, GLOBAL_OPTIONS, splitCommandLine } from '../../packages/cli/src/command-line.ts';
 import { ENTRIES, groupEntries } from '../../packages/cli/src/command-table.ts';
+import { SCRIPTS } from '../../tools/scripts/table.ts';
 import { commandLinesIn, documentedLines, pageAt } from '../documentation/command-lines.ts';
 import { NAMES, RUN_SEPARATELY, RUNNERS, Share } from '../documentation/shares.ts';
 import { repositoryFiles } from './repository.ts';
@@ -118,6 +119,6 @@ test.each(RUN_SEPARATELY)(
     const typed = commandLinesIn(pageAt(page)).filter((line) => lines.test(line));
     expect(typed).toHaveLength(1);
     expect(LINES.filter((line) => lines.test(line) && !line.includes(' DISK '))).toEqual(typed);
-    expect(JSON.parse(pageAt('package.json')).scripts).toHaveProperty([by]);
+    expect(Object.keys(SCRIPTS.e2e?.commands ?? {}).map((name) => `e2e ${name}`)).toContain(by);
   },
 );

@@ -1,4 +1,4 @@
-/** Checks the Japanese catalog against the messages in the source code. `pnpm gen:messages` updates its keys. */
+/** Checks the Japanese catalog against the messages in the source code. `pnpm gen messages` updates its keys. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { JAPANESE_FILE, markedMessages } from './messages.ts';

@@ -34,7 +34,7 @@ describe('the steps of the release check', () => {
 
   it('run each file of the slow suite and each mutant', () => {
     const mutants = readdirSync(join(ROOT, 'packages/simulator/mutants')).map((file) => file.replace('.yaml', ''));
-    const words = `${commands} ${scripts['test:ansible']}`.split(/\s/);
+    const words = `${commands} test/namespaces/ansible.test.ts`.split(/\s/);
     expect([...filesOf('slow'), ...mutants].filter((word) => !words.includes(word))).toEqual([]);
   });
 

@@ -1,4 +1,4 @@
-/** Tests which publishers and runtimes a release refuses. `pnpm test:release` tests the releases that it accepts. */
+/** Tests which publishers and runtimes a release refuses. `pnpm e2e release` tests the releases that it accepts. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

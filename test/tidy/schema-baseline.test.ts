@@ -6,7 +6,7 @@ import { BASELINE_FILE, currentSchemas, linesOf } from '../other-build/schema-ba
 // Deliberately not a snapshot, which `vitest -u` would update along with the golden files.
 it('has the schemas of the baseline', () => {
   const advice =
-    'Read docs/internals/crm/feature-levels.md. If the change is intended, run: pnpm compare:build --accept';
+    'Read docs/internals/crm/feature-levels.md. If the change is intended, run: pnpm compare build --accept';
   expect(currentSchemas(), advice).toBe(readFileSync(BASELINE_FILE, 'utf8'));
 });
 

@@ -1,5 +1,5 @@
 /**
- * `pnpm gen:messages` adds new messages to the Japanese catalog with an empty translation, removes unused ones, and
+ * `pnpm gen messages` adds new messages to the Japanese catalog with an empty translation, removes unused ones, and
  * lists what is left to translate. The catalog is in source order, so that related messages are next to each other.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * `pnpm bench:cost [--resources N,...] [--seconds S] [--warm-up S] [--only nyx]` measures the overhead of an installed
+ * `pnpm bench cost [--resources N,...] [--seconds S] [--warm-up S] [--only nyx]` measures the overhead of an installed
  * Nyx on a node. For each number of resources, all on one node, it reports idle CPU and memory, and the CPU time of
  * `nyxctl status`.
  *

@@ -1,5 +1,5 @@
 /**
- * `pnpm bench:failover` measures service downtime, as seen by a client, after various faults. Nyx and the other
+ * `pnpm bench failover` measures service downtime, as seen by a client, after various faults. Nyx and the other
  * products run in alternation, so that background load affects all of them alike.
  */
 import { isNyxError, NyxError } from '@nyx/foundation';

@@ -1,5 +1,5 @@
 /**
- * `pnpm bench:faults [NAME...]` injects faults that are harder to detect than a power failure into the active node. It
+ * `pnpm bench faults [NAME...]` injects faults that are harder to detect than a power failure into the active node. It
  * prints the downtime and which node was fenced. Exits with 1 if two nodes had the service address at once, or if a
  * resource was started before fencing finished. The name `witness` selects all rows for a cluster with a witness.
  *
@@ -132,7 +132,7 @@ const known = [...Object.keys({ ...FAULTS, ...PDU_FAULTS, ...WITNESS_FAULTS }), 
 const isChosen = ([name]: readonly [string, unknown?]): boolean => named.length === 0 || named.includes(name);
 if (!named.every((name) => known.includes(name))) {
   process.stderr.write(
-    `Usage: pnpm bench:faults [witness] [sick] [NAME...] [--nyx|--pacemaker]\nFaults: ${known.join(', ')}\n`,
+    `Usage: pnpm bench faults [witness] [sick] [NAME...] [--nyx|--pacemaker]\nFaults: ${known.join(', ')}\n`,
   );
   process.exit(2);
 }

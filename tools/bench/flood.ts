@@ -1,4 +1,4 @@
-/** `pnpm bench:flood`: floods the ring ports of the active node in a two-node lab, and reports the effects. */
+/** `pnpm bench flood`: floods the ring ports of the active node in a two-node lab, and reports the effects. */
 import { createHash, randomBytes } from 'node:crypto';
 import { isIPv4 } from 'node:net';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
 import { NETWORKS } from '../lab/topology.ts';
 
-const HELP = `pnpm bench:flood: flood the ring ports of the active node with unauthenticated datagrams
+const HELP = `pnpm bench flood: flood the ring ports of the active node with unauthenticated datagrams
 
   --seconds N       Duration of each flood (default: 60)
   --rate N,...      Datagrams per second; one flood for each rate (default: 130000)
@@ -160,7 +160,7 @@ let options: FloodOptions;
 try {
   options = parseFloodOptions();
 } catch (error) {
-  process.stderr.write(`${(error as Error).message}. See pnpm bench:flood --help\n`);
+  process.stderr.write(`${(error as Error).message}. See pnpm bench flood --help\n`);
   process.exit(2);
 }
 if (options.wantsHelp) process.stdout.write(HELP);

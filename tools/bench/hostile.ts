@@ -1,4 +1,4 @@
-/** `pnpm bench:hostile`: attacks the API port of the passive node in a two-node lab, and fails over to that node. */
+/** `pnpm bench hostile`: attacks the API port of the passive node in a two-node lab, and fails over to that node. */
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -11,7 +11,7 @@ import type { LabDirectory } from '../lab/lab-directory.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
 
-const HELP = `pnpm bench:hostile: compare a failover on an idle node with one during an attack on its API port
+const HELP = `pnpm bench hostile: compare a failover on an idle node with one during an attack on its API port
 
   --seconds N   Duration of the attack before the failover (default: 60)
   --strict      Fail if the failover takes more than twice its idle time; use on an idle machine

@@ -1,4 +1,4 @@
-/** Option parsing and help text for `pnpm bench:failover`. */
+/** Option parsing and help text for `pnpm bench failover`. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { NyxError } from '@nyx/foundation';
@@ -19,7 +19,7 @@ export const DEVICES: PowerDevices = { usualMs: 20, slowMs: 2_000 };
 const namesIn = (contenders: readonly Entrant[]): string =>
   `                      ${contenders.map(({ name }) => name).join(', ')}`;
 
-export const HELP = `pnpm bench:failover: measure service downtime with Nyx, keepalived and Pacemaker
+export const HELP = `pnpm bench failover: measure service downtime with Nyx, keepalived and Pacemaker
 
   --runs N            Number of runs per configuration (default: ${RUNS})
   --minutes N         Start no new run after N minutes; every configuration still runs at least once
@@ -57,7 +57,7 @@ export interface BenchOptions {
   readonly json: boolean;
 }
 
-const usage = (message: string) => new NyxError('NYX_LAB_USAGE', message, { remedy: 'See pnpm bench:failover --help' });
+const usage = (message: string) => new NyxError('NYX_LAB_USAGE', message, { remedy: 'See pnpm bench failover --help' });
 
 function wholeNumber(name: string, text: string | undefined, unless: number, min: number, max: number): number {
   if (text === undefined) return unless;

@@ -1,5 +1,5 @@
 /**
- * `pnpm bench:scale [--nodes N] [--wide-area]` starts a whole cluster (16 nodes by default), cuts the power of the
+ * `pnpm bench scale [--nodes N] [--wide-area]` starts a whole cluster (16 nodes by default), cuts the power of the
  * node that runs the service, and boots that node again.
  *
  * The number of heartbeats grows with the square of the number of nodes, and here one machine handles them all at real-time
@@ -7,7 +7,7 @@
  *
  * Prints one JSON object. Exits with 1 if the service started before fencing, or if another node or its manager was lost.
  *
- * `pnpm bench:scale --resources 10,100,500 [--only nyx]` instead measures two nodes with that many resources, first with
+ * `pnpm bench scale --resources 10,100,500 [--only nyx]` instead measures two nodes with that many resources, first with
  * Nyx and then with Pacemaker, which needs root. It prints one JSON object for each, and exits with 1 if Nyx misses a target.
  */
 

@@ -1,5 +1,5 @@
 /**
- * The rows of `pnpm bench:faults` for a host that is sick but not dead, and for a fault that passes. Each row runs Nyx or
+ * The rows of `pnpm bench faults` for a host that is sick but not dead, and for a fault that passes. Each row runs Nyx or
  * Pacemaker on new nodes. The rows without DRBD run the service of the README, with all programs on the nodes' system disks.
  */
 import { loadavg } from 'node:os';

@@ -1,4 +1,4 @@
-/** The rows of `pnpm bench:faults` for two nodes with a witness. Each row gets a new lab, with the lab's model watchdog. */
+/** The rows of `pnpm bench faults` for two nodes with a witness. Each row gets a new lab, with the lab's model watchdog. */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { AddressWatch } from '../lab/address-watch.ts';

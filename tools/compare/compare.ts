@@ -1,4 +1,4 @@
-/** `pnpm compare:pacemaker`: runs the same scenarios on Nyx and on Pacemaker, and reports where they differ. */
+/** `pnpm compare pacemaker`: runs the same scenarios on Nyx and on Pacemaker, and reports where they differ. */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -15,7 +15,7 @@ import type { Product } from './product.ts';
 import { SCENARIOS, type Scenario } from './scenarios.ts';
 import { type Outcome, TestBed } from './test-bed.ts';
 
-const HELP = `pnpm compare:pacemaker [OPTION...] [SCENARIO...]: run scenarios on Nyx and Pacemaker, and compare them
+const HELP = `pnpm compare pacemaker [OPTION...] [SCENARIO...]: run scenarios on Nyx and Pacemaker, and compare them
 
   --reuse PRODUCT   Use the saved results of nyx or pacemaker instead of running it; can be given twice
   --log             Print the agents' log of each scenario

@@ -57,5 +57,5 @@ const describeDowntime = ({ httpOutageMs, pingOutageMs }: Outage): string =>
 const NEXT = [
   { command: 'npx -y pnpm@12 lab up', words: 'Start the same cluster and leave it running' },
   { command: 'npx -y pnpm@12 lab exec nyx-primary -- nyxctl status --watch', words: 'Watch the cluster status' },
-  { command: 'npx -y pnpm@12 bench:failover --runs 10', words: 'Run the failover benchmark ten times' },
+  { command: 'npx -y pnpm@12 bench failover --runs 10', words: 'Run the failover benchmark ten times' },
 ];

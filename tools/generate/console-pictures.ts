@@ -1,5 +1,5 @@
 /**
- * `pnpm gen:pictures [--review DIRECTORY] [CLUSTER...]` takes the console screenshots for the documentation. It runs each
+ * `pnpm gen pictures [--review DIRECTORY] [CLUSTER...]` takes the console screenshots for the documentation. It runs each
  * test cluster through a failover whose fencing fails at first.
  *
  * With `--review`, it also writes a contact sheet of every scene in both languages, themes and widths, and exits with 1

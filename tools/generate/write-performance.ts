@@ -1,8 +1,8 @@
 /**
- * `pnpm gen:performance` cuts the power of the active node of a lab cluster, and writes the event log and a graph of
+ * `pnpm gen performance` cuts the power of the active node of a lab cluster, and writes the event log and a graph of
  * the failover into `docs/reference/performance.md`. Run it on an idle machine.
  *
- * `pnpm gen:performance --figures FILE` instead writes the tables of the results that `pnpm bench:failover --json` printed.
+ * `pnpm gen performance --figures FILE` instead writes the tables of the results that `pnpm bench failover --json` printed.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';

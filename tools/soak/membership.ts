@@ -1,5 +1,5 @@
 /**
- * `pnpm soak:membership --minutes N --nodes N --seed S` runs real ring processes in network namespaces under random
+ * `pnpm soak membership --minutes N --nodes N --seed S` runs real ring processes in network namespaces under random
  * partitions, one-way cuts, packet loss, pauses and kills. Three clients send messages throughout, and their deliveries
  * are compared.
  *

@@ -1,5 +1,5 @@
 /**
- * `pnpm soak:stress --minutes N --nodes N --seed S --burners N` checks that stress is not mistaken for a node failure.
+ * `pnpm soak stress --minutes N --nodes N --seed S --burners N` checks that stress is not mistaken for a node failure.
  * All at once, it saturates the CPUs, drops 20 % of the frames on each cluster link in both directions, and freezes a
  * node for 200 ms every few seconds. `--burners` is the number of busy-loop processes: two per CPU by default; use 0 on
  * a machine that is already busy.

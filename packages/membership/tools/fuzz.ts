@@ -6,7 +6,7 @@
  * goes silent and the correct members must form a two-node ring. Finally the client socket is fuzzed: see
  * `client-frames.ts`.
  *
- * Usage: fuzz.ts [--datagrams N] [--client-frames N] [--seed S]. The seed increases by one per round, so
+ * Usage: `pnpm fuzz membership [--datagrams N] [--client-frames N] [--seed S]`. The seed increases by one per round, so
  * `--seed S --datagrams 1` repeats a single round. The last line of stdout is a JSON object. The exit status is 1 if a
  * correct member threw, the ring did not recover, a correct client was not served, or memory grew.
  */

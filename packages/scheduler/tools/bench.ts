@@ -2,7 +2,7 @@
  * Benchmarks the scheduler against Pacemaker's `crm_simulate` on the same CIBs. Both are timed from reading the file to
  * the finished transition graph.
  *
- * Usage: `node packages/scheduler/tools/bench.ts [--json] [--only PART] [--limit SECONDS]`.
+ * Usage: `pnpm bench scheduler [--json] [--only PART] [--limit SECONDS]`.
  *
  * The last line of stdout is a JSON object. Its `runs` cover the reference deployment, a three-node control plane, and
  * clusters from 4 nodes with 125 primitives to 32 nodes with 2,000. Nyx's `ms` is measured in a warm process and

@@ -65,6 +65,6 @@ export function untranslated({ path, source }: RepositoryFile): readonly Violati
       line: source.lineAt(node.start),
       rule: 'untranslated',
       message: `"${text}" would appear in English in every language`,
-      remedy: 'Tag the whole sentence with `t`, and run pnpm gen:messages.',
+      remedy: 'Tag the whole sentence with `t`, and run pnpm gen messages.',
     }));
 }

@@ -1,8 +1,8 @@
 /**
  * The long run: real daemons with the reference shape and a witness take random faults and operator commands.
  *
- *     pnpm soak:cluster [--minutes N] [--seed N] [--only REGEX] [--output DIRECTORY]
- *     pnpm soak:cluster --summarize DIRECTORY
+ *     pnpm soak cluster [--minutes N] [--seed N] [--only REGEX] [--output DIRECTORY]
+ *     pnpm soak cluster --summarize DIRECTORY
  *
  * Needs root. Prints its progress and a summary, and exits with 1 after a violation. `--only` selects steps by name. `--summarize` prints the summary of
  * an earlier run, even of one that was interrupted or is still running. `tools/lab/README.md` lists the checks.

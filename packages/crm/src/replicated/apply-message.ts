@@ -13,7 +13,7 @@
  *
  * The same state and the same message must give the same safety data on every member, also while two releases share a
  * cluster. So an edit under `replicated/` that changes that data, or the form of a message, needs a feature
- * level (`docs/internals/crm/feature-levels.md`). `pnpm compare:build` notices such an edit if a simulation reaches it.
+ * level (`docs/internals/crm/feature-levels.md`). `pnpm compare build` notices such an edit if a simulation reaches it.
  * Events, incidents and alerts may differ: handlers write them through `reporting/record.ts`, and never read them.
  */
 

@@ -1,7 +1,7 @@
 /**
  * Differential fuzzer: compares Nyx's plans with those of Pacemaker's `crm_simulate` on random clusters.
  *
- * Usage: `node packages/scheduler/tools/fuzz/fuzz.ts [OPTION...]`
+ * Usage: `pnpm fuzz scheduler [OPTION...]`
  *
  * - `--seeds N`, `--from S`: run N seeds, starting at S.
  * - `--documents DIR`: instead of generating clusters, apply one to four random mutations to each CIB in DIR (`*.xml`

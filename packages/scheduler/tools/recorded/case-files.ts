@@ -38,7 +38,7 @@ export const ownDecisions = (root: Element): readonly string[] =>
 
 /** Replaces the file of the topic. `version` is that of Pacemaker. */
 export function writeCases(topic: string, version: string, cases: readonly RecordedCase[]): void {
-  const source = `Written by pnpm record:scheduler, with the decisions of crm_simulate ${version}. Do not edit.`;
+  const source = `Written by pnpm gen scheduler-cases, with the decisions of crm_simulate ${version}. Do not edit.`;
   const paragraphs = cases.flatMap(({ name, outline, decisions }) => [
     HEADING + name,
     outline.join('\n'),

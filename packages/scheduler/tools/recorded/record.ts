@@ -2,7 +2,7 @@
  * Selects small, varied clusters from the fuzzer's generator, and records the decisions of `crm_simulate` for them in
  * `test/recorded`. The same generator, scheduler and Pacemaker version give the same files.
  *
- * Usage: `pnpm record:scheduler`. A cluster on which the schedulers disagree is printed and left out, because Nyx
+ * Usage: `pnpm gen scheduler-cases`. A cluster on which the schedulers disagree is printed and left out, because Nyx
  * deliberately differs from each Pacemaker version in some rules. The cases in `intended-differences.ts` are kept.
  * Exits with 2 if `crm_simulate` is not installed.
  */

@@ -2,7 +2,7 @@
  * Checks that another build of Nyx could share the cluster. Each manager gets a second replica that runs the other
  * build's code. That replica has no clock and no local input: it gets only what the ring delivers to the manager.
  *
- * `pnpm compare:build` turns the check on for every simulated cluster. A fix comes with a simulated test of its scenario,
+ * `pnpm compare build` turns the check on for every simulated cluster. A fix comes with a simulated test of its scenario,
  * so those tests reach the changed code even if no random history does.
  */
 import { join } from 'node:path';
