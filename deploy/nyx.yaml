@@ -11,7 +11,7 @@ nodes:
   nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 
 # Create the key once with `nyxctl key generate`, and copy it to the other node with mode 0600.
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 
 # fast, default, wide-area or vm.
 timing: default

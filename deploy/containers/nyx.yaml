@@ -3,7 +3,7 @@ cluster: containers
 nodes:
   primary:   { id: 1, links: [172.28.1.11, 172.28.2.11] }
   secondary: { id: 2, links: [172.28.1.12, 172.28.2.12] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 fencing:
   # On a separate network, so that a node can still be fenced when its links are down.
   power:

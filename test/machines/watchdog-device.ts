@@ -25,7 +25,7 @@ const RESET_DEADLINE_MS = 600_000;
 const CONFIGURATION = `cluster: guarded
 nodes:
   nyx-primary: { id: 1, links: [10.0.1.1] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 timing: wide-area
 watchdog: { timeout: ${TIMEOUT_S}s }
 `;

@@ -39,7 +39,7 @@ export function nodesConfiguration({
     'cluster: nyx-lab',
     'nodes:',
     ...members.map((member) => `  ${member.name}: { id: ${member.id}, links: [${linksOf(member).join(', ')}] }`),
-    'key: /etc/nyx/cluster.key',
+    'key-file: /etc/nyx/cluster.key',
     `timing: ${timing}`,
     ...(nodes === 2 ? ['quorum: { two-node: true }'] : []),
     'fencing:',

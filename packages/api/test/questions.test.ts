@@ -13,7 +13,7 @@ import { type ApiBed, apiBed } from './fixtures.ts';
 /** A query worker for which checking the file `/endless` never returns. */
 const PROGRAM = new URL('../../crm/test/query-worker/worker-program.ts', import.meta.url);
 const ENDLESS =
-  'cluster: nyx\nkey: /endless\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n';
+  'cluster: nyx\nkey-file: /endless\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n';
 
 let bed: ApiBed;
 let queryWorker: QueryWorker;

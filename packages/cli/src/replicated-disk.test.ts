@@ -216,7 +216,7 @@ test('identifies a volume by its DRBD resource name and never replaces another r
 nodes:
   alpha: { id: 1, links: [10.1.0.1] }
   beta: { id: 2, links: [10.1.0.2] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 fencing:
   power: { agent: fence_lab, targets: [alpha, beta] }
 resources:

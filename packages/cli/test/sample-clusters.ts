@@ -36,7 +36,7 @@ export const CONFIGURATION = `cluster: demo
 nodes:
   east: { id: 1, links: [10.0.0.1] }
   west: { id: 2, links: [10.0.0.2] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 quorum: { two-node: true }
 fencing:
   power-east: { agent: fence_ipmilan, targets: [east], parameters: { ip: 10.0.9.1 } }

@@ -10,7 +10,7 @@ import { type Document, parseDocument } from 'yaml';
 
 /** Ports close to 5405 and 2224, which Corosync and pcsd occupy. */
 export const PORTS_BESIDE: ClusterConfiguration['ports'] = { ring: 5505, api: 2225 };
-const OWN_SECTIONS = ['ports', 'key', 'observing'];
+const OWN_SECTIONS = ['ring-port', 'listener', 'key-file', 'observing'];
 
 type Checksums = NonNullable<ClusterConfiguration['observing']>;
 
@@ -47,8 +47,8 @@ export function asObserving(document: string, imported: string): string {
 /** Changes the API's port, unless the operator has chosen another one than `from`. */
 export function withApiPort(document: string, from: number, to: number): string {
   const edited = parseDocument(document);
-  if ((edited.getIn(['ports', 'api']) ?? PORTS.api) !== from) return document;
-  edited.setIn(['ports', 'api'], to);
+  if ((edited.getIn(['listener', 'port']) ?? PORTS.api) !== from) return document;
+  edited.setIn(['listener', 'port'], to);
   return textOf(edited);
 }
 

@@ -13,7 +13,7 @@ interface TransportConversion {
 
 const UNUSABLE = changed('Nyx cannot use this value, and uses the default of `transport.multicast` instead');
 const ONE_SETTING = changed('Nyx uses the first multicast group and TTL on all links, with consecutive ports');
-const PORT_IN_USE = changed('Corosync still uses this port, so Nyx sends multicast to `ports.ring`');
+const PORT_IN_USE = changed('Corosync still uses this port, so Nyx sends multicast to `ring-port`');
 
 const isUpTo = (max: number) => (value: string) => /^[1-9]\d*$/.test(value) && Number(value) <= max;
 

@@ -24,7 +24,7 @@ const oneOf =
 
 const NUMBER = oneOf(/^\d+$/);
 const OWN_TRANSPORT = changed(
-  'Nyx uses its own transport: UDP between the addresses in the node list, on the port `ports.ring`',
+  'Nyx uses its own transport: UDP between the addresses in the node list, on the port `ring-port`',
 );
 const OWN_KEY = changed('Nyx protects its traffic with its own key');
 const OWN_TUNING = changed('Nyx derives this protocol setting from `timing`, or does not need it');

@@ -127,7 +127,8 @@ const ASSUMED_ZONE: DocumentComment = {
 };
 
 const BESIDE_COMMENTS: readonly DocumentComment[] = [
-  { path: ['ports'], text: 'Corosync uses port 5405, and pcsd uses port 2224 until the handover.' },
+  { path: ['ring-port'], text: 'Corosync uses port 5405.' },
+  { path: ['listener'], text: 'pcsd uses port 2224 until the handover.' },
   {
     path: ['observing'],
     text: 'Pacemaker manages the resources, and Nyx only observes them, until you run: nyxctl adopt',

@@ -27,5 +27,5 @@ it('reports a conflict only if both have changed a section, and differently', ()
 
 it("keeps Nyx's edits through a rollback and a second handover, and frees pcsd's port", () => {
   const managing = withApiPort(asManaging(LATER), 2225, 2224);
-  expect(withNewImport(asObserving(managing, FIRST), FIRST).document).toMatch(/api: 2225.*fake: later/s);
+  expect(withNewImport(asObserving(managing, FIRST), FIRST).document).toMatch(/port: 2225.*fake: later/s);
 });

@@ -36,7 +36,7 @@ const documentWith = (rest: string, name = 'web'): string => `cluster: web
 nodes:
   alpha: { id: 1, links: [10.0.0.1] }
   beta: { id: 2, links: [10.0.0.2] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 fencing: unfenced
 resources: { ${name}: { agent: 'ocf:heartbeat:Dummy' } }
 ${rest}

@@ -67,7 +67,7 @@ export interface Product {
 const NYX_CONFIGURATION = {
   cluster: 'web',
   nodes: Object.fromEntries(NODES.map(({ name, id, links }) => [name, { id, links }])),
-  key: '/etc/nyx/cluster.key',
+  'key-file': '/etc/nyx/cluster.key',
   fencing: Object.fromEntries(
     NODES.map(({ name, bmc }) => [`power-${name}`, { agent: 'fence_ipmilan', targets: [name], parameters: bmc }]),
   ),

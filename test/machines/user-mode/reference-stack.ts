@@ -65,7 +65,7 @@ function configurationFor(guests: Pair, sections: object): object {
   return {
     cluster: 'web',
     nodes: Object.fromEntries(guests.map(({ name }, index) => [name, node(index)])),
-    key: '/etc/nyx/cluster.key',
+    'key-file': '/etc/nyx/cluster.key',
     fencing: Object.fromEntries(guests.map(({ name }, index) => [`power-${name}`, device(name, index)])),
     resources: { site: { group } },
     alerts: { outages: { to: 'mattermost', webhook: { secret: 'mattermost' } } },

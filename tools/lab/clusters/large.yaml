@@ -7,7 +7,7 @@ nodes:
   nyx-3: { id: 3, links: [10.0.1.3, 10.77.1.3] }
   nyx-4: { id: 4, links: [10.0.1.4, 10.77.1.4] }
   nyx-5: { id: 5, links: [10.0.1.5, 10.77.1.5] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 timing: wide-area
 fencing:
   power-nyx-primary: { agent: fence_nyx_lab, targets: [nyx-primary], parameters: { ip: /run/nyx-lab/power/socket } }

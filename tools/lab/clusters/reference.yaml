@@ -4,7 +4,7 @@ cluster: nyx-lab
 nodes:
   nyx-primary: { id: 1, links: [10.0.1.1, 10.77.1.1] }
   nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 timing: wide-area
 quorum: { two-node: true }
 fencing:

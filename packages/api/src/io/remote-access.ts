@@ -59,7 +59,7 @@ function bindProblem(host: string, port: number, code: string): NyxError {
   if (code === 'EACCES')
     return problem(
       t`the listener may not use a privileged port`,
-      t`Set ports.api to 1024 or higher, or give nyx-listener.service the capability CAP_NET_BIND_SERVICE.`,
+      t`Set listener.port to 1024 or higher, or give nyx-listener.service the capability CAP_NET_BIND_SERVICE.`,
     );
   return problem(code === 'EADDRNOTAVAIL' ? t`this host does not have that address` : `error ${code}`);
 }

@@ -6,7 +6,7 @@ cluster: office
 nodes:
   alpha: { id: 1, links: [ 10.0.1.1, 10.77.1.1 ] }
   beta: { id: 2, links: [ 10.0.1.2, 10.77.1.2 ] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 timing: { profile: default, suspicion-timeout: 3s, token-timeout: 3s, consensus-timeout: 3600ms }
 quorum: { two-node: true, wait-for-all: true }
 fencing:

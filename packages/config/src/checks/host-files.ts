@@ -26,9 +26,9 @@ export function checkHostFiles(context: CheckContext, needs: LocalNeeds): void {
 const showMode = (mode: number): string => (mode & 0o777).toString(8).padStart(4, '0');
 
 function checkKey({ document, places, problems, surroundings }: CheckContext): void {
-  const path = document.key ?? DEFAULT_KEY_FILE;
+  const path = document['key-file'] ?? DEFAULT_KEY_FILE;
   const facts = surroundings.files?.inspect(path) ?? null;
-  const place = places.value(['key']);
+  const place = places.value(['key-file']);
   const remedy = t`Copy ${path} from another node. If this is a new cluster, first run on one node: nyxctl key generate`;
   if (facts === null || facts.kind !== 'file') {
     problems.report(place, {

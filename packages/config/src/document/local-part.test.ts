@@ -6,7 +6,7 @@ const LOCAL = `cluster: nyx
 nodes:
   alpha: { id: 1, links: [10.0.1.1, 10.77.1.1] }
   beta:  { id: 2, links: [10.0.1.2, 10.77.1.2] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 `;
 
 describe('the node-local part of a configuration', () => {

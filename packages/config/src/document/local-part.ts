@@ -9,10 +9,10 @@ import { isMap, isScalar, parseDocument } from 'yaml';
 const LOCAL_KEYS: ReadonlySet<string> = new Set([
   'cluster',
   'nodes',
-  'key',
+  'key-file',
   'link-policy',
   'transport',
-  'ports',
+  'ring-port',
   'timing',
   'quorum',
   'watchdog',

@@ -47,7 +47,7 @@ test('redacts a known secret that is escaped, encoded or truncated', () => {
 
 test('redacts the values and comments of a configuration, and keeps the names of secrets', () => {
   const text = `# was hunter2
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 fencing:
   one:
     parameters: { password: 0123, secret: inline, pwd: x, passwd: { secret: bmc } } # hunter3
@@ -55,7 +55,7 @@ fencing:
 `;
   const redactor = new Redactor();
   redactor.addConfiguration(text);
-  expect(redactor.configuration(text)).toBe(`key: /etc/nyx/cluster.key
+  expect(redactor.configuration(text)).toBe(`key-file: /etc/nyx/cluster.key
 fencing:
   one:
     parameters: { password: REDACTED, secret: REDACTED, pwd: REDACTED, passwd: { secret: bmc } }

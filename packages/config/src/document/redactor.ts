@@ -37,10 +37,10 @@ export function isFreeText(path: Path): boolean {
   );
 }
 
-/** True if the value at `path` is a secret. Outside parameters, `secret` and `key` only name a secret or a file. */
+/** True if the value at `path` is a secret. Outside parameters, `secret` only names one. */
 function isSecretAt(path: readonly string[], value: string): boolean {
   const name = path.at(-1) ?? '';
-  return (isFreeText(path) || (name !== 'secret' && name !== 'key')) && isSecretParameter(name, value);
+  return (isFreeText(path) || name !== 'secret') && isSecretParameter(name, value);
 }
 
 /** Returns `null` for invalid YAML. The parser's message is not passed on, because it would quote the text. */

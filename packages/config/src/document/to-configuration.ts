@@ -53,6 +53,7 @@ type OperationsValue = NonNullable<PrimitiveValue['operations']>;
 
 /** Converts `document`, which must have passed validation. */
 export function toConfiguration(document: DocumentValue): ClusterConfiguration {
+  const { addresses = 'all', 'exclude-floating': excludesFloating = false } = document.listener ?? {};
   return {
     cluster: document.cluster,
     nodes: Object.entries(document.nodes).map(([name, { id, links, votes, attributes, capacity, maintenance }]) => ({
@@ -64,16 +65,11 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
       capacity: capacity ?? {},
       maintenance: maintenance ?? false,
     })),
-    keyFile: document.key ?? DEFAULT_KEY_FILE,
+    keyFile: document['key-file'] ?? DEFAULT_KEY_FILE,
     linkPolicy: document['link-policy'] ?? 'passive',
     multicast: multicast(document.transport),
-    ports: { ring: document.ports?.ring ?? PORTS.ring, api: document.ports?.api ?? PORTS.api },
-    ...(document.listener && {
-      listener: {
-        addresses: document.listener.addresses ?? 'all',
-        excludesFloating: document.listener['exclude-floating'] ?? false,
-      },
-    }),
+    ports: { ring: document['ring-port'] ?? PORTS.ring, api: document.listener?.port ?? PORTS.api },
+    ...((addresses !== 'all' || excludesFloating) && { listener: { addresses, excludesFloating } }),
     timing: timing(document.timing ?? 'default'),
     quorum: quorum(document),
     watchdog: watchdog(document.watchdog),

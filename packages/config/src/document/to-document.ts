@@ -66,18 +66,17 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
   return entries<Exclude<keyof DocumentValue, 'templates'>>({
     cluster,
     nodes: Object.fromEntries(nodes.map((node) => [node.name, nodeEntry(node)])),
-    key: keyFile,
+    'key-file': keyFile,
     'link-policy': unless('passive', linkPolicy),
     transport: transportEntry(configuration.multicast),
-    ports: filled(entries({ ring: unless(PORTS.ring, ports.ring), api: unless(PORTS.api, ports.api) })),
-    listener: listener
-      ? filled(
-          entries({
-            addresses: listener.addresses === 'all' ? null : listener.addresses,
-            'exclude-floating': unless(false, listener.excludesFloating),
-          }),
-        )
-      : null,
+    'ring-port': unless(PORTS.ring, ports.ring),
+    listener: filled(
+      entries<KeysOf<Section<'listener'>>>({
+        port: unless(PORTS.api, ports.api),
+        addresses: unless('all', listener?.addresses ?? 'all'),
+        'exclude-floating': listener?.excludesFloating || null,
+      }),
+    ),
     timing: timingEntry(timing),
     quorum: { 'two-node': quorum.twoNode, 'wait-for-all': quorum.waitForAll },
     watchdog: watchdogEntry(configuration.watchdog),

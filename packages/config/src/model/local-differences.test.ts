@@ -34,9 +34,9 @@ describe('localDifferences classifies a change of', () => {
     ['votes', document('', NODES.replace('0.1]', '0.1], votes: 2')), true, []],
     ['the transport', document('transport: multicast\n'), true, []],
     ['the link policy', document('link-policy: active\n'), false, ['link-policy']],
-    ["the ring's port", document('ports: { ring: 5505 }\n'), false, ['ports']],
-    ["the API's port", document('ports: { api: 2225 }\n'), false, []],
-    ['the key', document('key: /etc/other.key\n'), false, ['key']],
+    ["the ring's port", document('ring-port: 5505\n'), false, ['ring-port']],
+    ["the API's port", document('listener: { port: 2225 }\n'), false, []],
+    ['the key', document('key-file: /etc/other.key\n'), false, ['key-file']],
   ])('%s', (_, text, ring, restart) => {
     expect(localDifferences(read(document()), read(text))).toMatchObject({ ring, restart });
   });

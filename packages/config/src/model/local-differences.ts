@@ -33,15 +33,15 @@ export function localDifferences(before: LocalPart, after: LocalPart): LocalDiff
       differs(before.multicast, after.multicast),
     restart: [
       ...(differs(before.cluster, after.cluster) ? ['cluster'] : []),
-      ...(differs(before.keyFile, after.keyFile) ? ['key'] : []),
+      ...(differs(before.keyFile, after.keyFile) ? ['key-file'] : []),
       ...(differs(before.linkPolicy, after.linkPolicy) ? ['link-policy'] : []),
-      ...(differs(before.ports.ring, after.ports.ring) ? ['ports'] : []),
+      ...(differs(before.ports.ring, after.ports.ring) ? ['ring-port'] : []),
       ...(differs(timingOf(before), timingOf(after)) ? ['timing'] : []),
       ...(differs(before.watchdog, after.watchdog) ? ['watchdog'] : []),
     ],
     allAtOnce: [
       ...(differs(before.cluster, after.cluster) ? ['cluster'] : []),
-      ...(differs(before.ports.ring, after.ports.ring) ? ['ports.ring'] : []),
+      ...(differs(before.ports.ring, after.ports.ring) ? ['ring-port'] : []),
       ...(differs(before.watchdog?.selfFencing ?? false, after.watchdog?.selfFencing ?? false)
         ? ['watchdog.self-fencing']
         : []),

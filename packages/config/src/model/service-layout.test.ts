@@ -5,7 +5,7 @@ import { serviceLayout } from './service-layout.ts';
 
 const BASE = `cluster: test
 nodes: { alpha: { id: 1, links: [10.0.0.1] }, beta: { id: 2, links: [10.0.0.2] } }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 fencing: unfenced
 resources:
   data: { promotable: {}, primitive: { agent: "ocf:pacemaker:Stateful" } }

@@ -11,7 +11,7 @@ import { Constraint } from './constraint-schema.ts';
 import { meta } from './meta-schema.ts';
 import { Operations } from './operation-schema.ts';
 import { Duration, Entries, Flag, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
-import { NODE_LINKS_MAX, PortsSchema, TransportSchema } from './transport-schema.ts';
+import { NODE_LINKS_MAX, Port, RingPortSchema, TransportSchema } from './transport-schema.ts';
 import { WitnessSchema } from './witness.ts';
 
 const SECOND = 1000;
@@ -353,6 +353,7 @@ const AlertSchema = Mapping({
 
 const ListenerSchema = Mapping(
   {
+    port: Type.Optional(Port('The TCP port. Default: 2224.')),
     addresses: Type.Optional(
       Type.Union(
         [
@@ -368,7 +369,7 @@ const ListenerSchema = Mapping(
     ),
     'exclude-floating': Flag('Do not listen on the floating addresses of resources. Default: false.'),
   },
-  { description: 'The addresses on which the nodes serve the API and the web console.' },
+  { description: 'The port and the addresses on which the nodes serve the API and the web console.' },
 );
 
 const HealthScore = (description: string) =>
@@ -407,7 +408,7 @@ const Placement = Mapping({
 export const DocumentSchema = Mapping({
   cluster: Text('cluster-name', 'The cluster name. Nodes with a different cluster name cannot join.'),
   nodes: Entries('node-name', Node, 'The nodes, by node name.', LIMITS.nodes),
-  key: Type.Optional(Text('path', 'The path of the cluster key file. Default: /etc/nyx/cluster.key.')),
+  'key-file': Type.Optional(Text('path', 'The path of the cluster key file. Default: /etc/nyx/cluster.key.')),
   'link-policy': Type.Optional(
     OneOf(
       ['passive', 'active', 'round-robin'],
@@ -415,7 +416,7 @@ export const DocumentSchema = Mapping({
     ),
   ),
   transport: Type.Optional(TransportSchema),
-  ports: Type.Optional(PortsSchema),
+  'ring-port': Type.Optional(RingPortSchema),
   listener: Type.Optional(ListenerSchema),
   timing: Type.Optional(Timing),
   quorum: Type.Optional(Mapping(Quorum.properties, { description: 'The rules for when a partition has quorum.' })),

@@ -1,4 +1,4 @@
-/** The schemas of the `ports` and `transport` keys, and the limits for links and ports. */
+/** The schemas of the `ring-port` and `transport` keys, and the limits for links and ports. */
 import { Type } from 'typebox';
 import { Mapping, Text } from './schema-vocabulary.ts';
 
@@ -7,14 +7,10 @@ export const NODE_LINKS_MAX = 8;
 export const PORT_MAX = 65_535 - NODE_LINKS_MAX;
 export const TTL_MAX = 255;
 
-const Port = (description: string) => Type.Integer({ minimum: 1, maximum: PORT_MAX, description });
+export const Port = (description: string) => Type.Integer({ minimum: 1, maximum: PORT_MAX, description });
 
-export const PortsSchema = Mapping(
-  {
-    ring: Type.Optional(Port('The UDP port of the first link. Each further link uses the next port. Default: 5405.')),
-    api: Type.Optional(Port('The TCP port of the API and the web console. Default: 2224.')),
-  },
-  { description: 'The ports for cluster communication and for the API.' },
+export const RingPortSchema = Port(
+  'The UDP port of the first link. Each further link uses the next port. Default: 5405.',
 );
 
 export const TransportSchema = Type.Union(
@@ -25,7 +21,7 @@ export const TransportSchema = Type.Union(
       multicast: Mapping(
         {
           group: Type.Optional(Text('multicast-group', 'The group address. Default: derived from the cluster name.')),
-          port: Type.Optional(Port("The group's UDP port on the first link. Default: `ports.ring`.")),
+          port: Type.Optional(Port("The group's UDP port on the first link. Default: `ring-port`.")),
           ttl: Type.Optional(
             Type.Integer({
               minimum: 1,

@@ -3,7 +3,7 @@ cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
   nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
-key: /etc/nyx/short.key
+key-file: /etc/nyx/short.key
 fencing:
   power: { agent: fence_ipmilan, targets: [nyx-primary, nyx-secondary], parameters: { ip: 10.0.9.1, password: { secret: bmc } } }
 resources:

@@ -17,7 +17,7 @@ export const document = (extra = ''): string => `cluster: nyx
 nodes:
   alpha: { id: 1, links: [10.1.0.1, 10.2.0.1] }
   beta: { id: 2, links: [10.1.0.2, 10.2.0.2] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 fencing:
   power-alpha: { agent: fence_lab, targets: [alpha] }
   power-beta: { agent: fence_lab, targets: [beta] }

@@ -23,7 +23,7 @@ const queryWorkerWith = (limits: Partial<QueryWorkerLimits> = {}, program = PROG
 };
 
 const document = (key = '/key'): string =>
-  `cluster: nyx\nkey: ${key}\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n`;
+  `cluster: nyx\nkey-file: ${key}\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n`;
 const check = (queryWorker: QueryWorker, caller: string, text = document()) =>
   queryWorker.ask(caller, 'check', () => [text, 'nyx.yaml', null]);
 

@@ -64,7 +64,7 @@ export function configurationOf({
   const devices = names.map((name) => `power-${name}: { agent: fence_lab, targets: [${name}] }`);
   const text = `cluster: nyx
 nodes: { ${names.map((name, index) => `${name}: { id: ${index + 1}, links: [10.1.0.${index + 1}] }`).join(', ')} }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 ${fencing === null ? '' : `fencing: ${fencing ?? `{ ${devices.join(', ')} }`}`}
 resources: { ${resources} }
 ${more}`;

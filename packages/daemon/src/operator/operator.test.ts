@@ -214,7 +214,7 @@ test('refuses restarts and reloads that would separate the node, and key rotatio
     [{ ...running, settings: { ...settings, nodes: renumbered } }, 'other nodes', 'NYX_HOST_RELOAD_UNSAFE'],
     [
       { ...running, settings: { ...settings, ports: { ring: 5600, api: 2224 } } },
-      'ports.ring',
+      'ring-port',
       'NYX_HOST_RESTART_NEEDED',
     ],
   ] as const) {

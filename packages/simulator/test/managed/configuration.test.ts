@@ -58,7 +58,7 @@ describe('the configuration', () => {
       document('timing: fast\n'),
       'to timing, update the configuration file and restart nyxd on one node at a time',
     ],
-    ['ring port', document('ports: { ring: 5600 }\n'), 'to ports, enable maintenance mode'],
+    ['ring port', document('ring-port: 5600\n'), 'to ring-port, enable maintenance mode'],
     ['nothing', changed, 'the configuration was changed via new.yaml'],
   ])('reports which changed settings each node reads only from its own file: %s', (_, text, words) => {
     const cluster = Scene.started();

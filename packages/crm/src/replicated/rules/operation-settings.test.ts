@@ -8,7 +8,7 @@ const timeoutOf = (operation: string, settings: string): number | undefined => {
 nodes:
   alpha: { id: 1, links: [10.0.1.1] }
   beta:  { id: 2, links: [10.0.1.2] }
-key: /etc/nyx/cluster.key
+key-file: /etc/nyx/cluster.key
 fencing: unfenced
 resources:
   web: { agent: ocf:heartbeat:nginx${settings} }

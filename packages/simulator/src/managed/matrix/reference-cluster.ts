@@ -38,7 +38,7 @@ export function referenceDocument(arbiter: Arbiter): string {
     'cluster: simulated',
     'nodes:',
     ...ids.map((id) => `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}] }`),
-    'key: /etc/nyx/cluster.key',
+    'key-file: /etc/nyx/cluster.key',
     ...(arbiter === 'witness' ? [witnessSection(WITNESS)] : []),
     'fencing:',
     ...ids.map((id) => `  ${deviceOf(id)}: { agent: fence_lab, targets: [${nameOfNode(id)}], action: reboot }`),

@@ -130,7 +130,7 @@ export function cellDocument(settings: CellSettings): string {
     'cluster: simulated',
     'nodes:',
     ...ids.map((id) => entry(nameOfNode(id), { id, links: [`10.1.0.${id}`] })),
-    'key: /etc/nyx/cluster.key',
+    'key-file: /etc/nyx/cluster.key',
     'fencing:',
     ...ids.map((id) => entry(deviceOf(id), { ...device, targets: [nameOfNode(id)] })),
     'alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" } }',

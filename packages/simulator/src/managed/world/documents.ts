@@ -269,7 +269,7 @@ export function documentOf(terms: DocumentTerms): string {
     'cluster: simulated',
     'nodes:',
     ...nodes.map((id) => nodeLine(terms, id)),
-    'key: /etc/nyx/cluster.key',
+    'key-file: /etc/nyx/cluster.key',
     ...(terms.witness ? [witnessSection(terms.witness)] : []),
     ...(fencing === 'none' ? [] : fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
     `alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" }${secondRecipient(terms)} }`,

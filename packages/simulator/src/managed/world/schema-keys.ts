@@ -18,7 +18,7 @@ export const IRRELEVANT: Readonly<Record<string, string>> = {
   listener: 'the simulator has no REST API',
   transport: IN_RING_SIMULATION,
   timing: IN_RING_SIMULATION,
-  ports: 'simulated hosts have no sockets',
+  'ring-port': 'simulated hosts have no sockets',
   clients: 'the daemon probes these addresses, outside the core of the manager',
   'watchdog.device': 'simulated hosts have no device files',
   ...Object.fromEntries(
