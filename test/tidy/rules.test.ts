@@ -11,6 +11,7 @@ const REPLICA = 'packages/crm/src/replicated/apply/a.ts';
 const SHELL = 'packages/membership/src/io/ring.ts';
 const TEST = 'packages/membership/src/core/ring/gather.test.ts';
 const AGENT = 'packages/agents/src/builtin/a.ts';
+const up = (levels: number): string => '../'.repeat(levels);
 const lines = (count: number): string => 'x();\n'.repeat(count);
 
 type Case = readonly [rule: string, what: string, path: string, text: string, line?: number];
@@ -20,6 +21,11 @@ const asObjects = (cases: readonly Case[]) =>
   cases.map(([rule, what, path, text, line = 1]) => ({ rule, what, path, text, line }));
 
 const CAUGHT: readonly Case[] = [
+  ['outside-paths', 'a path from the file', 'test/a.ts', `resolve(import.meta.dirname, '${up(2)}cases');`],
+  ['outside-paths', 'a path in parts', 'test/a.ts', "join(import.meta.dirname, '..', '..', 'cases');"],
+  ['outside-paths', 'a path from the root', TEST, `join(root, '${up(1)}cases');`],
+  ['outside-paths', 'a URL', 'test/a.ts', `new URL('${up(2)}cases', import.meta.url);`],
+  ['outside-paths', 'a path in a shell script', '.ci/run', `cd "$(dirname "$0")/${up(2)}cases"`],
   ['untranslated', 'a sentence without the tag', 'packages/crm/src/status/a.ts', "x = 'no node is online';"],
   ['untranslated', 'a fragment inside a message', 'packages/crm/src/status/a.ts', `x = t\`it \${'is not online'}\`;`],
   ['name-lists', 'a join inside a message', 'packages/crm/src/status/a.ts', `x = t\`lost: \${all.join(', ')}\`;`],
@@ -147,6 +153,7 @@ const CAUGHT: readonly Case[] = [
 ];
 
 const ACCEPTED: readonly Case[] = [
+  ['outside-paths', 'the root of the checkout', 'test/a.ts', "join(import.meta.dirname, '..');"],
   ['untranslated', 'a tagged sentence', 'packages/crm/src/status/a.ts', 'x = () => t`no node is online`;'],
   ['untranslated', 'a log line', 'packages/api/src/server/a.ts', "log.log('info', 'no node is online');"],
   ['name-lists', 'a join for a program', 'packages/crm/src/status/a.ts', "x = all.join(', ');"],

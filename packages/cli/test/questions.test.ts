@@ -3,19 +3,18 @@
  * their output. Review a changed file by reading it as an operator would.
  *
  * The scenarios in `questions/` define their own small clusters. Scenarios from real users are read from a directory
- * outside the repository, if it exists.
+ * outside the repository, if `NYX_TEST_CASES` is set.
  */
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { externalCases } from '../../scheduler/tools/external-cases.ts';
 import { runHere } from './nyxctl-bed.ts';
 import { QUESTIONS } from './questions/questions.ts';
 import { smallCluster } from './questions/small-cluster.ts';
 
-const cases = resolve(import.meta.dirname, '../../../../shared/cases/why');
-const hasCases = existsSync(cases);
-if (!hasCases) console.log(`No real-world cases found in ${cases}; skipping those tests.`);
+const cases = externalCases('cases/why') ?? '';
 
 let directory: string;
 beforeAll(() => {
@@ -56,8 +55,8 @@ const askedIn = (readme: string): readonly (readonly string[])[] =>
     ).map((word) => word.replaceAll('"', '')),
   );
 
-describe.skipIf(!hasCases)('real-world cases', () => {
-  const names = hasCases ? readdirSync(cases) : [];
+describe.skipIf(!cases)('real-world cases', () => {
+  const names = cases ? readdirSync(cases) : [];
   const asked = names.map((name) => [name, askedIn(readFileSync(join(cases, name, 'README.md'), 'utf8'))] as const);
   it.each(asked.filter(([, lines]) => lines.length > 0))('%s', async (name, lines) => {
     const answers = await conversation(join(cases, name, 'cib.xml'), lines);

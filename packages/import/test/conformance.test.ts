@@ -2,27 +2,26 @@
  * Imports the CIBs of the scheduler's conformance cases, if they are available. A CIB that imports completely must
  * produce the same plan as the original.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseXml, type XmlElement } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { clockMs } from '../../scheduler/tools/comparison-shape.ts';
+import { externalCases } from '../../scheduler/tools/external-cases.ts';
 import { accountFor } from '../src/account.ts';
 import { planBoth, plannedActions } from './both-plans.ts';
 
-const CASES = resolve(import.meta.dirname, '../../../../shared/scheduler-conformance/cases');
+const CASES = externalCases('scheduler-conformance/cases') ?? '';
 /**
  * The minimum number of test CIBs that must import completely and give the same plan as the original. CIBs with DLM or
  * OCFS2 resources do not count, because they block the import.
  */
 const PLANNED_ALIKE_AT_LEAST = 509;
 
-if (!existsSync(CASES)) console.log(`No conformance cases found in ${CASES}; skipping the import tests that use them.`);
-
 const sizeOf = ({ attributes, children }: XmlElement): number =>
   1 + Object.keys(attributes).length + children.reduce((sum, child) => sum + sizeOf(child), 0);
 
-describe.skipIf(!existsSync(CASES))('the CIBs of the conformance cases', () => {
+describe.skipIf(!CASES)('the CIBs of the conformance cases', () => {
   it('produce the same plans after import', () => {
     const outcomes = readdirSync(CASES).map((name): string => {
       const expected = JSON.parse(readFileSync(join(CASES, name, 'expected.json'), 'utf8'));

@@ -1,4 +1,4 @@
-/** Converts a plan and a cluster status to the format that the comparator of the conformance cases reads. */
+/** Converts a plan and a cluster status to the format of the conformance cases. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -46,12 +46,12 @@ export function planForComparison(model: ClusterModel) {
   return { ...comparable(plan), finalStatus: statusForComparison(describeStatus(after)) };
 }
 
-export function comparable(plan: Schedule) {
+function comparable(plan: Schedule) {
   const index = new Map(plan.graph.actions.map((action, place) => [action.id, place]));
   return {
     summary: plan.summary.map(summaryEntry),
     actions: plan.graph.actions.map((action) => ({ id: actionName(action) })),
-    edges: plan.graph.edges.map(({ first, then }) => [index.get(first), index.get(then)]),
+    edges: plan.graph.edges.map(({ first, then }) => [index.get(first) ?? -1, index.get(then) ?? -1] as const),
   };
 }
 
@@ -68,7 +68,7 @@ function summaryEntry(entry: SummaryEntry) {
   };
 }
 
-/** Returns the name of an action in the comparator's format. */
+/** Returns the name of an action in the format of the conformance cases. */
 export function actionName(action: GraphAction): string {
   switch (action.kind) {
     case 'pseudo':

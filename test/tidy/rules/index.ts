@@ -12,6 +12,7 @@ import { lazyEvents } from './lazy-events.ts';
 import { leftovers } from './leftovers.ts';
 import { messageCatalog } from './message-catalog.ts';
 import { nameLists } from './name-lists.ts';
+import { outsidePaths } from './outside-paths.ts';
 import { retiredTerms } from './retired-terms.ts';
 import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
@@ -36,6 +37,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'retired-terms': retiredTerms,
   'file-names': fileNames,
   'stray-files': strayFiles,
+  'outside-paths': outsidePaths,
   'test-names': testNames,
   'tests-without-time': testsWithoutTime,
   leftovers,
