@@ -1,4 +1,4 @@
-/** `pnpm compare:build`: runs simulated histories through the working tree and another commit, and compares their safety data. */
+/** `pnpm compare build`: runs simulated histories through the working tree and another commit, and compares their safety data. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { filesOf } from '../suites.ts';
 import { BASELINE_FILE, currentSchemas } from './schema-baseline.ts';
 
-const HELP = `pnpm compare:build [OPTION...] [COMMIT]: check that the working tree can share a cluster with COMMIT
+const HELP = `pnpm compare build [OPTION...] [COMMIT]: check that the working tree can share a cluster with COMMIT
 
 Runs the simulated tests and fresh random clusters. The code of COMMIT gets every message too, and must derive the same
 safety data. The default is the commit in test/other-build/pinned-commit.
@@ -22,7 +22,7 @@ Exit status: 0 the builds agree, 1 they differ or a test fails, 2 usage error.
 const ADVICE = `
 If the builds differ, a cluster that has both would freeze.
 - If the difference is not intended, undo it. The cause is in crm/src/replicated, or in code that it calls.
-- Until 1.0 is released, commit the change, and run: pnpm compare:build --pin
+- Until 1.0 is released, commit the change, and run: pnpm compare build --pin
 - After 1.0, the change needs a feature level. See docs/internals/crm/feature-levels.md.`;
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');
