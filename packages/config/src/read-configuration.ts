@@ -4,6 +4,7 @@
  * There are four stages: decoding, YAML parsing, schema validation and semantic checks. A decoding or syntax error ends
  * the process. Errors from the last two stages are reported together. `model/limits.ts` bounds the cost.
  */
+import type { ParsedNode } from 'yaml';
 import { agentUses, checkAgents } from './checks/agents.ts';
 import { checkAlerts, checkClients } from './checks/alerts.ts';
 import type { CheckContext } from './checks/check-context.ts';
@@ -25,8 +26,8 @@ import { decodeDocument } from './document/document-text.ts';
 import { indentationHints } from './document/indentation.ts';
 import { parseYaml } from './document/parse-yaml.ts';
 import { placesOf } from './document/places.ts';
-import { problemList, TooManyErrors } from './document/problem-list.ts';
-import { readShape } from './document/read-shape.ts';
+import { type ProblemList, problemList, TooManyErrors } from './document/problem-list.ts';
+import { readShape, type ShapeReading } from './document/read-shape.ts';
 import { expandTemplates } from './document/templates.ts';
 import { toConfiguration } from './document/to-configuration.ts';
 import type { ValidationEnvironment } from './document/validation-environment.ts';
@@ -138,20 +139,31 @@ function checkOnThisHost(context: CheckContext): void {
   checkHostFiles(context, needs);
 }
 
+type Shape = Pick<CheckContext, 'document' | 'places'> & { readonly featureLevel: number };
+
+/** A change reads its file several times. A shape with problems is not kept, because each reader must be told of them. */
+const validShapes = new WeakMap<ParsedNode, Shape>();
+
 function readDocument(
   text: string,
-  problems: ReturnType<typeof problemList>,
+  problems: ProblemList,
   surroundings: ValidationEnvironment,
-): (CheckContext & { readonly featureLevel: number }) | null {
+): (CheckContext & Shape) | null {
   const parsed = parseYaml(text, problems);
   if (!parsed) return null;
   const root = expandTemplates(parsed, problems);
+  const shape = validShapes.get(parsed) ?? shapeOf(root, { problems, misindented: indentationHints(text, parsed) });
+  if (shape && problems.isEmpty()) validShapes.set(parsed, shape);
+  return shape && { ...shape, text, problems, surroundings };
+}
+
+function shapeOf(root: ParsedNode, reporting: Pick<ShapeReading, 'problems' | 'misindented'>): Shape | null {
   const places = placesOf();
   const start = root.range?.[0] ?? 0;
   places.record([], null, { start, end: start + 1 });
-  const reading = { places, problems, featureLevel: 1, misindented: indentationHints(text, parsed) };
+  const reading = { ...reporting, places, featureLevel: 1 };
   const document = readShape(root, schemaNode(DocumentSchema), [], reading) as PartialDocument | undefined;
-  return document === undefined ? null : { ...reading, text, document, surroundings };
+  return document === undefined ? null : { document, places, featureLevel: reading.featureLevel };
 }
 
 /**

@@ -16,6 +16,7 @@ export interface ProblemList {
   readsOften(place: Place): void;
   /** Marks a secret. No problem quotes a source line that has a part of it. */
   conceal(place: Place): void;
+  isEmpty(): boolean;
   hasProblemAt(place: Place): boolean;
   /** True if at least one error, not just a warning, has been reported. */
   hasErrors(): boolean;
@@ -51,6 +52,7 @@ export function problemList(origin: string, text: string): ProblemList {
       counts[severity] += 1;
       if (counts.error === ERRORS_MAX) throw new TooManyErrors('the configuration has too many errors to report');
     },
+    isEmpty: () => found.length === 0,
     hasProblemAt: ({ start }) => found.some(({ place }) => place.start === start),
     hasErrors: () => counts.error > 0,
     inOrder: () =>

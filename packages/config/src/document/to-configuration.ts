@@ -1,6 +1,6 @@
 /** Converts a validated configuration file to a `ClusterConfiguration`, parsing values and filling in defaults. */
 
-import { assert, nodeId, nodeName, resourceId } from '@nyx/foundation';
+import { assert, memoized, nodeId, nodeName, resourceId } from '@nyx/foundation';
 import { readCondition } from '@nyx/scheduler/rules';
 import {
   type AlertConfiguration,
@@ -51,8 +51,10 @@ type GroupValue = Extract<ResourceValue, { group: unknown; clone?: never; promot
 type CloneValue = Extract<ResourceValue, { clone: unknown } | { promotable: unknown }>;
 type OperationsValue = NonNullable<PrimitiveValue['operations']>;
 
-/** Converts `document`, which must have passed validation. */
-export function toConfiguration(document: DocumentValue): ClusterConfiguration {
+/** Converts `document`, which must have passed validation. Several checks need the result, so it is shared. */
+export const toConfiguration: (document: DocumentValue) => ClusterConfiguration = memoized(convert);
+
+function convert(document: DocumentValue): ClusterConfiguration {
   const { addresses = 'all', 'exclude-floating': excludesFloating = false } = document.listener ?? {};
   return {
     cluster: document.cluster,

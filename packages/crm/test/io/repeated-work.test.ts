@@ -1,6 +1,6 @@
 /** Tests that a change and the messages after it do not repeat work. They count work, and measure no time. */
 import { randomUUID } from 'node:crypto';
-import { linkNames, withVersion } from '@nyx/config';
+import { linkNames, readConfiguration, readNewConfiguration, withVersion } from '@nyx/config';
 import { applyEntryChange } from '@nyx/config/editing';
 import { assert, memoized } from '@nyx/foundation';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -35,6 +35,15 @@ test('the query worker parses a file once for all queries about it', () => {
   queries.secretsNamed(text);
   queries.digestOf(text);
   expect(parsed()).toEqual([text]);
+});
+
+test('a file is converted once for all checks, and every reader is told of its schema errors', () => {
+  const text = unseenDocument();
+  const [first, second] = [readConfiguration(text, ''), readNewConfiguration(text, '')];
+  assert(first.ok && second.ok, 'the test configuration is valid');
+  expect(second.configuration).toBe(first.configuration);
+  for (const read of [readConfiguration, readNewConfiguration])
+    expect(read(`${text}unknown: 1\n`, '')).toMatchObject({ errors: [{ code: 'NYX_CONFIG_UNKNOWN_KEY' }] });
 });
 
 test('a manager reads a valid file once under all its names, and refuses an invalid one by each name', () => {
