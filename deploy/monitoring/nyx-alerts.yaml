@@ -81,7 +81,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.job }} runs without fencing"
-          description: "A partitioned node is assumed to be dead, so a service may run on two nodes. See: nyxctl fence add --help"
+          description: "A partitioned node is assumed to be dead, so a service may run on two nodes. See: nyxctl fence-device add --help"
 
       - alert: NyxLinkDown
         expr: |

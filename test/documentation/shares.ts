@@ -10,9 +10,9 @@ const SHARES = {
   adoption: /^nyxctl (import|adopt|join \S+:2225)\b/,
   applications: /^nyxctl registry get counter\./,
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
-  replacing: /^nyxctl (invitation create --replace |fence set power-beta )/,
+  replacing: /^nyxctl (invitation create --replace |fence-device set power-beta )/,
   'getting-started':
-    /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|secret set (bmc|mattermost)|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
+    /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|secret set (bmc|mattermost)|fence-device \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
   joining: /^nyxctl (setup|join|node remove(?! nyx-third)|backup|restore)\b/,
   recipes:
     /^nyxctl (\w+ (postgresql|mariadb|redis)\b|move (nfs|app|nightly)$|secret set mariadb|standby NODE --yes|(un)?standby "\$\(hostname)/,
@@ -33,7 +33,7 @@ export const RUN_SEPARATELY = [
     because: 'DRBD needs a separate kernel',
   },
   {
-    lines: /^nyxctl fence add hypervisor /,
+    lines: /^nyxctl fence-device add hypervisor /,
     page: 'docs/guides/fencing.md',
     by: 'e2e hypervisor',
     because: 'it needs libvirt with guests',
@@ -45,8 +45,8 @@ export const NAMES: readonly string[] = [
   'nyxctl alert add',
   'nyxctl config apply',
   'nyxctl node fence',
-  'nyxctl fence add',
-  'nyxctl fence test',
+  'nyxctl fence-device add',
+  'nyxctl fence-device test',
   'nyxctl join',
   'nyxctl logs',
   'nyxctl move',

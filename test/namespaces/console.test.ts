@@ -95,11 +95,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
 
   it('accepts the right password on any node, and offers only the actions of the role', async () => {
     const [first = '', second = ''] = cluster().nodes;
-    await cluster().lab.exec(
-      first,
-      ['nyxctl', 'user', 'password', 'alice', '--role', 'viewer'],
-      'correct horse battery\n',
-    );
+    await cluster().lab.exec(first, ['nyxctl', 'user', 'add', 'alice', '--role', 'viewer'], 'correct horse battery\n');
     const page = await visitor.open(await visitor.browse(), second);
     await tryWith(page, 'a wrong guess');
     await page.getByRole('alert').waitFor();

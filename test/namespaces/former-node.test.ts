@@ -29,7 +29,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a removed node that believes 
     await former.until(`test "$(nyxctl status --json | grep -c '"state": "online"')" = 2`);
     for (const [index, { name }] of hosts.entries()) {
       const bmc = `ip=10.0.9.${index + 1} username=${BMC_USER.user} password=${BMC_USER.password} lanplus=1 cipher=3`;
-      await former.must(`nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ${bmc} --yes`);
+      await former.must(`nyxctl fence-device add power-${name} fence_ipmilan targets=[${name}] ${bmc} --yes`);
     }
     await staying.must('systemctl stop nyxd');
     await former.until(`nyxctl status --json | grep -q '"state": "left"'`);

@@ -51,7 +51,7 @@ async function changeBmcPassword(running: SystemdHost, absent: SystemdHost): Pro
     await running.must(`! ${ipmitool} power status`);
   }
   const output = await running.must(`echo ${NEW_PASSWORD} | nyxctl secret set bmc 2>&1`);
-  expect(output).toMatch(new RegExp(`fence test power-primary[^]*Not yet stored on ${absent.name}`));
+  expect(output).toMatch(new RegExp(`fence-device test power-primary[^]*Not yet stored on ${absent.name}`));
   expect((await running.run('nyxctl secret remove bmc')).stderr).toContain('in use by power-primary');
   await absent.must('systemctl start nyxd');
   await untilStatus(
@@ -99,10 +99,10 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       const added = await type(first, 'on either host, fence devices');
       expect(added.match(/^works .*: on\b/gm), added).toHaveLength(2);
       // The simulated BMCs have only the older cipher suite.
-      const refused = await first.must(pages.take('nyxctl fence set power-primary cipher=17'));
+      const refused = await first.must(pages.take('nyxctl fence-device set power-primary cipher=17'));
       expect(refused).toMatch(/^FAILS .* cipher=3 /m);
-      expect(await first.must(pages.take('nyxctl fence set power-primary cipher=3'))).toMatch(/^works /m);
-      await first.must(pages.take('nyxctl fence set power-primary ipmitool_timeout=10'));
+      expect(await first.must(pages.take('nyxctl fence-device set power-primary cipher=3'))).toMatch(/^works /m);
+      await first.must(pages.take('nyxctl fence-device set power-primary ipmitool_timeout=10'));
       await type(second, 'on either host, the service');
       const holder = await untilServed(site());
       const server = await webServer(holder);
@@ -146,7 +146,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
   it('names the package of a fence agent that is not installed', async ({ skip }) => {
     const host = await untilServed(site());
     skip((await host.run('command -v fence_pve')).status === 0, 'this release has one package for all fence agents');
-    const { stdout, stderr } = await host.run(`nyxctl fence add pve fence_pve targets=[${host.name}]`);
+    const { stdout, stderr } = await host.run(`nyxctl fence-device add pve fence_pve targets=[${host.name}]`);
     const [command] = /apt-get install[\w\s-]+/.exec(stdout + stderr) ?? [];
     expect(command, stdout + stderr).toBeDefined();
     await host.must(`${command?.replace(/\s+/g, ' ')} && command -v fence_pve`);

@@ -203,7 +203,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
 
   fault('use the switched outlet if the BMC does not respond', { outage: true }, async (holder, other) => {
     await holder.must(
-      `nyxctl fence add outlet fence_nyx_lab 'targets=[${holder.name}, ${other.name}]' ip=/mnt/shared/power --yes`,
+      `nyxctl fence-device add outlet fence_nyx_lab 'targets=[${holder.name}, ${other.name}]' ip=/mnt/shared/power --yes`,
     );
     await site().plugBmcs(false);
     await holder.powerOff();

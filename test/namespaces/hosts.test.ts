@@ -88,16 +88,16 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
     expect(await webServer(holder)).toBe(server);
   });
 
-  it('do not rejoin after nyxctl leave, and the last available node refuses to leave', async () => {
+  it('do not rejoin after nyxctl daemon stop, and the last available node refuses to leave', async () => {
     const [holder, other] = await untilBothOnline(site());
     // Reset systemd's restart counter, which earlier tests may have raised.
     await holder.must('systemctl reset-failed nyxd');
-    expect(await holder.must('nyxctl leave')).toContain('has left');
+    expect(await holder.must('nyxctl daemon stop')).toContain('has left');
     await holder.until('systemctl show --value --property=SubState nyxd | grep -qx dead');
     expect(await property(holder, 'NRestarts')).toBe('0');
     await untilRunsAlone(site(), other, holder, 'left');
 
-    const refused = await other.run('nyxctl leave');
+    const refused = await other.run('nyxctl daemon stop');
     expect([refused.status, refused.stderr]).toEqual([4, expect.stringContaining('would have no node to run on')]);
     expect(await site().page()).toBe(`served by ${other.name}`);
     await logIn(other);

@@ -51,7 +51,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('replacing a host', () => {
     );
     await host(from).powerOff();
     await staying.until(`nyxctl recover --confirm=${NODE} || nyxctl status --json | grep -q '"state": "fenced"'`);
-    await staying.until(pages.take('nyxctl fence set power-beta ip=10.0.9.3', { beta: NODE, '9.3': `9.${to}` }));
+    await staying.until(pages.take('nyxctl fence-device set power-beta ip=10.0.9.3', { beta: NODE, '9.3': `9.${to}` }));
     const invitation = await staying.until(`${invite()} 2>/dev/null`);
     expect(await host(to).must(`echo ${invitation} | nyxctl join 10.77.1.1`)).toContain('The cluster key was rotated');
     await untilStatus(staying, 'both nodes online', isWhole);
@@ -68,7 +68,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('replacing a host', () => {
     await second.must(`echo ${await first.must('nyxctl invitation create 2>/dev/null')} | nyxctl join 10.77.1.1`);
     for (const [index, { name }] of [first, second].entries()) {
       const bmc = `ip=10.0.9.${index + 1} username=${BMC_USER.user} password=${BMC_USER.password} lanplus=1 cipher=3`;
-      await first.must(`nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ${bmc} action=off --yes`);
+      await first.must(`nyxctl fence-device add power-${name} fence_ipmilan targets=[${name}] ${bmc} action=off --yes`);
     }
     await first.must(`nyxctl node set ${NODE} attributes.rack=b && nyxctl resource add web systemd:web
       nyxctl constraint add locate web avoid ${NODE} score must`);

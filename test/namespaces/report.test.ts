@@ -45,7 +45,7 @@ describe.skipIf(!canMakeNodes)('nyxctl report', () => {
     const hook = `${WEBHOOK_URL}?${INLINE.hook}`;
     const generated = await sh(
       survivor,
-      `{ echo a-long-console-password | nyxctl user password alice
+      `{ echo a-long-console-password | nyxctl user add alice
         nyxctl alert add pager ocf program=/bin/true parameters.password=${INLINE.old}
         nyxctl alert set pager parameters.password=${INLINE.current}
         nyxctl resource set res_mattermost 'webhook=${hook}' --yes; } >&2

@@ -109,7 +109,7 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
         'status',
       ),
     ).toBe(3);
-    await said('revoke', 'administrator');
+    await said('remove', 'administrator');
     expect(await from('administrator', fingerprint, 'status')).toBe(4);
   });
 

@@ -28,7 +28,7 @@ type Words = Readonly<Record<string, string>>;
 
 const pages = new Share('tour');
 
-// `fence add` validates its parameters against the agent, so Debian's fence agents must be installed.
+// `fence-device add` validates its parameters against the agent, so Debian's fence agents must be installed.
 describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   const cluster = useCluster({ isWatched: false, configuration });
 
@@ -85,7 +85,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl resource list', /^res_nginx +nyx-service .* nyx-primary$/m);
     await says('nyxctl resource show RESOURCE', 'locate nyx-service prefer', { RESOURCE: 'res_ip' });
     await says('nyxctl node list', /^nyx-secondary +2 +online/m);
-    await says('nyxctl fence list', 'power-nyx-secondary');
+    await says('nyxctl fence-device list', 'power-nyx-secondary');
     await says('nyxctl defaults show', /^migration-threshold +3 +configured$/m);
     await says('nyxctl ring', SECONDARY);
     await says('nyxctl links', '10.77.1.1 → 10.77.1.2');
@@ -93,7 +93,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl groups', 'nyx.manager');
     await says('nyxctl attributes', 'master-data');
     await says('nyxctl agents [AGENT]', 'cidr_netmask', { '[AGENT]': 'ocf:heartbeat:IPaddr2' });
-    await says('nyxctl fence test DEVICE', /nyx-secondary.* on/, { DEVICE: 'power-nyx-secondary' });
+    await says('nyxctl fence-device test DEVICE', /nyx-secondary.* on/, { DEVICE: 'power-nyx-secondary' });
   });
 
   it('read, write and watch the registry', async () => {
@@ -103,7 +103,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await type('nyxctl registry set backup.runs u32 0');
     await says('nyxctl registry inc backup.runs', '(u32) = 1');
     expect(await api().registry.get('backup.runs')).toMatchObject({ value: 1 });
-    await says('nyxctl registry delete backup.runs', 'deleted');
+    await says('nyxctl registry remove backup.runs', 'deleted');
     await goesOn('nyxctl registry watch stats.links.', 'changed stats.links.nyx-secondary');
   });
 
@@ -258,8 +258,10 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
 
   it('add, sign out and delete users', async () => {
     const setPassword = (line: string, here: Words = {}) => shell(`echo 'long enough' | ${pages.take(line, here)}`);
+    await setPassword('nyxctl user add');
+    await setPassword('nyxctl user add [USER]', { '[USER]': 'bob' });
     await setPassword('nyxctl user password');
-    await setPassword('nyxctl user password alice --role viewer');
+    await setPassword('nyxctl user add alice --role viewer');
     await setPassword('nyxctl user password [USER]', { '[USER]': 'bob' });
     await says('nyxctl console', ':2224/#code=');
     await says('nyxctl console [USER]', ':2224/#code=', { '[USER]': 'bob' });
@@ -274,7 +276,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   it('withdraw an invitation that another node has created', async () => {
     const { id } = JSON.parse(await shell('nyxctl invitation create --json', SECONDARY));
     await says('nyxctl invitation list', id);
-    await type('nyxctl invitation withdraw ID', { ID: id });
+    await type('nyxctl invitation remove ID', { ID: id });
     await says('nyxctl invitation list', 'no invitations');
   });
 
@@ -289,7 +291,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await type('nyxctl certificate show > nyx-authority.pem');
     const scrape = `curl -sSf --cacert nyx-authority.pem -H 'Authorization: Bearer ${token}' --connect-to ::${PRIMARY}: https://nyx.invalid:2224/metrics`;
     expect(await shell(scrape)).toContain('nyx_');
-    await type('nyxctl token revoke NAME', { NAME: 'alice' });
+    await type('nyxctl token remove NAME', { NAME: 'alice' });
     expect((await type('nyxctl token list')).match(/alice|prometheus/g)).toEqual(['prometheus']);
   });
 
@@ -355,7 +357,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
       SECONDARY,
     );
     await says('nyxctl audit', /rotateKey: ok .* on nyx-primary/);
-    await says('nyxctl audit --failed --since 1h', /NYX_API_UNKNOWN_NODE +alice \(socket\) on nyx-secondary/);
+    await says('nyxctl audit --failed --since 1h', /NYX_CLUSTER_UNKNOWN_NODE +alice \(socket\) on nyx-secondary/);
     const { records, missingNodes } = JSON.parse(await type('nyxctl audit --user alice --json'));
     expect(records.slice(-3, -1)).toMatchObject([{ action: 'backup' }, { action: 'reloadFiles', node: SECONDARY }]);
     expect(missingNodes).toEqual([]);
@@ -376,8 +378,8 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
 
   it('measure the fence devices of a node in standby', async () => {
     await type('nyxctl standby nyx-secondary');
-    await says('nyxctl fence measure nyx-secondary', 'nyx-secondary has rejoined', { measure: 'measure --yes' });
-    await says('nyxctl fence measure NODE', 'has been measured', { NODE: SECONDARY });
+    await says('nyxctl fence-device measure nyx-secondary', 'nyx-secondary has rejoined', { measure: 'measure --yes' });
+    await says('nyxctl fence-device measure NODE', 'has been measured', { NODE: SECONDARY });
     await type('nyxctl unstandby nyx-secondary');
   });
 
@@ -434,7 +436,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
 
   it('announce a restart, and leave', async () => {
     await type('nyxctl announce-restart');
-    await says('nyxctl leave', 'has left');
+    await says('nyxctl daemon stop', 'has left');
     await expect.poll(() => cluster().activeNode().catch(String)).toBe(SECONDARY);
   });
 

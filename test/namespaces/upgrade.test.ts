@@ -123,7 +123,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster of this release', {
     await installOnHosts(site(), older);
     [holder, other] = await untilBothOnline(site());
     server = await webServer(holder);
-    await holder.must(`echo '${ALICE.password}' | nyxctl user password ${ALICE.name} --role operator`);
+    await holder.must(`echo '${ALICE.password}' | nyxctl user add ${ALICE.name} --role operator`);
     token = await holder.must('nyxctl token create automation --role administrator');
     const { version, document } = await get(holder, 'configuration');
     history.set(version, document);

@@ -116,7 +116,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
   });
 
   it('replaces a revoked token, and says what a network outage costs', async () => {
-    await third().must('nyx-witness revoke web');
+    await third().must('nyx-witness remove web');
     const { token, fingerprint } = JSON.parse(await third().must('nyx-witness token web --json'));
     const add = `nyxctl witness add https://192.168.2.123:2225 --store-fingerprint ${fingerprint}`;
     const output = (await site().first.must(adding(add, token))).replaceAll(/\s+/g, ' ');

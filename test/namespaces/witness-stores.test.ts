@@ -155,7 +155,7 @@ describe('the Nyx witness server', () => {
     expect(await other.swap('key-0', await versionOf(other, 'key-0'), 'replaced')).toBe(true);
     expect(await open().swap('key-0', null, 'separate')).toBe(true);
     await expect(tokenFor('other')).rejects.toThrow('already has a token');
-    expect(await nyxd('revoke', token)).toBe('Revoked the token for other.\n');
+    expect(await nyxd('remove', token)).toBe('Revoked the token for other.\n');
     expect(await nyxd('list')).toBe('lab\n');
     await expect(other.read('key-0')).rejects.toMatchObject(DENIED);
     expect(await open({}, await tokenFor('other')).read('key-0')).toMatchObject({ text: 'replaced' });

@@ -70,7 +70,7 @@ async function measureDevices(session: ClusterSession): Promise<ClusterSession> 
   await lab.request({ command: 'power-answers', afterMs: DEVICE_MS });
   for (const node of nodes) {
     await session.untilServing();
-    const script = `nyxctl standby ${node} && nyxctl fence measure ${node} --yes && nyxctl unstandby ${node}`;
+    const script = `nyxctl standby ${node} && nyxctl fence-device measure ${node} --yes && nyxctl unstandby ${node}`;
     const { status, stderr } = await lab.exec(nodes.find((each) => each !== node) ?? '', ['sh', '-c', script]);
     if (status !== 0) throw new Error(`the fence devices of ${node} could not be measured: ${stderr}`);
   }

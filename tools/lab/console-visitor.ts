@@ -73,7 +73,7 @@ export class Visitor {
   /** Returns the sign-in link that `nyxctl console` prints on the node. */
   async #linkFrom(node: string): Promise<URL> {
     // Set the password only once, because changing it would end the existing sessions.
-    if (!this.#hasUser) await this.#session.lab.exec(node, ['nyxctl', 'user', 'password'], `${PASSWORD}\n`);
+    if (!this.#hasUser) await this.#session.lab.exec(node, ['nyxctl', 'user', 'add'], `${PASSWORD}\n`);
     this.#hasUser = true;
     // A node can run services before its HTTPS port is open.
     const url = await waitFor(`a sign-in link from ${node}`, DEADLINE_MS, async () => {

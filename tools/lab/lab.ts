@@ -127,7 +127,7 @@ async function runInside(machine: string, argv: readonly string[]): Promise<numb
 async function leadToConsole(node: string): Promise<number> {
   const url = await new Lab(LabDirectory.default()).consoleUrl(node, new AbortController().signal);
   process.stdout.write(
-    `${url}\nSign in as hacluster. To set the password, run: pnpm lab exec ${node} -- nyxctl user password\n`,
+    `${url}\nSign in as hacluster. To create that user, run: pnpm lab exec ${node} -- nyxctl user add\n`,
   );
   return new Promise(() => {});
 }

@@ -123,11 +123,13 @@ it('stores a change while it runs, and its result although the client has discon
     client.abort();
     return settled.promise;
   };
-  await expect(call('POST /api/v1/leave?wait=settled', await signIn('alice'), {}, client.signal)).rejects.toThrow();
+  await expect(
+    call('POST /api/v1/daemon/stop?wait=settled', await signIn('alice'), {}, client.signal),
+  ).rejects.toThrow();
   const file = join(directory, 'lib/audit/administrator.jsonl');
-  await expect.poll(() => readFileSync(file, 'utf8')).toContain('leaveCluster');
+  await expect.poll(() => readFileSync(file, 'utf8')).toContain('stopDaemon');
   const results = async () =>
-    (await records()).filter(({ action }) => action === 'leaveCluster').map(({ result }) => result);
+    (await records()).filter(({ action }) => action === 'stopDaemon').map(({ result }) => result);
   expect(await results()).toEqual(['started']);
   settled.resolve(service.outcome);
   await expect.poll(results).toEqual(['ok']);

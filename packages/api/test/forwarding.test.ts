@@ -60,7 +60,7 @@ async function answerTo(port: number, bytes: string, andThen: 'listen' | 'leave'
 }
 
 const requestOf = (head: readonly string[], body = ''): string =>
-  ['POST /api/v1/leave HTTP/1.1', 'Host: x', 'Connection: close', ...head, '', body].join('\r\n');
+  ['POST /api/v1/daemon/stop HTTP/1.1', 'Host: x', 'Connection: close', ...head, '', body].join('\r\n');
 
 describe('the manager', () => {
   it('receives only complete, authenticated requests, with the true address of the client', async () => {
@@ -78,7 +78,7 @@ describe('the manager', () => {
     expect(heard).toEqual([
       {
         method: 'POST',
-        url: '/api/v1/leave',
+        url: '/api/v1/daemon/stop',
         headers: {
           host: 'localhost',
           connection: 'keep-alive',

@@ -34,7 +34,7 @@ it('answers concurrent requests with the same error code, each in its own langua
         headers: { 'accept-language': language },
       })
     ).json();
-  const code = 'NYX_API_UNKNOWN_NODE';
+  const code = 'NYX_CLUSTER_UNKNOWN_NODE';
   expect(await Promise.all(['ja', 'en'].map(ask))).toMatchObject([
     {
       code,

@@ -89,7 +89,7 @@ function drained(socket: TLSSocket): Promise<void> {
 it.each([
   ['a sign-in', () => route('POST', '/api/v1/session')],
   ['a request with a token', () => ({ ...route('POST', '/api/v1/configuration/check'), authorization })],
-  ['a refused request', () => route('POST', '/api/v1/leave')],
+  ['a refused request', () => route('POST', '/api/v1/daemon/stop')],
   ['a request for a page', () => route('GET', '/')],
   ['a request with an unknown expectation', () => ({ ...route('POST', '/'), expect: 'more' })],
   ['a CONNECT', () => ({ ':method': 'CONNECT' })],

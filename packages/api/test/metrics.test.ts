@@ -79,7 +79,7 @@ describe('the metrics', () => {
     [linkDownStatus, 'nyx_link_up{peer="nyx-secondary",link="1"}', '1'],
     [linkDownStatus, 'nyx_link_round_trip_seconds{peer="nyx-secondary",link="0"}', 'NaN'],
     [linkDownStatus, 'nyx_link_round_trip_seconds{peer="nyx-secondary",link="1"}', '0.00024'],
-    [failoverStatus, 'nyx_nodes{state="fencing"}', '1'],
+    [failoverStatus, 'nyx_node_state{node="nyx-primary",state="fencing"}', '1'],
     [failoverStatus, 'nyx_fencing_pending_attempt{target="nyx-primary"}', '2'],
     [failoverStatus, 'nyx_fencing_delay_seconds', '2.15'],
     [healthyStatus, 'nyx_node_info{node="nyx-secondary",version="0.2.0"}', '1'],
@@ -103,8 +103,7 @@ describe('the metrics', () => {
     service.append('fencing-started', 'A fence agent was started.');
     const after = await samples();
     expect(after.get('nyx_events_total{kind="fencing-started"}')).toBe('2');
-    expect(after.get('nyx_fencing_attempts_total')).toBe('2');
-    expect(after.get('nyx_fencing_failures_total')).toBe('1');
+    expect(after.get('nyx_events_total{kind="fencing-failed"}')).toBe('1');
   });
 
   it('escape special characters in labels', async () => {

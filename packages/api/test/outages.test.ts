@@ -43,7 +43,7 @@ it('keeps an outage and its causes after the event log has dropped them and the 
   await bed.start({ tls: null });
   const client = createApiClient({ socketPath: bed.socketPath });
   expect((await client.events(0)).events).toEqual([]);
-  expect((await client.outages()).map(({ seq }) => seq)).toEqual([1, 3, 4]);
+  expect((await client.incident(4)).events.map(({ seq }) => seq)).toEqual([1, 3, 4]);
   expect(await client.incidents({ resource: 'shop' })).toMatchObject([{ id: 1, outage: { services: ['shop'] } }]);
 });
 
@@ -73,7 +73,7 @@ it('serves an event of a later release, and keeps it when the saved outages are 
   writeFileSync(path, JSON.stringify({ formatVersion: 1, outages: [[later, ended]] }));
   const api = await bed.start({ tls: null });
   const { message: _, ...kept } = later;
-  expect((await createApiClient({ socketPath: bed.socketPath }).outages())[0]).toMatchObject(kept);
+  expect((await createApiClient({ socketPath: bed.socketPath }).incident(2)).events[0]).toMatchObject(kept);
   bed.service.append('service-back', 'shop is back', { resource: 'shop', parameters: recovery(0, 1000) });
   await api.close();
   const { outages } = JSON.parse(readFileSync(path, 'utf8'));

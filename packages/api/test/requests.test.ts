@@ -64,8 +64,8 @@ describe('a change', () => {
     [post('/resources/res_ip/restart'), { type: 'restart', resource: 'res_ip' }],
     [post('/tickets/berlin', { state: 'standby' }), { type: 'ticket', ticket: 'berlin', state: 'standby' }],
     [post('/cleanup'), { type: 'cleanup', resource: null, node: null }],
-    [post('/leave', { stopServices: true }), { type: 'leave', stopServices: true }],
-    [post('/leave'), { type: 'leave', stopServices: false }],
+    [post('/daemon/stop', { stopServices: true }), { type: 'leave', stopServices: true }],
+    [post('/daemon/stop'), { type: 'leave', stopServices: false }],
     [post('/announce-restart', { withinMs: 15_000 }), { type: 'announce-restart', withinMs: 15_000 }],
     [
       {
@@ -109,8 +109,8 @@ describe('a change', () => {
   });
 
   it('records the requester and the reason', async () => {
-    await app.inject({ ...post('/leave?reason=new%20memory'), headers: { 'nyx-caller': 'alice' } });
-    await app.inject(post('/leave'));
+    await app.inject({ ...post('/daemon/stop?reason=new%20memory'), headers: { 'nyx-caller': 'alice' } });
+    await app.inject(post('/daemon/stop'));
     expect(service.requesters).toEqual([
       { by: 'alice', reason: 'new memory' },
       { by: 'the local socket', reason: '' },
@@ -165,31 +165,37 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       'NYX_API_METHOD_NOT_ALLOWED',
       'supports POST, not GET.',
     ],
-    ['an unknown node', post('/nodes/nyx-primry/standby'), 404, 'NYX_API_UNKNOWN_NODE', 'Did you mean nyx-primary?'],
+    [
+      'an unknown node',
+      post('/nodes/nyx-primry/standby'),
+      404,
+      'NYX_CLUSTER_UNKNOWN_NODE',
+      'Did you mean nyx-primary?',
+    ],
     [
       'a recovery that confirms an unknown node',
       post('/recovery', { confirm: ['nyx-primry'] }),
       404,
-      'NYX_API_UNKNOWN_NODE',
+      'NYX_CLUSTER_UNKNOWN_NODE',
       'nyx-primary',
     ],
     [
       'an unknown resource',
       post('/resources/res_ngnix/move'),
       404,
-      'NYX_API_UNKNOWN_RESOURCE',
+      'NYX_CLUSTER_UNKNOWN_RESOURCE',
       'no resource "res_ngnix"',
     ],
     [
       'a move to an unknown node',
       post('/resources/res_ip/move', { node: 'x' }),
       404,
-      'NYX_API_UNKNOWN_NODE',
+      'NYX_CLUSTER_UNKNOWN_NODE',
       'no node "x"',
     ],
     [
       'an unknown key of the query',
-      post('/leave?wiat=settled'),
+      post('/daemon/stop?wiat=settled'),
       400,
       'NYX_API_INVALID_REQUEST',
       'Allowed keys: wait, timeout, reason.',
@@ -210,7 +216,7 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
     ],
     [
       'a query with many unknown keys',
-      post('/leave?a=1&b=2&c=3&d=4&e=5&f=6&g=7&h=8&i=9'),
+      post('/daemon/stop?a=1&b=2&c=3&d=4&e=5&f=6&g=7&h=8&i=9'),
       400,
       'NYX_API_INVALID_REQUEST',
       'The query has an unknown key "a". Allowed keys: wait, timeout, reason.',
@@ -229,7 +235,13 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       'NYX_API_INVALID_REQUEST',
       'The body is invalid at /nodes: must be array, or must be "all".',
     ],
-    ['a duration without a unit', post('/leave?wait=settled&timeout=20'), 400, 'NYX_API_INVALID_REQUEST', 'timeout=20'],
+    [
+      'a duration without a unit',
+      post('/daemon/stop?wait=settled&timeout=20'),
+      400,
+      'NYX_API_INVALID_REQUEST',
+      'timeout=20',
+    ],
     ['a missing body', post('/nodes/standby'), 400, 'NYX_API_INVALID_REQUEST', 'The body is invalid'],
     [
       'broken JSON',
@@ -299,7 +311,7 @@ describe('an error', () => {
     ['NYX_HOST_CONFIGURATION_UNUSABLE', 422],
   ] as const)('%s from the cluster has status %d and keeps its message', async (code, status) => {
     service.refusal = new NyxError(code, 'Said by the cluster.', { remedy: 'Do this.', data: { line: 3 } });
-    const response = await app.inject(post('/leave'));
+    const response = await app.inject(post('/daemon/stop'));
     expect(response.json()).toMatchObject({
       status,
       code,
@@ -313,7 +325,7 @@ describe('an error', () => {
     service.settle = async () => {
       throw new Error('secret path /etc/nyx/secrets/bmc');
     };
-    const response = await app.inject(post('/leave?wait=settled'));
+    const response = await app.inject(post('/daemon/stop?wait=settled'));
     expect(response.statusCode).toBe(500);
     expect(response.json()).toMatchObject({ code: 'NYX_API_INTERNAL' });
     expect(response.body).not.toContain('secret');

@@ -47,10 +47,18 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
     'node list': ['status nodes'],
     'node fence': ['stonith fence'],
     'node remove': ['remove', 'node delete', 'cluster node remove', 'cluster node delete'],
-    'fence list': ['fence status', 'fence show', 'stonith', 'stonith status', 'stonith config'],
-    'fence add': ['stonith create'],
-    'fence set': ['stonith update'],
-    'fence remove': ['stonith delete', 'stonith remove'],
+    'fence-device list': [
+      'fence list',
+      'fence status',
+      'fence-device status',
+      'fence-device show',
+      'stonith',
+      'stonith status',
+      'stonith config',
+    ],
+    'fence-device add': ['stonith create'],
+    'fence-device set': ['stonith update'],
+    'fence-device remove': ['stonith delete', 'stonith remove'],
     'secret set': ['secret add'],
     'alert list': ['alert config', 'alert show'],
     'alert add': ['alert create'],
@@ -69,15 +77,17 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
     'votes expect': ['quorum expected-votes'],
     'witness add': ['quorum device'],
     'key generate': ['keygen'],
+    'daemon stop': ['shutdown'],
+    'token remove': ['token revoke'],
     'user password': ['passwd'],
     'certificate fingerprint': ['token fingerprint'],
     '--version': ['version'],
   }).flatMap(([own, foreign]) => foreign.map((words): [string, string] => [words, own])),
 );
 
-/** What else the name of a command group may have been meant to do. */
+/** What an ambiguous first word may have been meant to do. */
 export const OTHER_MEANINGS: ReadonlyMap<string, string> = new Map([
-  ['fence', 'To fence a node: nyxctl node fence NODE'],
+  ['fence', 'To fence a node: nyxctl node fence NODE. To manage fence devices: nyxctl fence-device --help'],
   ['failover', 'To move a service without a failure: nyxctl move RESOURCE'],
 ]);
 

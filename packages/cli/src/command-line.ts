@@ -153,5 +153,8 @@ export function findCommand(argv: readonly string[]): FoundCommand | null {
   if (known !== null) throw new UsageError(`Unknown command "${known.foreign}".`, `Did you mean nyxctl ${known.own}?`);
   if (groupEntries(noun).length > 0) throw unknownVerb(noun, argv[start + 1]);
   const near = nearestWord(noun, [...new Set(ENTRIES.map((entry) => wordsOf(entry)[0] ?? ''))]);
-  throw new UsageError(`Unknown command "${noun}".`, near === null ? null : `Did you mean nyxctl ${near}?`);
+  throw new UsageError(
+    `Unknown command "${noun}".`,
+    OTHER_MEANINGS.get(noun) ?? (near && `Did you mean nyxctl ${near}?`),
+  );
 }

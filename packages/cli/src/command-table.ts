@@ -46,7 +46,7 @@ export const COMMANDS: readonly TableSection[] = [
         reportCommand: action('report', 'Collect logs and state from all nodes for support'),
       }),
       ...entriesOf(() => import('./commands/equipment.ts'), {
-        fenceTest: query('fence test', 'Test a fence device without fencing a node'),
+        fenceTest: query('fence-device test', 'Test a fence device without fencing a node'),
         alertTest: action('alert test', 'Send a test message to an alert recipient'),
         agentsCommand: query('agents', "List installed agents, or show an agent's parameters"),
         attributesCommand: query('attributes', 'List node attributes'),
@@ -115,7 +115,7 @@ export const COMMANDS: readonly TableSection[] = [
         powerOn: action('node power-on', 'Power a fenced node on'),
       }),
       ...entriesOf(() => import('./commands/fence-measure.ts'), {
-        fenceMeasure: action('fence measure', 'Measure fence devices by power-cycling a node in standby'),
+        fenceMeasure: action('fence-device measure', 'Measure fence devices by power-cycling a node in standby'),
       }),
       ...entriesOf(() => import('./commands/failover-test.ts'), {
         failoverTest: action('failover test', 'Power off a node to test failover and measure downtime'),
@@ -132,8 +132,8 @@ export const COMMANDS: readonly TableSection[] = [
       ...entriesOf(() => import('./commands/config-history.ts'), {
         configRollback: state('config rollback', 'Roll back to a previous configuration version'),
       }),
-      ...entriesOf(() => import('./commands/leave.ts'), {
-        leave: action('leave', 'Move resources off this node and stop nyxd'),
+      ...entriesOf(() => import('./commands/daemon-stop.ts'), {
+        daemonStop: action('daemon stop', 'Move resources off this node and stop nyxd'),
       }),
       ...entriesOf(() => import('./commands/announce-restart.ts'), {
         announceRestart: action('announce-restart', 'Ask peers not to fence this node while nyxd restarts'),
@@ -147,7 +147,7 @@ export const COMMANDS: readonly TableSection[] = [
         resourceList: query('resource list', 'List resources and where they run'),
         resourceShow: query('resource show', "Show a resource's settings, constraints and state"),
         nodeList: query('node list', 'List nodes and their state'),
-        fenceList: query('fence list', 'List fence devices and their state'),
+        fenceList: query('fence-device list', 'List fence devices and their state'),
         alertList: query('alert list', 'List alert recipients and their events'),
         defaultsShow: query('defaults show', 'Show the resource defaults and cluster options'),
       }),
@@ -162,10 +162,10 @@ export const COMMANDS: readonly TableSection[] = [
         nodeAdd: state('node add', 'Add a node to the configuration'),
         nodeSet: state('node set', 'Change settings of a node'),
         nodeUnset: state('node unset', 'Reset settings of a node'),
-        fenceAdd: state('fence add', 'Add a fence device'),
-        fenceRemove: state('fence remove', 'Remove a fence device from the configuration'),
-        fenceSet: state('fence set', 'Change settings of a fence device'),
-        fenceUnset: state('fence unset', 'Reset settings of a fence device'),
+        fenceAdd: state('fence-device add', 'Add a fence device'),
+        fenceRemove: state('fence-device remove', 'Remove a fence device from the configuration'),
+        fenceSet: state('fence-device set', 'Change settings of a fence device'),
+        fenceUnset: state('fence-device unset', 'Reset settings of a fence device'),
         alertAdd: state('alert add', 'Add an alert recipient'),
         alertRemove: state('alert remove', 'Remove an alert from the configuration'),
         alertSet: state('alert set', 'Change settings of an alert'),
@@ -192,7 +192,7 @@ export const COMMANDS: readonly TableSection[] = [
       ...entriesOf(() => import('./commands/invite.ts'), {
         invite: action('invitation create', 'Create an invitation for a new node'),
         invitationList: query('invitation list', 'List invitations'),
-        invitationWithdraw: state('invitation withdraw', 'Withdraw an invitation'),
+        invitationRemove: state('invitation remove', 'Withdraw an invitation'),
       }),
       ...entriesOf(() => import('./commands/join.ts'), {
         join: state('join', 'Join this host to an existing cluster'),
@@ -222,7 +222,8 @@ export const COMMANDS: readonly TableSection[] = [
         completion: query('completion', 'Print the bash completion script'),
       }),
       ...entriesOf(() => import('./commands/user.ts'), {
-        passwd: state('user password', "Create a user or change a user's password"),
+        userAdd: state('user add', 'Create a user'),
+        passwd: state('user password', "Change a user's password"),
         userList: query('user list', 'List users'),
         userRole: state('user role', "Change a user's role"),
         userRemove: state('user remove', 'Delete a user'),
@@ -231,7 +232,7 @@ export const COMMANDS: readonly TableSection[] = [
       ...entriesOf(() => import('./commands/token.ts'), {
         tokenCreate: state('token create', 'Create a token for remote API access'),
         tokenList: query('token list', 'List API tokens'),
-        tokenRevoke: state('token revoke', 'Revoke an API token'),
+        tokenRemove: state('token remove', 'Revoke an API token'),
       }),
       ...entriesOf(() => import('./commands/certificate.ts'), {
         certificateFingerprint: query('certificate fingerprint', 'Show the certificate fingerprint for --fingerprint'),
@@ -274,7 +275,7 @@ export const COMMANDS: readonly TableSection[] = [
         registryGet: query('registry get', 'Print the value of a registry key'),
         registrySet: state('registry set', 'Create or replace a registry key'),
         registryIncrement: action('registry inc', 'Increment or decrement an integer registry key'),
-        registryDelete: state('registry delete', 'Delete a registry key'),
+        registryRemove: state('registry remove', 'Delete a registry key'),
         registryWatch: query('registry watch', 'Print changes of registry keys until Ctrl-C'),
       }),
     ],

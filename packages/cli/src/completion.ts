@@ -77,7 +77,7 @@ const settings = async () => (await import('@nyx/config')).SETTINGS;
 
 async function keys({ noun }: Place): Promise<Words> {
   const { resource, node, fenceDevice, alert, defaults } = await settings();
-  const byNoun: Readonly<Record<string, Words>> = { resource, node, fence: fenceDevice, alert, defaults };
+  const byNoun: Readonly<Record<string, Words>> = { resource, node, 'fence-device': fenceDevice, alert, defaults };
   return byNoun[noun] ?? [];
 }
 
@@ -89,7 +89,7 @@ async function parameters({ api, verb, given: [, agent] }: Place): Promise<Words
 
 async function agents({ api, noun }: Place): Promise<Words> {
   const { resourceAgents, fenceAgents } = await api().agents();
-  return [...(noun === 'fence' ? [] : resourceAgents), ...(noun === 'resource' ? [] : fenceAgents)];
+  return [...(noun === 'fence-device' ? [] : resourceAgents), ...(noun === 'resource' ? [] : fenceAgents)];
 }
 
 const WORDS: Readonly<Record<string, (place: Place) => Promise<Words>>> = {
@@ -98,7 +98,7 @@ const WORDS: Readonly<Record<string, (place: Place) => Promise<Words>>> = {
   RESOURCE: resources,
   GROUP: async ({ api }) => (await api().status()).resources.flatMap(({ group }) => group ?? []),
   MEMBER: async ({ api }) => (await api().status()).resources.flatMap(({ id, group }) => (group === null ? [] : id)),
-  DEVICE: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'fence'),
+  DEVICE: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'fence-device'),
   ALERT: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'alert'),
   TICKET: async ({ api }) => (await entries()).ticketNames(await documentOf(api())),
   PROBLEM: async ({ api }) =>

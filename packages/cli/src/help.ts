@@ -34,7 +34,7 @@ const OVERVIEW: readonly Row[] = [
   ['maintenance ...', 'Turn maintenance mode on or off'],
   ['resource ...', 'List, add, change and remove resources'],
   ['constraint ...', 'List, add and remove constraints'],
-  ['fence ...', 'List, add, change and test fence devices'],
+  ['fence-device ...', 'List, add, change and test fence devices'],
   ['node ...', 'List, change, fence and remove nodes'],
   ['config ...', 'Show, edit, apply and roll back the configuration'],
   ['setup, join', 'Create a cluster, or join this host to one'],

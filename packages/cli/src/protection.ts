@@ -13,7 +13,7 @@ export const PROTECTIONS = {
   'fence-device': {
     description:
       'A BMC, PDU or hypervisor powers off a lost node. Survives a crash, a hang and a network partition. Waits for an operator if the device fails together with its host.',
-    next: 'No resource starts until you add a fence device: nyxctl fence add',
+    next: 'No resource starts until you add a fence device: nyxctl fence-device add',
   },
   witness: {
     description: `For two nodes. A third machine or an S3 bucket decides which node continues, and a watchdog resets the other. Survives a crash, a hang, a network partition and a power cut. ${WATCHDOG_LIMITS}`,

@@ -28,16 +28,16 @@ const LINES =
   resource set log --no-clone; resource remove log
   stop db; constraint add ticket site allows db; constraint list; ticket grant site; ticket standby site; ticket activate site
   resource add db ocf:heartbeat:Dummy --replace; ticket revoke site; constraint remove ticket site allows db; resource remove db
-  fence add spare fence_lab targets=[beta]; fence set spare timeout=90s; fence unset spare timeout; fence list
-  fence test spare; fence remove spare
+  fence-device add spare fence_lab targets=[beta]; fence-device set spare timeout=90s; fence-device unset spare timeout; fence-device list
+  fence-device test spare; fence-device remove spare
   alert add chat webhook webhook=https://chat.example.org/x; alert set chat timeout=30s; alert unset chat timeout
   alert list; alert test chat; alert remove chat
-  user password alice; user password alice --role viewer; user role alice operator; user list; console alice; user sign-out alice; user remove alice
-  token create deploy --expires 90d; token list; certificate fingerprint; token revoke deploy
-  invitation create; invitation list; invitation withdraw INVITATION
+  user add alice --role viewer; user password alice; user role alice operator; user list; console alice; user sign-out alice; user remove alice
+  token create deploy --expires 90d; token list; certificate fingerprint; token remove deploy
+  invitation create; invitation list; invitation remove INVITATION
   certificate show; certificate install --cert @site.pem --key @site.pem; certificate remove
   secret set bmc; secret list; secret remove bmc
-  registry set a.n u8 1; registry inc a.n; registry get a.n; registry list a.; registry delete a.n
+  registry set a.n u8 1; registry inc a.n; registry get a.n; registry list a.; registry remove a.n
   node set beta attributes.rack=b; node unset beta attributes.rack; node list
   node add gamma id=3 links=[10.1.0.3,10.2.0.3]; node remove gamma`.split(/\s*[;\n]\s*/);
 
@@ -45,9 +45,9 @@ const LINES =
 const NEEDS_MORE = [
   'node fence beta --confirm=beta',
   'node power-on beta',
-  'fence measure beta',
+  'fence-device measure beta',
   'failover test',
-  'leave',
+  'daemon stop',
   'announce-restart',
   'key rotate',
   'reload',
@@ -72,7 +72,7 @@ const until = (isReached: () => boolean) => reached(isReached, () => cluster.des
 
 const entryOf = (line: string) => findCommand(line.split(' '))?.entry;
 const wordsOf = (line: string) => line.replaceAll(' @', ` ${bed.directory}/`).split(' ');
-const run = (line: string, input = 'long enough') =>
+const run = (line: string, input = line.startsWith('user add') ? 'the first password' : 'long enough') =>
   bed.pipe(input, ...wordsOf(line), '--ring-socket', cluster.node('beta').ring?.socketPath ?? '');
 
 async function jsonOf(line: string, exitCode = 0, input?: string) {
@@ -150,7 +150,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
   it.each([
     ['resource add db ocf:heartbeat:Dummy', 'operations.start.timeout=60s', 'operations.start.timeout=1min', 'a=1'],
     ['resource add cache ocf:heartbeat:Dummy', 'a=1 b=2', 'b=2 a=1', 'a=1 b=2 --group other'],
-    ['fence add spare fence_lab targets=[beta]', 'action=reboot a=1', 'a=1', 'a=2'],
+    ['fence-device add spare fence_lab targets=[beta]', 'action=reboot a=1', 'a=1', 'a=2'],
     ['alert add mail mail recipients=[a@example.org]', 'timeout=60s', 'timeout=1min', 'timeout=5s'],
   ])('replaces an entry only with --replace: %s', async (add, first, same, other) => {
     await jsonOf(`${add} ${first}`);
@@ -180,6 +180,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
   });
 
   it('notices a different password, inline secret or token, and shows no secret', async () => {
+    await jsonOf('user add bob', 0, 'hunter2-initial');
     for (const password of ['hunter2-first', 'hunter2-second']) {
       expect((await jsonOf('user password bob', 0, password)).changed).toBe(true);
       expect((await jsonOf(`resource set web password=${password}`)).changed).toBe(true);
@@ -261,7 +262,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
   });
 
   it('is refused while the peer is lost, and node remove --confirm reports the failover', async () => {
-    await jsonOf('fence remove power-alpha');
+    await jsonOf('fence-device remove power-alpha');
     await cluster.kill('alpha');
     await until(() => manager().status().nodes[0]?.state === 'lost');
     expect((await jsonOf('resource remove absent', 4)).error.code).toBe('NYX_CLUSTER_PEER_LOST');

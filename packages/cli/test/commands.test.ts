@@ -253,21 +253,28 @@ describe('recover', () => {
   );
 });
 
-describe('leave', () => {
+describe('daemon stop', () => {
   it('succeeds if the manager exits before responding and the ring has stopped', async () => {
     const api = await bed.startApi({ socketPath: join(bed.directory, 'leaving.sock') });
     bed.service.settle = () => {
       void api.close();
       return new Promise(() => {});
     };
-    const { code, stdout } = await runHere('--socket', api.socketPath, '--ring-socket', '/nonexistent', 'leave');
+    const { code, stdout } = await runHere(
+      '--socket',
+      api.socketPath,
+      '--ring-socket',
+      '/nonexistent',
+      'daemon',
+      'stop',
+    );
     expect(code).toBe(0);
     expect(stdout).toContain('This node has left');
   });
 
   it('prints the moved resources and confirms that nyxd has stopped', async () => {
     bed.service.outcome = { ...NOTHING, moved: MOVES };
-    const { code, stdout } = await bed.ask('leave');
+    const { code, stdout } = await bed.ask('daemon', 'stop');
     expect(code).toBe(0);
     expect(stdout).toMatch(
       /res_ip +nyx-primary → nyx-secondary\n.*This node has left the cluster, and nyxd has stopped\.\n$/s,
@@ -279,24 +286,26 @@ describe('leave', () => {
       bed.service.append('shutdown-failed', 'res_fs could not be stopped', { node: bed.service.status().seenBy });
       return new Promise(() => {});
     };
-    const { code, stderr } = await bed.ask('leave');
+    const { code, stderr } = await bed.ask('daemon', 'stop');
     expect([code, stderr]).toEqual([1, expect.stringContaining('res_fs could not be stopped')]);
   });
 
   it('lists unmanaged resources that keep running', async () => {
     makeUnmanaged('res_ip');
-    expect((await bed.ask('leave')).stdout).toContain('Left running (unmanaged or in maintenance mode): res_ip.');
+    expect((await bed.ask('daemon', 'stop')).stdout).toContain(
+      'Left running (unmanaged or in maintenance mode): res_ip.',
+    );
   });
 
   it('does not report resources that are about to start elsewhere as running nowhere', async () => {
     bed.service.outcome = { ...NOTHING, settled: false, moved: MOVES.map((move) => ({ ...move, to: null })) };
-    const { code, stdout } = await bed.ask('leave');
+    const { code, stdout } = await bed.ask('daemon', 'stop');
     expect([code, stdout]).toEqual([0, expect.stringMatching(/^Stopped on this node: .*res_ip/)]);
     expect(stdout).not.toContain('nowhere');
   });
 
   it('exits with 3 if nyxd is not running', async () => {
-    expect(await runHere('--socket', '/nonexistent', 'leave')).toMatchObject({ code: 3 });
+    expect(await runHere('--socket', '/nonexistent', 'daemon', 'stop')).toMatchObject({ code: 3 });
   });
 });
 
@@ -625,7 +634,7 @@ describe('remote access', () => {
     const wrong = await bed.run('status', ...remote.slice(0, -1), '00'.repeat(32));
     expect(wrong.code).toBe(3);
     expect(wrong.stderr).toContain('NYX_API_CERTIFICATE_MISMATCH');
-    expect(await bed.run('--socket', path, 'token', 'revoke', 'alice')).toMatchObject({ code: 0 });
+    expect(await bed.run('--socket', path, 'token', 'remove', 'alice')).toMatchObject({ code: 0 });
     const revoked = await bed.run('status', ...remote);
     expect(revoked.code).toBe(4);
     expect(revoked.stderr).toContain('NYX_API_UNAUTHENTICATED');

@@ -46,12 +46,12 @@ describe('completion', () => {
       ['nyx-primary', 'nyx-secondary'],
     ],
     [['standby', '--a'], ['--all']],
-    [['fence', 'un'], ['unset']],
+    [['fence-device', 'un'], ['unset']],
     [['--socket', '/run/x', 'standby', 'nyx-p'], ['nyx-primary']],
     [['standby', '--reason', 'why', 'nyx-p'], ['nyx-primary']],
     [['stop', '--reason', 'why', 'nyx-'], ['nyx-service']],
     [['node', 'fence', 'nyx-primary', '--confirm=nyx-p'], ['--confirm=nyx-primary']],
-    [['fence', 'test', ''], ['power']],
+    [['fence-device', 'test', ''], ['power']],
     [['alert', 'remove', ''], ['chat']],
     [['ticket', 'grant', ''], ['site']],
     [['ticket', 'revoke', ''], ['site']],
@@ -62,7 +62,7 @@ describe('completion', () => {
     [['what-if', '--op-fail', ''], []],
     [['config', 'rollback', ''], ['4']],
     [
-      ['user', 'password', '--role', ''],
+      ['user', 'add', '--role', ''],
       ['viewer', 'operator', 'administrator'],
     ],
     [
@@ -75,7 +75,7 @@ describe('completion', () => {
       ['resource', 'add', 'vip', 'ocf:heartbeat:IPaddr2', 'i'],
       ['is-managed=', 'ip='],
     ],
-    [['fence', 'add', 'power', ''], ['fence_ipmilan']],
+    [['fence-device', 'add', 'power', ''], ['fence_ipmilan']],
     [
       ['alert', 'add', 'chat', 'm'],
       ['mattermost', 'mail'],

@@ -145,24 +145,24 @@ describe('editing the configuration', () => {
     ],
     ['node unset alpha links', ['-  alpha: { id: 1, links: [10.0.0.1] }', '+  alpha: { id: 1 }']],
     [
-      'fence add second fence_apc targets=[alpha] ip=10.0.9.2',
+      'fence-device add second fence_apc targets=[alpha] ip=10.0.9.2',
       ['+  second: { agent: fence_apc, targets: [alpha], parameters: { ip: 10.0.9.2 } }'],
     ],
     [
-      'fence set rack timeout=90s',
+      'fence-device set rack timeout=90s',
       [
         '-  rack: { agent: fence_apc, targets: [gamma] }',
         '+  rack: { agent: fence_apc, targets: [gamma], timeout: 90s }',
       ],
     ],
     [
-      'fence unset power ip',
+      'fence-device unset power ip',
       [
         '-  power: { agent: fence_ipmilan, targets: [alpha, beta, gamma], parameters: { ip: 10.0.9.1 } }',
         '+  power: { agent: fence_ipmilan, targets: [alpha, beta, gamma], parameters: {} }',
       ],
     ],
-    ['fence remove rack', ['-  rack: { agent: fence_apc, targets: [gamma] }']],
+    ['fence-device remove rack', ['-  rack: { agent: fence_apc, targets: [gamma] }']],
     ['alert add ops mail recipients=[root]', ['+alerts:', '+  ops: { to: mail, recipients: [root] }']],
     ['defaults set stickiness=200', ['+defaults:', '+  stickiness: 200']],
     [
@@ -186,20 +186,24 @@ describe('editing the configuration', () => {
   });
 
   it.each([
-    ['fence add second fence_apc targets=[alpha]', ['works  second answers'], /^$/],
-    ['fence set rack timeout=90s', ['works  rack answers'], /^$/],
-    ['fence unset power ip', ['works  power answers'], /^$/],
-    ['fence add dead fence_apc targets=[alpha]', ['FAILS  dead is silent'], /dead is configured, but has not passed/],
-    ['fence add dead fence_apc targets=[alpha] --no-wait', null, /^$/],
+    ['fence-device add second fence_apc targets=[alpha]', ['works  second answers'], /^$/],
+    ['fence-device set rack timeout=90s', ['works  rack answers'], /^$/],
+    ['fence-device unset power ip', ['works  power answers'], /^$/],
+    [
+      'fence-device add dead fence_apc targets=[alpha]',
+      ['FAILS  dead is silent'],
+      /dead is configured, but has not passed/,
+    ],
+    ['fence-device add dead fence_apc targets=[alpha] --no-wait', null, /^$/],
   ])('tests the changed device if the command waits: %s', async (words, attempts, note) => {
     const { code, stdout, stderr } = await bed.ask(...words.split(' '));
     expect([code, stdout.match(/^(works|FAILS) .*/gm), stderr]).toEqual([0, attempts, expect.stringMatching(note)]);
   });
 
   it('suggests the next step only after the changed device has passed its test', async () => {
-    const passed = await bed.ask('fence', 'set', 'rack', 'timeout=90s');
+    const passed = await bed.ask('fence-device', 'set', 'rack', 'timeout=90s');
     expect(passed.stdout.match(/^(works|Next)\b/gm)).toEqual(['works', 'Next']);
-    const failed = await bed.ask('fence', 'add', 'dead', 'fence_apc', 'targets=[alpha]');
+    const failed = await bed.ask('fence-device', 'add', 'dead', 'fence_apc', 'targets=[alpha]');
     expect(failed.stdout).not.toContain('Next:');
   });
 
@@ -226,7 +230,10 @@ describe('editing the configuration', () => {
     ],
     ['resource add x ocf:heartbeat:Dummy fake=1 --clone', 'resource add x ocf:heartbeat:Dummy fake=... --clone'],
     ['resource add x ocf:heartbeat:Dummy --group shop', 'resource add x ocf:heartbeat:Dummy --group shop'],
-    ['fence add x fence_apc targets=[alpha] password=me', 'fence add x fence_apc targets=[alpha] password=...'],
+    [
+      'fence-device add x fence_apc targets=[alpha] password=me',
+      'fence-device add x fence_apc targets=[alpha] password=...',
+    ],
     ['constraint add locate mail avoid disk = ssd', 'constraint add locate mail avoid disk = ssd'],
     ['alert add chat mattermost webhook=https://chat/hooks/key', 'alert add chat mattermost webhook=...'],
     ['constraint remove 3', 'constraint remove locate mail avoid gamma'],

@@ -57,11 +57,11 @@ describe('nyxctl registry', () => {
       { key: longest, type: 'str', value: 'a\n\u001b[2J' },
       { key: 'app.n', type: 'i64', value: '-7' },
     ]);
-    expect((await run('delete', '--prefix', 'app.')).code).toBe(0);
+    expect((await run('remove', '--prefix', 'app.')).code).toBe(0);
     for (const [code, ...words] of [
       ['UNKNOWN_KEY', 'get', 'app.n'],
       ['READ_ONLY', 'set', 'stats.mine', 'u8', '1'],
-      ['READ_ONLY', 'delete', 'config.cluster'],
+      ['READ_ONLY', 'remove', 'config.cluster'],
       ['INVALID', 'get', 'a b'],
     ]) {
       expect(await run(...words)).toMatchObject({ code: 4, stderr: expect.stringContaining(`REGISTRY_${code}`) });

@@ -93,15 +93,15 @@ describe('invalid input is rejected with a clear message', () => {
   it.each([
     [['--op-fail', 'web@east=1'], 1],
     [['web_start_0@east=crashed'], 1],
-    [['unset eest rack'], 1],
+    [['unset eest rack'], 4],
     [['utilization east cpu=many'], 1],
     [['--at', 'tomorrow'], 2],
     [['--graph', 'svg'], 2],
     [['--graph', 'dot', '--json'], 2],
     [['--config', 'draft.yaml'], 2],
-    [['node eest down'], 1],
-    [['--op-fail=wbe_start_0@east=1'], 1],
-    [['ticket paris granted'], 1],
+    [['node eest down'], 4],
+    [['--op-fail=wbe_start_0@east=1'], 4],
+    [['ticket paris granted'], 4],
   ])('%j', async (argv, exit) => {
     const { code, stdout, stderr } = await runHere('what-if', '--cib', cib, ...argv);
     expect([code, stdout]).toEqual([exit, argv.includes('--json') ? expect.stringContaining('NYX_CLI_USAGE') : '']);

@@ -10,9 +10,9 @@ const signIn = (name: string, password: string) => api().signIn({ name, password
 beforeAll(() => bed.startApi({ tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) }));
 afterAll(() => bed.remove());
 
-describe('user password', () => {
+describe('user add and user password', () => {
   it('accepts a password that is typed identically twice, and never prints it', async () => {
-    const { code, stdout, stderr } = await bed.answer(['correct horse', 'correct horse'], 'user', 'password');
+    const { code, stdout, stderr } = await bed.answer(['correct horse', 'correct horse'], 'user', 'add');
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('console');
     expect(stdout).not.toContain('correct horse');
@@ -23,7 +23,7 @@ describe('user password', () => {
   });
 
   it("reads one line from stdin and keeps an existing user's role", async () => {
-    expect(await bed.pipe('correct horse\n', 'user', 'password', 'alice', '--role', 'viewer')).toMatchObject({
+    expect(await bed.pipe('correct horse\n', 'user', 'add', 'alice', '--role', 'viewer')).toMatchObject({
       code: 0,
     });
     expect(await bed.pipe('battery staple\nmore\n', 'user', 'password', 'alice')).toMatchObject({ code: 0 });
@@ -33,11 +33,23 @@ describe('user password', () => {
     expect(short).toMatchObject({ code: 2, stderr: expect.stringContaining('must have at least 10 characters') });
     expect(await bed.ask('user', 'password', 'alice', 'battery staple')).toMatchObject({ code: 2 });
   });
+
+  it.each([
+    ['user add does not change a password', 'battery staple', 'add carol', 'NYX_API_USER_EXISTS'],
+    ['user add does not change a role', 'correct horse', 'add carol --role viewer', 'NYX_API_USER_EXISTS'],
+    ['user password does not create a user', 'correct horse', 'password carl', 'NYX_CLUSTER_UNKNOWN_USER'],
+  ])('%s', async (_, password, line, error) => {
+    expect(await bed.pipe('correct horse', 'user', 'add', 'carol')).toMatchObject({ code: 0 });
+    const before = structuredClone(bed.service.users.known());
+    const refused = await bed.pipe(password, 'user', ...line.split(' '));
+    expect(refused).toMatchObject({ code: 4, stderr: expect.stringContaining(error) });
+    expect(bed.service.users.known()).toEqual(before);
+  });
 });
 
 describe('user', () => {
   it('lists users, ends their sessions and deletes them', async () => {
-    await bed.pipe('correct horse', 'user', 'password', 'bob', '--role', 'viewer');
+    await bed.pipe('correct horse', 'user', 'add', 'bob', '--role', 'viewer');
     expect((await bed.ask('user', 'list')).stdout).toMatch(/^bob +viewer /m);
     expect((await bed.ask('completion', '--', 'user', 'remove', 'bo')).stdout).toBe('bob\n');
     const secret = () => bed.service.users.known().find(({ name }) => name === 'bob')?.sessionSecret;
@@ -55,8 +67,8 @@ describe('user', () => {
 
 describe('a credential on the command line', () => {
   it.each([
-    ['token', 'revoke', async () => (await api().createToken('leaked', 'viewer')).token, () => api().tokens()],
-    ['invitation', 'withdraw', async () => (await api().invite()).invitation, () => api().invitations()],
+    ['token', 'remove', async () => (await api().createToken('leaked', 'viewer')).token, () => api().tokens()],
+    ['invitation', 'remove', async () => (await api().invite()).invitation, () => api().invitations()],
   ])('is ended by %s %s, also from stdin, and is never shown', async (noun, verb, create, list) => {
     for (const isPiped of [false, true]) {
       const value = await create();
@@ -70,9 +82,9 @@ describe('a credential on the command line', () => {
 
   it('is refused by every other command, and appears in no error', async () => {
     const { token } = await api().createToken('misplaced', 'viewer');
-    const others = ENTRIES.filter(({ words }) => !/^(token revoke|invitation withdraw)$/.test(words));
+    const others = ENTRIES.filter(({ words }) => !/^(token remove|invitation remove)$/.test(words));
     const lines = others.flatMap(({ words }) => [`${words} ${token}`, `${words} ${token} ${token}`]);
-    for (const line of [...lines, token, `--${token}`, `status --check --socket ${token}`, `token revoke a ${token}`]) {
+    for (const line of [...lines, token, `--${token}`, `status --check --socket ${token}`, `token remove a ${token}`]) {
       const { code, stdout, stderr } = await bed.ask(...line.split(' '));
       expect([code > 1, (stdout + stderr).includes(token)], line).toEqual([true, false]);
     }
@@ -104,7 +116,7 @@ describe('console', () => {
       services: services.map((each) => ({ ...each, addresses: ['fd00::9'] })),
       resources: resources.map((each) => ({ ...each, node })),
     });
-    await bed.pipe('correct horse', 'user', 'password');
+    await bed.pipe('correct horse', 'user', 'add');
     const { stdout, stderr } = await bed.ask('console');
     bed.service.documents = documents;
     bed.service.show({ services, resources });
@@ -112,7 +124,7 @@ describe('console', () => {
   });
 
   it('prints a one-time sign-in link and the certificate fingerprint', async () => {
-    await bed.pipe('correct horse', 'user', 'password');
+    await bed.pipe('correct horse', 'user', 'add');
     const { stdout, stderr } = await bed.ask('console');
     const [, code = ''] = /^https:\/\/127.0.0.1:\d+\/#code=([\w-]+)\n$/.exec(stdout) ?? [];
     expect(await api().signIn({ code })).toMatchObject({ name: 'hacluster' });
@@ -120,6 +132,6 @@ describe('console', () => {
     const { node } = await api().certificate();
     expect(stderr.replaceAll(/\s/g, '')).toContain(node?.fingerprint);
     const unknown = await bed.ask('console', 'mallory');
-    expect(unknown).toMatchObject({ code: 4, stderr: expect.stringContaining('nyxctl user password mallory') });
+    expect(unknown).toMatchObject({ code: 4, stderr: expect.stringContaining('nyxctl user add mallory') });
   });
 });

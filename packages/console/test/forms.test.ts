@@ -79,7 +79,7 @@ async function fill(subject: string, inputs: Inputs) {
   const context = { entries: ENTRIES, nodes: ['alpha', 'beta.example'], manual: MANUAL, inputs, t: englishForms };
   const entry = [...ENTRIES.resources, ...ENTRIES.fenceDevices].find((each) => each.id === id);
   const { fields, change, passwords } =
-    noun === 'resource' || noun === 'fence'
+    noun === 'resource' || noun === 'fence-device'
       ? entryForm(context, noun, entry)
       : constraintForm(context, ENTRIES.constraints[Number(id)]);
   return { fields, ...(await bed.service.editor.draft({ base: 4, change, secretKeys: Object.keys(passwords) }, '')) };
@@ -132,12 +132,16 @@ it.each<[string, Inputs, string]>([
   ],
   ['resource flow', { mode: 'clone' }, '} }, clone: {} }'],
   [
-    'fence',
+    'fence-device',
     { agent: 'fence_apc', id: 'new', targets: '[alpha]', 'parameters.password#new': 'typed-secret' },
     'password: { secret: new-password-x0 }',
   ],
-  ['fence power', { timeout: '90s', 'parameters.timeout': '5' }, '{ password: inline-one, timeout: 5 }, timeout: 90s'],
-  ['fence power', { 'plugs.beta.example': '2' }, '{ alpha: 1, beta.example: 2 }'],
+  [
+    'fence-device power',
+    { timeout: '90s', 'parameters.timeout': '5' },
+    '{ password: inline-one, timeout: 5 }, timeout: 90s',
+  ],
+  ['fence-device power', { 'plugs.beta.example': '2' }, '{ alpha: 1, beta.example: 2 }'],
   [
     'constraint',
     { locate: 'order', rule: 'avoid', avoid: '*', 'avoid#other': 'pingd < 1' },
@@ -176,7 +180,7 @@ it('passes any parameter value on unchanged', async () => {
 
 it.each([
   ...ENTRIES.resources.map(({ id }) => `resource ${id}`),
-  'fence power',
+  'fence-device power',
   ...constraintWords(DOCUMENT).map((_, index) => `constraint ${index}`),
 ])('shows no secret, and changes nothing without input: %s', async (subject) => {
   const { fields, proposal } = await fill(subject, {});

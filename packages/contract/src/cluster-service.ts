@@ -104,7 +104,7 @@ export interface ClusterQueries {
   /** Returns the redacted settings and the constraints of a resource. Rejects with `NYX_CLUSTER_UNKNOWN_RESOURCE`. */
   resourceDefinition(id: string, caller: string): Promise<ResourceDefinition>;
   /**
-   * Runs a simulation on this node's view of the cluster. Changes nothing. Rejects with `NYX_SCHEDULER_UNKNOWN_NAME` if
+   * Runs a simulation on this node's view of the cluster. Changes nothing. Rejects with `NYX_CLUSTER_UNKNOWN_*` if
    * the request names an unknown object, or `NYX_CLUSTER_NOT_READY` if this node has no cluster state yet.
    */
   simulate(request: SimulationRequest, caller: string): Promise<Simulation>;

@@ -28,7 +28,7 @@ async function leaveRing(ring: LeaveParts['ring'], log: Log): Promise<void> {
 }
 
 /**
- * Resolves when the ring has ended. On SIGTERM or SIGINT, as after `nyxctl leave`, the manager moves all resources away and
+ * Resolves when the ring has ended. On SIGTERM or SIGINT, as after `nyxctl daemon stop`, the manager moves all resources away and
  * the node then leaves the ring. If the manager cannot do that, or on a second signal, the result is `unclean`: the ring
  * closes without a leave message, so peers assume that resources still run here.
  */

@@ -24,7 +24,7 @@ Run a witness server for two-node clusters in the foreground, or manage its toke
 
   token NAME        create the token of a cluster, and print the command that adds this witness
   list              list the clusters that have a token
-  revoke NAME       revoke the token of a cluster, and keep its records
+  remove NAME       revoke the token of a cluster, and keep its records
 
   --state-dir DIR   certificate, tokens and records (${OPTIONS['state-dir'].default})
   --address ADDRESS address to listen on            (all)
@@ -36,8 +36,8 @@ Run a witness server for two-node clusters in the foreground, or manage its toke
 function parse(words: readonly string[]) {
   try {
     const { values, positionals } = parseArgs({ args: [...words], options: OPTIONS, allowPositionals: true });
-    if (!values.help && !/^(|list|(token|revoke) \S+)$/.test(positionals.join(' ')))
-      throw new Error(`Invalid command "${positionals.join(' ')}". Use one of: token NAME, list, revoke NAME`);
+    if (!values.help && !/^(|list|(token|remove) \S+)$/.test(positionals.join(' ')))
+      throw new Error(`Invalid command "${positionals.join(' ')}". Use one of: token NAME, list, remove NAME`);
     const port = Number(values.port);
     if (!/^\d+$/.test(values.port) || port > 65_535) throw new Error(`Invalid value "${values.port}" for --port`);
     return { ...values, port, command: positionals[0], name: positionals[1] ?? '' };
@@ -78,7 +78,7 @@ async function manageTokens(options: Options): Promise<string> {
   const { command, name, json } = options;
   const tokens = new ClusterTokens('.');
   if (command === 'token') return createToken(tokens, options);
-  if (command === 'revoke') {
+  if (command === 'remove') {
     const revoked = await tokens.revoke(name);
     return json ? JSON.stringify({ revoked }) : `Revoked the token for ${revoked}.`;
   }

@@ -45,7 +45,7 @@ it.each([
 it.each([false, true])('DRBD without fencing is a risk, and is imported only with consent (%s)', (acceptsDataLoss) => {
   const { isComplete, risks } = importedWith({ options: UNFENCED, resources: DRBD }, { acceptsDataLoss });
   expect(isComplete).toBe(acceptsDataLoss);
-  expect(risks[0]).toMatchObject({ kind: 'unfenced', remedy: expect.stringMatching(/fence add.*witness add/) });
+  expect(risks[0]).toMatchObject({ kind: 'unfenced', remedy: expect.stringMatching(/fence-device add.*witness add/) });
   expect(risks[0]?.remedy.includes('--accept-data-loss')).toBe(!acceptsDataLoss);
 });
 

@@ -160,18 +160,15 @@ class Collection {
     const { range } = this.#options;
     const known = stored?.events ?? [];
     // The manager writes events with a delay, and not at all outside the primary partition.
-    const live =
-      api &&
-      (await this.#attempt('The newest events', () =>
-        Promise.all([api.events(known.at(-1)?.seq ?? 0), api.outages()]),
-      ));
-    const events = [...known, ...(live?.[0].events ?? [])];
+    const live = api && (await this.#attempt('The newest events', () => api.events(known.at(-1)?.seq ?? 0)));
+    const events = [...known, ...(live?.events ?? [])];
     const [first] = events;
     if (first && first.seq > 1 && Date.parse(first.at) > range.sinceMs) {
       this.#gaps.push(`The event log starts at ${first.at}. Of the older events, only those of outages are kept.`);
     }
-    const older = (live?.[1] ?? []).filter(({ seq }) => seq < (first?.seq ?? 0));
-    return [...older, ...events].filter(({ at }) => isInRange(range, Date.parse(at)));
+    const older =
+      api && live && (await this.#attempt('The older outages', () => outageEventsBefore(api, first?.seq ?? 0)));
+    return [...(older ?? []), ...events].filter(({ at }) => isInRange(range, Date.parse(at)));
   }
 
   async #examine(api: ApiClient, status: StatusView | null): Promise<void> {
@@ -237,4 +234,12 @@ async function versions() {
     loadAverages: loadavg(),
     freeMemoryBytes: freemem(),
   };
+}
+
+/** Returns the events of outages that precede the event `seq`, in order. The node keeps them longer than its event log. */
+async function outageEventsBefore(api: ApiClient, seq: number): Promise<NodePart['events']> {
+  const older = (await api.incidents({ only: 'outages' })).filter(({ id }) => id < seq);
+  const details = await Promise.all(older.map(({ id }) => api.incident(id)));
+  const bySeq = new Map(details.flatMap(({ events }) => events).map((event) => [event.seq, event]));
+  return [...bySeq.values()].filter((event) => event.seq < seq).sort((one, other) => one.seq - other.seq);
 }

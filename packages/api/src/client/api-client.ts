@@ -146,8 +146,6 @@ export interface ApiClient {
   /** Sends a test alert from the node that serves the request. */
   testAlert(alert: string): Promise<TestReport>;
   attributes(): Promise<NotedAttribute[]>;
-  /** Returns the event log entries about outages, including those that the event log has already discarded. */
-  outages(): Promise<JournalEntry[]>;
   /** Confirms that the given absent nodes are powered off, so that the cluster can run without them. */
   recover(confirm: readonly string[], wait: Wait | null): Promise<CommandAnswer>;
   /** Turns maintenance mode on or off for the given nodes and resources, or for the whole cluster if none are given. */
@@ -207,6 +205,8 @@ export interface ApiClient {
   users(): Promise<User[]>;
   /** Creates the user or sets a new password and role, and ends the user's sessions. */
   putUser(name: string, password: string, role: UserRole): Promise<CommandAnswer>;
+  /** Like `putUser`, but rejects with `NYX_API_USER_EXISTS` instead of changing a user. */
+  addUser(name: string, password: string, role: UserRole): Promise<CommandAnswer>;
   /** Changes the role of an existing user, and ends the user's sessions. */
   setRole(name: string, role: UserRole): Promise<CommandAnswer>;
   removeUser(name: string): Promise<CommandAnswer>;
@@ -257,18 +257,17 @@ const QUESTION_TIMEOUT_MS = 60_000;
 
 const inspectionCalls = (
   question: <Answer>(method: string, path: string) => Promise<Answer>,
-): Pick<ApiClient, 'examine' | 'agents' | 'manualOf' | 'testDevice' | 'testAlert' | 'attributes' | 'outages'> => ({
+): Pick<ApiClient, 'examine' | 'agents' | 'manualOf' | 'testDevice' | 'testAlert' | 'attributes'> => ({
   examine: () => question('POST', '/api/v1/doctor'),
   agents: () => question('GET', '/api/v1/agents'),
   manualOf: (agent) => question('GET', `/api/v1/agents/${segment(agent)}`),
   testDevice: (device) => question('POST', `/api/v1/fence-devices/${segment(device)}/test`),
   testAlert: (alert) => question('POST', `/api/v1/alerts/${segment(alert)}/test`),
   attributes: () => question('GET', '/api/v1/attributes'),
-  outages: () => question('GET', '/api/v1/outages'),
 });
 
 const localNodeCalls = (transport: Transport, change: Change): Pick<ApiClient, 'leave' | 'announceRestart'> => ({
-  leave: (stopServices, wait) => change('/api/v1/leave', { stopServices }, wait),
+  leave: (stopServices, wait) => change('/api/v1/daemon/stop', { stopServices }, wait),
   announceRestart: (withinMs) =>
     transport.request('POST', '/api/v1/announce-restart', {
       body: { withinMs },
@@ -319,6 +318,7 @@ type UserCalls = Pick<
   ApiClient,
   | 'users'
   | 'putUser'
+  | 'addUser'
   | 'setRole'
   | 'removeUser'
   | 'endSessions'
@@ -336,6 +336,7 @@ function userCalls(transport: Transport, change: Change): UserCalls {
   return {
     users: () => call('GET', '/api/v1/users'),
     putUser: (name, password, role) => change(pathOf(name), { password, role }, null, 'PUT'),
+    addUser: (name, password, role) => change(pathOf(name), { password, role, createOnly: true }, null, 'PUT'),
     setRole: (name, role) => change(pathOf(name), { role }, null, 'PUT'),
     removeUser: (name) => change(pathOf(name), undefined, null, 'DELETE'),
     endSessions: (name) => change(`${pathOf(name)}/sessions`, undefined, null, 'DELETE'),

@@ -1,4 +1,4 @@
-/** `GET incidents` and `GET outages`: the event log and the saved outages, grouped from cause to recovery. */
+/** `GET incidents`: the event log and the saved outages, grouped from cause to recovery. */
 import { Incident, IncidentDetail, IncidentQuery } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
@@ -40,23 +40,6 @@ export const incidentRoutes: RoutePlugin = async (app, { history }) => {
       const incident = forReader(request, () => history().incident(id));
       if (incident) return incident;
       throw new NyxError('NYX_API_UNKNOWN_INCIDENT', t`No stored incident contains the event ${id}.`);
-    },
-  );
-  app.get(
-    '/outages',
-    {
-      schema: {
-        operationId: 'listOutages',
-        summary: 'List the events of past outages, including those already dropped from the event log',
-        tags: ['events'],
-        response: { 200: Type.Array(Type.Ref('JournalEntry')) },
-      },
-    },
-    async (request) => {
-      const entries = forReader(request, () => history().outagesToSave(Number.POSITIVE_INFINITY)).flat();
-      return [...new Map(entries.map((entry) => [entry.seq, entry])).values()].sort(
-        (one, other) => one.seq - other.seq,
-      );
     },
   );
 };

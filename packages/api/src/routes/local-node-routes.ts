@@ -6,10 +6,10 @@ import type { RoutePlugin } from '../server/route-options.ts';
 
 export const localNodeRoutes: RoutePlugin = async (app, { service }) => {
   app.post(
-    '/leave',
+    '/daemon/stop',
     {
       schema: {
-        operationId: 'leaveCluster',
+        operationId: 'stopDaemon',
         summary: 'Move all resources off this node and leave the cluster',
         description:
           'Afterwards nyxd exits on this node. The peers know that it left and do not fence it. Refused if a service ' +

@@ -13,6 +13,14 @@ import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/comman
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const Named = Type.Object({ name: Type.String() });
+const UserBody = Type.Object(
+  {
+    password: Type.Optional(NewPassword),
+    role: UserRole,
+    createOnly: Type.Optional(Type.Boolean({ description: 'Refuse to change an existing user.' })),
+  },
+  { additionalProperties: false },
+);
 
 type App = Parameters<RoutePlugin>[0];
 type Change = (command: ClusterCommand, query: ChangeQuery, reply: FastifyReply) => Promise<CommandAnswer>;
@@ -94,7 +102,7 @@ export const userRoutes: RoutePlugin = async (app, options) => {
         tags: ['users'],
         params: Type.Object({ name: UserName }),
         querystring: ChangeQuery,
-        body: Type.Object({ password: Type.Optional(NewPassword), role: UserRole }, { additionalProperties: false }),
+        body: UserBody,
         response: COMMAND_RESPONSES,
       },
     },
@@ -108,13 +116,16 @@ export const userRoutes: RoutePlugin = async (app, options) => {
       // A credential is valid until its revocation is committed. Callers must not undo their own pending demotion or removal.
       const isOwnUser = isForwarded(request) && principalOf(request).user === name;
       const condition = isOwnUser ? { replaces: sessions.user(name).sessionSecret } : {};
-      if (body.password === undefined)
+      const user = body.password === undefined ? null : await sessions.declaredCredentials(name, body.password, role);
+      const known = service.users.known().find((each) => each.name === name);
+      if (body.createOnly && known && (known.role !== role || known.passwordDigest !== user?.passwordDigest))
+        throw new NyxError('NYX_API_USER_EXISTS', t`The user ${name} already exists.`);
+      if (user === null)
         return change(
           { type: 'set-role', name, role, sessionSecret: sessions.newSecret(), ...condition },
           query,
           reply,
         );
-      const user = await sessions.declaredCredentials(name, body.password, role);
       // Hashes wait in a queue. An administrator who was removed meanwhile must not create their user again.
       const createdBy = currentAdministrator(request, authenticatorOf(options));
       return change({ type: 'put-user', user, replaces: null, createdBy, ...condition }, query, reply);

@@ -76,24 +76,24 @@ export async function executeCommand(
 
 /** Throws unless `name` is one of the `known` names, and suggests the nearest one. */
 export function refuseUnknown(
-  code: 'NYX_API_UNKNOWN_NODE' | 'NYX_API_UNKNOWN_RESOURCE',
+  code: 'NYX_CLUSTER_UNKNOWN_NODE' | 'NYX_CLUSTER_UNKNOWN_RESOURCE',
   name: string,
   known: readonly string[],
 ): void {
   if (known.includes(name)) return;
   const near = nearestWord(name, known);
   const problem =
-    code === 'NYX_API_UNKNOWN_NODE'
+    code === 'NYX_CLUSTER_UNKNOWN_NODE'
       ? t`The cluster has no node ${JSON.stringify(name)}.`
       : t`The cluster has no resource ${JSON.stringify(name)}.`;
   throw new NyxError(code, joinSentences([problem, near && t`Did you mean ${near}?`]), { data: { name, known } });
 }
 
 export function requireKnownNode(service: ClusterService, name: string): void {
-  refuseUnknown('NYX_API_UNKNOWN_NODE', name, service.names().nodes);
+  refuseUnknown('NYX_CLUSTER_UNKNOWN_NODE', name, service.names().nodes);
 }
 
 /** Throws unless `id` is the ID of a resource or of a group. */
 export function requireResource(service: ClusterService, id: string): void {
-  refuseUnknown('NYX_API_UNKNOWN_RESOURCE', id, service.names().resources);
+  refuseUnknown('NYX_CLUSTER_UNKNOWN_RESOURCE', id, service.names().resources);
 }

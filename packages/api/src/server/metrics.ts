@@ -7,7 +7,6 @@
 import {
   HealthSeverity,
   HealthState,
-  type JournalKind,
   type MonitoringView,
   type ReplicatedVolume,
   type ServiceStatus,
@@ -26,10 +25,6 @@ export class EventCounts {
 
   count(kind: string): void {
     this.#counts.set(kind, (this.#counts.get(kind) ?? 0) + 1);
-  }
-
-  of(kind: JournalKind): number {
-    return this.#counts.get(kind) ?? 0;
   }
 
   entries(): readonly (readonly [string, number])[] {
@@ -68,7 +63,6 @@ function clusterMetrics(status: StatusView): string[] {
 }
 
 function memberMetrics(status: StatusView, states: { node: readonly string[]; resource: readonly string[] }): string[] {
-  const nodes = status.nodes.map((node) => node.state);
   const resources = status.resources.map((resource) => resource.state);
   const failCounts = status.resources.flatMap((resource) =>
     status.nodes.map(
@@ -83,10 +77,7 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
     }),
   );
   const dc = status.nodes.map((node): Sample => [{ node: node.name }, Number(node.dc)]);
-  const online = status.nodes.map((node): Sample => [{ node: node.name }, Number(node.state === 'online')]);
   return [
-    family('nyx_nodes', 'gauge', 'The number of nodes in each state.', countBy(states.node, nodes)),
-    family('nyx_node_online', 'gauge', '1 if the node is online and not in standby; 0 otherwise.', online),
     family(
       'nyx_node_info',
       'gauge',
@@ -139,7 +130,7 @@ function linkMetrics(status: StatusView): string[] {
   ];
 }
 
-function fencingMetrics(status: StatusView, counts: EventCounts): string[] {
+function fencingMetrics(status: StatusView): string[] {
   const attempts = status.nodes.map((node): Sample => {
     const pending = status.fencing.pending.find((one) => one.target === node.name);
     return [{ target: node.name }, pending?.attempt ?? 0];
@@ -160,18 +151,6 @@ function fencingMetrics(status: StatusView, counts: EventCounts): string[] {
       'gauge',
       'The attempt number of the pending fencing of the target; 0 if none is pending or no attempt has begun.',
       attempts,
-    ),
-    family(
-      'nyx_fencing_attempts_total',
-      'counter',
-      'The number of fencing attempts in the cluster that this manager has seen since it started.',
-      [[{}, counts.of('fencing-started')]],
-    ),
-    family(
-      'nyx_fencing_failures_total',
-      'counter',
-      'The number of failed fencing attempts in the cluster that this manager has seen since it started.',
-      [[{}, counts.of('fencing-failed')]],
     ),
   ];
 }
@@ -297,7 +276,7 @@ export function formatMetrics(input: MetricsInput): string {
     ...serviceMetrics(status),
     ...memberMetrics(status, states),
     ...linkMetrics(status),
-    ...fencingMetrics(status, counts),
+    ...fencingMetrics(status),
     ...(status.witness ? witnessMetrics(status.witness) : []),
     gauge(
       'nyx_certificate_expiry_timestamp_seconds',

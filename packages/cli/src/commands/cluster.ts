@@ -92,7 +92,7 @@ export const clusterStop: Command = {
   ],
   examples: ['nyxctl cluster stop --all --reason "power work in the server room"'],
   async run(context, _given, options): Promise<ExitCode> {
-    requireAll(options, 'To stop only this node: nyxctl leave');
+    requireAll(options, 'To stop only this node: nyxctl daemon stop');
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const before = await configuredStatus(context);
     refuseUnmanaged(before);

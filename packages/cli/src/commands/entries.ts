@@ -1,5 +1,5 @@
 /**
- * `resource`, `node`, `fence`, `alert`, `defaults` and `constraint`: the most common configuration changes, implemented
+ * `resource`, `node`, `fence-device`, `alert`, `defaults` and `constraint`: the most common configuration changes, implemented
  * as edits of the configuration file that preserve its comments and order. Like `config apply`, each command shows the
  * plan, asks for confirmation and submits the whole document.
  */
@@ -22,7 +22,7 @@ async function changeDocument(
   const change = typeof wanted === 'function' ? wanted(document) : wanted;
   const edited = applyEntryChange(document, change, (note) => context.terminal.note(note));
   // After a change of a fence device, `testingDevice` suggests the next step, which depends on the test.
-  const next = change.noun === 'fence' && change.verb !== 'remove' ? null : 'status';
+  const next = change.noun === 'fence-device' && change.verb !== 'remove' ? null : 'status';
   // An unchanged document is submitted too, because it may be outdated. Only the cluster can tell that nothing changes.
   return submitDraft(context, options, { document: edited, origin: originOfChange(change), base: version, next });
 }
@@ -80,7 +80,7 @@ const adding =
 const KEYS: Readonly<Record<Noun, string>> = {
   resource:
     'stickiness, operations.start.timeout or clients (the URL of the client probe); any other KEY is an agent parameter',
-  fence: 'targets, delay or with; any other KEY is an agent parameter',
+  'fence-device': 'targets, delay or with; any other KEY is an agent parameter',
   alert: 'events or timeout; any other KEY is a parameter of the alert agent',
   node: 'votes, attributes.NAME or capacity.NAME',
   defaults: 'stickiness, migration-threshold or without-quorum',
@@ -160,7 +160,7 @@ const RESOURCE: Shape = {
 };
 const NODE: Shape = { noun: 'node', name: 'NODE', example: 'nyx-third', setting: 'attributes.rack=b' };
 const DEVICE: Shape = {
-  noun: 'fence',
+  noun: 'fence-device',
 
   name: 'DEVICE',
   example: 'power-third',
@@ -221,7 +221,7 @@ const testingDevice = (command: Command): Command => ({
   ...command,
   details: [
     ...command.details,
-    'Afterwards the command tests the device as nyxctl fence test does, except with --json or --no-wait. A failed test does not undo the change or affect the exit code.',
+    'Afterwards the command tests the device as nyxctl fence-device test does, except with --json or --no-wait. A failed test does not undo the change or affect the exit code.',
   ],
   async run(context, given, options) {
     const code = await command.run(context, given, options);
@@ -235,7 +235,7 @@ const testingDevice = (command: Command): Command => ({
     for (const line of report ? attemptLines(report) : []) terminal.print(line);
     if (!report?.works)
       terminal.note(
-        `${printable(device)} is configured, but has not passed its test. Repeat the test: ${program} fence test ${printable(device)}`,
+        `${printable(device)} is configured, but has not passed its test. Repeat the test: ${program} fence-device test ${printable(device)}`,
       );
     else if (code === EXIT.done) terminal.print(terminal.styles.dim(`Next: ${program} status`));
     return code;
@@ -245,9 +245,9 @@ const testingDevice = (command: Command): Command => ({
 export const fenceAdd = testingDevice({
   argumentsUsage: 'DEVICE AGENT KEY=VALUE...',
   options: ADD_OPTIONS,
-  details: [settingsHelp('fence')],
-  examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
-  run: adding('fence'),
+  details: [settingsHelp('fence-device')],
+  examples: ['nyxctl fence-device add bmc-3 fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
+  run: adding('fence-device'),
 });
 export const fenceRemove = removing(DEVICE, [
   'If a node without a fence device is lost, its resources do not fail over.',

@@ -1,5 +1,5 @@
 /**
- * `agents`, `attributes`, `fence test` and `alert test`: list agents and node attributes, and test fence devices and
+ * `agents`, `attributes`, `fence-device test` and `alert test`: list agents and node attributes, and test fence devices and
  * alerts.
  */
 import type { TestReport } from '@nyx/contract';
@@ -59,7 +59,7 @@ export const fenceTest: Command = {
     'Every node that would use the device queries the power status of its targets. No node is powered off. ' +
       'For a real test: nyxctl failover test',
   ],
-  examples: ['nyxctl fence test power-primary'],
+  examples: ['nyxctl fence-device test power-primary'],
   run: async (context, [device = '']) => printReport(context, await context.api().testDevice(device)),
 };
 

@@ -332,7 +332,7 @@ async function printUnmeasured({ api, terminal, program }: CommandContext, node:
   const devices = others.flatMap(({ device, isMeasured }) => (isMeasured ? [] : device));
   if (devices.length === 0) return;
   terminal.print(
-    `The test did not use ${listed(devices)}. Put ${node} in standby, then run: ${program} fence measure ${node}`,
+    `The test did not use ${listed(devices)}. Put ${node} in standby, then run: ${program} fence-device measure ${node}`,
   );
 }
 

@@ -1,5 +1,5 @@
 /**
- * `fence measure`: power-cycles a node in standby through each of its fencing levels. A failover test uses only the first
+ * `fence-device measure`: power-cycles a node in standby through each of its fencing levels. A failover test uses only the first
  * level that works, and the turns of a fence race stay long until every level has been measured.
  */
 import type { ApiClient } from '@nyx/api/client';
@@ -37,7 +37,7 @@ async function checkPossible({ api, program }: CommandContext, node: string): Pr
   if (seenBy === node)
     throw refusal(
       `the measurement would power off ${node}, where this command is running`,
-      `On another node, run: ${program} fence measure ${node}`,
+      `On another node, run: ${program} fence-device measure ${node}`,
     );
   if (nodes.some(({ name, state }) => name === node && state === 'online'))
     throw refusal(`${node} is not in standby`, `Put it in standby first: ${program} standby ${node}`);
@@ -96,7 +96,7 @@ export const fenceMeasure: Command = {
       'test measures only the first device of a node. Devices under `with` are measured together with the device that lists them.',
     'A host behind a PDU must be set to boot when its power returns.',
   ],
-  examples: ['nyxctl fence measure nyx-secondary', 'nyxctl fence measure nyx-secondary pdu-a --yes'],
+  examples: ['nyxctl fence-device measure nyx-secondary', 'nyxctl fence-device measure nyx-secondary pdu-a --yes'],
   async run(context, [node = '', given], options): Promise<ExitCode> {
     const { terminal, program } = context;
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_MS);

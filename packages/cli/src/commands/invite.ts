@@ -58,7 +58,9 @@ async function adviseOnReplacement(context: CommandContext, node: string): Promi
   const devices = fencing.devices.filter(({ targets }) => targets.includes(node)).map(({ id }) => id);
   terminal.note(`The new host will replace ${node}. Keep the old host off until the join has finished.`);
   if (devices.length > 0)
-    terminal.note(`Before the join, make sure that ${listed(devices)} will fence the new host: ${program} fence set`);
+    terminal.note(
+      `Before the join, make sure that ${listed(devices)} will fence the new host: ${program} fence-device set`,
+    );
 }
 
 export const invitationList: Command = {
@@ -86,14 +88,14 @@ export const invitationList: Command = {
   },
 };
 
-export const invitationWithdraw: Command = {
+export const invitationRemove: Command = {
   argumentsUsage: 'INVITATION',
   takesCredential: true,
   options: {},
   details: [
     'INVITATION is an ID from nyxctl invitation list, the invitation itself, or - to read it from stdin. A host that has already joined remains a node.',
   ],
-  examples: ['nyxctl invitation withdraw 3fa85f64'],
+  examples: ['nyxctl invitation remove 3fa85f64'],
   async run(context, [argument = '']) {
     const { terminal, program } = context;
     const given = await nameOrValue(terminal, argument);

@@ -232,7 +232,7 @@ export const join: Command = {
     );
     if (unfenced?.nextStep) terminal.print(`No fence device is configured yet. ${unfenced.nextStep.text}`);
     else if (names.length === 2 && status.fencing.devices.length === 0 && !status.witness)
-      terminal.print(`No resource starts yet. Next: ${program} fence add, or ${program} witness add`);
+      terminal.print(`No resource starts yet. Next: ${program} fence-device add, or ${program} witness add`);
     else terminal.print(terminal.styles.dim(`Next: ${program} status`));
     return EXIT.done;
   },

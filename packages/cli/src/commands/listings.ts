@@ -1,4 +1,4 @@
-/** `resource list`, `resource show`, `node list`, `fence list`, `alert list` and `defaults show`. Secrets are masked, also for administrators. */
+/** `resource list`, `resource show`, `node list`, `fence-device list`, `alert list` and `defaults show`. Secrets are masked, also for administrators. */
 
 import { alertSummaries, defaultSettings, flowText, isTree } from '@nyx/config/editing';
 import type { ResourceStatus, StatusView } from '@nyx/contract';

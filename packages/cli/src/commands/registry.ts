@@ -74,11 +74,11 @@ export const registryIncrement: Command = {
   },
 };
 
-export const registryDelete: Command = {
+export const registryRemove: Command = {
   argumentsUsage: 'KEY',
   options: { prefix: { help: 'Delete every key that starts with KEY, one at a time' } },
   details: [],
-  examples: ['nyxctl registry delete --prefix backup.'],
+  examples: ['nyxctl registry remove --prefix backup.'],
   async run(context, [given = ''], options) {
     // An unset shell variable must not delete the keys of every program.
     if (given === '') throw new UsageError('The key must not be empty.');

@@ -60,8 +60,8 @@ function printDeleted({ terminal }: CommandContext, name: string, before: string
   const deleted = constraintsAbout(readValue(before), [name]);
   for (const words of constraintWords(before).filter((_, index) => deleted.includes(index)))
     terminal.print(`Deleted the constraint: ${words}`);
-  const kept = entryNames(after, 'fence');
-  for (const device of entryNames(before, 'fence').filter((each) => !kept.includes(each)))
+  const kept = entryNames(after, 'fence-device');
+  for (const device of entryNames(before, 'fence-device').filter((each) => !kept.includes(each)))
     terminal.print(`Deleted the fence device ${device}.`);
 }
 

@@ -17,7 +17,7 @@ function printUsers({ terminal, program }: CommandContext, usedBy: SecretChange[
   for (const { kind, id } of usedBy) {
     const name = printable(id);
     const lines = {
-      'fence-device': `The fence device ${name} uses it from now on. To test it: ${program} fence test ${name}`,
+      'fence-device': `The fence device ${name} uses it from now on. To test it: ${program} fence-device test ${name}`,
       alert: `The alert ${name} uses it from now on. To test it: ${program} alert test ${name}`,
       witness: 'The witness uses it from now on.',
       resource: `${name} was not restarted. If it reads the value only at its start: ${program} restart ${name}`,

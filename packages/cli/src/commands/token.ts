@@ -53,7 +53,7 @@ export const tokenCreate: Command = {
     }
     if (!created.changed) {
       context.terminal.note(`unchanged: the token ${name} already exists, and its secret cannot be shown again`);
-      context.terminal.note(`To get a new secret, first run: ${context.program} token revoke ${name}`);
+      context.terminal.note(`To get a new secret, first run: ${context.program} token remove ${name}`);
       return EXIT.done;
     }
     context.terminal.print(created.token);
@@ -87,7 +87,7 @@ export const tokenList: Command = {
   },
 };
 
-export const tokenRevoke: Command = {
+export const tokenRemove: Command = {
   argumentsUsage: 'NAME|VALUE|-',
   takesCredential: true,
   options: {},
@@ -95,7 +95,7 @@ export const tokenRevoke: Command = {
     'Requests that use the token are refused immediately. Tokens and invitations that were created with it end too.',
     'With -, the command prompts for the value or reads it from stdin, which keeps it out of the shell history and the process list.',
   ],
-  examples: ['nyxctl token revoke monitoring', 'nyxctl token revoke - < leaked.token'],
+  examples: ['nyxctl token remove monitoring', 'nyxctl token remove - < leaked.token'],
   async run(context, [argument = '']) {
     const { terminal, program } = context;
     const given = await nameOrValue(terminal, argument);

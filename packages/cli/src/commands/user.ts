@@ -1,5 +1,7 @@
 /** `user`: manages the users who can sign in, for example to the web console. */
 import { type ApiClient, type CommandAnswer, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
+import type { UserRole } from '@nyx/contract';
+import { NyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { parseRole, roleOption } from '../role-option.ts';
@@ -29,31 +31,45 @@ function report(context: CommandContext, answer: CommandAnswer): void {
   context.terminal.print(answer.acceptance.summary);
 }
 
-export const passwd: Command = {
+const PASSWORD_INPUT = `USER defaults to ${USER_DEFAULT}. The command prompts for the password or reads one line from stdin; the minimum length is ${PASSWORD_LENGTH_MIN} characters.`;
+
+export const userAdd: Command = {
   argumentsUsage: '[USER]',
-  options: { role: { value: 'ROLE', help: 'viewer, operator or administrator (default for a new user)' } },
+  options: { role: { value: 'ROLE', help: 'viewer, operator or administrator (default)' } },
   details: [
-    `Users are cluster-wide and separate from the hosts' accounts. USER defaults to ${USER_DEFAULT} and is created if needed. There is no default ` +
-      'password. The command prompts for the password or reads one line from stdin; the minimum length is 10 characters. ' +
-      "Changing the password ends the user's sessions.",
+    PASSWORD_INPUT,
+    "Users are cluster-wide and separate from the hosts' accounts. The command is refused if the user exists with another password or role.",
   ],
-  examples: [
-    'nyxctl user password',
-    'nyxctl user password alice --role viewer',
-    'pass show cluster | nyxctl user password',
-  ],
+  examples: ['nyxctl user add', 'nyxctl user add alice --role viewer', 'pass show cluster | nyxctl user add'],
   async run(context, [name = USER_DEFAULT], options) {
     const { terminal, program } = context;
-    const api = context.api();
-    const role = roleOption(options) ?? (await currentRole(api, name));
-    report(context, await api.putUser(name, await newPassword(terminal, name), role));
+    const role = roleOption(options) ?? 'administrator';
+    report(context, await context.api().addUser(name, await newPassword(terminal, name), role));
     terminal.print(terminal.styles.dim(`Next: ${program} console${name === USER_DEFAULT ? '' : ` ${name}`}`));
     return EXIT.done;
   },
 };
 
-const currentRole = async (api: ApiClient, name: string) =>
-  (await api.users()).find((user) => user.name === name)?.role ?? 'administrator';
+export const passwd: Command = {
+  argumentsUsage: '[USER]',
+  options: {},
+  details: [PASSWORD_INPUT, "Changing the password ends the user's sessions."],
+  examples: ['nyxctl user password alice'],
+  async run(context, [name = USER_DEFAULT]) {
+    const api = context.api();
+    await currentRole(api, name);
+    const password = await newPassword(context.terminal, name);
+    // Another administrator may have demoted or removed the user while the prompt was open.
+    report(context, await api.putUser(name, password, await currentRole(api, name)));
+    return EXIT.done;
+  },
+};
+
+async function currentRole(api: ApiClient, name: string): Promise<UserRole> {
+  const user = (await api.users()).find((each) => each.name === name);
+  if (user) return user.role;
+  throw new NyxError('NYX_CLUSTER_UNKNOWN_USER', `There is no user named ${name}.`);
+}
 
 export const userList: Command = {
   argumentsUsage: '',
@@ -64,7 +80,7 @@ export const userList: Command = {
     const { terminal, program } = context;
     const users = await context.api().users();
     context.result(users);
-    if (users.length === 0) terminal.print(`There are no users. To create one: ${program} user password`);
+    if (users.length === 0) terminal.print(`There are no users. To create one: ${program} user add`);
     else {
       const rows = users.map(({ name, role, hasPassword, createdBy }) => [
         name,

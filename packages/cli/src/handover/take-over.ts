@@ -214,7 +214,7 @@ async function askForPassword(handover: Handover): Promise<void> {
     if (!(error instanceof UsageError)) throw error;
     terminal.note('The password was not set, because it was too short or the two entries differed.');
   }
-  terminal.print(`To let ${USER_DEFAULT} sign in to the console: ${program} user password`);
+  terminal.print(`To let ${USER_DEFAULT} sign in to the console: ${program} user ${user ? 'password' : 'add'}`);
 }
 
 function printManualSteps({ context: { terminal } }: Handover, hosts: readonly Host[]): void {

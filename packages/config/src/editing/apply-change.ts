@@ -81,12 +81,12 @@ function written(document: string, own: DocumentPath, change: NamedEntryChange, 
   const primitive = `{ ${noun === 'alert' ? 'to' : 'agent'}: ${scalarText(agent)} }`;
   const text = mode === 'single' ? primitive : `{ ${mode}: {}, primitive: ${primitive} }`;
   const bare = editDocument(document, [
-    ...(noun === 'fence' ? roomForDevices(document) : []),
+    ...(noun === 'fence-device' ? roomForDevices(document) : []),
     ...(noun === 'node' ? roomFor(document, id) : [{ type: 'set', path: own, text, isBlock: true } as const]),
   ]);
   const entry = { ...plainEntry(noun, own), ...(mode !== 'single' && { agent: [...own, 'primitive'] }) };
   const whole = withSettings(bare, entry, change, note);
-  if (noun === 'fence') return editDocument(whole, defaultFenceAction(whole, id, document));
+  if (noun === 'fence-device') return editDocument(whole, defaultFenceAction(whole, id, document));
   return (change.before ?? change.after) ? restructure(whole, change) : whole;
 }
 
@@ -101,7 +101,7 @@ function meaningOf(document: string): unknown {
 
 function withEntry(document: string, change: NamedEntryChange, note: Note): string {
   const { noun, id } = change;
-  const section = { fence: 'fencing', node: 'nodes', alert: 'alerts', defaults: 'defaults' };
+  const section = { 'fence-device': 'fencing', node: 'nodes', alert: 'alerts', defaults: 'defaults' };
   const own = noun === 'resource' ? [...membersPath(wantedGroup(document, change) ?? ''), id] : [section[noun], id];
   const existing = entriesIn(document, noun).get(id);
   if (!existing) return written(document, own, change, note);

@@ -8,7 +8,7 @@ test.each([
   ['a device with its own action', 'new: { agent: fence_apc, action: off }', false],
   ['a switch port', 'new: { agent: fence_brocade }', false],
   ['a device that unfences', 'new: { agent: fence_disk, unfence: true }', false],
-])('fence add powers hosts on again only where that is new and safe: %s', (_, devices, reboots) => {
+])('fence-device add powers hosts on again only where that is new and safe: %s', (_, devices, reboots) => {
   const edit = { type: 'set', path: ['fencing', 'new', 'action'], text: 'reboot' };
   expect(defaultFenceAction(`fencing: { ${devices} }\n`, 'new')).toEqual(reboots ? [edit] : []);
 });

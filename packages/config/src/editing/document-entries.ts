@@ -26,12 +26,12 @@ export interface DocumentEntry {
   readonly settings: readonly string[] | null;
 }
 
-export type Noun = 'resource' | 'node' | 'fence' | 'alert' | 'defaults';
-const SECTIONS = { resource: 'resources', node: 'nodes', fence: 'fencing', alert: 'alerts' } as const;
+export type Noun = 'resource' | 'node' | 'fence-device' | 'alert' | 'defaults';
+const SECTIONS = { resource: 'resources', node: 'nodes', 'fence-device': 'fencing', alert: 'alerts' } as const;
 const UNKNOWN = {
   resource: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
   node: 'NYX_CLUSTER_UNKNOWN_NODE',
-  fence: 'NYX_CLUSTER_UNKNOWN_DEVICE',
+  'fence-device': 'NYX_CLUSTER_UNKNOWN_DEVICE',
   alert: 'NYX_CLUSTER_UNKNOWN_ALERT',
 } as const;
 export const ABOUT_AGENT: readonly string[] = [
@@ -50,7 +50,7 @@ const ABOUT_COPIES: readonly string[] = ['clone', 'promotable', 'primitive', 'gr
 export function plainEntry(noun: Noun, own: DocumentPath): DocumentEntry {
   const settings = {
     resource: [...SETTINGS.resource, 'template', 'clients', ...ABOUT_COPIES],
-    fence: SETTINGS.fenceDevice,
+    'fence-device': SETTINGS.fenceDevice,
     alert: SETTINGS.alert,
     node: null,
     defaults: null,
@@ -78,7 +78,7 @@ export function entriesIn(document: string, noun: Noun): ReadonlyMap<string, Doc
 export function unknownEntry(document: string, noun: Noun, id: string): string {
   const near = nearestWord(id, [...entriesIn(document, noun).keys()]);
   return joinSentences([
-    noun === 'fence' ? t`Unknown fence device "${id}".` : t`Unknown ${noun} "${id}".`,
+    noun === 'fence-device' ? t`Unknown fence device "${id}".` : t`Unknown ${noun} "${id}".`,
     near && t`Did you mean ${near}?`,
   ]);
 }
@@ -222,7 +222,7 @@ function refuseLastDevice(root: unknown, node: string): void {
     `Removing ${node} would remove the last fence device, and no resource starts without one.`,
     {
       remedy:
-        'First add a device for a remaining node: nyxctl fence add. Or remove the node and set `fencing: unfenced` in a single change: nyxctl config edit',
+        'First add a device for a remaining node: nyxctl fence-device add. Or remove the node and set `fencing: unfenced` in a single change: nyxctl config edit',
     },
   );
 }
@@ -253,7 +253,7 @@ export function flowText(value: unknown): string {
 }
 
 /** Returns the names of the fence devices or alerts in a configuration. */
-export const entryNames = (document: string, noun: 'fence' | 'alert'): readonly string[] =>
+export const entryNames = (document: string, noun: 'fence-device' | 'alert'): readonly string[] =>
   Object.keys(below(readValue(document), SECTIONS[noun]));
 
 /** Returns the tickets that the configuration's constraints refer to. */

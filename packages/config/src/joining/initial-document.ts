@@ -18,7 +18,7 @@ nodes:
   # One address per link. The first link is used as long as it works.
   ${node}: { id: 1, links: [${links.map(({ address }) => (address.includes(':') ? JSON.stringify(address) : address)).join(', ')}] }
 
-# Fencing powers off an unreachable node before its resources fail over. Add a device with nyxctl fence add.
+# Fencing powers off an unreachable node before its resources fail over. Add a device with nyxctl fence-device add.
 # No resource starts without a device or a witness (nyxctl witness add), unless this is set to unfenced.
 # Then fencing is disabled, and a service can run on two nodes at once.
 fencing: ${isUnfenced ? 'unfenced' : '{}'}

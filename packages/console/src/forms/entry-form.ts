@@ -204,14 +204,14 @@ function addDevice(form: EntryFields): void {
 /** Returns the form that edits `existing`, or else adds an entry, by default to `group`. */
 export function entryForm(
   context: FormContext,
-  noun: 'resource' | 'fence',
+  noun: 'resource' | 'fence-device',
   existing?: EditableEntry,
   group = '',
 ): FormModel {
   const { t, entries } = context;
-  const all = noun === 'fence' ? entries.fenceDevices : entries.resources;
+  const all = noun === 'fence-device' ? entries.fenceDevices : entries.resources;
   const outer = all.find(({ id }) => id === (context.inputs.group ?? group));
-  const inherited = noun === 'fence' ? {} : { ...entries.defaults, ...outer?.settings };
+  const inherited = noun === 'fence-device' ? {} : { ...entries.defaults, ...outer?.settings };
   const form = new EntryFields(context, existing ?? { id: '', group, mode: 'single', settings: {}, inherited });
   const agent = existing
     ? agentOfEntry(existing)
@@ -220,8 +220,8 @@ export function entryForm(
   if (!existing && agent === '') return { fields, passwords, change: { noun, verb: 'add', id: '' } };
   const id = existing?.id ?? form.add({ key: 'id', label: t.name, isRequired: true });
   const peers = all.filter((each) => agentOfEntry(each) === agent);
-  if (noun === 'fence') addDevice(form);
-  addParameters(form, peers, noun === 'fence' ? USUAL_FENCE_PARAMETERS : []);
+  if (noun === 'fence-device') addDevice(form);
+  addParameters(form, peers, noun === 'fence-device' ? USUAL_FENCE_PARAMETERS : []);
   const placement = noun === 'resource' ? addPlacement(form, agent === '') : {};
   const isPromotable = [
     placement.mode ?? form.entry.mode,

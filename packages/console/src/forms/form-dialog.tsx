@@ -101,7 +101,7 @@ function PreviewStep({
 
 /** Returns the form for the inputs so far. `model` is `null` if the entry to edit does not exist. */
 function useModel({ subject, status, entries }: StepProperties, inputs: Readonly<Record<string, string>>) {
-  const all = { resource: entries.resources, fence: entries.fenceDevices, constraint: [] }[subject.noun];
+  const all = { resource: entries.resources, 'fence-device': entries.fenceDevices, constraint: [] }[subject.noun];
   const entry = all.find(({ id }) => id === subject.id);
   const constraint = entries.constraints.find(({ text }) => text === subject.id);
   const agent = entry ? agentOfEntry(entry) : inputs.agent;
@@ -112,7 +112,7 @@ function useModel({ subject, status, entries }: StepProperties, inputs: Readonly
     subject.noun === 'constraint'
       ? constraintForm(context, constraint, subject.resource)
       : entryForm(context, subject.noun, entry, 'group' in subject ? subject.group : '');
-  const kind = subject.noun === 'fence' ? 'fenceAgents' : 'resourceAgents';
+  const kind = subject.noun === 'fence-device' ? 'fenceAgents' : 'resourceAgents';
   return {
     model: subject.id !== undefined && !entry && !constraint ? null : model,
     agents: { kind, used: all.flatMap((each) => agentOfEntry(each) || []) } as const,
@@ -159,7 +159,7 @@ function FormHead({ subject, entries }: StepProperties) {
   if (Object.keys(subject).length === 1) {
     return (
       <div class="acts">
-        {(['resource', 'fence', 'constraint'] as const).map((noun) => (
+        {(['resource', 'fence-device', 'constraint'] as const).map((noun) => (
           <button
             key={noun}
             type="button"

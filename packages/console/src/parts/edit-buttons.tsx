@@ -7,7 +7,7 @@ import { texts } from '../texts/index.ts';
 /** The subject of a form. Without `id`, the form adds an entry. The ID of a constraint is its text. */
 export type FormSubject =
   | { readonly noun: 'resource'; readonly id?: string; readonly group?: string }
-  | { readonly noun: 'fence'; readonly id?: string }
+  | { readonly noun: 'fence-device'; readonly id?: string }
   | { readonly noun: 'constraint'; readonly id?: string; readonly resource?: string };
 
 export const openForm = signal<FormSubject | null>(null);

@@ -63,7 +63,7 @@ const TONE_OF_DEVICE = { working: 'good', failing: 'bad', unknown: 'warn' } as c
 export function DeviceCard({ status }: { readonly status: StatusView }) {
   const t = texts().health;
   return (
-    <Card title={t.fencing} command="nyxctl fence test" empty={t.noDevices}>
+    <Card title={t.fencing} command="nyxctl fence-device test" empty={t.noDevices}>
       {status.fencing.devices.map(({ id, agent, targets, state, lastOffMs }) => (
         <CardRow
           key={id}

@@ -170,7 +170,7 @@ function EntryLists({ version }: { readonly version: number }) {
   const entries = useLoaded<EditableEntries>('configuration/entries', version);
   return (
     <div class="entry-lists">
-      {(['resource', 'fence', 'constraint'] as const).map((noun) => (
+      {(['resource', 'fence-device', 'constraint'] as const).map((noun) => (
         <div key={noun}>
           <FormButton subject={{ noun }} words={t.adding[noun]} />
           <details>
@@ -179,7 +179,9 @@ function EntryLists({ version }: { readonly version: number }) {
               {entries === null || entries instanceof ApiError ? (
                 <Pending error={entries} />
               ) : (
-                { resource: entries.resources, fence: entries.fenceDevices, constraint: entries.constraints }[noun]
+                { resource: entries.resources, 'fence-device': entries.fenceDevices, constraint: entries.constraints }[
+                  noun
+                ]
                   .map((each) => ('id' in each ? each.id : each.text))
                   .map((id) => <FormButton key={id} subject={{ noun, id }} words={id} />)
               )}

@@ -90,7 +90,7 @@ export function SignInScreen() {
         </button>
         <p class="muted">
           {state === 'over' ? t.signIn.over : hint}
-          <code>{state === 'over' || isHeldOff ? 'nyxctl console' : 'nyxctl user password'}</code>
+          <code>{state === 'over' || isHeldOff ? 'nyxctl console' : 'nyxctl user add'}</code>
         </p>
       </form>
     </main>

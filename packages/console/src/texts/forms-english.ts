@@ -1,8 +1,8 @@
 /** The English texts of the configuration forms. */
 export const englishForms = {
-  nouns: { resource: 'Resource', fence: 'Fence device', constraint: 'Constraint' },
-  adding: { resource: 'Add a resource', fence: 'Add a fence device', constraint: 'Add a constraint' },
-  lists: { resource: 'Edit a resource', fence: 'Edit a fence device', constraint: 'Edit a constraint' },
+  nouns: { resource: 'Resource', 'fence-device': 'Fence device', constraint: 'Constraint' },
+  adding: { resource: 'Add a resource', 'fence-device': 'Add a fence device', constraint: 'Add a constraint' },
+  lists: { resource: 'Edit a resource', 'fence-device': 'Edit a fence device', constraint: 'Edit a constraint' },
   editing: (id: string) => `Edit ${id}`,
   gone: (id: string) => `${id} is no longer in the configuration.`,
   folds: {

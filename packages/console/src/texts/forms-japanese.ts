@@ -2,9 +2,9 @@
 import type { FormWording } from './forms-english.ts';
 
 export const japaneseForms: FormWording = {
-  nouns: { resource: 'リソース', fence: 'フェンスデバイス', constraint: '制約' },
-  adding: { resource: 'リソースを追加', fence: 'フェンスデバイスを追加', constraint: '制約を追加' },
-  lists: { resource: 'リソースを編集', fence: 'フェンスデバイスを編集', constraint: '制約を編集' },
+  nouns: { resource: 'リソース', 'fence-device': 'フェンスデバイス', constraint: '制約' },
+  adding: { resource: 'リソースを追加', 'fence-device': 'フェンスデバイスを追加', constraint: '制約を追加' },
+  lists: { resource: 'リソースを編集', 'fence-device': 'フェンスデバイスを編集', constraint: '制約を編集' },
   editing: (id) => `${id} を編集`,
   gone: (id) => `${id} は現在の設定にありません。`,
   folds: {

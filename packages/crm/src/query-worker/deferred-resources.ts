@@ -16,7 +16,7 @@ export function explainDeferred(
   document: string,
 ): Explanation {
   const [first] = retired;
-  const isUnknown = isNyxError(error) && error.code === 'NYX_SCHEDULER_UNKNOWN_NAME' && error.data?.what === 'resource';
+  const isUnknown = isNyxError(error) && error.code === 'NYX_CLUSTER_UNKNOWN_RESOURCE';
   if (!isUnknown || first === undefined) throw error;
   const reading = readDocument(document, '');
   if (!reading.ok || primitivesNamed(reading.configuration, resource).length === 0) throw error;

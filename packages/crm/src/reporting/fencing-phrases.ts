@@ -44,7 +44,7 @@ export const FENCING_PHRASES = {
 
   // Why fencing is delayed
   'time-unmeasured': ({ device }: With<'device'>) =>
-    t`fencing time not yet measured for ${device}; see nyxctl fence measure --help`,
+    t`fencing time not yet measured for ${device}; see nyxctl fence-device measure --help`,
   'time-measured': ({ device }: With<'device'>) => t`fencing time measured with ${device}`,
   'time-estimated': ({ device }: With<'device'>) => t`fencing time of ${device}, with a safety margin`,
   'time-without-device': ({ target }: With<'target'>) => t`no device can fence ${target}`,

@@ -103,7 +103,7 @@ const REFUSALS = {
   'too-many-tokens': ({ max }: { max: number }) => ({
     code: 'NYX_API_TOKEN_EXISTS',
     message: t`the cluster already has the maximum of ${max} tokens`,
-    remedy: t`Revoke an unused token: nyxctl token revoke NAME`,
+    remedy: t`Revoke an unused token: nyxctl token remove NAME`,
   }),
   'unknown-token': ({ name }: With<'name'>) => ({
     code: 'NYX_API_UNKNOWN_TOKEN',
@@ -173,7 +173,7 @@ const REFUSALS = {
       mayRun.length === 0
         ? t`cannot remove ${node} from the configuration: it has neither left the cluster nor been fenced`
         : t`cannot remove ${node} from the configuration: it may be running ${listed(mayRun)}`,
-    remedy: t`On ${node}, run: nyxctl leave. If it does not respond, run: nyxctl node fence ${node}`,
+    remedy: t`On ${node}, run: nyxctl daemon stop. If it does not respond, run: nyxctl node fence ${node}`,
   }),
   'no-majority-after-change': ({ present }: { present: Names }) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
@@ -456,7 +456,7 @@ const REFUSALS = {
   'measurement-from-target': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',
     message: t`the measurement would power off ${name}, which runs the command`,
-    remedy: t`On another node, run: nyxctl fence measure ${name}`,
+    remedy: t`On another node, run: nyxctl fence-device measure ${name}`,
   }),
   'measurement-needs-standby': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',

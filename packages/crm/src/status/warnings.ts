@@ -128,17 +128,17 @@ function deviceRemedy(
   { distrustReason, misreportedNodes, failsDespiteChecks, failedTestFor }: DeviceRecord,
 ): string {
   if (misreportedNodes?.length)
-    return t`Check which machine the device really controls (address, plug or port) and correct its settings. Nyx checks it every minute; to check it now, run: nyxctl fence test ${id}`;
+    return t`Check which machine the device really controls (address, plug or port) and correct its settings. Nyx checks it every minute; to check it now, run: nyxctl fence-device test ${id}`;
   if (distrustReason)
     return t`Check which machine the device really controls (address, plug or port) and correct its settings, then run: nyxctl cleanup`;
   if (failsDespiteChecks)
     return t`Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup`;
-  if (failedTestFor?.length) return t`Repair the fence device, then run: nyxctl fence test ${id}`;
+  if (failedTestFor?.length) return t`Repair the fence device, then run: nyxctl fence-device test ${id}`;
   return t`Repair the fence device. Nyx checks it every minute.`;
 }
 
 const fenceAddExample = (node: string): string =>
-  `nyxctl fence add power-${node} fence_ipmilan targets=[${node}] ip=ADDRESS username=USER password='{ secret: bmc }' lanplus=1`;
+  `nyxctl fence-device add power-${node} fence_ipmilan targets=[${node}] ip=ADDRESS username=USER password='{ secret: bmc }' lanplus=1`;
 
 function fencingWarnings(input: StatusInput): DetailedWarning[] {
   const { state, configuration } = input;

@@ -104,7 +104,7 @@ describe('managers on real rings', () => {
     const { differences } = await bed.manager('beta').whatIf(['node alpha unstandby', 'node beta standby'], 'a test');
     expect(differences).toMatchObject([{ before: 'on beta', after: 'on alpha' }]);
     await expect(bed.manager('beta').why('nothing', 'a test')).rejects.toMatchObject({
-      code: 'NYX_SCHEDULER_UNKNOWN_NAME',
+      code: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
     });
     expect(bed.manager('beta').status().lastEvent).toBe(before);
   });

@@ -44,7 +44,7 @@ export interface ManagerChild {
   unresponsive(reason: string): void;
   /** Asks the manager to move all resources away and leave the cluster. A manager that crashes meanwhile is restarted. */
   leave(): void;
-  /** Resolves at the end of a shutdown, whether `leave` or `nyxctl leave` has begun it. */
+  /** Resolves at the end of a shutdown, whether `leave` or `nyxctl daemon stop` has begun it. */
   readonly exited: Promise<ManagerExit>;
   /**
    * Disables restarts and kills the manager after `graceMs`. The delay lets it reply to the client that requested the

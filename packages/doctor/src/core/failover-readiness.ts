@@ -117,8 +117,8 @@ const notFenced: FindingKind = {
         message: t`no fence device is configured for ${listed(names)}: ${consequence}`,
         remedy:
           nodes.length === 2 && !configuration.witness
-            ? t`Add a fence device for each node, such as its BMC, or a witness. See: nyxctl fence add --help, nyxctl witness add --help`
-            : t`Add a fence device for each node, such as its BMC. See: nyxctl fence add --help`,
+            ? t`Add a fence device for each node, such as its BMC, or a witness. See: nyxctl fence-device add --help, nyxctl witness add --help`
+            : t`Add a fence device for each node, such as its BMC. See: nyxctl fence-device add --help`,
       },
     ];
   },
@@ -330,7 +330,7 @@ const fencingUnmeasured: FindingKind = {
       return {
         nodes: [],
         message: t`failover to ${name} can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
-        remedy: t`A failover test that powers off ${name} measures its first device. To measure any device instead, put ${name} in standby, and run on the other node: nyxctl fence measure ${name}`,
+        remedy: t`A failover test that powers off ${name} measures its first device. To measure any device instead, put ${name} in standby, and run on the other node: nyxctl fence-device measure ${name}`,
       };
     });
   },

@@ -39,14 +39,6 @@ export const API_ERRORS = {
     meaning: 'The route does not support this HTTP method.',
     remedy: 'Use a method listed in the "Allow" header; see the routes in /openapi.json.',
   },
-  NYX_API_UNKNOWN_NODE: {
-    meaning: 'The cluster has no node with this name.',
-    remedy: 'List the nodes with: nyxctl status',
-  },
-  NYX_API_UNKNOWN_RESOURCE: {
-    meaning: 'The cluster has no resource with this name.',
-    remedy: 'List the resources with: nyxctl status',
-  },
   NYX_API_UNKNOWN_INCIDENT: {
     meaning: 'The node has no incident with this ID. Its events may have been discarded.',
     remedy: 'List the outages with: nyxctl outages',
@@ -59,9 +51,13 @@ export const API_ERRORS = {
     meaning: 'The cluster has no invitation with this ID.',
     remedy: 'List the invitations with: nyxctl invitation list',
   },
+  NYX_API_USER_EXISTS: {
+    meaning: 'A user with this name already exists, with another password or role.',
+    remedy: 'To change that user, run nyxctl user password NAME or nyxctl user role NAME ROLE.',
+  },
   NYX_API_TOKEN_EXISTS: {
     meaning: 'The cluster already has an API token with this name.',
-    remedy: 'Choose another name, or revoke the old token first: nyxctl token revoke NAME',
+    remedy: 'Choose another name, or revoke the old token first: nyxctl token remove NAME',
   },
   NYX_API_UNAUTHENTICATED: {
     meaning: 'The API request has no valid token.',

@@ -36,7 +36,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_NODE_IN_USE: {
     meaning: 'A node can be removed or replaced only if it runs no resources and a majority of the nodes is online.',
-    remedy: 'First run this on that node: nyxctl leave',
+    remedy: 'First run this on that node: nyxctl daemon stop',
   },
   NYX_CLUSTER_NODE_ID_CHANGED: {
     meaning: 'The configuration gives an existing node a different ID. The other nodes would no longer recognize it.',
@@ -109,11 +109,11 @@ export const CLUSTER_ERRORS = {
       'The change may still take effect. When the nodes are in contact again or fenced, check it with nyxctl events or nyxctl config show before you repeat it.',
   },
   NYX_CLUSTER_UNKNOWN_NODE: {
-    meaning: 'The command names a node that is not in the configuration.',
+    meaning: 'The cluster has no node with this name.',
     remedy: 'List the nodes with: nyxctl status',
   },
   NYX_CLUSTER_UNKNOWN_RESOURCE: {
-    meaning: 'The command names a resource that is not in the configuration.',
+    meaning: 'The cluster has no resource with this name.',
     remedy: 'List the resources with: nyxctl status',
   },
   NYX_CLUSTER_UNKNOWN_DEVICE: {
@@ -130,7 +130,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_UNKNOWN_USER: {
     meaning: 'The cluster has no user with this name.',
-    remedy: 'List the users with: nyxctl user list. To add a user: nyxctl user password NAME',
+    remedy: 'List the users with: nyxctl user list. To add a user: nyxctl user add NAME',
   },
   NYX_CLUSTER_USER_CHANGED: {
     meaning: 'Another request changed the same user account at the same time, so this change was not made.',
@@ -190,7 +190,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_RESTART_REFUSED: {
     meaning:
       'The request to restart nyxd while its resources keep running was refused, because the other nodes would not wait for this node to return.',
-    remedy: 'Move the resources off this node and stop nyxd instead: nyxctl leave',
+    remedy: 'Move the resources off this node and stop nyxd instead: nyxctl daemon stop',
   },
   NYX_CLUSTER_OTHER_RESTARTS: {
     meaning: 'Another node is restarting nyxd, so this node must stay in the cluster until that node is back.',

@@ -37,7 +37,8 @@ export const HOST_ERRORS = {
   NYX_HOST_RESTART_UNSAFE: {
     meaning:
       'The restart of nyxd was not announced, because the node could not rejoin the cluster afterward and would be fenced.',
-    remedy: 'Fix the problem that the message names. To take the node out of the cluster instead, run: nyxctl leave',
+    remedy:
+      'Fix the problem that the message names. To take the node out of the cluster instead, run: nyxctl daemon stop',
   },
   NYX_HOST_RELOAD_UNSAFE: {
     meaning: "The node's files were not reloaded, because the change would separate the node from its peers.",

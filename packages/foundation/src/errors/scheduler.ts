@@ -6,10 +6,6 @@ export const SCHEDULER_ERRORS = {
     meaning: 'The cluster model given to the scheduler is inconsistent.',
     remedy: 'Correct the part of the cluster model that the error message names.',
   },
-  NYX_SCHEDULER_UNKNOWN_NAME: {
-    meaning: 'A query or assumption names an object that does not exist in the cluster.',
-    remedy: 'Use the name of an existing object.',
-  },
   NYX_SCHEDULER_INVALID_CIB: {
     meaning: 'The input is not a valid Pacemaker CIB (cluster information base).',
     remedy: 'Correct the CIB at the line and column that the message names.',
@@ -24,7 +20,7 @@ export const SCHEDULER_ERRORS = {
     remedy: 'Check the order constraints of the resource that the message names: two of them contradict each other.',
   },
   NYX_SCHEDULER_ASSUMPTION: {
-    meaning: 'A what-if assumption could not be parsed.',
+    meaning: 'A what-if assumption could not be parsed, or names an unknown constraint or option.',
     remedy: 'Write the assumption in one of the forms that the error message lists.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -140,7 +140,7 @@ export const ASSUMPTION_FORMS: readonly string[] = FORMS.map(({ usage }) => usag
 
 /**
  * Applies the assumptions to the model in order. Throws `NYX_SCHEDULER_ASSUMPTION` if an assumption cannot be parsed,
- * and `NYX_SCHEDULER_UNKNOWN_NAME` if it uses a name that is not in the model.
+ * and `NYX_CLUSTER_UNKNOWN_*` if it uses a name that is not in the model.
  */
 export function assume(
   model: ClusterModel,
@@ -256,7 +256,7 @@ const WORDS: Partial<Readonly<Record<keyof ClusterOptions, readonly string[]>>> 
 const optionName = (key: string): string =>
   key.replace(/Ms$/, '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
-/** Returns the model with the cluster option set. Throws `NYX_SCHEDULER_UNKNOWN_NAME` or `NYX_SCHEDULER_ASSUMPTION`. */
+/** Returns the model with the cluster option set. Throws `NYX_SCHEDULER_ASSUMPTION`. */
 function withOption(model: ClusterModel, name: string, text: string): ClusterModel {
   const keys = Object.keys(DEFAULT_OPTIONS) as (keyof ClusterOptions)[];
   const key = keys.find((each) => optionName(each) === nameInModel(name));

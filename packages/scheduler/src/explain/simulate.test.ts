@@ -50,7 +50,7 @@ it('skips the starts that depend on a failed fencing action', () => {
 
 it('rejects an unknown name and suggests the closest match', () => {
   expect(() => inject(twoNodes(), [{ kind: 'node', node: 'nyx-primery', state: 'down' }])).toThrowError(
-    expect.objectContaining({ code: 'NYX_SCHEDULER_UNKNOWN_NAME', remedy: 'Did you mean "nyx-primary"?' }),
+    expect.objectContaining({ code: 'NYX_CLUSTER_UNKNOWN_NODE', remedy: 'Did you mean "nyx-primary"?' }),
   );
 });
 

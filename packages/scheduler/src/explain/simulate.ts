@@ -71,7 +71,7 @@ export interface Simulation {
 }
 
 /**
- * Runs a simulation on `model`. Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the request uses a name that is not in the
+ * Runs a simulation on `model`. Throws `NYX_CLUSTER_UNKNOWN_*` if the request uses a name that is not in the
  * model, `NYX_SCHEDULER_ASSUMPTION` if it cannot be parsed, and any error that `schedule` throws.
  */
 export function simulate(model: ClusterModel, request: SimulationInput): Simulation {

@@ -150,7 +150,7 @@ describe('why', () => {
 
   it('suggests the closest match for an unknown name', () => {
     expect(() => why(twoNodes(), 'res_ngnix')).toThrow(
-      expect.objectContaining({ code: 'NYX_SCHEDULER_UNKNOWN_NAME', remedy: 'Did you mean "res_nginx"?' }),
+      expect.objectContaining({ code: 'NYX_CLUSTER_UNKNOWN_RESOURCE', remedy: 'Did you mean "res_nginx"?' }),
     );
     expect(() => whyNot(twoNodes(), 'res_ip', 'nyx-secondry')).toThrow(
       expect.objectContaining({ remedy: 'Did you mean "nyx-secondary"?' }),

@@ -21,7 +21,7 @@ import type { WhyAnswer, WhyNotAnswer } from './reasons.ts';
 
 /**
  * Explains the placement and planned actions of a resource of any kind, or of an instance (`id:N`). Throws
- * `NYX_SCHEDULER_UNKNOWN_NAME` if the resource does not exist.
+ * `NYX_CLUSTER_UNKNOWN_RESOURCE` if the resource does not exist.
  */
 export function why(model: ClusterModel, resource: string): WhyAnswer {
   const lookup = indexedPlan(model);
@@ -35,7 +35,7 @@ export function why(model: ClusterModel, resource: string): WhyAnswer {
 
 /**
  * Explains why the resource is not assigned to the node (in `role`, if given) or, if it is assigned there, why it is.
- * Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the resource or node does not exist.
+ * Throws `NYX_CLUSTER_UNKNOWN_*` if the resource or node does not exist.
  */
 export function whyNot(
   model: ClusterModel,
@@ -78,7 +78,7 @@ function requireResource(lookup: PlanIndex, resource: string): readonly Resource
   const members = lookup.members(resource);
   if (members.length > 0) return members;
   if (lookup.node(resource)) {
-    throw new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', t`${resource} is a node, not a resource`, {
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_RESOURCE', t`${resource} is a node, not a resource`, {
       data: { what: 'resource', name: resource },
       remedy: t`To see the state of the node, run: nyxctl status`,
     });

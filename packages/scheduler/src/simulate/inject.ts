@@ -16,7 +16,7 @@ import { findPrimitive, requireNode, requirePrimitive, requireTicket } from './m
 import { cleanUp, endOperation } from './simulated-results.ts';
 
 /**
- * Returns the model with the injections applied in order. Throws `NYX_SCHEDULER_UNKNOWN_NAME` if an injection refers to
+ * Returns the model with the injections applied in order. Throws `NYX_CLUSTER_UNKNOWN_*` if an injection refers to
  * a node, resource or ticket that is not in the model.
  */
 export const inject = (model: ClusterModel, injections: readonly Injection[]): ClusterModel =>

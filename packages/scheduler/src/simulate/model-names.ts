@@ -26,23 +26,33 @@ export function findPrimitive(model: ClusterModel, id: string): ConfiguredPrimit
   return all.find(({ primitive }) => primitive.id === id) ?? all.find(({ primitive }) => primitive.id === base) ?? null;
 }
 
+const UNKNOWN_CODES = {
+  node: 'NYX_CLUSTER_UNKNOWN_NODE',
+  resource: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
+  'primitive resource': 'NYX_CLUSTER_UNKNOWN_RESOURCE',
+  ticket: 'NYX_CLUSTER_UNKNOWN_TICKET',
+  'resource or node': 'NYX_SCHEDULER_ASSUMPTION',
+  constraint: 'NYX_SCHEDULER_ASSUMPTION',
+  option: 'NYX_SCHEDULER_ASSUMPTION',
+} as const;
+
 /** Creates the error for an unknown name. It suggests the closest known name or lists the known names. */
-export function unknownName(what: string, name: string, known: readonly string[]): NyxError {
+export function unknownName(what: keyof typeof UNKNOWN_CODES, name: string, known: readonly string[]): NyxError {
   const nearest = nearestWord(name, known);
   const listed = known.length === 0 ? t`none is configured` : t`known: ${known.slice(0, 20).join(', ')}`;
-  return new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', t`there is no ${what} "${name}"`, {
+  return new NyxError(UNKNOWN_CODES[what], t`there is no ${what} "${name}"`, {
     data: { what, name },
     remedy: nearest === null ? t`Use an existing name (${listed}).` : t`Did you mean "${nearest}"?`,
   });
 }
 
-/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the model has no such node. */
+/** Throws `NYX_CLUSTER_UNKNOWN_NODE` if the model has no such node. */
 export function requireNode(model: ClusterModel, name: string): void {
   const known = model.nodes.map((node) => node.name);
   if (!known.includes(name)) throw unknownName('node', name, known);
 }
 
-/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the primitive is neither configured nor in the history. */
+/** Throws `NYX_CLUSTER_UNKNOWN_RESOURCE` if the primitive is neither configured nor in the history. */
 export function requirePrimitive(model: ClusterModel, id: string): void {
   if (findPrimitive(model, id)) return;
   if (model.history.some((entry) => entry.resource === id)) return;
@@ -53,7 +63,7 @@ export function requirePrimitive(model: ClusterModel, id: string): void {
   );
 }
 
-/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the ticket appears in no constraint and has no recorded state. */
+/** Throws `NYX_CLUSTER_UNKNOWN_TICKET` if the ticket appears in no constraint and has no recorded state. */
 export function requireTicket(model: ClusterModel, id: string): void {
   const known = [
     ...new Set([...model.tickets.map((ticket) => ticket.id), ...model.constraints.tickets.map(({ ticket }) => ticket)]),

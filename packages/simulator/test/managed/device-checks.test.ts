@@ -33,7 +33,7 @@ describe('a fence device that reports a running member as off', () => {
       expect(codedProblems(scene.core(name).status())).toMatchObject([
         {
           message: expect.stringContaining('power-1 reports node-1 as off while node-1 is running'),
-          remedy: expect.stringContaining('nyxctl fence test power-1'),
+          remedy: expect.stringContaining('nyxctl fence-device test power-1'),
         },
       ]);
       expect(fencing.devices[0]?.state).toBe('failing');

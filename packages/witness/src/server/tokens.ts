@@ -25,7 +25,7 @@ export class ClusterTokens {
     const token = `${name}.${randomBytes(32).toString('hex')}`;
     await createDurableDirectory(this.#directory);
     if (await createFileOnce(join(this.#directory, name), hash('sha256', token))) return token;
-    throw refusal(`the cluster ${name} already has a token`, `To replace it, first run: nyx-witness revoke ${name}`);
+    throw refusal(`the cluster ${name} already has a token`, `To replace it, first run: nyx-witness remove ${name}`);
   }
 
   async list(): Promise<readonly string[]> {

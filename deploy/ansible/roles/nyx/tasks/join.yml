@@ -48,7 +48,7 @@
         msg: "{{ ansible_failed_result.stderr | default(ansible_failed_result.msg) }}"
   always:
     - name: Withdraw the invitation
-      ansible.builtin.command: /usr/sbin/nyxctl invitation withdraw {{ nyx_invitation.id }}
+      ansible.builtin.command: /usr/sbin/nyxctl invitation remove {{ nyx_invitation.id }}
       delegate_to: "{{ nyx_members[0] }}"
       throttle: 1
       changed_when: true

@@ -112,7 +112,7 @@ export const PowerChecked = Type.Object({
   powerStatus: OneOf('on', 'off', 'runs'),
 });
 
-/** The result of `nyxctl fence test`. It corresponds to `DeviceTest` in the contract. */
+/** The result of `nyxctl fence-device test`. It corresponds to `DeviceTest` in the contract. */
 export const DeviceTested = Type.Object({
   type: Type.Literal('device-tested'),
   device: Name,

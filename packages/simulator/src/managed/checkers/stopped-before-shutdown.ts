@@ -19,7 +19,7 @@ export class ResourcesStopBeforeShutdown implements ManagedChecker {
     if (own?.condition === 'leaving' && host.hasTakenPart) this.#leaving.set(host, own.incarnation);
   }
 
-  /** A manager hands `nyxctl leave` to the next one in the run directory, which may be full. */
+  /** A manager hands `nyxctl daemon stop` to the next one in the run directory, which may be full. */
   onRecovered(host: ManagedHost): void {
     if (host.checkpoint.note === null && host.stopping === null) this.#leaving.delete(host);
   }

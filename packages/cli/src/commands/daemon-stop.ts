@@ -1,4 +1,4 @@
-/** `leave`: shuts this node down gracefully. The systemd unit runs it to stop nyxd. */
+/** `daemon stop`: moves the resources off this node, and stops nyxd. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { StatusView } from '@nyx/contract';
@@ -84,7 +84,7 @@ function printUnmanaged({ terminal }: CommandContext, { resources, seenBy }: Sta
     terminal.print(`Left running (unmanaged or in maintenance mode): ${listedInFull(left.map(({ id }) => id))}.`);
 }
 
-export const leave: Command = {
+export const daemonStop: Command = {
   argumentsUsage: '',
   options: { yes: STOP_SERVICES, ...CHANGE_OPTIONS },
   details: [
@@ -93,9 +93,9 @@ export const leave: Command = {
     'If no other node can run a service, the command is refused unless you pass --yes. `systemctl stop nyxd` always ' +
       'proceeds, and warns all logged-in users.',
   ],
-  examples: ['nyxctl leave --timeout 5min'],
+  examples: ['nyxctl daemon stop --timeout 5min'],
   async run(context, _given, options): Promise<ExitCode> {
-    if (context.isRemote) throw new UsageError('leave must run on the node itself and does not work with --url.');
+    if (context.isRemote) throw new UsageError('daemon stop must run on the node itself and does not work with --url.');
     const { terminal } = context;
     const wait = waitOf(options);
     const deadlineMs = performance.now() + durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
