@@ -106,7 +106,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     commands: {
       build: withOwnHelp('Another commit, which must derive the same safety data', 'test/other-build/compare-build.ts'),
       pacemaker: withOwnHelp('Pacemaker, on real nodes', 'tools/compare/compare.ts'),
-      conformance: program("The scheduler's conformance cases", 'packages/scheduler/tools/conformance.ts'),
+      conformance: withOwnHelp("The scheduler's conformance cases", 'packages/scheduler/tools/conformance.ts'),
     },
   },
   gen: {

@@ -7,7 +7,7 @@ import { compareCase, expectedResult } from './compare-case.ts';
 import { caseClockMs, modelInScope, planForComparison } from './comparison-shape.ts';
 import { externalCases } from './external-cases.ts';
 
-const USAGE = `Usage: pnpm exec node packages/scheduler/tools/conformance.ts [OPTION...]
+const USAGE = `Usage: pnpm compare conformance [OPTION...]
 
 Compare the scheduler's plans with the conformance cases in NYX_TEST_CASES.
 
