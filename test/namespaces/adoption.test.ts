@@ -233,7 +233,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     await site().first.must('crm_resource --wait && pcs status pcsd');
   });
 
-  describe.runIf(hasFaults)('with faults', () => {
+  describe.each(hasFaults ? ['with faults'] : [])('%s', () => {
     it('takes the handover back after Ctrl-C', async () => {
       await signalHandover(site().first, 'INT');
       expect(await outputOfHandover(site().first)).toContain('was taken back');

@@ -1,25 +1,65 @@
-/** `pnpm release:check`: runs every test that a release needs. See `docs/internals/releasing.md`. */
+/** `pnpm gate` and `pnpm scheduled`, which pass their name as the first argument. See `docs/internals/releasing.md`. */
+import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { endWithParents } from '../../tools/lab/ownership.ts';
+import { installPackages, missingPackages } from '../../tools/lab/packages.ts';
+import { installS3Servers } from '../../tools/lab/s3-servers.ts';
+import { GATE } from './gate.ts';
 import { Results, treeOf } from './results.ts';
 import { runSteps } from './run-steps.ts';
-import { isSelectedBy, releaseSteps, type Step } from './steps.ts';
+import { DEFAULT_SOAK_MINUTES, scheduledChecks } from './scheduled.ts';
+import { isSelectedBy, minutesOf, type Step } from './steps.ts';
 
-const HELP = `pnpm release:check [--list] [STEP...]: run the steps that have not yet passed on the committed tree
-
-  STEP     The name of a step, or its first words, such as bench or test-drbd (default: all steps)
-  --list   Print each step with its estimated duration, its result and its command, and run nothing
-
-Needs root. The table of results and the logs are in .cache/release-check/TREE.
-
-Exit status: 0 the steps passed, 1 a step failed, 2 usage error, 3 a step was skipped, 130 interrupted.
-`;
 const REPOSITORY = join(import.meta.dirname, '..', '..');
 const COMMAND_MAX = 100;
+const [script = '', ...args] = process.argv.slice(2);
+const isGate = script === 'gate';
+
+const GATE_HELP = `pnpm gate [--list] [STEP...]: run the release gate, in about ${minutesOf(GATE)} minutes
+
+  STEP               Run only this step. A release needs all of them.`;
+
+const scheduledHelp = (): string => `pnpm scheduled [--list] [--soak-minutes N] NAME...: run scheduled checks
+
+  check    minutes   run it after a change to
+${scheduledChecks()
+  .map(({ name, subject, steps }) => `  ${name.padEnd(12)}${String(minutesOf(steps)).padStart(4)}   ${subject}`)
+  .join('\n')}
+
+  NAME               A check, the name of a step or its first words, or "all"
+  --soak-minutes N   The length of the check "soak" (default: ${DEFAULT_SOAK_MINUTES})`;
+
+const COMMON_HELP = `  --list             Print each step with its estimated duration, its result and its command, and run nothing
+
+Needs root, and installs missing Debian packages. Steps that have passed on the committed tree are not repeated.
+The table of results and the logs are in .cache/release-check/TREE.
+
+Exit status: 0 the steps passed, 1 a step failed, 2 usage error, 3 a step was skipped, 130 interrupted.`;
 
 function exit(status: number, message: string): never {
-  process.stderr.write(`${message}\n`);
+  (status === 0 ? process.stdout : process.stderr).write(`${message}\n`);
   process.exit(status);
+}
+
+function readOptions() {
+  const options = {
+    help: { type: 'boolean', short: 'h' },
+    list: { type: 'boolean' },
+    'soak-minutes': { type: 'string' },
+  } as const;
+  try {
+    return parseArgs({ args, options, allowPositionals: true });
+  } catch (error) {
+    return exit(2, `${(error as Error).message}\nSee pnpm ${script} --help.`);
+  }
+}
+
+function allSteps(soak: string | undefined): readonly Step[] {
+  if (isGate) return soak === undefined ? GATE : exit(2, 'The gate has no soak. Use pnpm scheduled soak.');
+  const minutes = Number(soak ?? DEFAULT_SOAK_MINUTES);
+  if (!Number.isInteger(minutes) || minutes < 1) exit(2, `--soak-minutes needs a positive whole number, not ${soak}.`);
+  return scheduledChecks(minutes).flatMap(({ steps }) => steps);
 }
 
 function list(steps: readonly Step[], results: Results | null): void {
@@ -30,18 +70,30 @@ function list(steps: readonly Step[], results: Results | null): void {
     const shown = command.length > COMMAND_MAX ? `${command.slice(0, COMMAND_MAX)}...` : command;
     console.log(`${name.padEnd(width)} ${String(minutes).padStart(4)} min  ${outcome.padEnd(7)}  ${shown}`);
   }
-  console.log(`Steps: ${steps.length}. Estimated duration: ${steps.reduce((sum, step) => sum + step.minutes, 0)} min.`);
+  console.log(`Steps: ${steps.length}. Estimated duration: ${minutesOf(steps)} min.`);
+}
+
+const isInstalled = (name: string): boolean =>
+  spawnSync('dpkg', ['--status', name], { encoding: 'utf8' }).stdout?.includes(' ok installed');
+
+async function installSoftware(steps: readonly Step[]): Promise<void> {
+  const further = new Set(steps.flatMap(({ packages = [] }) => packages));
+  const missing = [...missingPackages(true), ...[...further].filter((name) => !isInstalled(name))];
+  if (missing.length > 0) await installPackages(missing);
+  // No step of the gate uses them, so a release does not depend on conda-forge.
+  if (!isGate) await installS3Servers();
 }
 
 async function check(chosen: readonly Step[], all: readonly Step[], results: Results): Promise<number> {
+  await installSoftware(chosen).catch((error: Error) => exit(1, error.message));
   const interruption = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort());
   endWithParents();
   const end = await runSteps(chosen, results, interruption.signal, (line) => {
-    results.writeTable(all);
+    results.writeTable(script, all);
     console.log(line);
   });
-  console.log(`The table is in ${results.writeTable(all)}\n${results.totalOf(chosen)}`);
+  console.log(`The table is in ${results.writeTable(script, all)}\n${results.totalOf(isGate ? all : chosen)}`);
   if (end === 'interrupted') exit(130, 'The check was interrupted. Run the same command to continue.');
   if (end === 'tree-changed') exit(1, 'The working tree changed during the last step. See git status.');
   const outcomes = chosen.map(results.outcomeOf);
@@ -49,19 +101,17 @@ async function check(chosen: readonly Step[], all: readonly Step[], results: Res
   return outcomes.includes('skipped') ? 3 : 0;
 }
 
-const words = process.argv.slice(2);
-if (words.includes('--help') || words.includes('-h')) {
-  process.stdout.write(HELP);
-  process.exit(0);
-}
-const all = releaseSteps();
-const prefixes = words.filter((word) => word !== '--list');
-const unknown = prefixes.find((prefix) => !all.some((step) => isSelectedBy(step, prefix)));
-if (unknown !== undefined) exit(2, `Unknown step or option ${unknown}. See pnpm release:check --list, or --help.`);
-const chosen = all.filter((step) => prefixes.length === 0 || prefixes.some((prefix) => isSelectedBy(step, prefix)));
+const { values, positionals } = readOptions();
+if (values.help) exit(0, `${isGate ? GATE_HELP : scheduledHelp()}\n${COMMON_HELP}`);
+if (positionals.length === 0 && !isGate && !values.list) exit(2, 'Name a check, or "all". See pnpm scheduled --help.');
+const names = positionals.length === 0 ? ['all'] : positionals;
+const all = allSteps(values['soak-minutes']);
+const unknown = names.find((name) => !all.some((step) => isSelectedBy(step, name)));
+if (unknown !== undefined) exit(2, `No step is named ${unknown}. See pnpm ${script} --list.`);
+const chosen = all.filter((step) => names.some((name) => isSelectedBy(step, name)));
 const tree = treeOf(REPOSITORY);
 const results = tree === null ? null : new Results(REPOSITORY, tree);
-if (words.includes('--list')) list(chosen, results);
+if (values.list) list(chosen, results);
 else if (results === null) exit(2, 'The working tree has uncommitted changes. Commit or remove them.');
-else if (process.getuid?.() !== 0) exit(2, 'The release check creates nodes and installs packages. Run it as root.');
+else if (process.getuid?.() !== 0) exit(2, `pnpm ${script} creates nodes and installs packages. Run it as root.`);
 else process.exitCode = await check(chosen, all, results);

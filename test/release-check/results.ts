@@ -1,5 +1,5 @@
 /**
- * Stores the results of the release check in a directory that is named after the Git tree, so that a result applies only to
+ * Stores the results of steps in a directory that is named after the Git tree, so that a result applies only to
  * the files that were tested. Each step has its own file, so several checks can run different steps at the same time.
  */
 import { execFileSync } from 'node:child_process';
@@ -65,11 +65,11 @@ export class Results {
       .join(', ');
   }
 
-  /** Writes the Markdown table of `steps`, and returns its path. */
-  writeTable(steps: readonly Step[]): string {
+  /** Writes the Markdown table of the `steps` of a package script, and returns its path. */
+  writeTable(script: string, steps: readonly Step[]): string {
     const seconds = steps.reduce((sum, step) => sum + (this.runsOf(step).at(-1)?.seconds ?? 0), 0);
     const lines = [
-      `# Release check of tree ${this.tree}`,
+      `# Results of pnpm ${script} on tree ${this.tree}`,
       '',
       `${this.totalOf(steps)}, in ${durationOf(seconds)} on ${availableParallelism()} cores.`,
       '',
@@ -77,7 +77,7 @@ export class Results {
       '|---|---|--:|--:|---|',
       ...steps.map((step) => `| ${this.#cellsOf(step).join(' | ')} |`),
     ];
-    const path = join(this.directory, 'results.md');
+    const path = join(this.directory, `${script}.md`);
     replaceFile(path, `${lines.join('\n')}\n`);
     return path;
   }

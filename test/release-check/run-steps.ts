@@ -1,4 +1,4 @@
-/** Runs steps of the release check one after the other, and records each result as soon as it is known. */
+/** Runs steps one after the other, and records each result as soon as it is known. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';

@@ -26,9 +26,10 @@ export function verdictOf(step: Step, status: number | null, output: string): Ve
     .filter((line) => line !== '' && !PNPM_LINE.test(line));
   const closing = lines.findLast((line) => CLOSING_LINE.test(line)) ?? '';
   if (status === 0) {
-    if (step.maySkipTests || !closing.endsWith('skipped')) return { outcome: 'passed', note: closing };
+    if (!closing.endsWith('skipped')) return { outcome: 'passed', note: closing };
     const files = lines.flatMap((line) => FILE_WITH_SKIPPED_TESTS.exec(line)?.[1] ?? []);
-    return { outcome: 'skipped', note: `${closing} in ${files.join(', ')}` };
+    const isExpected = files.length > 0 && files.every((file) => step.maySkip?.test(file));
+    return { outcome: isExpected ? 'passed' : 'skipped', note: `${closing} in ${files.join(', ')}` };
   }
   if (status === EXIT_TIMED_OUT) return { outcome: 'failed', note: 'the step did not end before its deadline' };
   const missing = status === EXIT_UNAVAILABLE ? (lines.at(-1) ?? '') : step.unavailable?.exec(lines.join('\n'))?.[0];

@@ -1,48 +1,87 @@
-/** Checks that every special test belongs to a procedure, and tests the release check with fake steps. */
+/** Checks that every test is in the release gate or in a scheduled check, and tests their runner with fake steps. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { dispatch } from '../../tools/scripts/dispatch.ts';
+import { SCRIPTS } from '../../tools/scripts/table.ts';
 import { pageAt } from '../documentation/command-lines.ts';
+import { ciSteps } from '../release-check/ci-steps.ts';
+import { GATE } from '../release-check/gate.ts';
 import { Results, treeOf } from '../release-check/results.ts';
 import { runSteps } from '../release-check/run-steps.ts';
-import { isSelectedBy, releaseSteps, type Step } from '../release-check/steps.ts';
+import { scheduledChecks } from '../release-check/scheduled.ts';
+import { isSelectedBy, minutesOf, type Step } from '../release-check/steps.ts';
 import { verdictOf } from '../release-check/verdict.ts';
 import { filesOf } from '../suites.ts';
 import { ROOT } from './repository.ts';
 
-describe('the steps of the release check', () => {
-  const steps = releaseSteps();
-  const scripts: Record<string, string> = JSON.parse(pageAt('package.json')).scripts;
-  const commands = steps.map(({ command }) => command).join('\n');
-  const scriptsIn = (text: string): string[] =>
-    [...text.matchAll(/\bpnpm ([a-z][\w:-]*)/g)].map(([, name = '']) => name);
+describe('the gate and the scheduled checks', () => {
+  const checks = scheduledChecks();
+  const scheduled = checks.flatMap(({ steps }) => steps);
+  const steps = [...GATE, ...scheduled];
+  const commands = steps.map(({ command }) => command.replace(/ --jobs \d+/, ''));
+  const isRun = (start: string): boolean => commands.some((command) => `${command} `.includes(`${start} `));
 
-  it('run every test, benchmark and comparison that is not among the first commands of CONTRIBUTING.md', () => {
-    const everyday = pageAt('CONTRIBUTING.md').split('\n## ')[0] ?? '';
-    const used = scriptsIn(commands + everyday);
-    const unused = Object.keys(scripts).filter(
-      (name) => /^(test|bench|soak|fuzz|compare):/.test(name) && !used.includes(name),
+  it('run every end-to-end test, benchmark, soak, fuzzer and comparison', () => {
+    const programs = ['e2e', 'bench', 'soak', 'fuzz', 'compare'].flatMap((name) =>
+      Object.keys(SCRIPTS[name]?.commands ?? expect.unreachable()).map((word) => `pnpm ${name} ${word}`),
     );
-    expect(unused, 'add a step to test/release-check/steps.ts, or delete the script').toEqual([]);
+    const shellScripts = readdirSync(join(ROOT, 'test/release-check')).filter((file) => file.endsWith('.sh'));
+    const unused = [...programs, ...shellScripts, 'pnpm mutate', 'pnpm audit'].filter((each) => !isRun(each));
+    // That program only prints the details of a comparison that the quick suite makes.
+    expect(unused, 'add a step to test/release-check/scheduled.ts').toEqual(['pnpm compare conformance']);
   });
 
-  it('run only scripts that exist', () => {
-    expect(scriptsIn(commands).filter((name) => name !== 'audit' && !(name in scripts))).toEqual([]);
+  it('run each step of CI, or a larger form of it', () => {
+    const replaced = ciSteps().filter(({ command }) => !commands.includes(command));
+    // The runner installs the software. The tests before and after this one cover the others.
+    expect(replaced.map(({ command }) => command.split(' ', 3).join(' ')).toSorted()).toEqual([
+      'pnpm bench failover',
+      'pnpm compare build',
+      'pnpm e2e chaos',
+      'pnpm lab packages',
+      'pnpm sim --mutants',
+      'pnpm test slow',
+    ]);
   });
 
-  it('run each file of the slow suite and each mutant', () => {
+  it('run each file of the slow suite and each mutant in exactly one command', () => {
     const mutants = readdirSync(join(ROOT, 'packages/simulator/mutants')).map((file) => file.replace('.yaml', ''));
-    const words = `${commands} test/namespaces/ansible.test.ts`.split(/\s/);
-    expect([...filesOf('slow'), ...mutants].filter((word) => !words.includes(word))).toEqual([]);
+    const withoutVariables = new Set(commands.map((command) => command.replace(/^(\w+=\w* )+/, '')));
+    const words = [...withoutVariables].flatMap((command) => {
+      const [, name = '', ...rest] = command.split(' ');
+      const result = dispatch(name, rest);
+      return 'run' in result ? result.run : rest;
+    });
+    const countOf = (word: string): number => words.filter((each) => each === word).length;
+    expect([...filesOf('slow'), ...mutants].filter((word) => countOf(word) !== 1)).toEqual([]);
   });
 
-  it('have names that select only themselves, and that do not depend on the commit', () => {
-    for (const step of steps) {
-      expect(step.name).toMatch(/^[a-z]+(-[a-z]+|-\d{1,3})*$/);
-      expect(steps.filter((each) => isSelectedBy(each, step.name))).toEqual([step]);
+  it('have distinct names that select only themselves, and that do not depend on the commit', () => {
+    expect(new Set(steps.map(({ name }) => name)).size).toBe(steps.length);
+    for (const { name } of steps) expect(name).toMatch(/^[a-z]+(-[a-z]+|-\d{1,3})*$/);
+    for (const list of [GATE, scheduled]) {
+      for (const step of list) expect(list.filter((each) => isSelectedBy(each, step.name))).toEqual([step]);
     }
+    for (const check of checks) expect(scheduled.filter((each) => isSelectedBy(each, check.name))).toEqual(check.steps);
+  });
+
+  it('have estimates well below 90 minutes for the gate, and 6 hours for a hosted job', () => {
+    expect(minutesOf(GATE)).toBeLessThanOrEqual(60);
+    for (const check of checks) expect(minutesOf(check.steps), check.name).toBeLessThanOrEqual(170);
+  });
+
+  it('have a hosted job for each check', () => {
+    const [jobs = ''] = /\["[^\]]*\]/.exec(pageAt('.github/workflows/scheduled.yml')) ?? [];
+    expect(JSON.parse(jobs)).toEqual(checks.map(({ name }) => name));
+  });
+
+  it('keep the result of a short soak apart from that of a long one', () => {
+    expect(scheduledChecks(30).at(-1)?.steps).toMatchObject([
+      { name: 'soak-30-minutes', command: 'pnpm soak cluster --minutes 30' },
+    ]);
   });
 });
 
@@ -52,7 +91,8 @@ const PARTLY = '↓ a.test.ts (2 tests | 2 skipped)\n✓ b.test.ts (5 tests)\n5 
 it.each([
   ['succeeds', 'passed', 0, '5 passed, 0 failed\n', {}, '5 passed, 0 failed'],
   ['skips tests', 'skipped', 0, PARTLY, {}, '5 passed, 0 failed, 2 skipped in a.test.ts'],
-  ['may skip tests', 'passed', 0, PARTLY, { maySkipTests: true }, '5 passed, 0 failed, 2 skipped'],
+  ['may skip tests', 'passed', 0, PARTLY, { maySkip: /^a/ }, '5 passed, 0 failed, 2 skipped in a.test.ts'],
+  ['may skip only other tests', 'skipped', 0, PARTLY, { maySkip: /^b/ }, '5 passed, 0 failed, 2 skipped in a.test.ts'],
   ['fails and skips tests', 'failed', 1, `FAILED c.test.ts\n${PARTLY}`, {}, 'exit status 1: FAILED c.test.ts'],
   ['exits with 3', 'skipped', 3, 'Install QEMU.\n ELIFECYCLE Command failed.\n', {}, 'Install QEMU.'],
   ['reports an unreachable service', 'skipped', 1, 'no registry\nbye\n', { unavailable: /no registry/ }, 'no registry'],
@@ -70,7 +110,7 @@ it.each([
   expect(verdictOf({ ...fake('step', ''), ...more }, status, output)).toEqual({ outcome, note });
 });
 
-describe('a release check', () => {
+describe('the runner', () => {
   let repository: string;
   const commit = (): unknown =>
     execFileSync(
@@ -107,7 +147,7 @@ describe('a release check', () => {
     ];
     await check(steps.slice(0, 3));
     expect(await check(steps)).toEqual({ end: 'finished', started: ['new', 'flaky', 'impossible'] });
-    const table = readFileSync(results().writeTable([...steps, fake('other', '')]), 'utf8');
+    const table = readFileSync(results().writeTable('gate', [...steps, fake('other', '')]), 'utf8');
     expect(table).toContain('2 passed, 1 failed, 1 skipped, 1 not run');
     expect(
       table

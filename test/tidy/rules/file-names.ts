@@ -14,6 +14,7 @@ const CUSTOMARY: ReadonlySet<string> = new Set([
   'LICENSE',
   'Dockerfile',
   'NOTICE',
+  'ISSUE_TEMPLATE',
   'argument_specs.yml',
 ]);
 
