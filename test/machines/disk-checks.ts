@@ -1,6 +1,5 @@
 /** Checks for two machines with a DRBD volume. They query both the kernels and the cluster status. */
-import type { JournalEntry, StatusView } from '@nyx/contract';
-import type { RingStatus } from '@nyx/membership/client';
+import type { JournalEntry, RingReading, StatusView } from '@nyx/contract';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, eventually, report } from './findings.ts';
 import { type Machine, type Pair, until } from './machine.ts';
@@ -65,7 +64,7 @@ export const statusOf = (guest: Guest): Promise<StatusView | null> => guest.api(
 
 /** True if the ring process is feeding the guest's watchdog. */
 export const isWatchdogFed = async (guest: Guest): Promise<boolean> =>
-  (await guest.api<RingStatus>('ring'))?.watchdog.state === 'fed';
+  (await guest.api<RingReading>('ring'))?.watchdog.state === 'fed';
 
 /**
  * Checks that the cluster status shows the given roles and up-to-date replicas, that both watchdogs are armed, and that

@@ -7,7 +7,7 @@
  * Needs root, and lists any packages that are missing. When the watchdog fires, QEMU exits instead of rebooting, so
  * that a reset cannot go unnoticed.
  */
-import type { RingStatus } from '@nyx/membership/client';
+import type { RingReading } from '@nyx/contract';
 import { eventually, failureCount, report } from './findings.ts';
 import { buildImage, buildProductDisk, missingPackages } from './image.ts';
 import { clusterKey, installNyx } from './installed-machine.ts';
@@ -36,9 +36,9 @@ const NO_SERVICE_WATCHDOG = '[Service]\nWatchdogSec=0\n';
 const ofDevice = (machine: VirtualMachine, name: string): Promise<string> =>
   machine.must(`cat /sys/class/watchdog/watchdog0/${name}`);
 
-async function ringOf(machine: VirtualMachine): Promise<RingStatus | null> {
+async function ringOf(machine: VirtualMachine): Promise<RingReading | null> {
   const { status, stdout } = await machine.run('nyxctl ring --json');
-  return status === 0 ? (JSON.parse(stdout) as RingStatus) : null;
+  return status === 0 ? (JSON.parse(stdout) as RingReading) : null;
 }
 
 async function isFed(machine: VirtualMachine): Promise<boolean> {

@@ -250,7 +250,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
       await first.must('systemctl kill --signal=CONT adopt');
       expect(await outputOfHandover(first)).toContain('Another nyxctl adopt');
       await second.must('systemctl stop undo');
-      expect((await statusOn(first))?.observing).toBeDefined();
+      expect((await statusOn(first))?.observing).toBeTruthy();
       expect(await first.must(MAINTENANCE)).toBe('true');
     });
 

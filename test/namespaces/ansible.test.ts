@@ -131,7 +131,15 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
 
   // These hosts share the machine's kernel and cannot run DRBD.
   it('does not count a cluster as redundant while DRBD resynchronizes', async () => {
-    const replica = { resource: 'data', node: 'beta', donePercent: null, differingKib: 0 };
+    const replica = {
+      resource: 'data',
+      node: 'beta',
+      donePercent: null,
+      differingKib: 0,
+      peerDisk: null,
+      outdated: false,
+      frozen: false,
+    };
     const status: StatusView = {
       ...(await untilRedundant()),
       replicas: [

@@ -21,7 +21,7 @@ describe.skipIf(!canMakeNodes)('nyxctl failover test', () => {
       stderr: expect.stringContaining(`Run it on ${survivor}: nyxctl failover test`),
     });
     const findings = JSON.parse(await outputOf(session, survivor, 'nyxctl', 'failover', 'test', '--yes', '--json'));
-    expect(findings).toMatchObject({ node: active, isMeasured: true, rejoined: true });
+    expect(findings).toMatchObject({ node: active, measured: true, rejoined: true });
     expect(findings.downtimeMs).toBeGreaterThan(0);
     expect(await session.activeNode()).toBe(survivor);
     const status = await session.status();

@@ -1,4 +1,4 @@
-import type { RingStatus } from '@nyx/membership/client';
+import type { RingReading } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
@@ -9,7 +9,7 @@ import { canMakeNodes } from './permission.ts';
 
 const untilRingIsWhole = (session: ClusterSession, node: string): Promise<unknown> =>
   waitFor(`a ring of both nodes with all links up, as seen by ${node}`, DEADLINE_MS, async () => {
-    const ring = JSON.parse(await outputOf(session, node, 'nyxctl', 'ring', '--json')) as RingStatus;
+    const ring = JSON.parse(await outputOf(session, node, 'nyxctl', 'ring', '--json')) as RingReading;
     const isWhole = ring.state === 'operational' && ring.membership.absent.length === 0;
     return isWhole && ring.links.every(({ state }) => state === 'up');
   });

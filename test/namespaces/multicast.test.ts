@@ -1,5 +1,5 @@
 /** Tests the multicast transport on three real nodes that exchange messages all the time. */
-import type { RingStatus } from '@nyx/membership/client';
+import type { RingReading } from '@nyx/contract';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { waitFor } from '../../tools/lab/deadline.ts';
 import { DEADLINE_MS, outputOf, useCluster } from './bed.ts';
@@ -28,7 +28,7 @@ describe.skipIf(!canMakeNodes)('a cluster under load loses no message and no mem
   const traffic = new Traffic();
   const [sender, receiver] = ['nyx-primary', 'nyx-secondary'];
   const run = (node: string, script: string): Promise<string> => outputOf(cluster(), node, 'sh', '-ec', script);
-  const ringOf = async (node: string) => JSON.parse(await run(node, 'nyxctl ring --json')) as RingStatus;
+  const ringOf = async (node: string) => JSON.parse(await run(node, 'nyxctl ring --json')) as RingReading;
   const doctor = async (): Promise<string> =>
     (await cluster().lab.exec(sender, ['nyxctl', 'doctor'])).stdout.replaceAll(/\s+/g, ' ');
   const edit = (script: string): Promise<string> =>

@@ -324,7 +324,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await type(`${install} --this-node`);
     expect(await shell(visit)).toContain('ok');
     const views = await shell('curl -sSf --unix-socket /run/nyx/api.sock http://localhost/api/v1/views');
-    expect(JSON.parse(views)).toMatchObject([{ status: { seenBy: SECONDARY } }]);
+    expect(JSON.parse(views).views).toMatchObject([{ status: { seenBy: SECONDARY } }]);
     await type('nyxctl certificate remove');
     expect(await shell(visit)).toContain('refused');
   });

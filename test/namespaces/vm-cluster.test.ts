@@ -98,6 +98,6 @@ describe.skipIf(!canMakeNodes)('a cluster with the timing profile vm', () => {
     await health(SECONDARY, 'data?unmonitored=last-known').toBe('503');
     expect(await sh(SECONDARY, 'cat /run/resource-agents/Stateful-data.state')).toBe('slave');
     const listing = await cluster().lab.api(SECONDARY).resourceLog('nyx-service', { lines: 1 });
-    expect(listing).toMatchObject({ lines: [{ node: SECONDARY }], isTruncated: true, missingNodes: [PRIMARY] });
+    expect(listing).toMatchObject({ lines: [{ node: SECONDARY }], truncated: true, missingNodes: [PRIMARY] });
   });
 });

@@ -50,11 +50,11 @@ describe.skipIf(!canMakeNodes)('the watchdog of a witness', () => {
     const active = await session.activeNode();
     const survivor = otherThan(session, active);
     const outcome = JSON.parse(await outputOf(session, survivor, 'nyxctl', 'failover', 'test', '--yes', '--json'));
-    expect(outcome).toMatchObject({ node: active, isMeasured: true, rejoined: true });
+    expect(outcome).toMatchObject({ node: active, measured: true, rejoined: true });
     expect(outcome.takeoverMs).toBeGreaterThan(TIMEOUT_MS);
     expect(await session.lab.machine(active)).toMatchObject({ boots: 2 });
     expect(await session.lab.machine(survivor)).toMatchObject({ boots: 1 });
-    expect(await session.activeNode()).toBe(outcome.isBackOnNode ? active : survivor);
+    expect(await session.activeNode()).toBe(outcome.backOnNode ? active : survivor);
     // The file is empty if the machine was too busy for a valid measurement.
     expect(await outputOf(session, active, 'ls', '/var/lib/nyx/ring')).toContain('watchdog-reset-time');
   });

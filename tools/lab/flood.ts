@@ -1,8 +1,10 @@
 /** Floods a node's ring ports from the lab's switch, as a host without the cluster key can. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { RingReading } from '@nyx/contract';
 import { assert } from '@nyx/foundation';
-import { DEFAULT_RING_PORT, type RingStatus } from '@nyx/membership';
+import { DEFAULT_RING_PORT } from '@nyx/membership';
 import type { ClusterSession } from './cluster-session.ts';
 import { bridgeOf, type Machine, machinesOf, type NetworkName } from './topology.ts';
 
@@ -61,9 +63,9 @@ export async function sendFlood({ lab, nodes }: ClusterSession, flood: Flood): P
 }
 
 /** Returns the status of a node's ring, or `null` if the node is off or its ring does not respond. */
-export async function ringOf(session: ClusterSession, node: string): Promise<RingStatus | null> {
+export async function ringOf(session: ClusterSession, node: string): Promise<RingReading | null> {
   const result = await session.nyxctl(node, 'ring', '--json').catch(() => null);
-  return result?.status === 0 ? (JSON.parse(result.stdout) as RingStatus) : null;
+  return result?.status === 0 ? (JSON.parse(result.stdout) as RingReading) : null;
 }
 
 /** Returns the lines that a node has logged since the lab started. */

@@ -110,7 +110,7 @@ it('names the user, the credential, the address and the object, in the log too',
   expect(JSON.stringify([all, logged])).not.toContain(token);
   expect(await local.audit.list({ user: 'alice', failed: true, limit: 1 })).toEqual({
     records: [all[5]],
-    isTruncated: true,
+    truncated: true,
     missingNodes: ['nyx-secondary'],
   });
 });
@@ -249,7 +249,7 @@ it('accepts changes that need no quorum only from root while the node may have m
     expect(await call(route, alice, body), route).toMatchObject(refusal);
   expect(await local.setSecret('bmc', 'second')).toMatchObject({ changed: true });
   const commands = [{ type: 'recover', confirm }];
-  expect(await call('POST /api/v1/plan/refusals', alice, { commands })).toMatchObject([refusal]);
+  expect(await call('POST /api/v1/plan/refusals', alice, { commands })).toMatchObject({ refusals: [refusal] });
   expect(await local.recover(confirm, null)).toMatchObject({ changed: true });
 });
 

@@ -87,19 +87,21 @@ export const localApi = (
     ...systemPorts,
     certificate: async () => ({
       fingerprint: FINGERPRINT,
-      expires: '2027-01-01T00:00:00.000Z',
+      expiresAt: '2027-01-01T00:00:00.000Z',
       authority: null,
+      node: null,
+      names: [],
       address: '0.0.0.0:2224',
     }),
     setSiteCertificate: async () => ({ changed: true, missingOn: [] }),
   });
 
 const ADOPTED_HOST: HostState = {
-  hasBegun: true,
+  begun: true,
   pacemaker: 'stopped',
   units: [],
   dependents: [],
-  isPacemakerInstalled: true,
+  pacemakerInstalled: true,
   filesToEdit: [],
   weakVolumes: [],
   manualVolumes: [],

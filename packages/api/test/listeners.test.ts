@@ -49,7 +49,7 @@ describe('the socket', () => {
 
   it('delivers a pending response when the API shuts down', async () => {
     const api = await bed.start({ tls: null });
-    const outcome = { settled: true, moved: [], restarted: [], blocked: [] };
+    const outcome = { settled: true, moved: [], restarted: [], blocked: [], incidents: [], errors: [] };
     bed.service.settle = async () => {
       void api.close();
       return outcome;

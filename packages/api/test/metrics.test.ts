@@ -15,7 +15,9 @@ import {
 
 const soleNodeStatus = () =>
   healthyStatus({
-    takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'nyx-secondary was fenced' }],
+    takeoverGaps: [
+      { node: 'nyx-primary', resources: ['nyx-service'], why: 'nyx-secondary was fenced', uncertain: false },
+    ],
   });
 
 let service: ScriptedCluster;

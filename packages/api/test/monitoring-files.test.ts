@@ -47,7 +47,9 @@ const splitBrainStatus = (): StatusView =>
   healthyStatus({}, { warnings: [{ code: 'NYX_CLUSTER_DATA_PARTED', message: 'split brain', remedy: 'Reconnect.' }] });
 
 const irreplaceableStatus = (): StatusView =>
-  healthyStatus({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'no device' }] });
+  healthyStatus({
+    takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'no device', uncertain: false }],
+  });
 
 /**
  * Overrides the value of a series. This is needed because the fixture certificate expires in 2027, while Prometheus

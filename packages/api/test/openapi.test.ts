@@ -219,9 +219,11 @@ describe('responses', () => {
     });
     service.outcome = {
       settled: true,
-      moved: [{ resource: 'res_ip', from: 'nyx-primary', to: null, isPromotion: false, isRemoved: false }],
+      moved: [{ resource: 'res_ip', from: 'nyx-primary', to: null, promotion: false, removed: false }],
       restarted: [{ resource: 'res_filesystem', on: 'nyx-primary' }],
       blocked: [{ resource: 'res_nginx', why: 'It needs a node.', wasBefore: false }],
+      incidents: [],
+      errors: [],
     };
   });
   afterAll(() => Promise.all([app.close(), rings.close()]));

@@ -136,7 +136,7 @@ describe('a change', () => {
     const url = '/api/v1/nodes/nyx-primary/standby?wait=settled&timeout=5s';
     const done = await app.inject({ method: 'POST', url });
     expect([done.statusCode, done.json().outcome.settled]).toEqual([200, true]);
-    service.outcome = { settled: false, moved: [], restarted: [], blocked: [] };
+    service.outcome = { settled: false, moved: [], restarted: [], blocked: [], incidents: [], errors: [] };
     const late = await app.inject({ method: 'POST', url });
     expect([late.statusCode, late.json().outcome.settled]).toEqual([202, false]);
   });

@@ -77,9 +77,9 @@ it("creates no credential in a colleague's name, above its owner's role, or beyo
   await expect(root.createToken('x', 'administrator', { user: 'bob' })).rejects.toMatchObject(FORBIDDEN);
   await expect(token.createSignInCode('alice')).rejects.toMatchObject({ code: 'NYX_API_NOT_SIGNED_IN' });
   world.nowMs += 2 * DAY_MS - 1000;
-  expect(Date.parse((await token.invite()).expires)).toBe(world.nowMs + 1000);
+  expect(Date.parse((await token.invite()).expiresAt)).toBe(world.nowMs + 1000);
   await root.putUser('bob', PASSWORD, 'operator');
-  expect((await root.users()).at(-1)).toEqual({ name: 'bob', role: 'operator', hasPassword: true, createdBy: 'alice' });
+  expect((await root.users()).at(-1)).toEqual({ name: 'bob', role: 'operator', passwordSet: true, createdBy: 'alice' });
 });
 
 it.each(['demotion', 'removal'])('does not let administrators undo their own pending %s', async (event) => {
@@ -104,7 +104,7 @@ it('withholds the key if it is rotated during a join', async () => {
 
 it('creates the default owner without a usable password', async () => {
   const { root } = await started();
-  expect(await root.createToken('x', 'viewer')).toMatchObject({ user: 'hacluster', expires: null });
+  expect(await root.createToken('x', 'viewer')).toMatchObject({ user: 'hacluster', expiresAt: null });
   await expect(root.signIn({ name: 'hacluster', password: '' })).rejects.toMatchObject({
     code: 'NYX_API_SIGN_IN_FAILED',
   });

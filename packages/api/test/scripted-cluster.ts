@@ -79,14 +79,19 @@ export class ScriptedCluster implements ClusterService, Doctor {
   readonly newcomers: { readonly newcomer: JoiningNode; readonly requester: Requester }[] = [];
   /** If set, every command is rejected with this error. */
   refusal: NyxError | null = null;
-  outcome: CommandOutcome = { settled: true, moved: [], restarted: [], blocked: [] };
+  outcome: CommandOutcome = { settled: true, moved: [], restarted: [], blocked: [], incidents: [], errors: [] };
   /** Called when a command is accepted. */
   onCommand: (command: ClusterCommand) => void = () => {};
   evidence: Recovery = nothingPending();
   examination: Examination = { at: AT, seenBy: 'nyx-primary', nodes: ['nyx-primary'], findings: [], passed: [] };
-  check: ConfigurationCheck = { valid: true, problems: [] };
+  check: ConfigurationCheck = { valid: true, featureLevel: 1, problems: [] };
   /** The effects that the fake cluster predicts in every dry run of a configuration change. */
-  consequences: NonNullable<ConfigurationPlan['consequences']> = { changes: [], blocked: [] };
+  consequences: NonNullable<ConfigurationPlan['consequences']> = {
+    changes: [],
+    blocked: [],
+    uncertainty: null,
+    removedAddresses: [],
+  };
   /** The sequence number of the oldest retained event log entry. */
   oldest = 1;
   #status: StatusView;
@@ -201,13 +206,23 @@ export class ScriptedCluster implements ClusterService, Doctor {
   async planConfiguration({ base }: ConfigurationChange): Promise<ConfigurationPlan> {
     const { version } = this.configurationDocument();
     const { check, consequences } = this;
-    if (!check.valid) return { changed: null, version, check, refusal: null, consequences: null };
-    if (base === undefined || base >= version) return { changed: true, version, check, refusal: null, consequences };
+    if (!check.valid)
+      return { changed: null, version, check, refusal: null, consequences: null, validated: null, unvalidated: null };
+    if (base === undefined || base >= version)
+      return { changed: true, version, check, refusal: null, consequences, validated: null, unvalidated: null };
     const { code, message, remedy } = new NyxError(
       'NYX_CLUSTER_OVERTAKEN',
       `the document was made from version ${base}`,
     );
-    return { changed: null, version, check, refusal: { code, message, remedy }, consequences: null };
+    return {
+      changed: null,
+      version,
+      check,
+      refusal: { code, message, remedy },
+      consequences: null,
+      validated: null,
+      unvalidated: null,
+    };
   }
 
   async validateWithAgents(change: ConfigurationChange): Promise<ConfigurationPlan> {
@@ -221,12 +236,20 @@ export class ScriptedCluster implements ClusterService, Doctor {
       draftEntryChange(
         { ...request, document: this.configurationAt(request.base).document, secretSuffix: 'x' },
         {},
-        (_, check) => ({ changed: true, version: 4, check, refusal: null, consequences: this.consequences }),
+        (_, check) => ({
+          changed: true,
+          version: 4,
+          check,
+          refusal: null,
+          consequences: this.consequences,
+          validated: null,
+          unvalidated: null,
+        }),
       ),
   };
 
   async planCommand() {
-    return this.consequences ?? { changes: [], blocked: [] };
+    return this.consequences ?? { changes: [], blocked: [], uncertainty: null, removedAddresses: [] };
   }
 
   async checkCommands(commands: readonly unknown[]) {
@@ -293,7 +316,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
   }
 
   async previewJoin() {
-    return { document: this.configurationDocument().document, paths: ['/etc/nyx/cluster.key'] };
+    return { document: this.configurationDocument().document, paths: ['/etc/nyx/cluster.key'], replaces: null };
   }
 
   async admit(newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {

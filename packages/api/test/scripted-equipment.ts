@@ -41,7 +41,7 @@ export const scriptedEquipment = (): Equipment => ({
         description: 'The address',
         longDescription: '',
         type: 'string',
-        isSecret: false,
+        secret: false,
         required: true,
         defaultValue: null,
         values: [],

@@ -47,7 +47,11 @@ describe('a session', () => {
   it("has its user's role and makes changes in that user's name", async () => {
     const { bed, signIn } = await signInBed();
     const [alice, bob] = [await signIn('alice'), await signIn('bob')];
-    expect(await alice.session()).toMatchObject({ name: 'alice', role: 'administrator', expires: expect.any(String) });
+    expect(await alice.session()).toMatchObject({
+      name: 'alice',
+      role: 'administrator',
+      expiresAt: expect.any(String),
+    });
     await alice.move('res_ip', null, null);
     expect(bed.service.requesters.at(-1)).toEqual({ by: 'alice', reason: '' });
     expect(await bob.status()).toMatchObject({ cluster: 'nyx' });
@@ -93,7 +97,7 @@ describe('a session', () => {
     epochMs += 12 * 3_600_000;
     await expect(clientOf(api, token).status()).rejects.toMatchObject(OVER);
     const later = await anonymous.signIn({ name: 'alice', password: PASSWORD });
-    expect(await clientOf(api, later.token).session()).toMatchObject({ expires: later.expires });
+    expect(await clientOf(api, later.token).session()).toMatchObject({ expiresAt: later.expiresAt });
   });
 
   it('ends when the cluster key changes', async () => {
@@ -143,7 +147,7 @@ describe('a session', () => {
     const { api, local } = await signInBed();
     const { token } = await local.createToken('alice', 'viewer');
     const client = clientOf(api, token);
-    expect(await client.session()).toEqual({ name: 'hacluster', role: 'viewer', expires: null });
+    expect(await client.session()).toEqual({ name: 'hacluster', role: 'viewer', expiresAt: null });
     await expect(client.signOut()).rejects.toMatchObject({ code: 'NYX_API_NOT_SIGNED_IN' });
     await expect(client.changePassword({ old: PASSWORD, new: OTHER })).rejects.toMatchObject({
       code: 'NYX_API_NOT_SIGNED_IN',

@@ -9,10 +9,14 @@ const link = (index: number, change: Partial<LinkStatus> = {}): LinkStatus => ({
   localAddress: index === 0 ? '10.0.1.1' : '10.77.1.1',
   peerAddress: index === 0 ? '10.0.1.2' : '10.77.1.2',
   state: 'up',
-  sinceMs: 7_380_000,
+  changedMsAgo: 7_380_000,
   roundTripUs: index === 0 ? 182 : 240,
   flaps: 0,
   heardMsAgo: 40,
+  repliedMsAgo: null,
+  unansweredMs: null,
+  localProblem: null,
+  multicast: null,
   ...change,
 });
 
@@ -23,6 +27,9 @@ const primary = (change: Partial<NodeStatus> = {}): NodeStatus => ({
   standby: false,
   dc: true,
   links: [],
+  version: null,
+  unfit: false,
+  downLinks: [],
   pending: null,
   ...change,
 });
@@ -34,6 +41,9 @@ const secondary = (change: Partial<NodeStatus> = {}): NodeStatus => ({
   standby: false,
   dc: false,
   links: [link(0), link(1)],
+  version: null,
+  unfit: false,
+  downLinks: [],
   pending: null,
   ...change,
 });
@@ -56,6 +66,7 @@ const service = (change: Partial<ResourceStatus> = {}): ResourceStatus[] =>
     since: '2026-12-03T14:02:11.000Z',
     activeOn: ['nyx-primary'],
     instances: null,
+    lastSeen: [],
     operation: null,
     failCounts: {},
     detection,
@@ -108,7 +119,12 @@ function assessed(
     assessments: new Map([[id, assessment]]),
     probingAfter: null,
     takeovers: {
-      gaps: (status.takeoverGaps ?? []).map((gap) => ({ ...gap, cause: 'scheduler' })),
+      gaps: (status.takeoverGaps ?? []).map(({ node, resources, why }) => ({
+        node,
+        resources,
+        why,
+        cause: 'scheduler',
+      })),
       uncertain: [],
       successors: new Map(status.takeoverGaps && [[id, 'nyx-secondary']]),
     },
@@ -148,7 +164,11 @@ export function healthyStatus(change: Partial<StatusView> = {}, known: Known = {
     dc: 'nyx-primary',
     settled: true,
     configuration: { version: 4, digest: '5f2c9a', author: 'nyx-primary' },
+    requiredFeatureLevel: 1,
+    observing: null,
     overrides: [],
+    tickets: [],
+    witness: null,
     fencing: {
       enabled: true,
       devices: [
@@ -161,7 +181,7 @@ export function healthyStatus(change: Partial<StatusView> = {}, known: Known = {
           lastOffMs: 1920,
         },
       ],
-      delay: { ms: 0, origin: 'this node holds the service' },
+      delay: { ms: 0, origin: 'this node holds the service', except: [] },
       pending: [],
     },
     nodes: [primary({ version: '0.2.0' }), secondary({ version: '0.2.0' })],
@@ -192,7 +212,7 @@ export const lostUnfencedStatus = (): StatusView =>
       fencing: {
         enabled: true,
         devices: [],
-        delay: { ms: 0, origin: 'no device could be slower' },
+        delay: { ms: 0, origin: 'no device could be slower', except: [] },
         pending: [
           {
             target: 'nyx-secondary',
@@ -208,8 +228,8 @@ export const lostUnfencedStatus = (): StatusView =>
         secondary({
           state: 'lost',
           links: [
-            link(0, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
-            link(1, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
+            link(0, { state: 'down', changedMsAgo: 42_000, roundTripUs: null, flaps: 1 }),
+            link(1, { state: 'down', changedMsAgo: 42_000, roundTripUs: null, flaps: 1 }),
           ],
           pending: 'failover is blocked: no fence device is configured for nyx-secondary',
         }),
@@ -230,7 +250,7 @@ export const linkDownStatus = (): StatusView =>
     {
       nodes: [
         primary(),
-        secondary({ links: [link(0, { state: 'down', sinceMs: 12_400, roundTripUs: null, flaps: 2 }), link(1)] }),
+        secondary({ links: [link(0, { state: 'down', changedMsAgo: 12_400, roundTripUs: null, flaps: 2 }), link(1)] }),
       ],
     },
     { links: [{ link: 0, nodes: ['nyx-primary', 'nyx-secondary'], since: '2026-01-01T11:59:47.600Z' }] },
@@ -297,7 +317,7 @@ export const managerDownStatus = (): StatusView =>
     fencing: {
       enabled: true,
       devices: [],
-      delay: { ms: 0, origin: 'not known while the manager is down' },
+      delay: { ms: 0, origin: 'not known while the manager is down', except: [] },
       pending: [],
     },
     nodes: [primary({ dc: false }), secondary()],
@@ -309,7 +329,12 @@ export const managerDownStatus = (): StatusView =>
 export const unfencedStatus = (known: Known = {}): StatusView =>
   healthyStatus(
     {
-      fencing: { enabled: false, devices: [], delay: { ms: 0, origin: 'fencing is switched off' }, pending: [] },
+      fencing: {
+        enabled: false,
+        devices: [],
+        delay: { ms: 0, origin: 'fencing is switched off', except: [] },
+        pending: [],
+      },
     },
     {
       warnings: [
@@ -373,7 +398,11 @@ export const failoverStatus = (): StatusView =>
             lastOffMs: 1920,
           },
         ],
-        delay: { ms: 2150, origin: 'the slowest recent off of power-secondary, 1.9 s, and 250 ms of detection skew' },
+        delay: {
+          ms: 2150,
+          origin: 'the slowest recent off of power-secondary, 1.9 s, and 250 ms of detection skew',
+          except: [],
+        },
         pending: [
           {
             target: 'nyx-primary',
@@ -389,8 +418,8 @@ export const failoverStatus = (): StatusView =>
           state: 'fencing',
           dc: false,
           links: [
-            link(0, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
-            link(1, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
+            link(0, { peer: 'nyx-primary', state: 'down', changedMsAgo: 3100, roundTripUs: null, flaps: 1 }),
+            link(1, { peer: 'nyx-primary', state: 'down', changedMsAgo: 3100, roundTripUs: null, flaps: 1 }),
           ],
           pending: 'nyx-primary is being fenced with power-primary (attempt 2)',
         }),
@@ -414,6 +443,9 @@ export const replicasDifferStatus = (): StatusView => {
     connection: 'Connected',
     donePercent: null,
     differingKib: 0,
+    peerDisk: null,
+    outdated: false,
+    frozen: false,
     ...change,
   });
   return healthyStatus({

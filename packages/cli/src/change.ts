@@ -56,11 +56,10 @@ const newlyBlocked = ({ blocked }: Outcome): Outcome['blocked'] => blocked.filte
 /** Returns the outcome of a command that made two changes in turn. */
 export function combinedOutcome(first: Outcome, last: Outcome): Outcome {
   const blockedFirst = newlyBlocked(first).map(({ resource }) => resource);
-  const errors = [...(first.errors ?? []), ...(last.errors ?? [])];
   return {
-    ...first,
-    ...last,
-    ...(errors.length > 0 && { errors }),
+    settled: last.settled,
+    errors: [...first.errors, ...last.errors],
+    incidents: last.incidents.length > 0 ? last.incidents : first.incidents,
     moved: [...first.moved, ...last.moved],
     restarted: [...first.restarted, ...last.restarted],
     blocked: last.blocked.map((each) => (blockedFirst.includes(each.resource) ? { ...each, wasBefore: false } : each)),
@@ -71,12 +70,12 @@ export function combinedOutcome(first: Outcome, last: Outcome): Outcome {
 const mentionedIn = (outcome: Outcome): ReadonlySet<string> =>
   new Set([...outcome.moved, ...outcome.restarted, ...newlyBlocked(outcome)].map(({ resource }) => resource));
 
-function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number]): string {
-  if (isRemoved)
+function moveWords({ from, to, promotion, removed }: Outcome['moved'][number]): string {
+  if (removed)
     return to === null
       ? `${from} → stopped, removed from the configuration`
       : `still running on ${to}, removed from the configuration`;
-  const nowhere = isPromotion ? 'not promoted' : 'nowhere';
+  const nowhere = promotion ? 'not promoted' : 'nowhere';
   return `${from ?? nowhere} → ${to ?? nowhere}`;
 }
 
@@ -94,28 +93,28 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
   };
   const reasons = new Map(newlyBlocked(outcome).map(({ resource, why }) => [resource, printable(why)]));
   for (const move of outcome.moved) {
-    const { resource, to, isRemoved } = move;
+    const { resource, to, removed } = move;
     const why = to === null ? reasons.get(resource) : undefined;
-    const isBad = isRemoved ? to !== null : to === null;
+    const isBad = removed ? to !== null : to === null;
     printResource(resource, `${moveWords(move)}${why === undefined ? '' : `: ${why}`}`, isBad ? bad : plain);
     if (why !== undefined) reasons.delete(resource);
   }
   for (const { resource, on } of outcome.restarted) printResource(resource, `restarted on ${on}`, plain);
   for (const [resource, why] of reasons) printResource(resource, why, bad);
-  for (const { resource, message } of outcome.incidents ?? []) {
+  for (const { resource, message } of outcome.incidents) {
     if (newlyBlocked(outcome).some((each) => each.resource === resource)) continue;
     for (const line of hangingText('During the change: ', printable(message), terminal.columns))
       terminal.print(warn(line));
   }
   const others = outcome.blocked.filter(({ wasBefore }) => wasBefore).map(({ resource }) => resource);
   if (others.length > 0) terminal.print(dim(`Resources already blocked before this command: ${listed(others)}`));
-  for (const { message } of outcome.errors ?? [])
+  for (const { message } of outcome.errors)
     for (const line of hangingText('Failed: ', printable(message), terminal.columns)) terminal.print(bad(line));
 }
 
 /** `outcome` is `null` if the command did not wait. */
 export function exitCodeOfOutcome(outcome: Outcome | null): ExitCode {
-  if (outcome?.errors) return EXIT.failed;
+  if (outcome?.errors.length) return EXIT.failed;
   return outcome?.settled === false ? EXIT.timedOut : EXIT.done;
 }
 
@@ -136,7 +135,7 @@ function printOutcome(
   }
   for (const line of state) terminal.print(line);
   printMoves(context, outcome);
-  if (outcome.errors) {
+  if (outcome.errors.length > 0) {
     const advice = outcome.errors.some(({ kind }) => kind === 'fencing')
       ? `For the cause, run on a remaining node: ${program} events`
       : `For the cause and the fix, run: ${program} status`;

@@ -79,10 +79,10 @@ export const exitCodeOfPlan = ({ consequences }: ConfigurationPlan): ExitCode =>
   consequences === null ? EXIT.refused : EXIT.done;
 
 function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan, showsActions = false): ExitCode {
-  const { check, refusal, consequences, validated, unvalidated = [] } = plan;
+  const { check, refusal, consequences, validated, unvalidated } = plan;
   for (const problem of check.problems) terminal.note(`${problem.rendered}\n`);
   if (validated) terminal.print(`Checked with validate-all on this node: ${listedInFull(validated) || 'no resource'}.`);
-  if (unvalidated.length > 0) terminal.print(`No result from validate-all: ${listedInFull(unvalidated)}.`);
+  if (unvalidated?.length) terminal.print(`No result from validate-all: ${listedInFull(unvalidated)}.`);
   if (plan.changed === false) terminal.print('Applying this would leave the configuration unchanged.');
   else if (consequences !== null) {
     for (const line of consequenceLines(consequences, terminal, showsActions)) terminal.print(line);
@@ -153,7 +153,7 @@ export async function submitDraft(
     async ask(wait) {
       const answer = await context.api().configure(agreed, wait);
       // A node that is being fenced may not live to answer another query.
-      const isUrgent = answer.outcome?.errors && !answer.outcome.settled;
+      const isUrgent = answer.outcome !== null && answer.outcome.errors.length > 0 && !answer.outcome.settled;
       if (confirm === null && !isUrgent) await warnAfterChange(context, change);
       await taken(answer);
       return earlier && answer.outcome ? { ...answer, outcome: combinedOutcome(earlier, answer.outcome) } : answer;

@@ -16,7 +16,7 @@ function systemTimeZone(): string | undefined {
 export async function readTimeZone(given: string | null, isLive: boolean): Promise<PacemakerTimeZone> {
   const { isKnownTimeZone } = await import('@nyx/scheduler');
   if (given !== null) {
-    if (isKnownTimeZone(given)) return { name: given, isAssumed: false };
+    if (isKnownTimeZone(given)) return { name: given, assumed: false };
     throw new UsageError(
       `"${given}" is not a known time zone.`,
       'Use an IANA name such as Asia/Tokyo. To see it, run on a Pacemaker host: timedatectl',
@@ -24,7 +24,7 @@ export async function readTimeZone(given: string | null, isLive: boolean): Promi
   }
   const system = systemTimeZone();
   // The operator's TZ variable does not apply to the running Pacemaker.
-  if (isLive && system !== undefined && isKnownTimeZone(system)) return { name: system, isAssumed: false };
+  if (isLive && system !== undefined && isKnownTimeZone(system)) return { name: system, assumed: false };
   const guesses = [process.env.TZ ?? system, new Intl.DateTimeFormat().resolvedOptions().timeZone];
-  return { name: guesses.find((name) => name !== undefined && isKnownTimeZone(name)) ?? 'UTC', isAssumed: true };
+  return { name: guesses.find((name) => name !== undefined && isKnownTimeZone(name)) ?? 'UTC', assumed: true };
 }

@@ -2,8 +2,10 @@
  * Builds a status from the ring process alone, for use while the manager is down. It contains only nodes, links and
  * quorum.
  */
+
 import type { LinkStatus, NodeState, NodeStatus, StatusView, Warning } from '@nyx/contract';
 import { withUnknownVerdict } from '@nyx/contract/problems';
+import { linkStatusOf } from '@nyx/contract/ring-reading';
 import type { NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 
@@ -23,15 +25,17 @@ function whyAway(ring: RingStatus, error: NyxError): string {
 
 function nodesOf(ring: RingStatus): NodeStatus[] {
   const { configuration, absent } = ring.membership;
-  const linksTo = (peer: string): LinkStatus[] =>
-    ring.links.filter((link) => link.peer === peer).map((link) => ({ ...link }));
+  const linksTo = (peer: string): LinkStatus[] => ring.links.filter((link) => link.peer === peer).map(linkStatusOf);
   const node = (name: string, id: number, state: NodeState): NodeStatus => ({
     name,
     id,
+    version: null,
     state,
     standby: false,
+    unfit: false,
     dc: false,
     links: linksTo(name),
+    downLinks: [],
     pending: null,
   });
   return [
@@ -85,8 +89,12 @@ export function statusOfRing(ring: RingStatus, error: NyxError, at: string): Sta
     dc: null,
     settled: false,
     configuration: { version: 0, digest: '', author: '' },
+    requiredFeatureLevel: null,
+    observing: null,
     overrides: [],
-    fencing: { enabled: true, devices: [], delay: { ms: 0, origin: UNKNOWN }, pending: [] },
+    tickets: [],
+    witness: null,
+    fencing: { enabled: true, devices: [], delay: { ms: 0, origin: UNKNOWN, except: [] }, pending: [] },
     nodes: nodesOf(ring),
     resources: [],
     replicas: [],

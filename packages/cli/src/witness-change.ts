@@ -63,7 +63,7 @@ export async function changeWitness(
     ({ witness }) => witness?.state !== 'changing',
     timedOut,
   );
-  context.result({ changed, witness: witness ?? null });
+  context.result({ changed, witness });
   for (const line of witness ? witnessScreen(witness, terminal) : ['The cluster has no witness.']) terminal.print(line);
   if (witness?.state === GOALS[verb]) return EXIT.done;
   const absent = nodes.find(({ state }) => state !== 'online');

@@ -75,10 +75,19 @@ const wordsOf = (line: string) => line.replaceAll(' @', ` ${bed.directory}/`).sp
 const run = (line: string, input = line.startsWith('user add') ? 'the first password' : 'long enough') =>
   bed.pipe(input, ...wordsOf(line), '--ring-socket', cluster.node('beta').ring?.socketPath ?? '');
 
+/** Also checks the JSON conventions that a value can show. The open maps of an event are free of them. */
+function parsed(text: string) {
+  const value = JSON.parse(text);
+  const fixed = JSON.stringify(value, (key, each) => (key === 'parameters' || key === 'data' ? null : each));
+  expect(fixed).toMatch(/^\{/);
+  expect(fixed).not.toMatch(/"((is|has)[A-Z]\w*|sinceMs|agoMs)":/);
+  return value;
+}
+
 async function jsonOf(line: string, exitCode = 0, input?: string) {
   const { code, stdout, stderr } = await run(`${line} --json`, input);
   expect(code, stdout + stderr).toBe(exitCode);
-  return JSON.parse(stdout);
+  return parsed(stdout);
 }
 
 /** What a command leaves behind. The DC logs some other events on its own, with a delay. */
@@ -128,7 +137,7 @@ describe('every command', { timeout: 60_000 }, () => {
     } else {
       const { stdout } = await run(`${line} --json`);
       for (const text of STREAMS.includes(words) ? stdout.split('\n').slice(0, -1) : [stdout])
-        expect(JSON.parse(text)?.error).toBeUndefined();
+        expect(parsed(text).error).toBeUndefined();
     }
     if (kind !== 'action') expect(traces()).toEqual(before);
   });
@@ -176,7 +185,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
   it('refuses a secret that agents would get changed or empty, and repeats no value', async () => {
     for (const value of ['\n\n', 'hunter2\uFFFD', 'hunter2\0']) await jsonOf('secret set odd', 2, value);
     expect(JSON.stringify(await jsonOf('secret set odd=hunter2', 2))).not.toContain('hunter2');
-    expect(await jsonOf('secret list')).toEqual([]);
+    expect(await jsonOf('secret list')).toEqual({ secrets: [] });
   });
 
   it('notices a different password, inline secret or token, and shows no secret', async () => {
@@ -247,11 +256,11 @@ describe('a declaration', { timeout: 60_000 }, () => {
   it('is listed with its effective settings, and without a webhook address', async () => {
     await jsonOf('alert add hook webhook webhook=https://chat.example.org/hunter2');
     const hook = { id: 'hook', kind: 'webhook', events: ['service', 'redundancy'], recipients: [] };
-    expect(await jsonOf('alert list')).toContainEqual(hook);
+    expect((await jsonOf('alert list')).alerts).toContainEqual(hook);
     await jsonOf('defaults set migration-threshold=7');
-    const defaults = await jsonOf('defaults show');
-    expect(defaults).toContainEqual({ key: 'migration-threshold', value: '7', isConfigured: true });
-    expect(defaults).toContainEqual({ key: 'operation-timeout', value: '20s', isConfigured: false });
+    const { settings: defaults } = await jsonOf('defaults show');
+    expect(defaults).toContainEqual({ key: 'migration-threshold', value: '7', configured: true });
+    expect(defaults).toContainEqual({ key: 'operation-timeout', value: '20s', configured: false });
   });
 
   it('never overwrites another file with a backup', async () => {

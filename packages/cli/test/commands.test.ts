@@ -23,10 +23,10 @@ const MOVES = ['res_filesystem', 'res_ip', 'res_nginx'].map((resource) => ({
   resource,
   from: 'nyx-primary',
   to: 'nyx-secondary',
-  isPromotion: false,
-  isRemoved: false,
+  promotion: false,
+  removed: false,
 }));
-const NOTHING = { settled: true, moved: [], restarted: [], blocked: [] };
+const NOTHING = { settled: true, moved: [], restarted: [], blocked: [], incidents: [], errors: [] };
 
 /** Makes the status show the resource as running but unmanaged. */
 function makeUnmanaged(id: string): void {
@@ -164,13 +164,13 @@ describe('a command that changes the cluster', () => {
 
   it('lists removed, promoted and restarted resources', async () => {
     const [here, there] = ['nyx-primary', 'nyx-secondary'];
-    const move = { from: here, to: there, isPromotion: false, isRemoved: false };
+    const move = { from: here, to: there, promotion: false, removed: false };
     bed.service.outcome = {
       ...NOTHING,
       moved: [
-        { ...move, resource: 'data', from: null, isPromotion: true },
-        { ...move, resource: 'web', from: `${here} and ${there}`, to: null, isRemoved: true },
-        { ...move, resource: 'gateway', from: there, isRemoved: true },
+        { ...move, resource: 'data', from: null, promotion: true },
+        { ...move, resource: 'web', from: `${here} and ${there}`, to: null, removed: true },
+        { ...move, resource: 'gateway', from: there, removed: true },
       ],
       restarted: [{ resource: 'res_nginx', on: here }],
     };
@@ -204,7 +204,7 @@ describe('a command that changes the cluster', () => {
     const { stdout } = await bed.ask('move', 'res_ip', '--json');
     expect(JSON.parse(stdout)).toEqual({
       changed: true,
-      acceptance: { seq: 1, version: 5, summary: 'Asked for: move.' },
+      acceptance: { seq: 1, version: 5, summary: 'Asked for: move.', mustShutDown: false, interruptsServices: false },
       outcome: NOTHING,
     });
   });
@@ -403,10 +403,12 @@ describe('config', () => {
 
   const CONSEQUENCES = {
     changes: [
-      { sentence: 'restart res_nginx on nyx-primary: its parameters have changed', interrupts: true },
-      { sentence: 'start res_new on nyx-primary', interrupts: false },
+      { sentence: 'restart res_nginx on nyx-primary: its parameters have changed', interrupts: true, actions: null },
+      { sentence: 'start res_new on nyx-primary', interrupts: false, actions: null },
     ],
     blocked: [{ resource: 'res_late', sentence: 'no node may run it' }],
+    uncertainty: null,
+    removedAddresses: [],
   };
 
   it('plan shows the diff and the planned actions without changing anything', async () => {
@@ -492,6 +494,7 @@ describe('config', () => {
   it('check prints the problems that the manager finds', async () => {
     bed.service.check = {
       valid: false,
+      featureLevel: null,
       problems: [
         {
           severity: 'error',
@@ -500,6 +503,7 @@ describe('config', () => {
           column: 1,
           message: 'there is no key clutser',
           remedy: 'Write cluster.',
+          allowed: null,
           command: null,
           rendered: 'nyx.yaml:1:1: error NYX_CONFIG_UNKNOWN_KEY\n  there is no key clutser',
         },
@@ -576,8 +580,19 @@ describe('config edit', () => {
     const rendered = 'nyx.yaml:1:1: error';
     bed.service.check = {
       valid: false,
+      featureLevel: null,
       problems: [
-        { severity: 'error', code: 'X', line: 1, column: 1, message: '', remedy: '', command: null, rendered },
+        {
+          severity: 'error',
+          code: 'X',
+          line: 1,
+          column: 1,
+          message: '',
+          remedy: '',
+          allowed: null,
+          command: null,
+          rendered,
+        },
       ],
     };
     const invalid = await editWith("sed -i 's/$/x/'", [true, false]);

@@ -317,7 +317,20 @@ describe('removing an unreachable node', () => {
   const words = ['node', 'remove', 'gamma', '--confirm=gamma'];
   beforeEach(() => {
     bed.service.show({
-      nodes: [{ name: 'gamma', id: 3, state: 'lost', standby: false, dc: false, links: [], pending: null }],
+      nodes: [
+        {
+          name: 'gamma',
+          id: 3,
+          state: 'lost',
+          standby: false,
+          dc: false,
+          links: [],
+          version: null,
+          unfit: false,
+          downLinks: [],
+          pending: null,
+        },
+      ],
     });
   });
 

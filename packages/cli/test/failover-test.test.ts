@@ -90,9 +90,7 @@ describe('failover test', () => {
 
   it('does not move back a service that has already moved with another one', async () => {
     const resources = statuses.healthyStatus().resources.map((each) => ({ ...each, group: null }));
-    const moved = [
-      { resource: 'res_ip', from: 'nyx-secondary', to: 'nyx-primary', isPromotion: false, isRemoved: false },
-    ];
+    const moved = [{ resource: 'res_ip', from: 'nyx-secondary', to: 'nyx-primary', promotion: false, removed: false }];
     bed.service.show({ resources });
     bed.service.settle = async () => ({ ...bed.service.outcome, moved });
     bed.service.onCommand = ({ type }) => {
@@ -117,7 +115,7 @@ describe('failover test', () => {
   it.each([
     [
       'no other node can take over',
-      { takeoverGaps: [{ node: 'nyx-primary', resources: ['web'], why: 'x' }] },
+      { takeoverGaps: [{ node: 'nyx-primary', resources: ['web'], why: 'x', uncertain: false }] },
       'take over web: x',
     ],
     ['it is run on the node to be powered off', { seenBy: 'nyx-primary' }, 'Run it on nyx-secondary: nyxctl'],

@@ -56,7 +56,7 @@ async function reportOf(scene: Scene): Promise<string> {
     <nodes><node id="1" uname="alpha"/><node id="2" uname="beta_2"/></nodes>
     <resources>${resources}</resources><constraints>${constraints}</constraints></configuration><status>${status}</status></cib>`;
   const files = { cib, corosync: corosync.replace('name: beta', 'name: beta_2') };
-  const timeZone = { name: zone, isAssumed: false };
+  const timeZone = { name: zone, assumed: false };
   const imported = importCluster({ ...files, beside: false, nowMs: NOW_MS, timeZone });
   const simulate = crmSimulate({ nowMs: NOW_MS, utcOffsetMs: TOKYO_MS, ...options });
   const failures = imported.compared && (await compareFailures(imported.compared, simulate));

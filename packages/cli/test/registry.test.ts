@@ -53,7 +53,7 @@ describe('nyxctl registry', () => {
     expect((await run('inc', 'app.n', '--by=-2')).stdout).toBe('app.n (i64) = -7\n');
     expect((await run('get', 'app.n')).stdout).toBe('-7\n');
     expect((await run('set', longest, 'str', 'a\n\u001b[2J')).stdout).not.toContain('\u001b');
-    expect(JSON.parse((await run('list', 'app.', '--json')).stdout)).toEqual([
+    expect(JSON.parse((await run('list', 'app.', '--json')).stdout).entries).toEqual([
       { key: longest, type: 'str', value: 'a\n\u001b[2J' },
       { key: 'app.n', type: 'i64', value: '-7' },
     ]);

@@ -73,7 +73,7 @@ describe('a live cluster', () => {
 
   it('warns that a node that cannot be fenced would not fail over', async () => {
     const why = 'power-primary cannot power off nyx-primary';
-    bed.service.show({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why }] });
+    bed.service.show({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why, uncertain: false }] });
     const { stdout } = await bed.ask('what-if', 'node', 'nyx-primary', 'lost');
     bed.service.show({ takeoverGaps: [] });
     expect(stdout.replace(/\s+/g, ' ')).toContain(`nyx-service would not fail over: ${why}.`);
@@ -82,8 +82,8 @@ describe('a live cluster', () => {
   it.each([
     [false, 'but would not fail over now'],
     [true, 'and its failover is uncertain'],
-  ])('follows the status about a failover: uncertain %s', async (isUncertain, outlook) => {
-    const gap = { node: 'nyx-primary', resources: ['nyx-service'], why: 'a reason', isUncertain };
+  ])('follows the status about a failover: uncertain %s', async (uncertain, outlook) => {
+    const gap = { node: 'nyx-primary', resources: ['nyx-service'], why: 'a reason', uncertain };
     bed.service.show({ takeoverGaps: [gap] });
     const { stdout } = await bed.ask('why', 'res_ip');
     bed.service.show({ takeoverGaps: [] });

@@ -16,9 +16,9 @@ export function checkDocument(
   const problems = result.ok ? result.warnings : result.errors;
   return {
     valid: result.ok,
-    ...(result.ok && { featureLevel: result.featureLevel }),
+    featureLevel: result.ok ? result.featureLevel : null,
     problems: problems.map(({ severity, code, line, column, message, allowed, remedy, command, rendered }) => {
-      return { severity, code, line, column, message, ...(allowed !== null && { allowed }), remedy, command, rendered };
+      return { severity, code, line, column, message, allowed, remedy, command, rendered };
     }),
   };
 }

@@ -9,7 +9,7 @@ const parameter = (name: string, ...values: string[]) => ({
   description: '',
   longDescription: '',
   type: 'string' as const,
-  isSecret: false,
+  secret: false,
   required: false,
   defaultValue: null,
 });

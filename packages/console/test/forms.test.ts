@@ -58,7 +58,7 @@ const MANUAL: AgentManual = {
     name,
     values: [],
     required: name === 'ip',
-    isSecret: name === 'password',
+    secret: name === 'password',
   })),
 };
 
@@ -201,7 +201,7 @@ it.each<[string, Inputs, string]>([
   ['constraint 0', { score: '*', 'score#other': '-1' }, 'score#other'],
 ])('shows an error at its field: %s %j', async (subject, inputs, key) => {
   const { fields, problems, proposal } = await fill(subject, inputs);
-  expect([proposal, problems.map((problem) => fieldOfProblem(fields, problem)?.key)]).toEqual([undefined, [key]]);
+  expect([proposal, problems.map((problem) => fieldOfProblem(fields, problem)?.key)]).toEqual([null, [key]]);
 });
 
 it('names the changed entries and keys, without values', async () => {

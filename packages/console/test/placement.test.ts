@@ -46,6 +46,7 @@ const service = (id: string, change: Partial<ServiceStatus>): ServiceStatus => (
   resources: [id],
   dependencies: [],
   nodes: ['alpha'],
+  addresses: [],
   since: null,
   failCount: 0,
   takeoverNode: null,

@@ -14,6 +14,7 @@ it('draws every phase on the scale of the axis, in a limited number of lanes', (
         ([startMs, lengthMs], index): IncidentPhase => ({
           kind: 'operation',
           operation: 'start',
+          failed: false,
           subject: `resource-${index}`,
           service: `group-${index % 5}`,
           startedAt: new Date(startMs).toISOString(),

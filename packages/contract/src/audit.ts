@@ -7,7 +7,10 @@ const textOrNull = (description: string) => Nullable(Type.String(), { descriptio
 
 export const AuditRecord = Type.Object({
   id: Type.String({ description: 'Identifies the record, in the log too.' }),
-  at: Type.String({ description: "The time in UTC, by the node's clock. For several requests, that of the last one." }),
+  at: Type.String({
+    format: 'date-time',
+    description: "The time in UTC, by the node's clock. For several requests, that of the last one.",
+  }),
   node: Type.String({ description: 'The node that received the request.' }),
   user: textOrNull('The caller, or the existing user that a failed sign-in named.'),
   credential: Nullable(Type.Object({ kind: Type.String(), id: Type.String() }), {
@@ -43,7 +46,7 @@ export type AuditQuery = Static<typeof AuditQuery>;
 /** One node's answer to a query. */
 export const NodeAuditRecords = Type.Object({
   records: Type.Array(AuditRecord, { description: 'Oldest first.' }),
-  isTruncated: Type.Boolean({ description: 'Older records match too. Use `until` to get them.' }),
+  truncated: Type.Boolean({ description: 'Older records match too. Use `until` to get them.' }),
 });
 export type NodeAuditRecords = Static<typeof NodeAuditRecords>;
 

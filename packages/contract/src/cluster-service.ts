@@ -43,7 +43,7 @@ export interface TrendSample {
   readonly resourcesStarted: number;
   readonly failures: number;
   /** The links of this node. */
-  readonly links: readonly LinkStatus[];
+  readonly links: readonly Pick<LinkStatus, 'peer' | 'link' | 'state' | 'roundTripUs'>[];
 }
 
 export interface ClusterQueries {

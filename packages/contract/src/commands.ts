@@ -249,20 +249,19 @@ export const CommandAcceptance = Named('CommandAcceptance', {
   }),
   version: Type.Integer({ description: 'The configuration version after the command.' }),
   summary: Type.String({ description: 'One sentence that says what the command changed.' }),
-  mustShutDown: Type.Optional(
-    Type.Boolean({
-      description:
-        'Only for `announce-restart`: true if fencing is disabled. The node has its turn, but must shut down gracefully.',
-    }),
-  ),
-  interruptsServices: Type.Optional(
-    Type.Boolean({
-      description:
-        'Only for `announce-restart`: true if the other nodes lose quorum, and stop resources, until this node is back.',
-    }),
-  ),
+  mustShutDown: Type.Boolean({
+    description:
+      'Only for `announce-restart`: true if fencing is disabled. The node has its turn, but must shut down gracefully.',
+  }),
+  interruptsServices: Type.Boolean({
+    description:
+      'Only for `announce-restart`: true if the other nodes lose quorum, and stop resources, until this node is back.',
+  }),
 });
-export type CommandAcceptance = Static<typeof CommandAcceptance> & {
+/** The acceptance as the manager reports it. The API completes it. */
+export type CommandAcceptance = Pick<Static<typeof CommandAcceptance>, 'seq' | 'version' | 'summary'> & {
+  readonly mustShutDown?: boolean;
+  readonly interruptsServices?: boolean;
   /** The declared state already held, so there is no new version or event. */
   readonly isUnchanged?: true;
 };
@@ -279,21 +278,19 @@ export const CommandOutcome = Named('CommandOutcome', {
   settled: Type.Boolean({
     description: 'False if the wait ended first: the timeout expired, or this node is stopping or being fenced.',
   }),
-  errors: Type.Optional(
-    Type.Array(CommandError, {
-      description: 'Why the command has failed. It has succeeded if `settled` is true and this field is absent.',
-    }),
-  ),
+  errors: Type.Array(CommandError, {
+    description: 'Why the command has failed. It has succeeded if `settled` is true and this list is empty.',
+  }),
   moved: Type.Array(
     Type.Object({
       resource: Type.String(),
       from: Nullable(Type.String()),
       to: Nullable(Type.String()),
-      isPromotion: Type.Boolean({
+      promotion: Type.Boolean({
         description:
           'If true, the promoted role moved: `from` and `to` are the old and new node of the promoted instance.',
       }),
-      isRemoved: Type.Boolean({ description: 'The resource was removed from the configuration.' }),
+      removed: Type.Boolean({ description: 'The resource was removed from the configuration.' }),
     }),
     {
       description:
@@ -313,12 +310,10 @@ export const CommandOutcome = Named('CommandOutcome', {
     }),
     { description: 'The resources that should be running but are not.' },
   ),
-  incidents: Type.Optional(
-    Type.Array(Type.Object({ resource: Type.String(), message: Type.String() }), {
-      description:
-        'The latest incident of each resource since the command. ' +
-        'An incident is a failure, or being found running or promoted on too many nodes.',
-    }),
-  ),
+  incidents: Type.Array(Type.Object({ resource: Type.String(), message: Type.String() }), {
+    description:
+      'The latest incident of each resource since the command. ' +
+      'An incident is a failure, or being found running or promoted on too many nodes.',
+  }),
 });
 export type CommandOutcome = Static<typeof CommandOutcome>;

@@ -9,7 +9,7 @@ export const ConfigurationProblem = Named('ConfigurationProblem', {
   line: Type.Integer({ description: 'The line number, starting at 1.' }),
   column: Type.Integer({ description: 'The column in characters, starting at 1.' }),
   message: Type.String({ description: 'What is wrong, in one sentence.' }),
-  allowed: Type.Optional(Type.String({ description: 'The allowed values.' })),
+  allowed: Nullable(Type.String({ description: 'The allowed values.' })),
   remedy: Type.String(),
   command: Nullable(Type.String(), {
     description: 'A command that fixes the problem when run on the checked host; null if there is none.',
@@ -22,7 +22,7 @@ export type ConfigurationProblem = Static<typeof ConfigurationProblem>;
 
 export const ConfigurationCheck = Named('ConfigurationCheck', {
   valid: Type.Boolean({ description: 'True if the configuration would be accepted. It may still have warnings.' }),
-  featureLevel: Type.Optional(
+  featureLevel: Nullable(
     Type.Integer({
       description: 'The feature level that a Nyx release needs to read the configuration, if it is valid.',
     }),

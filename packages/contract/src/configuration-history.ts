@@ -7,7 +7,8 @@ import { Named } from './schema-vocabulary.ts';
 const EDITION = {
   version: Type.Integer({ description: 'The version number that this configuration got when it was applied.' }),
   at: Type.String({ format: 'date-time' }),
-  ...Requester.properties,
+  by: Requester.properties.by,
+  reason: Requester.properties.reason,
   origin: Type.String({ description: 'The source of the configuration, such as a file name.' }),
 };
 

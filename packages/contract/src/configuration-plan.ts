@@ -19,7 +19,7 @@ export const CommandPlan = Closed({
         description: 'What would happen to one service or node, with the reason.',
       }),
       interrupts: Type.Boolean({ description: 'True if an action stops a running resource, even briefly.' }),
-      actions: Type.Optional(
+      actions: Nullable(
         Type.Array(Type.String(), {
           description: 'The action of each resource, if the sentence summarizes several.',
         }),
@@ -33,10 +33,10 @@ export const CommandPlan = Closed({
   blocked: Type.Array(Closed({ resource: Type.String(), sentence: Type.String() }), {
     description: 'The resources that are not blocked now but would be after the configuration change.',
   }),
-  uncertainty: Type.Optional(Type.String({ description: 'Why the real actions may differ.' })),
-  removedAddresses: Type.Optional(
-    Type.Array(Type.String(), { description: 'The active floating addresses that no node would have afterward.' }),
-  ),
+  uncertainty: Nullable(Type.String({ description: 'Why the real actions may differ.' })),
+  removedAddresses: Type.Array(Type.String(), {
+    description: 'The active floating addresses that no node would have afterward.',
+  }),
 });
 export type CommandPlan = Consequences;
 
@@ -56,12 +56,12 @@ export const ConfigurationPlan = Named('ConfigurationPlan', {
   consequences: Nullable(CommandPlan, {
     description: 'The predicted effects of applying the configuration; null if it is invalid or would be refused.',
   }),
-  validated: Type.Optional(
+  validated: Nullable(
     Type.Array(Type.String(), {
       description: 'Only after a validation by agents: the resources whose agents accepted or rejected the parameters.',
     }),
   ),
-  unvalidated: Type.Optional(
+  unvalidated: Nullable(
     Type.Array(Type.String(), { description: 'The other new or changed resources that may run on this node.' }),
   ),
 });
@@ -71,6 +71,6 @@ export interface ConfigurationPlan {
   readonly check: ConfigurationCheck;
   readonly refusal: Static<typeof Refused> | null;
   readonly consequences: Consequences | null;
-  readonly validated?: readonly string[];
-  readonly unvalidated?: readonly string[];
+  readonly validated: readonly string[] | null;
+  readonly unvalidated: readonly string[] | null;
 }

@@ -2,7 +2,7 @@
 
 import { type Static, Type } from 'typebox';
 import type { ConfigurationPlan } from './configuration-plan.ts';
-import { Closed } from './schema-vocabulary.ts';
+import { Closed, Nullable } from './schema-vocabulary.ts';
 
 const OptionalText = (description: string) => Type.Optional(Type.String({ description }));
 const Settings = (description: string) => Type.Record(Type.String(), Type.String(), { description });
@@ -53,14 +53,14 @@ const FieldProblem = Type.Object({
   severity: Type.Enum(['error', 'warning']),
   field: Type.String({ description: 'The key in the changed entry, or `id`; empty for a problem elsewhere.' }),
   message: Type.String(),
-  allowed: Type.Optional(Type.String()),
+  allowed: Nullable(Type.String()),
   remedy: Type.String(),
 });
 export type FieldProblem = Static<typeof FieldProblem>;
 
 export const EntryDraftAnswer = Type.Object({
   problems: Type.Array(FieldProblem, { description: 'All errors, and the warnings that the change introduces.' }),
-  proposal: Type.Optional(
+  proposal: Nullable(
     Type.Object(
       {
         data: Type.Object({ document: Type.String(), origin: Type.String(), base: Type.Integer() }),
@@ -69,7 +69,7 @@ export const EntryDraftAnswer = Type.Object({
         differences: Type.Array(EntryDifference),
         plan: Type.Unsafe<ConfigurationPlan>(Type.Ref('ConfigurationPlan')),
       },
-      { description: 'Absent if there is an error.' },
+      { description: 'Null if there is an error.' },
     ),
   ),
 });

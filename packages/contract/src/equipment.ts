@@ -20,7 +20,7 @@ export const AgentManual = Type.Object(
         description: Type.String(),
         longDescription: Type.String(),
         type: Type.Enum(['string', 'integer', 'boolean', 'select', 'duration']),
-        isSecret: Type.Boolean({ description: 'True if the name suggests a password or another secret.' }),
+        secret: Type.Boolean({ description: 'True if the name suggests a password or another secret.' }),
         required: Type.Boolean(),
         defaultValue: Type.Union([Type.String(), Type.Null()]),
         values: Type.Array(Type.String(), {

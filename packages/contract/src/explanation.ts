@@ -54,7 +54,7 @@ const EXPLANATION = {
       { description: 'The suggested next step.' },
     ),
   ),
-  isDecidedByScore: Type.Boolean({
+  decidedByScore: Type.Boolean({
     description: 'True if scores determine the placement, so that they are worth showing.',
   }),
   members: Type.Array(
@@ -98,7 +98,7 @@ export const WhyNotAnswerSchema = Named('WhyNotAnswer', {
   ...EXPLANATION,
   node: Type.String(),
   role: Nullable(Type.String()),
-  isAssigned: Type.Boolean({
+  assigned: Type.Boolean({
     description: 'True if the scheduler does assign the resource to the node that was asked about.',
   }),
 });
@@ -134,20 +134,18 @@ export const WhatIfAnswerSchema = Named('WhatIfAnswer', {
   services: Type.Array(Closed({ id: Type.String(), impact: Impact, from: texts, to: texts }), {
     description: 'The impact on each service, and the nodes on which it runs or is promoted before and after.',
   }),
-  obstacle: Type.Optional(
+  obstacle: Nullable(
     text(
       'A known problem that would prevent the failover, or why the prediction is uncertain. Only `placements` and `services` take it into account.',
     ),
   ),
-  isUncertain: Type.Optional(
-    Type.Boolean({
-      description: 'True if the services that would stop may fail over, once an agent has set a score.',
-    }),
-  ),
+  uncertain: Type.Boolean({
+    description: 'True if the services that would stop may fail over, once an agent has set a score.',
+  }),
   changes: Type.Array(Type.String(), { description: 'All actions that the cluster would take, one sentence each.' }),
   summary: Type.Array(SummaryEntry, { description: 'The same actions as `changes`, in machine-readable form.' }),
   blocked: Type.Array(Closed({ resource: Type.String(), sentence: Type.String() })),
-  witness: Type.Optional(
+  witness: Nullable(
     Type.String({ description: 'With a witness: which node would continue, and when it would take over.' }),
   ),
 });

@@ -21,9 +21,9 @@ export type HostStep = Static<typeof HostStepRequest>['step'];
 const list = (description: string) => Type.Array(Type.String(), { description });
 
 const HostState = Type.Object({
-  hasBegun: Type.Boolean({ description: 'The host has the record of a handover, which can be undone.' }),
+  begun: Type.Boolean({ description: 'The host has the record of a handover, which can be undone.' }),
   pacemaker: Type.Enum(['stopped', 'maintenance', 'managing']),
-  isPacemakerInstalled: Type.Boolean(),
+  pacemakerInstalled: Type.Boolean(),
   units: list('The units of Pacemaker, Corosync and pcsd that are active or enabled.'),
   dependents: list('The running programs that need Corosync or Pacemaker: SBD and DLM.'),
   filesToEdit: list('The DRBD files whose handlers are yet to be replaced.'),
@@ -35,11 +35,11 @@ export type HostState = Static<typeof HostState>;
 
 export const HostStepResult = Type.Object({
   error: Nullable(Type.String()),
-  state: Type.Optional(HostState),
+  state: Nullable(HostState),
 });
 export type HostStepResult = Static<typeof HostStepResult>;
 
-export const HostStepResults = Type.Array(Type.Object({ node: Type.String(), state: Type.Optional(HostState) }), {
+export const HostStepResults = Type.Array(Type.Object({ node: Type.String(), state: Nullable(HostState) }), {
   description: 'The nodes that have done the step. `inspect` also returns their state.',
 });
 export type HostStepResults = Static<typeof HostStepResults>;

@@ -76,9 +76,9 @@ const IncidentPhase = Type.Object({
     Type.Literal('operation'),
   ]),
   subject: Type.String({ description: 'The node, the two ends of the link, the service or the resource.' }),
-  service: Type.Optional(Type.String({ description: 'The top-level resource of an outage or operation.' })),
-  operation: Type.Optional(Type.String()),
-  failed: Type.Optional(Type.Boolean()),
+  service: Nullable(Type.String({ description: 'The top-level resource of an outage or operation.' })),
+  operation: Nullable(Type.String()),
+  failed: Type.Boolean(),
   startedAt: Time('The start of the period.'),
   endedAt: Nullable(Time('Null while it lasts.')),
 });

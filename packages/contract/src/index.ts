@@ -25,13 +25,14 @@ export * from './history.ts';
 export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKindSchema } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
-export { BY_CONFIGURATION, Override } from './overrides.ts';
+export { BY_CONFIGURATION, Override, StoredOverride } from './overrides.ts';
 export type { NodeProblem, Warning } from './problems.ts';
 export { Recovery, UnconfirmedNode } from './recovery.ts';
 export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
 export { type ResourceArrival, type ResourceDefinition, ResourceDetails } from './resource-details.ts';
 export * from './resource-log.ts';
 export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';
+export { linkStatusOf, type RingReading, ringReading } from './ring-reading.ts';
 export { RingView } from './ring-view.ts';
 export {
   SecretChange,

@@ -1,7 +1,7 @@
 /** The request and response with which a host joins a running cluster. */
 
 import { type Static, Type } from 'typebox';
-import { Closed } from './schema-vocabulary.ts';
+import { Closed, Nullable } from './schema-vocabulary.ts';
 
 /** An upper bound on the number of addresses that a joining host may report. */
 const ADDRESSES_MAX = 64;
@@ -44,7 +44,7 @@ export type NodeFiles = Static<typeof NodeFiles>;
 export const JoinPreview = Closed(
   {
     document: Type.String({ description: 'The configuration as it would be with the new node.' }),
-    replaces: Type.Optional(Type.String({ description: 'The node whose name and settings the host would take over.' })),
+    replaces: Nullable(Type.String({ description: 'The node whose name and settings the host would take over.' })),
     paths: Type.Array(Type.String(), {
       description: 'The paths of the key and the secrets that the new node would receive.',
     }),

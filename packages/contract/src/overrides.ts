@@ -5,7 +5,7 @@
 
 import { type Static, Type } from 'typebox';
 import { Requester } from './commands.ts';
-import { Named, Nullable } from './schema-vocabulary.ts';
+import { Closed, Named, Nullable } from './schema-vocabulary.ts';
 
 /** The `by` of an override that the configuration sets, and that no command can end. */
 export const BY_CONFIGURATION = 'the configuration';
@@ -31,6 +31,10 @@ export const Override = Named('Override', {
     format: 'date-time',
     description: 'When the override (such as maintenance mode or a stop request) was set.',
   }),
-  ...Requester.properties,
+  by: Requester.properties.by,
+  reason: Requester.properties.reason,
 });
 export type Override = Static<typeof Override>;
+
+/** An override in the replicated state, which keeps its whole requester. */
+export const StoredOverride = Closed({ ...Override.properties, ...Requester.properties });

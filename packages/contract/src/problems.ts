@@ -95,7 +95,13 @@ export const problemOn = (node: string, { code, message, remedy }: Warning): Nod
 /** A warning, with the fields in which its problem differs from the default. */
 export type DetailedWarning = Warning & { readonly problem?: Partial<ProblemDraft> };
 
-export const nextStepOf = (text: string, action: StepAction | null = null): NextStep => ({ text, action });
+export const nextStepOf = (
+  text: string,
+  action: (Pick<StepAction, 'type'> & Partial<StepAction>) | null = null,
+): NextStep => ({
+  text,
+  action: action && { type: action.type, resource: action.resource ?? null, node: action.node ?? null },
+});
 
 export const draftOf = ({ code, message, remedy }: Warning): ProblemDraft => ({
   kind: 'warning',
@@ -133,15 +139,15 @@ export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>)
     id: `${kind}-${shortHash(JSON.stringify([draft.identity, state, services.toSorted(), nodes]))}`,
     state,
     severity,
-    ...(draft.code && { code: draft.code }),
+    code: draft.code ?? null,
     summary: asSentence(translated(draft.summary), names),
     cause: joinSentences(causes.slice(0, shown)) || null,
-    ...(draft.countdown && { countdown: draft.countdown }),
+    countdown: draft.countdown ?? null,
     nextStep,
-    ...(details && { details }),
+    details: details || null,
     services: [...services],
     nodes: [...nodes],
-    ...(failure && { failure: { resource: failure.resource, node: failure.node, operation: failure.operation } }),
+    failure: failure ? { resource: failure.resource, node: failure.node, operation: failure.operation } : null,
     acknowledgeable: isTolerable && nextStep !== null,
     acknowledgment: null,
   };

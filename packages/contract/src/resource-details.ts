@@ -24,8 +24,8 @@ export const ResourceDetails = Type.Object(
     constraints: Type.Array(Type.String(), { description: 'As arguments of `nyxctl constraint add`.' }),
     resources: Type.Array(Ref(ResourceStatus)),
     failures: Type.Array(Ref(FailureStatus)),
-    placement: Type.Optional(
-      Type.Unsafe<WhyAnswer>(Type.Ref('WhyAnswer', { description: 'Absent while the node cannot explain it.' })),
+    placement: Nullable(
+      Type.Unsafe<WhyAnswer>(Type.Ref('WhyAnswer', { description: 'Null while the node cannot explain it.' })),
     ),
     arrivals: Type.Array(ResourceArrival, {
       description: 'The last move in the event log, then the last start if that is later. Empty unless it is running.',

@@ -4,7 +4,7 @@ import { type Static, Type } from 'typebox';
 import { Closed } from './schema-vocabulary.ts';
 
 export const ResourceLogLine = Type.Object({
-  at: Type.String({ description: "The time in UTC, by the node's clock." }),
+  at: Type.String({ format: 'date-time', description: "The time in UTC, by the node's clock." }),
   node: Type.String(),
   resource: Type.String({ description: 'The primitive. An instance of a unique clone has its number appended.' }),
   action: Type.String({ description: 'The action of the agent, such as `start` or `monitor`.' }),
@@ -35,7 +35,7 @@ export type ResourceLogQuestion = Static<typeof ResourceLogQuestion>;
 
 export const ResourceLogPart = Type.Object({
   lines: Type.Array(ResourceLogLine, { description: 'Oldest first.' }),
-  isTruncated: Type.Boolean({ description: 'Older lines match too.' }),
+  truncated: Type.Boolean({ description: 'Older lines match too.' }),
 });
 export type ResourceLogPart = Static<typeof ResourceLogPart>;
 
@@ -53,5 +53,5 @@ export function mergeLogParts(parts: readonly ResourceLogPart[], { lines = 100 }
   const all = parts
     .flatMap((part) => part.lines)
     .sort((one, other) => Number(one.at > other.at) - Number(one.at < other.at));
-  return { lines: all.slice(-lines), isTruncated: all.length > lines || parts.some((part) => part.isTruncated) };
+  return { lines: all.slice(-lines), truncated: all.length > lines || parts.some((part) => part.truncated) };
 }

@@ -1,4 +1,4 @@
-/** The API schema of `RingStatus`. The ring's client library defines that type and documents its fields. */
+/** The schema of the result of `ringReading`. The ring's client library documents the fields, in `RingStatus`. */
 
 import { Type } from 'typebox';
 import { Closed, Named, Nullable, OneOf } from './schema-vocabulary.ts';
@@ -81,7 +81,7 @@ const Statistics = Type.Object(
 const Supervised = Closed({
   name: Type.String(),
   phase: OneOf('registered', 'waiting-for-quorum', 'checked', 'silent', 'ending', 'restarting', 'failed'),
-  sinceMs: Type.Number(),
+  changedMsAgo: Type.Number(),
   processId: Nullable(Type.Integer()),
   instance: Type.Integer(),
   recovery: OneOf('quit', 'restart', 'report'),
@@ -111,7 +111,7 @@ export const RingView = Named('RingView', {
     description:
       'The current failure detection timeout. It increases while this node is slow or its links lose heartbeats.',
   }),
-  stalls: Type.Array(Closed({ agoMs: Type.Number(), stallMs: Type.Number() }), {
+  stalls: Type.Array(Closed({ endedMsAgo: Type.Number(), stallMs: Type.Number() }), {
     description: "Recent stalls of the event loop of this node's ring process, newest first.",
   }),
   groups: Type.Array(Closed({ group: Type.String(), members: Type.Array(GroupMember) })),
@@ -124,14 +124,14 @@ export const RingView = Named('RingView', {
     Closed({
       peer: Type.String(),
       reason: Type.String(),
-      cause: Type.Optional(OneOf('duplicate-node', 'ring-state-unwritable', 'unauthenticated')),
+      cause: Nullable(OneOf('duplicate-node', 'ring-state-unwritable', 'unauthenticated')),
     }),
   ),
   differingTimings: Type.Array(
     Closed({ peer: Type.String(), heartbeatIntervalMs: Type.Number(), suspicionTimeoutMs: Type.Number() }),
     { description: "Peers whose failure detection settings differ from this node's." },
   ),
-  conflictingPeers: Type.Array(Closed({ node: Type.Integer(), address: Type.String(), isListed: Type.Boolean() }), {
+  conflictingPeers: Type.Array(Closed({ node: Type.Integer(), address: Type.String(), listed: Type.Boolean() }), {
     description:
       'Nodes that have the cluster key but form a separate quorum. ' +
       'They cannot merge with this node, because only one side has the other in its node list.',

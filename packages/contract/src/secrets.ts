@@ -21,7 +21,7 @@ const DISTRIBUTION = {
 
 export const SecretSummary = Type.Object({
   name: Type.String(),
-  changedAt: Type.Union([Type.String(), Type.Null()], {
+  changedAt: Type.Union([Type.String({ format: 'date-time' }), Type.Null()], {
     description: 'When the secret was last set. Null for a file that was written by hand, which Nyx does not copy.',
   }),
   ...DISTRIBUTION,

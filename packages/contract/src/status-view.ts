@@ -61,7 +61,7 @@ export const WitnessStatus = Closed(
     }),
     nodes: Type.Array(WitnessNode),
   },
-  { $id: 'WitnessStatus', description: 'Present while a witness is configured or in use.' },
+  { $id: 'WitnessStatus', description: 'Set while a witness is configured or in use.' },
 );
 export type WitnessStatus = Static<typeof WitnessStatus>;
 
@@ -74,14 +74,14 @@ export const LinkStatus = Named('LinkStatus', {
   localAddress: Type.String(),
   peerAddress: Type.String(),
   state: Type.Union([Type.Literal('up'), Type.Literal('down')]),
-  sinceMs: Type.Number(),
+  changedMsAgo: Type.Number({ description: 'When the link last went up or down.' }),
   roundTripUs: Nullable(Type.Number()),
   flaps: Type.Integer(),
   heardMsAgo: Type.Number(),
-  repliedMsAgo: Type.Optional(Type.Number()),
-  unansweredMs: Type.Optional(Type.Number({ description: 'Present while the link is up but has missed a reply.' })),
-  localProblem: Type.Optional(Type.String({ description: 'Why this node cannot use its own address or port.' })),
-  multicast: Type.Optional(
+  repliedMsAgo: Nullable(Type.Number()),
+  unansweredMs: Nullable(Type.Number({ description: 'Set while the link is up but has missed a reply.' })),
+  localProblem: Nullable(Type.String({ description: 'Why this node cannot use its own address or port.' })),
+  multicast: Nullable(
     Type.Object(
       {
         group: Type.String(),
@@ -92,7 +92,7 @@ export const LinkStatus = Named('LinkStatus', {
           Type.Literal('disabled-on-peer'),
         ]),
       },
-      { description: 'Present with the multicast transport. The peer gets unicast unless the state is `active`.' },
+      { description: 'Set with the multicast transport. The peer gets unicast unless the state is `active`.' },
     ),
   ),
 });
@@ -118,26 +118,22 @@ export type NodeState = Static<typeof NodeState>;
 export const NodeStatus = Named('NodeStatus', {
   name: Type.String(),
   id: Type.Integer(),
-  version: Type.Optional(
-    Type.String({ description: 'The Nyx version that the node runs; absent while its manager cannot be reached.' }),
+  version: Nullable(
+    Type.String({ description: 'The Nyx version that the node runs; null while its manager cannot be reached.' }),
   ),
   state: NodeState,
   standby: Type.Boolean(),
-  unfit: Type.Optional(
-    Type.Boolean({
-      description: 'True if the node cannot store the cluster state or launch agents; otherwise absent.',
-    }),
-  ),
+  unfit: Type.Boolean({
+    description: 'True if the node cannot store the cluster state or launch agents.',
+  }),
   dc: Type.Boolean(),
   links: Type.Array(Ref(LinkStatus), {
     description:
       'The links from the node that answered the request to the listed node; empty if they are the same node.',
   }),
-  downLinks: Type.Optional(
-    Type.Array(Type.Object({ link: Type.Integer(), peer: Type.String() }), {
-      description: 'The links that are down between the listed node and any online node. Absent if there are none.',
-    }),
-  ),
+  downLinks: Type.Array(Type.Object({ link: Type.Integer(), peer: Type.String() }), {
+    description: 'The links that are down between the listed node and any online node.',
+  }),
   pending: Nullable(
     Type.String({
       description: 'What the cluster is waiting for regarding this node, such as its fencing, in one sentence.',
@@ -246,12 +242,10 @@ export const ResourceStatus = Named('ResourceStatus', {
       description: 'The active instances of a clone. Null for other resources.',
     }),
   ),
-  lastSeen: Type.Optional(
-    Type.Array(Ref(InstanceStatus), {
-      description:
-        'The instances of a clone that cannot be checked now, because of an unreachable node or maintenance mode, as they were last seen. Absent if there are none.',
-    }),
-  ),
+  lastSeen: Type.Array(Ref(InstanceStatus), {
+    description:
+      'The instances of a clone that cannot be checked now, because of an unreachable node or maintenance mode, as they were last seen.',
+  }),
   operation: Nullable(OperationInProgress),
   failCounts: Type.Record(Type.String(), Type.Integer()),
   detection: Nullable(FailureDetection),
@@ -287,12 +281,10 @@ export const FencingStatus = Named('FencingStatus', {
     {
       ms: Type.Number(),
       origin: Type.String({ description: 'An explanation of how the fencing delay was computed.' }),
-      except: Type.Optional(
-        Type.Array(Type.String(), {
-          description:
-            'The nodes that no device would fence now, because they have no usable one or because no resource is managed.',
-        }),
-      ),
+      except: Type.Array(Type.String(), {
+        description:
+          'The nodes that no device would fence now, because they have no usable one or because no resource is managed.',
+      }),
     },
     { description: 'How long this node would delay fencing if its peer became unreachable now.' },
   ),
@@ -318,15 +310,13 @@ export const ReplicaStatus = Named('ReplicaStatus', {
   resource: Type.String(),
   node: Type.String(),
   disk: Type.String({ description: 'The DRBD disk state: `UpToDate`, `Inconsistent`, `Diskless`, ...' }),
-  peerDisk: Type.Optional(
-    Type.String({ description: "The state of the peer's disk, as this node sees it. Absent if that is unknown." }),
+  peerDisk: Nullable(
+    Type.String({ description: "The state of the peer's disk, as this node sees it. Null if that is unknown." }),
   ),
-  outdated: Type.Optional(
-    Type.Boolean({
-      description:
-        'True if another node has newer data. DRBD on a disconnected node cannot know that, so `disk` may still be `UpToDate`.',
-    }),
-  ),
+  outdated: Type.Boolean({
+    description:
+      'True if another node has newer data. DRBD on a disconnected node cannot know that, so `disk` may still be `UpToDate`.',
+  }),
   connection: Type.String({
     description: 'The DRBD connection state, which is `Connected` during normal replication.',
   }),
@@ -334,12 +324,10 @@ export const ReplicaStatus = Named('ReplicaStatus', {
   differingKib: Type.Number({
     description: 'The amount of out-of-sync DRBD data, as reported by the node of this replica.',
   }),
-  frozen: Type.Optional(
-    Type.Boolean({
-      description:
-        'True if the DRBD replica has lost its peer and I/O is suspended until the cluster allows it to resume.',
-    }),
-  ),
+  frozen: Type.Boolean({
+    description:
+      'True if the DRBD replica has lost its peer and I/O is suspended until the cluster allows it to resume.',
+  }),
 });
 export type ReplicaStatus = Static<typeof ReplicaStatus>;
 /** The resources that could not fail over if a node died now. */
@@ -351,11 +339,9 @@ export const TakeoverGap = Named('TakeoverGap', {
   why: Type.String({
     description: 'Why no other node would be able to take over the resources if this node failed.',
   }),
-  isUncertain: Type.Optional(
-    Type.Boolean({
-      description: 'True if the takeover depends only on a promotion score that an agent has yet to set.',
-    }),
-  ),
+  uncertain: Type.Boolean({
+    description: 'True if the takeover depends only on a promotion score that an agent has yet to set.',
+  }),
 });
 export type TakeoverGap = Static<typeof TakeoverGap>;
 
@@ -369,7 +355,7 @@ export const FailoverTestResult = Named('FailoverTestResult', {
   rejoined: Type.Boolean({
     description: 'True if the node rejoined the cluster on its own after the failover test.',
   }),
-  failure: Type.Optional(Type.String({ description: 'Why the failover test failed; absent if it succeeded.' })),
+  failure: Nullable(Type.String({ description: 'Why the failover test failed; null if it succeeded.' })),
 });
 export type FailoverTestResult = Static<typeof FailoverTestResult>;
 
@@ -406,27 +392,25 @@ export const StatusView = Named('StatusView', {
     digest: Type.String(),
     author: Type.String({ description: 'The user, token or node that submitted this configuration version.' }),
   }),
-  requiredFeatureLevel: Type.Optional(
+  requiredFeatureLevel: Nullable(
     Type.Integer({ description: 'The feature level that a Nyx release must support in order to join this cluster.' }),
   ),
-  observing: Type.Optional(
+  observing: Nullable(
     Type.Object(
       {
         mayEnd: Type.Boolean({ description: 'A change that hands the resources over to Nyx could still take effect.' }),
       },
-      { description: 'Present while Nyx only observes the resources of Pacemaker.' },
+      { description: 'Set while Nyx only observes the resources of Pacemaker.' },
     ),
   ),
   overrides: Type.Array(Ref(Override), {
     description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
   }),
-  tickets: Type.Optional(
-    Type.Array(Type.Object({ id: Type.String(), granted: Type.Boolean(), standby: Type.Boolean() }), {
-      description: 'The tickets named in constraints; absent if there are none.',
-    }),
-  ),
+  tickets: Type.Array(Type.Object({ id: Type.String(), granted: Type.Boolean(), standby: Type.Boolean() }), {
+    description: 'The tickets named in constraints.',
+  }),
   fencing: Ref(FencingStatus),
-  witness: Type.Optional(Ref(WitnessStatus)),
+  witness: Nullable(Ref(WitnessStatus)),
   nodes: Type.Array(Ref(NodeStatus)),
   resources: Type.Array(Ref(ResourceStatus)),
   replicas: Type.Array(Ref(ReplicaStatus), {

@@ -2,8 +2,10 @@
  * Cluster users, who can sign in on any node with the same password. They are not operating system accounts, and are
  * not part of the configuration file.
  */
+
 import { t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
+import { Nullable } from './schema-vocabulary.ts';
 
 export const UserRole = Type.Union([
   Type.Literal('viewer', { description: 'Reads the status, the history and the configuration without its secrets.' }),
@@ -27,10 +29,11 @@ export const hasRole = (actual: UserRole | null | undefined, needed: UserRole): 
 
 export const UserName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$' });
 
-const CreatedBy = Type.Optional(Type.String({ description: 'The user who created this user, if that is known.' }));
+const Creator = Type.String({ description: 'The user who created this user, if that is known.' });
+const CreatedBy = Type.Optional(Creator);
 
 export const User = Type.Object(
-  { name: UserName, role: UserRole, hasPassword: Type.Boolean(), createdBy: CreatedBy },
+  { name: UserName, role: UserRole, passwordSet: Type.Boolean(), createdBy: Nullable(Creator) },
   { $id: 'User', additionalProperties: false },
 );
 export type User = Static<typeof User>;

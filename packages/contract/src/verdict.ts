@@ -38,8 +38,8 @@ export const StepAction = Type.Object({
     Type.Literal('recover', { description: 'Show the evidence and the choices that `nyxctl recover` shows.' }),
     Type.Literal('explain', { description: 'Show the details of the resource or node.' }),
   ]),
-  resource: Type.Optional(Type.String()),
-  node: Type.Optional(Type.String()),
+  resource: Nullable(Type.String()),
+  node: Nullable(Type.String()),
 });
 export type StepAction = Static<typeof StepAction>;
 
@@ -54,7 +54,7 @@ export const Countdown = Type.Object(
     label: Type.String({ description: 'What the remaining time is, such as `Time until fencing`.' }),
     endsAt: Type.String({ format: 'date-time', description: 'An estimate. The wait can end earlier, or begin again.' }),
   },
-  { description: 'Present while Nyx waits before it acts by itself.' },
+  { description: 'Set while Nyx waits before it acts by itself.' },
 );
 export type Countdown = Static<typeof Countdown>;
 
@@ -63,15 +63,15 @@ export const HealthProblem = Type.Object({
   id: Type.String({ description: 'Identifies the cause. It is the same on every node and in every language.' }),
   state: HealthState,
   severity: HealthSeverity,
-  code: Type.Optional(Type.String({ description: 'The code in the error catalog, if the problem has one.' })),
+  code: Nullable(Type.String({ description: 'The code in the error catalog, if the problem has one.' })),
   summary: Type.String({ description: 'What is wrong, in one short sentence.' }),
   cause: OptionalText('Why, if the summary does not say it. An error from an agent appears only here.'),
-  countdown: Type.Optional(Countdown),
+  countdown: Nullable(Countdown),
   nextStep: Nullable(NextStep),
-  details: Type.Optional(Type.String({ description: 'Further causes, alternatives and risks, to show on request.' })),
+  details: Nullable(Type.String({ description: 'Further causes, alternatives and risks, to show on request.' })),
   services: Type.Array(Type.String(), { description: 'The affected services.' }),
   nodes: Type.Array(Type.String(), { description: 'The affected nodes.' }),
-  failure: Type.Optional(
+  failure: Nullable(
     Type.Object(
       { resource: Type.String(), node: Type.String(), operation: Type.String() },
       { description: 'The failed operation that `cause` describes.' },
@@ -92,8 +92,8 @@ export const ServiceStatus = Named('ServiceStatus', {
   resources: Type.Array(Type.String(), { description: 'Its own entries of `resources`, in start order.' }),
   dependencies: Type.Array(Type.String(), { description: 'The other entries of `resources` that it needs.' }),
   nodes: Type.Array(Type.String(), { description: 'Where it runs or is promoted, or was last seen if unknown.' }),
-  addresses: Type.Optional(Type.Array(Type.String(), { description: 'Its floating addresses, if it has any.' })),
-  since: OptionalText('Since when it has been running there, in ISO 8601.'),
+  addresses: Type.Array(Type.String(), { description: 'Its floating addresses, if it has any.' }),
+  since: Nullable(Type.String({ format: 'date-time', description: 'Since when it has been running there.' })),
   failCount: Type.Integer({ description: 'The sum over its resources and dependencies on all nodes.' }),
   takeoverNode: OptionalText('The node that would take it over if its node failed now.'),
   cause: OptionalText('Why it is not healthy.'),

@@ -36,7 +36,7 @@ async function manualOf({ agents }: EquipmentParts, agent: string): Promise<Agen
       description: shortDescription,
       longDescription,
       type,
-      isSecret: type === 'string' && isSecretName(name),
+      secret: type === 'string' && isSecretName(name),
       required,
       defaultValue,
       values: type === 'boolean' ? ['true', 'false'] : [...options],

@@ -37,12 +37,12 @@ export class ResourceLogs {
   async read(question: ResourceLogQuestion): Promise<ResourceLogPart> {
     const { node = this.#node, since, primitives } = question;
     const sinceMs = since === undefined ? 0 : Date.parse(since);
-    let newest: ResourceLogPart = { lines: [], isTruncated: false };
+    let newest: ResourceLogPart = { lines: [], truncated: false };
     if (node !== this.#node) return newest;
     for (const path of primitives.flatMap((id) => KINDS.map((kind) => this.#pathOf(id, kind)))) {
       await this.#files.get(path)?.drained();
       const lines = await readResourceLog(path, sinceMs);
-      newest = mergeLogParts([newest, { lines, isTruncated: false }], question);
+      newest = mergeLogParts([newest, { lines, truncated: false }], question);
     }
     return newest;
   }

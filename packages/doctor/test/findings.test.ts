@@ -101,7 +101,13 @@ function examined(change: (cluster: Cluster) => void): Examined {
     silent: [],
     unmeasuredDevices: [],
     warnings: [],
-    lastFailoverTest: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', downtimeMs: 3400, rejoined: true },
+    lastFailoverTest: {
+      node: 'alpha',
+      at: '2026-11-21T12:00:00.000Z',
+      downtimeMs: 3400,
+      rejoined: true,
+      failure: null,
+    },
   };
   change(cluster);
   const { alpha, beta, clocksMs, document, silent, lastFailoverTest, unmeasuredDevices, events } = cluster;
@@ -437,6 +443,7 @@ it('reports a configuration problem once for all hosts that have it', () => {
     line: 1,
     column: 1,
     message: 'this host starts `ocf:heartbeat:nginx` at boot',
+    allowed: null,
     remedy: 'Disable it.',
     command: 'systemctl disable nginx.service',
     rendered: '',

@@ -72,7 +72,7 @@ export function hostNamesToImport({ cib, corosync }: Pick<ImportInput, 'cib' | '
 
 /** Imports the cluster. Throws `NYX_SCHEDULER_INVALID_CIB` if the CIB cannot be parsed. */
 export function importCluster(input: ImportInput): ImportedCluster {
-  const { cib, corosync, beside, nowMs, timeZone: zone = { name: 'UTC', isAssumed: true } } = input;
+  const { cib, corosync, beside, nowMs, timeZone: zone = { name: 'UTC', assumed: true } } = input;
   // The account below names bundles, remote nodes and guest nodes as blockers, together with all other findings.
   const model = readCib(cib, { nowMs, timeZone: zone.name, omitsUnsupported: true });
   const configuration = parseXml(cib).children.find(({ name }) => name === 'configuration');
@@ -85,7 +85,7 @@ export function importCluster(input: ImportInput): ImportedCluster {
   const notes = [
     ...commentsOf(converted),
     ...(lacksCorosync ? [UNKNOWN_QUORUM] : []),
-    ...(timeZone?.isAssumed ? [ASSUMED_ZONE] : []),
+    ...(timeZone?.assumed ? [ASSUMED_ZONE] : []),
   ];
   const write = (written: ClusterConfiguration, comments: readonly DocumentComment[] = []): string =>
     writeDocument(toDocument(written), {

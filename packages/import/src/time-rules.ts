@@ -9,7 +9,7 @@ export interface PacemakerTimeZone {
   /** An IANA name. */
   readonly name: string;
   /** True if neither the operator nor the Pacemaker host has confirmed the name. */
-  readonly isAssumed: boolean;
+  readonly assumed: boolean;
 }
 
 /**
@@ -25,7 +25,7 @@ export function convertTimeZone(
   const assumed = changed(
     `the CIB does not name the time zone of its rules, so the import assumes ${zone.name}. If the Pacemaker hosts use another zone, repeat the import with --time-zone NAME`,
   );
-  if (zone.isAssumed) for (const { name, attributes } of expressions) decisions.set(attributes.id ?? name, assumed);
+  if (zone.assumed) for (const { name, attributes } of expressions) decisions.set(attributes.id ?? name, assumed);
   return expressions.length > 0 ? zone : null;
 }
 

@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { importCluster } from '../src/index.ts';
 import { filesOf, NOW_MS, primitive } from './old-cluster.ts';
 
-function importRule(attributes: string, content: string, isAssumed: boolean) {
+function importRule(attributes: string, content: string, assumed: boolean) {
   const expression = `<date_expression id="when" ${attributes}>${content}</date_expression>`;
   const files = filesOf({
     options: { 'stonith-enabled': 'false' },
     resources: primitive('app', 'ocf:heartbeat:Dummy'),
     constraints: `<rsc_location id="l" rsc="app"><rule id="r" score="-INFINITY">${expression}</rule></rsc_location>`,
   });
-  const timeZone = { name: 'Asia/Tokyo', isAssumed };
+  const timeZone = { name: 'Asia/Tokyo', assumed };
   const { document, account } = importCluster({ ...files, beside: false, nowMs: NOW_MS, timeZone });
   return { document, reasons: account.findings.flatMap(({ what, reason }) => (what.includes('when') ? [reason] : [])) };
 }

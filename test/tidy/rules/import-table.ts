@@ -55,6 +55,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/contract/problems',
     '@nyx/contract/event-kinds',
     '@nyx/contract/link-replies',
+    '@nyx/contract/ring-reading',
     '@nyx/scheduler',
     // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',

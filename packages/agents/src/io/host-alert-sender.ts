@@ -45,7 +45,7 @@ export class HostAlertSender implements AlertSender {
           timeoutMs,
         );
       case 'webhook':
-        return postJson(address.webhook, payload, timeoutMs);
+        return postJson(address.webhook, { consoleUrl: null, ...payload }, timeoutMs);
       case 'mail':
         return this.#mail(
           address.recipients,

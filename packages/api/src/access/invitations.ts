@@ -65,9 +65,9 @@ export class Invitations {
     return this.#valid(() => true).map(({ id, user, expires, node, replaces }) => ({
       id,
       user,
-      expires,
+      expiresAt: expires,
       node,
-      ...(replaces !== undefined && { replaces }),
+      replaces: replaces ?? null,
     }));
   }
 
@@ -99,7 +99,7 @@ export class Invitations {
     const sessionSecret = owner?.sessionSecret ?? null;
     if (replaces === undefined && !this.#isBootstrapped()) this.#beforeBootstrap.set(invitation.id, invitation);
     else await service.submit({ type: 'create-invitation', invitation, sessionSecret }, requesterOf(creator));
-    return { id: invitation.id, secret, expires: invitation.expires, ...replacement };
+    return { id: invitation.id, secret, expiresAt: invitation.expires, replaces: replaces ?? null };
   }
 
   /** `reference` is the invitation's ID or `sha256:DIGEST`. */
@@ -108,7 +108,7 @@ export class Invitations {
     const id = referredTo(this.#all(), reference)?.id ?? reference;
     if (this.#beforeBootstrap.delete(id)) return { changed: true, name: id };
     const { isUnchanged } = await service.submit({ type: 'withdraw-invitation', id }, requesterOf(caller));
-    return isUnchanged ? { changed: false } : { changed: true, name: id };
+    return isUnchanged ? { changed: false, name: null } : { changed: true, name: id };
   }
 
   /** Returns the principal's invitation. Throws `NYX_API_INVITATION_OVER` if another host has used it. */

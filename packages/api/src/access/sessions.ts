@@ -127,7 +127,7 @@ export class Sessions implements Authenticator {
       token: formatSessionToken({ user, id: this.#drawn(SESSION_ID_BYTES), endS: endMs / 1000 }, this.#options),
       name: user.name,
       role: user.role,
-      expires: new Date(endMs).toISOString(),
+      expiresAt: new Date(endMs).toISOString(),
     };
   }
 
@@ -139,7 +139,7 @@ export class Sessions implements Authenticator {
     this.#codes.set(digestOfSecret(code), { session, endMs });
     const [oldest] = this.#codes.keys();
     if (this.#codes.size > CODES_MAX && oldest !== undefined) this.#codes.delete(oldest);
-    return { code, user: name, expires: new Date(endMs).toISOString() };
+    return { code, user: name, expiresAt: new Date(endMs).toISOString() };
   }
 
   /**

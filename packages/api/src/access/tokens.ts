@@ -46,8 +46,8 @@ const summaryOf = ({ name, user, role, created, expires }: StoredToken): TokenSu
   name,
   user,
   role,
-  created,
-  expires,
+  createdAt: created,
+  expiresAt: expires,
 });
 
 export class Tokens implements Authenticator {
@@ -118,6 +118,6 @@ export class Tokens implements Authenticator {
     const { service } = this.#options;
     const name = referredTo(service.users.grants().tokens, reference)?.name ?? reference;
     const { isUnchanged } = await service.submit({ type: 'revoke-token', name }, requesterOf(caller));
-    return isUnchanged ? { changed: false } : { changed: true, name };
+    return isUnchanged ? { changed: false, name: null } : { changed: true, name };
   }
 }

@@ -6,7 +6,7 @@ import type { FastifyRequest } from 'fastify';
 const REQUEST_FIELDS =
   'name id user role node nodes resources confirm ticket state on stopServices votes version step'.split(' ');
 /** The identity of a credential that the request has created, and the resources of a validation by agents. */
-const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expires', 'replaces', 'validated', 'unvalidated'];
+const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expiresAt', 'replaces', 'validated', 'unvalidated'];
 const LIST_LENGTH_MAX = 32;
 
 export const fieldOf = (value: unknown, field: string): unknown =>

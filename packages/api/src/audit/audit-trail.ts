@@ -81,7 +81,7 @@ export class AuditTrail {
     const parts: NodeAuditRecords[] = [];
     for (const { path } of this.#files.values()) parts.push(await readRecords(path, query));
     const sums = [...this.#counters.values()].flatMap((counter) => counter.sums());
-    return newestOf([...parts, { records: sums.filter(selection(query)), isTruncated: false }], query);
+    return newestOf([...parts, { records: sums.filter(selection(query)), truncated: false }], query);
   }
 
   /** Warns while the last write to one of the files has failed. */

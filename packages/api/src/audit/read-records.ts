@@ -23,7 +23,7 @@ export function newestOf(parts: readonly NodeAuditRecords[], { limit = LIMIT_DEF
   const all = parts
     .flatMap(({ records }) => records)
     .sort((one, other) => Number(one.at > other.at) - Number(one.at < other.at));
-  return { records: all.slice(-limit), isTruncated: all.length > limit || parts.some((part) => part.isTruncated) };
+  return { records: all.slice(-limit), truncated: all.length > limit || parts.some((part) => part.truncated) };
 }
 
 /** Returns the newest matching records in both generations of a file, and skips damaged lines. */
@@ -36,5 +36,5 @@ export async function readRecords(path: string, query: AuditQuery): Promise<Node
     records.delete(record.id);
     if (matches(record)) records.set(record.id, record);
   }
-  return newestOf([{ records: [...records.values()], isTruncated: false }], query);
+  return newestOf([{ records: [...records.values()], truncated: false }], query);
 }

@@ -35,7 +35,7 @@ import type {
   ResourceLogQuery,
   ResourceStatus,
   RevisionWithDocument,
-  RingOperations,
+  RingReading,
   RingReport,
   SecretChange,
   SecretSummary,
@@ -165,7 +165,7 @@ export interface ApiClient {
   leave(stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   announceRestart(withinMs: number): Promise<CommandAnswer>;
   /** Returns the ring status of the node that serves the request. */
-  ring(): ReturnType<RingOperations['status']>;
+  ring(): Promise<RingReading>;
   /** The registry of the node that serves the request. */
   readonly registry: Registry;
   readonly audit: AuditCalls;
@@ -228,6 +228,10 @@ export interface ApiClient {
 const waitQuery = (wait: Wait | null): Record<string, string> =>
   wait === null ? {} : { wait: 'settled', timeout: `${wait.timeoutMs}ms` };
 
+/** Takes the list out of a response. */
+const listIn = async <Item>(name: string, response: Promise<unknown>): Promise<Item[]> =>
+  ((await response) as Record<string, unknown>)[name] as Item[];
+
 const segment = encodeURIComponent;
 
 /** A manager that cannot report its status within this time is treated as down. */
@@ -263,7 +267,7 @@ const inspectionCalls = (
   manualOf: (agent) => question('GET', `/api/v1/agents/${segment(agent)}`),
   testDevice: (device) => question('POST', `/api/v1/fence-devices/${segment(device)}/test`),
   testAlert: (alert) => question('POST', `/api/v1/alerts/${segment(alert)}/test`),
-  attributes: () => question('GET', '/api/v1/attributes'),
+  attributes: () => listIn('attributes', question('GET', '/api/v1/attributes')),
 });
 
 const localNodeCalls = (transport: Transport, change: Change): Pick<ApiClient, 'leave' | 'announceRestart'> => ({
@@ -304,11 +308,11 @@ function accessCalls(transport: Transport): AccessCalls {
     transport.request('POST', path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
   return {
     invite: (replaces) => post(`/api/v1/invitations${replaces === undefined ? '' : `?replaces=${segment(replaces)}`}`),
-    invitations: () => transport.request('GET', '/api/v1/invitations', {}) as ReturnType<ApiClient['invitations']>,
+    invitations: () => listIn('invitations', transport.request('GET', '/api/v1/invitations', {})),
     withdrawInvitation: (given) => revoke('invitations', given, () => parseInvitation(given).secret),
     previewJoin: (newcomer) => post('/api/v1/join/preview', newcomer),
     join: (newcomer) => post('/api/v1/join', newcomer),
-    tokens: () => transport.request('GET', '/api/v1/tokens', {}) as ReturnType<ApiClient['tokens']>,
+    tokens: () => listIn('tokens', transport.request('GET', '/api/v1/tokens', {})),
     createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }),
     revokeToken: (given) => revoke('tokens', given, () => given),
   };
@@ -334,7 +338,7 @@ function userCalls(transport: Transport, change: Change): UserCalls {
     transport.request(method, path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
   const pathOf = (name: string): string => `/api/v1/users/${segment(name)}`;
   return {
-    users: () => call('GET', '/api/v1/users'),
+    users: () => listIn('users', call('GET', '/api/v1/users')),
     putUser: (name, password, role) => change(pathOf(name), { password, role }, null, 'PUT'),
     addUser: (name, password, role) => change(pathOf(name), { password, role, createOnly: true }, null, 'PUT'),
     setRole: (name, role) => change(pathOf(name), { role }, null, 'PUT'),
@@ -378,7 +382,7 @@ function handoverCalls(transport: Transport, change: Change): HandoverCalls {
   const post = <Answer>(path: string, body: unknown): Promise<Answer> =>
     transport.request('POST', path, { body, timeoutMs: HOST_STEP_TIMEOUT_MS }) as Promise<Answer>;
   return {
-    step: (step) => post('/api/v1/handover/steps', { step }),
+    step: (step) => listIn('nodes', post('/api/v1/handover/steps', { step })),
     plan: (document, base) => post('/api/v1/handover/plan', { document, base }),
     claim: (resource, node) => change('/api/v1/handover/claims', { resource, node }, null),
     apply: (document, base, wait) => change('/api/v1/handover', { document, base }, wait),
@@ -414,7 +418,7 @@ function registryCalls(transport: Transport): Registry {
       }) as ReturnType<Registry['set']>,
     increment: (key, by = 1) => call('POST', `${registryPathOf(key)}/increment`, { by }),
     delete: async (key) => void (await call('DELETE', registryPathOf(key))),
-    list: (prefix = '') => transport.request('GET', REGISTRY_PATH, { query: { prefix } }) as Promise<RegistryEntry[]>,
+    list: (prefix = '') => listIn('entries', transport.request('GET', REGISTRY_PATH, { query: { prefix } })),
     async watch(prefix = '') {
       const closing = new AbortController();
       const response = transport.stream(REGISTRY_PATH, { prefix }, closing.signal);
@@ -440,7 +444,7 @@ const historyCalls = (
   ask: <Answer>(path: string, options?: RequestOptions) => Promise<Answer>,
   follow: (path: string, query: Record<string, string>, signal?: AbortSignal) => ReturnType<typeof messagesOfStream>,
 ): Pick<ApiClient, 'incidents' | 'incident' | 'events' | 'followEvents'> => ({
-  incidents: (query) => ask('/api/v1/incidents', { query }),
+  incidents: (query) => listIn('incidents', ask('/api/v1/incidents', { query })),
   incident: (seq) => ask(`/api/v1/incidents/${seq}`),
   events: (after, filter) => ask('/api/v1/events', { query: { ...filter, after: String(after), format: 'json' } }),
   async *followEvents(after, signal, filter) {
@@ -480,14 +484,14 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     async *followStatus(signal) {
       for await (const message of follow('/api/v1/status', {}, signal)) yield JSON.parse(message.data) as StatusView;
     },
-    nodes: () => ask('/api/v1/nodes'),
-    resources: () => ask('/api/v1/resources'),
+    nodes: () => listIn('nodes', ask('/api/v1/nodes')),
+    resources: () => listIn('resources', ask('/api/v1/resources')),
     ...historyCalls(ask, follow),
     configuration: () => ask('/api/v1/configuration'),
-    configurationHistory: () => ask('/api/v1/configuration/versions'),
+    configurationHistory: () => listIn('versions', ask('/api/v1/configuration/versions')),
     configurationAt: (version) => ask(`/api/v1/configuration/versions/${version}`),
     checkConfiguration: (document, origin) => question('POST', '/api/v1/configuration/check', { document, origin }),
-    secrets: () => question('GET', '/api/v1/secrets'),
+    secrets: () => listIn('secrets', question('GET', '/api/v1/secrets')),
     setSecret: (name, value) => question('PUT', `/api/v1/secrets/${segment(name)}`, { value }),
     removeSecret: (name) => question('DELETE', `/api/v1/secrets/${segment(name)}`),
     planConfiguration: (change) => question('POST', '/api/v1/configuration/plan', change),

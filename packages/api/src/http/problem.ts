@@ -96,7 +96,7 @@ export function problemOf(error: NyxError, instance: string): Problem {
     instance,
     code: error.code,
     remedy: error.remedy,
-    ...(Object.keys(error.data).length === 0 ? {} : { data: { ...error.data } as NonNullable<Problem['data']> }),
+    data: { ...error.data } as Problem['data'],
   };
   return JSON.parse(withoutCredentials(JSON.stringify(problem)));
 }
@@ -106,7 +106,7 @@ export const pathOf = (url: string): string => url.split('?', 1)[0] ?? url;
 
 /** Returns the HTTP headers for a problem response. */
 export function problemHeaders({ status, data }: Problem): Readonly<Record<string, string>> {
-  const retryAfterS = data?.retryAfterS;
+  const retryAfterS = data.retryAfterS;
   return {
     'content-type': 'application/problem+json',
     ...(typeof retryAfterS === 'number' ? { 'retry-after': String(retryAfterS) } : {}),

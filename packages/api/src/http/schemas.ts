@@ -13,7 +13,7 @@ import {
   UserName,
   UserRole,
 } from '@nyx/contract';
-import { type Static, Type } from 'typebox';
+import { type Static, type TArray, type TSchema, Type } from 'typebox';
 import { PASSWORD_LENGTH_MIN } from './password-length.ts';
 
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
@@ -29,17 +29,19 @@ export const Problem = Type.Object(
     instance: Type.String({ description: 'The URL path of the request that failed.' }),
     code: Type.String({ description: 'A code from the error catalog.' }),
     remedy: Type.String({ description: 'How to fix the problem, with a command if there is one.' }),
-    data: Type.Optional(
-      Type.Record(
-        Type.String(),
-        Type.Union([Type.String(), Type.Number(), Type.Boolean(), Type.Null(), Type.Array(Type.String())]),
-        { description: 'The values mentioned in the error message, in machine-readable form.' },
-      ),
+    data: Type.Record(
+      Type.String(),
+      Type.Union([Type.String(), Type.Number(), Type.Boolean(), Type.Null(), Type.Array(Type.String())]),
+      { description: 'The values mentioned in the error message, in machine-readable form.' },
     ),
   },
   { $id: 'Problem', additionalProperties: false },
 );
 export type Problem = Static<typeof Problem>;
+
+/** A response that is a list. It is an object, so that it can gain fields. */
+export const Listing = <Name extends string, Item extends TSchema>(name: Name, item: Item) =>
+  Type.Object({ [name]: Type.Array(item) } as Record<Name, TArray<Item>>, { additionalProperties: false });
 
 export const Changed = Type.Boolean({ description: 'False if the requested state already held.' });
 
@@ -49,9 +51,7 @@ export type ChangeReport = Static<typeof ChangeReport>;
 export const Revocation = Type.Object(
   {
     changed: Changed,
-    name: Type.Optional(
-      Type.String({ description: 'The name of the token, or the ID of the invitation, that has ended.' }),
-    ),
+    name: Nullable(Type.String({ description: 'The name of the token, or the ID of the invitation, that has ended.' })),
   },
   { additionalProperties: false },
 );
@@ -131,8 +131,8 @@ const TOKEN = {
   name: TokenName,
   user: UserName,
   role: UserRole,
-  created: Type.String({ format: 'date-time' }),
-  expires: Nullable(Type.String({ format: 'date-time' })),
+  createdAt: Type.String({ format: 'date-time' }),
+  expiresAt: Nullable(Type.String({ format: 'date-time' })),
 };
 
 export const TokenSummary = Type.Object(TOKEN, { $id: 'TokenSummary', additionalProperties: false });
@@ -154,9 +154,9 @@ export const InvitationSummary = Type.Object(
   {
     id: Type.String(),
     user: Type.String({ description: 'The user who created the invitation.' }),
-    expires: Type.String({ format: 'date-time' }),
+    expiresAt: Type.String({ format: 'date-time' }),
     node: Nullable(Type.String({ description: 'The host that has used the invitation.' })),
-    replaces: Type.Optional(Type.String({ description: 'The node whose host the invited host replaces.' })),
+    replaces: Nullable(Type.String({ description: 'The node whose host the invited host replaces.' })),
   },
   { $id: 'InvitationSummary', additionalProperties: false },
 );
@@ -168,8 +168,8 @@ export const CreatedInvitation = Type.Object(
     invitation: Type.String({
       description: 'The invitation for `nyxctl join`. It is shown only once and is not stored.',
     }),
-    expires: Type.String({ format: 'date-time' }),
-    replaces: Type.Optional(Type.String({ description: 'The node whose host the invited host replaces.' })),
+    expiresAt: Type.String({ format: 'date-time' }),
+    replaces: Nullable(Type.String({ description: 'The node whose host the invited host replaces.' })),
   },
   { $id: 'CreatedInvitation', additionalProperties: false },
 );
@@ -185,7 +185,7 @@ export const CreatedSession = Type.Object(
     token: Type.String({ description: 'The token for `Authorization: Bearer TOKEN`, valid on every node.' }),
     name: UserName,
     role: UserRole,
-    expires: Type.String({ format: 'date-time' }),
+    expiresAt: Type.String({ format: 'date-time' }),
   },
   { $id: 'CreatedSession', additionalProperties: false },
 );
@@ -198,7 +198,7 @@ export const SessionView = Type.Object(
         "The signed-in user, or the token's owner. For a request on the Unix socket, the client's self-declared name, which is not verified.",
     }),
     role: UserRole,
-    expires: Nullable(
+    expiresAt: Nullable(
       Type.String({
         format: 'date-time',
         description: 'When the session or token expires; null if it does not.',
@@ -210,7 +210,7 @@ export const SessionView = Type.Object(
 export type SessionView = Static<typeof SessionView>;
 
 export const SignInCode = Type.Object(
-  { code: Type.String(), user: Type.String(), expires: Type.String({ format: 'date-time' }) },
+  { code: Type.String(), user: Type.String(), expiresAt: Type.String({ format: 'date-time' }) },
   { $id: 'SignInCode', additionalProperties: false },
 );
 export type SignInCode = Static<typeof SignInCode>;
@@ -233,9 +233,9 @@ export const CertificateView = Type.Object(
           'in hexadecimal with colons. Null without a certificate.',
       }),
     ),
-    expires: Nullable(Type.String({ format: 'date-time', description: "When this node's certificate expires." })),
+    expiresAt: Nullable(Type.String({ format: 'date-time', description: "When this node's certificate expires." })),
     authority: Nullable(Type.String({ description: "The cluster's CA certificate as PEM." })),
-    node: Type.Optional(
+    node: Nullable(
       Type.Object(
         { issuer: Type.Enum(['cluster', 'site']), fingerprint: Type.String() },
         {
@@ -249,11 +249,9 @@ export const CertificateView = Type.Object(
         description: "The listener's first address, such as `[::]:2224`. Null while it is down or disabled.",
       }),
     ),
-    names: Type.Optional(
-      Type.Array(Type.String(), {
-        description: 'The names and addresses of this host, including floating addresses that may fail over to it.',
-      }),
-    ),
+    names: Type.Array(Type.String(), {
+      description: 'The names and addresses of this host, including floating addresses that may fail over to it.',
+    }),
   },
   { $id: 'CertificateView', additionalProperties: false },
 );

@@ -114,7 +114,13 @@ export class RemoteAccess {
   }
 
   get certificate(): CertificateView {
-    const view = this.#certificate?.view ?? { fingerprint: null, expires: null, authority: null };
+    const view = this.#certificate?.view ?? {
+      fingerprint: null,
+      expiresAt: null,
+      authority: null,
+      node: null,
+      names: [],
+    };
     return { ...view, address: this.#listening[0] ?? null };
   }
 

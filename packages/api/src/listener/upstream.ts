@@ -54,7 +54,7 @@ export class Upstream {
     await this.unverifiedTurn(exchange, 'others');
     const answer = await this.#send(exchange, { method: 'GET', path: CALLER_PATH }, Buffer.alloc(0));
     if (answer.statusCode !== 200) {
-      const { code, detail, remedy, data = {} } = (await json(answer)) as Problem;
+      const { code, detail, remedy, data } = (await json(answer)) as Problem;
       throw new NyxError(code as NyxErrorCode, detail, { remedy, data });
     }
     const caller = (await json(answer)) as Caller;

@@ -5,6 +5,7 @@ import { forAnyReader, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
 import { CONFIGURATION_BYTES_MAX } from '../http/messages.ts';
+import { Listing } from '../http/schemas.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import { isAdministrator, visibleConfiguration } from '../server/redaction.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
@@ -166,10 +167,10 @@ function historyRoutes(app: App, service: ClusterService): void {
         summary: 'List the configuration history, with the author and reason of each version',
         description: 'Lists the newest configuration version first. Only a limited number of versions is kept.',
         tags: ['configuration'],
-        response: { 200: Type.Array(Type.Ref('ConfigurationRevision')) },
+        response: { 200: Listing('versions', Type.Ref('ConfigurationRevision')) },
       },
     },
-    async () => [...service.configurationHistory()],
+    async () => ({ versions: [...service.configurationHistory()] }),
   );
 
   app.get(

@@ -1,7 +1,9 @@
 /** Routes under `configuration` that list, compare and draft single entries. They change nothing. */
+
 import { EditableEntries, EntryDifference, EntryDraftAnswer, EntryDraftRequest } from '@nyx/contract';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
+import { Listing } from '../http/schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const entryRoutes: RoutePlugin = async (app, { service }) => {
@@ -42,9 +44,9 @@ export const entryRoutes: RoutePlugin = async (app, { service }) => {
         description: 'Needs the previous version, so it fails for the oldest version in the history.',
         tags: ['configuration'],
         params: Type.Object({ version: Type.Integer({ minimum: 1 }) }),
-        response: { 200: Type.Array(EntryDifference) },
+        response: { 200: Listing('changes', EntryDifference) },
       },
     },
-    async ({ params, caller }) => service.editor.differences(params.version, caller),
+    async ({ params, caller }) => ({ changes: await service.editor.differences(params.version, caller) }),
   );
 };

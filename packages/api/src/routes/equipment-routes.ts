@@ -2,6 +2,7 @@
 
 import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
+import { Listing } from '../http/schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const params = Type.Object({ id: Type.String() });
@@ -63,10 +64,10 @@ export const testRoutes: RoutePlugin = async (app, { equipment }) => {
         operationId: 'listAlerts',
         summary: 'List the alert recipients',
         tags: ['events'],
-        response: { 200: Type.Array(Type.Ref('AlertRecipientSummary')) },
+        response: { 200: Listing('alerts', Type.Ref('AlertRecipientSummary')) },
       },
     },
-    async () => equipment.receivers(),
+    async () => ({ alerts: equipment.receivers() }),
   );
 
   app.post(

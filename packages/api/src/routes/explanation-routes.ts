@@ -100,16 +100,16 @@ function withFailoverOutlook(answer: WhyAnswer, { takeoverGaps, resources }: Sta
   const [first] = members;
   if (!first || answer.actions.length > 0 || members.some(({ state }) => state !== 'started')) return answer;
   const gap = takeoverGaps?.find((each) => each.resources.includes(first.group ?? first.id));
-  if (!gap || (answer.reasons.length > 0 && !gap.isUncertain)) return answer;
+  if (!gap || (answer.reasons.length > 0 && !gap.uncertain)) return answer;
   const place = first.instances?.some(({ role }) => role === 'Promoted')
     ? t`${answer.resource} is promoted on ${gap.node}`
     : t`${answer.resource} runs on ${gap.node}`;
   return {
     ...answer,
-    sentence: gap.isUncertain ? t`${place}, and its failover is uncertain` : t`${place}, but would not fail over now`,
+    sentence: gap.uncertain ? t`${place}, and its failover is uncertain` : t`${place}, but would not fail over now`,
     reasons: [{ sentence: gap.why, depth: 0 }],
     suggestion: null,
-    isDecidedByScore: false,
+    decidedByScore: false,
   };
 }
 
@@ -126,7 +126,7 @@ function withClientView(answer: WhyAnswer, { services, resources }: StatusView):
     sentence: t`${service.id} is down for its clients, although its resources are running`,
     reasons: [service.cause, service.nextStep?.text].flatMap((sentence) => (sentence ? { sentence, depth: 0 } : [])),
     suggestion: null,
-    isDecidedByScore: false,
+    decidedByScore: false,
   };
 }
 
@@ -139,10 +139,10 @@ function withTakeoverGap(answer: WhatIfAnswer, { takeoverGaps, resources }: Stat
   const isUnpromoted = ({ impact, after }: Placement): boolean => impact === 'down' && after.length > 0;
   const doubt = takeoverGaps?.find(
     (each) =>
-      each.isUncertain && answer.placements.some((place) => isUnpromoted(place) && heldBy(each).has(place.resource)),
+      each.uncertain && answer.placements.some((place) => isUnpromoted(place) && heldBy(each).has(place.resource)),
   );
-  if (doubt) return { ...answer, isUncertain: true, obstacle: t`This prediction is uncertain: ${doubt.why}.` };
-  const gap = takeoverGaps?.find(({ node, isUncertain }) => answer.lostNodes.includes(node) && !isUncertain);
+  if (doubt) return { ...answer, uncertain: true, obstacle: t`This prediction is uncertain: ${doubt.why}.` };
+  const gap = takeoverGaps?.find(({ node, uncertain }) => answer.lostNodes.includes(node) && !uncertain);
   // Another assumption, such as the end of a standby, may close the gap.
   if (!gap || answer.assumed.length > 1) return answer;
   const held = heldBy(gap);

@@ -49,10 +49,10 @@ export const handoverRoutes: RoutePlugin = async (app, options) => {
         operationId: 'runHandoverStep',
         summary: 'Run one step of a handover on every host',
         body: HostStepRequest,
-        response: { 200: HostStepResults },
+        response: { 200: Type.Object({ nodes: HostStepResults }) },
       },
     },
-    async ({ body }) => runStep(options, body.step),
+    async ({ body }) => ({ nodes: await runStep(options, body.step) }),
   );
 
   app.post(

@@ -3,6 +3,7 @@ import { Incident, IncidentDetail, IncidentQuery } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
+import { Listing } from '../http/schemas.ts';
 import { checkEventFilter } from '../server/event-filter.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -16,12 +17,12 @@ export const incidentRoutes: RoutePlugin = async (app, { history }) => {
         description: 'An incident is a fault or a change, together with all events up to the recovery.',
         tags: ['events'],
         querystring: IncidentQuery,
-        response: { 200: Type.Array(Incident) },
+        response: { 200: Listing('incidents', Incident) },
       },
     },
     async (request) => {
       checkEventFilter(history(), request.query);
-      return forReader(request, () => history().incidents(request.query));
+      return { incidents: forReader(request, () => history().incidents(request.query)) };
     },
   );
   app.get(

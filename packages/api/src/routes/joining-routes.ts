@@ -1,9 +1,10 @@
 /** `invitations` and `join`: adding a host to the cluster. */
+
 import { JoiningNode, JoinPreview } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../http/invitation.ts';
-import { GrantReference, Revocation } from '../http/schemas.ts';
+import { GrantReference, Listing, Revocation } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
@@ -15,10 +16,10 @@ function openInvitationRoutes(app: Parameters<RoutePlugin>[0], { invitations }: 
         operationId: 'listInvitations',
         summary: 'List the current invitations, without their secrets',
         tags: ['joining'],
-        response: { 200: Type.Array(Type.Ref('InvitationSummary')) },
+        response: { 200: Listing('invitations', Type.Ref('InvitationSummary')) },
       },
     },
-    async () => invitations.list(),
+    async () => ({ invitations: invitations.list() }),
   );
 
   app.delete(

@@ -1,6 +1,8 @@
 /** Routes under `nodes`: list nodes, put them in or out of standby, fence them and power them on. */
+
 import type { ClusterService } from '@nyx/contract';
 import { Type } from 'typebox';
+import { Listing } from '../http/schemas.ts';
 import {
   ChangeQuery,
   COMMAND_RESPONSES,
@@ -156,10 +158,10 @@ export const nodeRoutes: RoutePlugin = async (app, { service }) => {
         operationId: 'listNodes',
         summary: 'List the configured nodes',
         tags: ['nodes'],
-        response: { 200: Type.Array(Type.Ref('NodeStatus')) },
+        response: { 200: Listing('nodes', Type.Ref('NodeStatus')) },
       },
     },
-    async () => service.status().nodes,
+    async () => ({ nodes: service.status().nodes }),
   );
   routesOfSeveralNodes(app, service);
   routesOfOneNode(app, service);
@@ -174,14 +176,15 @@ export const attributeRoutes: RoutePlugin = async (app, { service }) => {
         operationId: 'listAttributes',
         summary: 'List the node attributes set by operators and agents',
         tags: ['status'],
-        response: { 200: Type.Array(Type.Ref('NotedAttribute')) },
+        response: { 200: Listing('attributes', Type.Ref('NotedAttribute')) },
       },
     },
-    async () =>
-      service
+    async () => ({
+      attributes: service
         .monitoring()
         .nodes.flatMap(({ name: node, attributes }) =>
           Object.entries(attributes).map(([name, value]) => ({ node, name, value })),
         ),
+    }),
   );
 };

@@ -3,7 +3,7 @@
 import type { RegistryType, RegistryWatch } from '@nyx/contract';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
-import { Changed } from '../http/schemas.ts';
+import { Changed, Listing } from '../http/schemas.ts';
 import { limitPerCaller } from '../server/caller-limit.ts';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
@@ -111,12 +111,12 @@ export const registryReadRoutes: RoutePlugin = async (app, { registry, streams }
           { prefix: Type.Optional(Type.String({ description: 'Select only keys that start with this text.' })) },
           closed,
         ),
-        response: { 200: Type.Array(Type.Ref('RegistryEntry')) },
+        response: { 200: Listing('entries', Type.Ref('RegistryEntry')) },
       },
     },
     async (request, reply) => {
       const { caller, query } = request;
-      if (!acceptsEventStream(request)) return limitReads(caller, () => listInTurn(query.prefix));
+      if (!acceptsEventStream(request)) return { entries: await limitReads(caller, () => listInTurn(query.prefix)) };
       await limitWatches(caller, async () =>
         streamUpdates(reply, streams, await (await registry()).watch(query.prefix)),
       );

@@ -1,9 +1,11 @@
 /** Routes under `resources`: list, show, move, stop, start, restart and clean up resources. */
+
 import { type ClusterService, type JournalEntry, ResourceDetails } from '@nyx/contract';
 import { isNyxError, NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { arrivalsOf } from '../http/arrivals.ts';
 import { forReader } from '../http/language.ts';
+import { Listing } from '../http/schemas.ts';
 import {
   ChangeQuery,
   COMMAND_RESPONSES,
@@ -67,7 +69,7 @@ function detailsRoute(app: App, service: ClusterService): void {
         ...definition,
         resources,
         failures: status.failures.filter(isOwn),
-        ...(placement ? { placement } : {}),
+        placement: placement ?? null,
         arrivals: arrivalsOf(events, resources),
         operations: events.filter(isNotableResult).filter(isOwn).slice(-OPERATIONS_MAX).reverse(),
       };
@@ -184,10 +186,10 @@ export const resourceRoutes: RoutePlugin = async (app, { service }) => {
         operationId: 'listResources',
         summary: 'List the configured resources',
         tags: ['resources'],
-        response: { 200: Type.Array(Type.Ref('ResourceStatus')) },
+        response: { 200: Listing('resources', Type.Ref('ResourceStatus')) },
       },
     },
-    async () => service.status().resources,
+    async () => ({ resources: service.status().resources }),
   );
   detailsRoute(app, service);
   moveRoute(app, service);

@@ -1,4 +1,5 @@
 /** Routes under `ring`: the status of the local ring process (the membership layer), and operations on it. */
+import { ringReading } from '@nyx/contract';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -14,7 +15,7 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: Type.Ref('RingView') },
       },
     },
-    async () => service.ring.status(),
+    async () => ringReading(await service.ring.status()),
   );
 
   app.post(

@@ -1,7 +1,9 @@
 /** Routes under `secrets`: list, set and remove secrets. No route returns a value. */
+
 import { SecretChange, SecretSummary, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
+import { Listing } from '../http/schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const tags = ['configuration'];
@@ -26,10 +28,10 @@ export const secretRoutes: RoutePlugin = async (app, { equipment: { secrets } })
         operationId: 'listSecrets',
         summary: 'List the names of the secrets',
         tags,
-        response: { 200: Type.Array(SecretSummary) },
+        response: { 200: Listing('secrets', SecretSummary) },
       },
     },
-    async () => secrets.list(),
+    async () => ({ secrets: await secrets.list() }),
   );
 
   app.put(

@@ -115,7 +115,7 @@ function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
     },
     async (request): Promise<SessionView> => {
       const { user, role, expires } = principalOf(request);
-      return { name: user, role: role ?? 'viewer', expires };
+      return { name: user, role: role ?? 'viewer', expiresAt: expires };
     },
   );
 

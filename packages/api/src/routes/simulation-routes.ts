@@ -53,7 +53,7 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
         description: "Checks each command on its own against the cluster state. The caller's role is not considered.",
         tags: ['simulation'],
         body: Type.Object({ commands: Type.Array(PlannedCommand, { maxItems: 16 }) }, { additionalProperties: false }),
-        response: { 200: CommandRefusals },
+        response: { 200: Type.Object({ refusals: CommandRefusals }) },
       },
     },
     async (request) => {
@@ -62,9 +62,13 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
       const error =
         commands.some(({ type }) => type === 'recover') &&
         (await staleNodeError(request, service, 'POST /api/v1/recovery'));
-      if (!error) return refusals;
+      if (!error) return { refusals };
       const { code, message, remedy } = error;
-      return refusals.map((each, index) => (commands[index]?.type === 'recover' ? { code, message, remedy } : each));
+      return {
+        refusals: refusals.map((each, index) =>
+          commands[index]?.type === 'recover' ? { code, message, remedy } : each,
+        ),
+      };
     },
   );
 };

@@ -3,7 +3,7 @@
 import { UserRole } from '@nyx/contract';
 import { formatDuration, NyxError, parseDurationMs, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { GrantReference, Revocation, TokenName, UserName } from '../http/schemas.ts';
+import { GrantReference, Listing, Revocation, TokenName, UserName } from '../http/schemas.ts';
 import { principalOf } from '../server/access.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -38,10 +38,10 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
         operationId: 'listTokens',
         summary: 'List the API tokens, without their secrets',
         tags: ['tokens'],
-        response: { 200: Type.Array(Type.Ref('TokenSummary')) },
+        response: { 200: Listing('tokens', Type.Ref('TokenSummary')) },
       },
     },
-    async () => tokens.list(),
+    async () => ({ tokens: tokens.list() }),
   );
 
   app.post(

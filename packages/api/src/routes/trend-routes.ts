@@ -1,6 +1,8 @@
 /** `status/trends` and `ring/trends`: samples from the last hour, kept in memory since the API started. */
+
 import { Type } from 'typebox';
 import type { ClusterSample } from '../http/schemas.ts';
+import { Listing } from '../http/schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 import { LinkTrends, SAMPLE_EVERY_MS, withSample } from '../server/trends.ts';
 
@@ -21,10 +23,10 @@ export const trendRoutes: RoutePlugin = async (app, { service }) => {
         summary: 'Get cluster statistics for the last hour',
         description: 'One sample every ten seconds, oldest first.',
         tags: ['status'],
-        response: { 200: Type.Array(Type.Ref('ClusterSample')) },
+        response: { 200: Listing('samples', Type.Ref('ClusterSample')) },
       },
     },
-    async () => samples,
+    async () => ({ samples }),
   );
   app.get(
     '/ring/trends',
@@ -33,9 +35,9 @@ export const trendRoutes: RoutePlugin = async (app, { service }) => {
         operationId: 'getLinkTrends',
         summary: "Get the round-trip times of this node's links for the last hour",
         tags: ['ring'],
-        response: { 200: Type.Array(Type.Ref('LinkTrend')) },
+        response: { 200: Listing('links', Type.Ref('LinkTrend')) },
       },
     },
-    async () => trends.all(),
+    async () => ({ links: trends.all() }),
   );
 };

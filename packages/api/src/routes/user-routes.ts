@@ -1,4 +1,5 @@
 /** Routes under `users`: manage the users who can sign in on any node. */
+
 import { type ClusterCommand, type User, type UserCredentials, UserRole } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -6,7 +7,7 @@ import { Type } from 'typebox';
 import { bearerTokenOf } from '../access/bearer-token.ts';
 import type { Authenticator } from '../access/principal.ts';
 import type { Sessions } from '../access/sessions.ts';
-import { type CommandAnswer, NewPassword, UserName } from '../http/schemas.ts';
+import { type CommandAnswer, Listing, NewPassword, UserName } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import { authenticatorOf } from '../server/authenticator.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
@@ -28,8 +29,8 @@ type Change = (command: ClusterCommand, query: ChangeQuery, reply: FastifyReply)
 const viewOf = ({ name, role, passwordDigest, createdBy }: UserCredentials): User => ({
   name,
   role,
-  hasPassword: passwordDigest !== '',
-  ...(createdBy !== undefined && { createdBy }),
+  passwordSet: passwordDigest !== '',
+  createdBy: createdBy ?? null,
 });
 
 /** Authenticates the caller again, and returns their name. */
@@ -85,10 +86,10 @@ export const userRoutes: RoutePlugin = async (app, options) => {
         operationId: 'listUsers',
         summary: 'List the cluster users',
         tags: ['users'],
-        response: { 200: Type.Array(Type.Ref('User')) },
+        response: { 200: Listing('users', Type.Ref('User')) },
       },
     },
-    async () => service.users.known().map(viewOf),
+    async () => ({ users: service.users.known().map(viewOf) }),
   );
 
   app.put(

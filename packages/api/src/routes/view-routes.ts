@@ -3,11 +3,12 @@
  * are queried on every known address, including the service network, so they stay visible when the cluster links are
  * down. `GET addresses` lists those addresses, and this node's own.
  */
+
 import type { NodeStatus } from '@nyx/contract';
 import { shared, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { createApiClient } from '../client/index.ts';
-import { NodeAddresses, type PeerView } from '../http/schemas.ts';
+import { Listing, NodeAddresses, type PeerView } from '../http/schemas.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 const ANSWER_MS = 2000;
@@ -31,7 +32,7 @@ async function viewOf(
   { service, sessions, certificate }: RouteOptions,
   reported: ReportedHosts,
 ): Promise<PeerView> {
-  const { fingerprint, address, names: own = [] } = await certificate();
+  const { fingerprint, address, names: own } = await certificate();
   const unavailable = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
   if (fingerprint === null || address === null)
     return unavailable(t`the listener of this node is down or disabled, so the node does not query its peers`);
@@ -46,7 +47,7 @@ async function viewOf(
   let view = unavailable(t`the status of the node could not be retrieved at any known address`);
   const learned = Promise.any(asked).then(async ({ client, status }) => {
     view = { node: peer.name, status, reason: null };
-    const { names = [] } = await client.certificate();
+    const { names } = await client.certificate();
     // Drop names that this host also has (loopback and floating addresses), because they do not identify the peer.
     reported.set(
       peer.name,
@@ -74,10 +75,10 @@ export const viewRoutes: RoutePlugin = async (app, options) => {
         summary: 'Get the cluster status as seen by each other node',
         description: 'Queries each node on every known address, for at most two seconds.',
         tags: ['status'],
-        response: { 200: Type.Array(Type.Ref('PeerView')) },
+        response: { 200: Listing('views', Type.Ref('PeerView')) },
       },
     },
-    async () => views(),
+    async () => ({ views: await views() }),
   );
 
   app.get(
@@ -89,16 +90,18 @@ export const viewRoutes: RoutePlugin = async (app, options) => {
         description:
           'Includes their link addresses and the names that each node last reported, but no floating address. Nodes are queried at most once a minute.',
         tags: ['status'],
-        response: { 200: Type.Array(NodeAddresses) },
+        response: { 200: Listing('nodes', NodeAddresses) },
       },
     },
     async () => {
       await learnAddresses();
-      const { names = [] } = await options.certificate();
+      const { names } = await options.certificate();
       const { seenBy, nodes, services } = options.service.status();
-      const floating = services.flatMap(({ addresses = [] }) => addresses);
+      const floating = services.flatMap(({ addresses }) => addresses);
       const own = [...new Set([seenBy, ...names])].filter((name) => !floating.includes(name) && !LOOPBACK.test(name));
-      return nodes.map((node) => ({ node: node.name, hosts: node.name === seenBy ? own : hostsOf(node, reported) }));
+      return {
+        nodes: nodes.map((node) => ({ node: node.name, hosts: node.name === seenBy ? own : hostsOf(node, reported) })),
+      };
     },
   );
 };

@@ -70,8 +70,8 @@ export async function executeCommand(
   const acceptance = await service.submit(command, { by: reply.request.caller, reason: query.reason ?? '' });
   const outcome = timeoutMs === null ? null : await service.settle(command, acceptance, timeoutMs);
   reply.code(outcome?.settled ? 200 : 202);
-  const { isUnchanged, ...accepted } = acceptance;
-  return { changed: !isUnchanged, acceptance: accepted, outcome };
+  const { isUnchanged, mustShutDown = false, interruptsServices = false, ...accepted } = acceptance;
+  return { changed: !isUnchanged, acceptance: { ...accepted, mustShutDown, interruptsServices }, outcome };
 }
 
 /** Throws unless `name` is one of the `known` names, and suggests the nearest one. */

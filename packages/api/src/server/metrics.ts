@@ -82,7 +82,7 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
       'nyx_node_info',
       'gauge',
       'Always 1. The label is the Nyx version that the node runs; empty if it is unknown.',
-      status.nodes.map(({ name, version = '' }) => [{ node: name, version }, 1]),
+      status.nodes.map(({ name, version }) => [{ node: name, version: version ?? '' }, 1]),
     ),
     family('nyx_node_dc', 'gauge', 'Whether the node is the DC.', dc),
     family(

@@ -2,7 +2,7 @@
  * Samples of the cluster and of this node's links over the last hour, for the console's charts. Longer history belongs
  * in a metrics system.
  */
-import type { LinkStatus } from '@nyx/contract';
+import type { TrendSample } from '@nyx/contract';
 import type { ClusterSample, LinkTrend } from '../http/schemas.ts';
 
 export const SAMPLE_EVERY_MS = 10_000;
@@ -17,7 +17,7 @@ export class LinkTrends {
   #count = 0;
 
   /** Records one sample for each link. */
-  take(links: readonly LinkStatus[]): void {
+  take(links: TrendSample['links']): void {
     for (const { peer, link } of links) {
       const key = `${peer} ${link}`;
       // Pad a new link with nulls, so that all links have the same number of samples.

@@ -103,7 +103,7 @@ export class NodeCertificates {
         view: {
           fingerprint: authority.fingerprint256,
           authority: `${authority}`,
-          expires: validToDate.toISOString(),
+          expiresAt: validToDate.toISOString(),
           node: { issuer: this.#site === null ? 'cluster' : 'site', fingerprint: fingerprint256 },
           names: [...names],
         },

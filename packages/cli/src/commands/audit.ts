@@ -60,11 +60,11 @@ export const auditCommand: Command = {
   async run(context, _given, options) {
     const { terminal } = context;
     const listing = await context.api().audit.list(queryOf(options));
-    const { records, isTruncated, missingNodes } = listing;
+    const { records, truncated, missingNodes } = listing;
     context.result(listing);
     if (records.length === 0) terminal.print('No audit records match.');
     else for (const line of records.flatMap((record) => recordLines(record, terminal))) terminal.print(line);
-    if (isTruncated) terminal.note(`To see older records, add: --until ${printable(records[0]?.at ?? '')}`);
+    if (truncated) terminal.note(`To see older records, add: --until ${printable(records[0]?.at ?? '')}`);
     if (missingNodes.length > 0) {
       const nodes = printable(listed(missingNodes));
       terminal.note(`${terminal.noteStyles.warn('warning:')} the list is incomplete, because ${nodes} did not answer.`);

@@ -216,7 +216,7 @@ const SILENCE_MS = 5000;
 /** True if some peer is definitely absent, so the cluster cannot form yet. */
 const isAlone = ({ nodes }: StatusView): boolean =>
   nodes.some(
-    ({ links }) => links.length > 0 && links.every((link) => link.state === 'down' && link.sinceMs > SILENCE_MS),
+    ({ links }) => links.length > 0 && links.every((link) => link.state === 'down' && link.changedMsAgo > SILENCE_MS),
   );
 
 /**
@@ -224,8 +224,8 @@ const isAlone = ({ nodes }: StatusView): boolean =>
  * warns the operator not to restore the outdated backup on that node too.
  */
 export function refuseOutdated(
-  problems: readonly { readonly code?: string; readonly summary: string }[],
-  refusedPeers: readonly { readonly peer: string; readonly reason: string; readonly cause?: string }[],
+  problems: readonly { readonly code?: string | null; readonly summary: string }[],
+  refusedPeers: readonly { readonly peer: string; readonly reason: string; readonly cause?: string | null }[],
   nodeNames: readonly string[],
 ): void {
   // Another key shows only as unauthenticated datagrams. Those from other hosts say nothing about the backup.

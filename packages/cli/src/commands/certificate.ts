@@ -18,9 +18,9 @@ export const certificate: Command = {
   examples: ['nyxctl certificate show > nyx-authority.pem'],
   async run(context, _given, options) {
     const { terminal } = context;
-    const { authority, fingerprint, expires, address, node } = await context.api().certificate();
+    const { authority, fingerprint, expiresAt, address, node } = await context.api().certificate();
     if (options.has('json')) {
-      context.result({ authority, fingerprint, expires, address, node });
+      context.result({ authority, fingerprint, expiresAt, address, node });
       return EXIT.done;
     }
     if (authority === null) {
@@ -69,14 +69,14 @@ export const certificateInstall: Command = {
     if (chainFile === null || keyFile === null) throw new UsageError('Both --cert and --key are required.');
     const site = { certificatePem: readInputFile(chainFile), keyPem: readInputFile(keyFile) };
     const scope = scopeOf(options);
-    const { changed, expires, missingOn } = await context.api().setSiteCertificate(site, scope);
-    context.result({ changed, expires, missingOn });
+    const { changed, expiresAt, missingOn } = await context.api().setSiteCertificate(site, scope);
+    context.result({ changed, expiresAt, missingOn });
     context.terminal.print(
       changed
         ? `The site certificate is installed for this ${scope}.`
         : 'unchanged: this certificate is already installed',
     );
-    if (expires !== null) context.terminal.print(`It expires at ${expires}.`);
+    if (expiresAt !== null) context.terminal.print(`It expires at ${expiresAt}.`);
     noteMissingValue(context, missingOn);
     return EXIT.done;
   },

@@ -99,7 +99,7 @@ export const clusterStop: Command = {
     const changed = !isInMaintenance(before);
     if (changed) refuseOtherMaintenance(before);
     if (changed && !(await confirmAction(context, options, 'Stop all services of the cluster?'))) return EXIT.refused;
-    const errors = changed ? await stopCluster(context, before, timeoutMs) : undefined;
+    const errors = changed ? await stopCluster(context, before, timeoutMs) : [];
     await untilStatus(
       context,
       timeoutMs,
@@ -110,7 +110,7 @@ export const clusterStop: Command = {
       `${changed ? 'The' : 'unchanged: the'} cluster is stopped. You can shut down the hosts in any order.`,
       context.terminal.styles.dim(`When the hosts are back: ${context.program} cluster start --all`),
     ]);
-    return errors ? EXIT.failed : EXIT.done;
+    return errors.length > 0 ? EXIT.failed : EXIT.done;
   },
 };
 

@@ -27,7 +27,7 @@ export const configHistory: Command = {
   async run(context) {
     const { terminal } = context;
     const history = await context.api().configurationHistory();
-    context.result(history);
+    context.result({ versions: history });
     const now = new Date().toISOString();
     const rows = history.map(({ version, at, by, reason, origin }) => [
       String(version),
@@ -57,7 +57,7 @@ export const configDiff: Command = {
     );
     const lines = differenceLines(before?.document ?? '', after.document, terminal.styles);
     const difference = differenceLines(before?.document ?? '', after.document, plainStyles);
-    context.result({ from: before?.version, to: after.version, difference });
+    context.result({ from: before?.version ?? null, to: after.version, difference });
     for (const line of lines) terminal.print(line);
     if (lines.length === 0) terminal.print('No differences.');
     return EXIT.done;

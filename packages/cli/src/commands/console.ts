@@ -8,7 +8,7 @@ import { USER_DEFAULT } from './user.ts';
 
 /** Returns a running floating address that serves the console, as the host of a URL. Prefers one on this node. */
 async function floatingHost(context: CommandContext, { services, resources, seenBy }: StatusView) {
-  if (!services.some(({ addresses }) => addresses)) return undefined;
+  if (!services.some(({ addresses }) => addresses.length > 0)) return undefined;
   const { floatingAddresses, isListenAddress, readConfiguration } = await import('@nyx/config');
   const read = readConfiguration((await context.api().configuration()).document, 'the current configuration');
   if (!read.ok) return undefined;
@@ -35,14 +35,14 @@ export const consoleLink: Command = {
     const { terminal } = context;
     const api = context.api();
     const [status, { node, address }] = [await api.status(), await api.certificate()];
-    if (node === undefined || address === null) {
+    if (node === null || address === null) {
       throw new NyxError(
         'NYX_API_LISTENER_DOWN',
         "This node's API is not listening for remote clients, so a browser cannot connect.",
       );
     }
     const { fingerprint } = node;
-    const { code, expires } = await api.createSignInCode(name);
+    const { code, expiresAt } = await api.createSignInCode(name);
     const floating = await floatingHost(context, status);
     const urlOf = (host: string): string => `https://${host}${address.slice(address.lastIndexOf(':'))}/`;
     // Only the node that created a code accepts it.
@@ -50,12 +50,12 @@ export const consoleLink: Command = {
     const url = `${urlOf(host)}#code=${code}`;
     const floatingUrl = floating ? urlOf(floating.host) : null;
     if (options.has('json')) {
-      context.result({ url, floatingUrl, expires, fingerprint });
+      context.result({ url, floatingUrl, expiresAt, fingerprint });
       return EXIT.done;
     }
     terminal.print(url);
     terminal.note(
-      `This link signs in as ${name}. It works once and expires at ${new Date(expires).toTimeString().slice(0, 5)}.`,
+      `This link signs in as ${name}. It works once and expires at ${new Date(expiresAt).toTimeString().slice(0, 5)}.`,
     );
     if (floating) terminal.note(`Bookmark ${floatingUrl}. The console at that address continues through a failover.`);
     if (floating && floating.host !== host)

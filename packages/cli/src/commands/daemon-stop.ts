@@ -118,6 +118,6 @@ export const daemonStop: Command = {
       wait === null ? 'This node is leaving the cluster.' : 'This node has left the cluster, and nyxd has stopped.',
     );
     printUnmanaged(context, before);
-    return answer?.outcome?.errors ? EXIT.failed : EXIT.done;
+    return answer?.outcome?.errors.length ? EXIT.failed : EXIT.done;
   },
 };

@@ -326,7 +326,7 @@ export const constraintList: Command = {
   async run(context) {
     const { document } = await context.api().configuration();
     const constraints = constraintWords(document).map((text, index) => ({ number: index + 1, text }));
-    context.result(constraints);
+    context.result({ constraints });
     const lines = constraints.map(({ number, text }) => `${String(number).padStart(3)}  ${printable(text)}`);
     for (const line of lines.length === 0 ? ['No constraints are configured.'] : lines) context.terminal.print(line);
     return EXIT.done;

@@ -48,7 +48,7 @@ export const attributesCommand: Command = {
     const attributes = await context.api().attributes();
     const rows = attributes.map(({ node, name, value }) => [node, name, value].map(printable));
     const table = formatTable(['NODE', 'NAME', 'VALUE'], rows, context.terminal);
-    return showResult(context, attributes, rows.length === 0 ? ['No node attributes are set.'] : table);
+    return showResult(context, { attributes }, rows.length === 0 ? ['No node attributes are set.'] : table);
   },
 };
 

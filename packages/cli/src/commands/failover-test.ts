@@ -44,15 +44,15 @@ export interface FailoverTestOutcome {
   readonly node: string;
   readonly downtimeMs: number | null;
   /** True if the downtime was measured by probing the service as a client. */
-  readonly isMeasured: boolean;
-  readonly slowest: string;
+  readonly measured: boolean;
+  readonly slowest: FailoverStep | null;
   readonly rejoined: boolean;
   /** False if the node was back before another node took over. Such a test is not recorded as passed. */
   readonly tookOver: boolean;
   /** After a reset by the watchdog: how long the peer will wait for that watchdog from now on. */
-  readonly takeoverMs?: number;
+  readonly takeoverMs: number | null;
   /** After a reset by the watchdog: the services run on the tested node again. */
-  readonly isBackOnNode?: boolean;
+  readonly backOnNode: boolean | null;
 }
 
 const refusal = (message: string, remedy?: string): NyxError =>
@@ -287,12 +287,11 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
   const tookOver =
     plan.services.length === 0 || events.some(({ kind, data }) => kind === 'failover' && data.from === node);
   if (tookOver) await api.reportFailoverTest(node, { downtimeMs, ...(step && { slowest: step }), rejoined });
-  const slowest = step ? describeFailoverStep(step) : '';
-  const result = { node, downtimeMs, isMeasured: watch !== null, slowest, rejoined, tookOver };
-  if (!plan.usesWatchdog || !rejoined) return result;
+  const result = { node, downtimeMs, measured: watch !== null, slowest: step ?? null, rejoined, tookOver };
+  if (!plan.usesWatchdog || !rejoined) return { ...result, takeoverMs: null, backOnNode: null };
   const status = await api.status();
   const takeoverMs = takeoverMsOf(status, node);
-  return { ...result, ...(takeoverMs !== null && { takeoverMs }), isBackOnNode: servicesOn(status, node).length > 0 };
+  return { ...result, takeoverMs, backOnNode: servicesOn(status, node).length > 0 };
 }
 
 function printResult({ terminal, program }: CommandContext, findings: FailoverTestOutcome): void {
@@ -303,8 +302,8 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
       ? 'The services are running again. The downtime is unknown because no service URL was probed.'
       : good(`The service was unavailable to clients for ${describeDuration(downtimeMs)}.`),
   );
-  if (slowest !== '') terminal.print(`Slowest step: ${printable(slowest)}.`);
-  if (takeoverMs !== undefined)
+  if (slowest) terminal.print(`Slowest step: ${printable(describeFailoverStep(slowest))}.`);
+  if (takeoverMs !== null)
     terminal.print(
       `The watchdog reset ${node}. If ${node} fails, its peer takes over after ${describeDuration(takeoverMs)}.`,
     );

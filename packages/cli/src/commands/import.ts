@@ -90,7 +90,7 @@ async function convert(named: string | undefined, options: GivenOptions, beside:
   const simulate = crmSimulate({ nowMs, utcOffsetMs: utcOffsetMs(nowMs, zone.name) });
   const failures = compared && (await compareFailures(compared, simulate));
   const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));
-  return { imported, failures, result: { isComplete, ...account, risks, errors, timeZone, failures } };
+  return { imported, failures, result: { complete: isComplete, ...account, risks, errors, timeZone, failures } };
 }
 
 async function importToFiles(
@@ -137,9 +137,9 @@ async function startObserving(context: CommandContext, options: GivenOptions): P
   if (context.isRemote) throw new UsageError('import must run on the host itself and does not work with --url.');
   const isResumed = ownConfiguration()?.observing !== undefined;
   if (isResumed) terminal.note(`The cluster is already imported. ${program} adopt imports any later changes.`);
-  const result = isResumed ? { isComplete: true } : await installObserver(context, options);
+  const result = isResumed ? { complete: true } : await installObserver(context, options);
   context.result(result);
-  if (!result.isComplete) {
+  if (!result.complete) {
     terminal.print('Nothing was changed. Fix the causes in Pacemaker, and repeat the command.');
     terminal.print(`To edit the converted configuration instead: ${program} import --beside`);
     return EXIT.failed;

@@ -44,10 +44,10 @@ export async function printInvitation(
 ): Promise<void> {
   const { terminal } = context;
   terminal.note(
-    `Invitation ${created.id} for one host, valid until ${timeOf(created.expires)}. It will not be shown again:`,
+    `Invitation ${created.id} for one host, valid until ${timeOf(created.expiresAt)}. It will not be shown again:`,
   );
   terminal.print(created.invitation);
-  if (created.replaces !== undefined) await adviseOnReplacement(context, created.replaces);
+  if (created.replaces !== null) await adviseOnReplacement(context, created.replaces);
   terminal.note(terminal.noteStyles.dim(`Next, on the joining host: nyxctl join ${created.address}`));
 }
 
@@ -71,13 +71,13 @@ export const invitationList: Command = {
   async run(context) {
     const { terminal } = context;
     const invitations = await context.api().invitations();
-    context.result(invitations);
+    context.result({ invitations });
     if (invitations.length === 0) terminal.print('There are no invitations.');
     else {
       const rows = invitations.map((each) => [
         each.id,
         each.user,
-        timeOf(each.expires),
+        timeOf(each.expiresAt),
         each.replaces ?? '-',
         each.node ?? '-',
       ]);

@@ -55,10 +55,10 @@ async function askToJoin(context: CommandContext, address: string, options: Give
       ...(isChosen ? { links: fit.map((each) => each.address) } : {}),
     };
     const { document, paths, replaces } = await member.previewJoin(newcomer);
-    if (replaces !== undefined && options.has('name') && name !== replaces)
+    if (replaces !== null && options.has('name') && name !== replaces)
       throw new UsageError(`This invitation replaces ${replaces}, and the node keeps its name.`, 'Omit --name.');
     await requireReadyHost(options, document, paths);
-    return { name, files: await member.join(newcomer), isReplacement: replaces !== undefined, offered: fit };
+    return { name, files: await member.join(newcomer), isReplacement: replaces !== null, offered: fit };
   } catch (error) {
     throw toJoinError(error, address);
   }
@@ -128,8 +128,7 @@ function isJoined(status: StatusView): boolean {
   const self = status.nodes.find(({ name }) => name === status.seenBy);
   const peers = peersOf(status).filter(isThere);
   // Corosync's links are imported even if one is dead, which the import has reported.
-  const areUp =
-    status.observing !== undefined || peers.every(({ links }) => links.every(({ state }) => state === 'up'));
+  const areUp = status.observing !== null || peers.every(({ links }) => links.every(({ state }) => state === 'up'));
   return self !== undefined && isThere(self) && peers.length > 0 && areUp && status.configuration.version > 0;
 }
 

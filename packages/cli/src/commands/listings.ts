@@ -27,6 +27,7 @@ function printTable<Item>({ terminal }: CommandContext, columns: Columns<Item>, 
 }
 
 const listing = <Item>(
+  name: string,
   details: string,
   itemsOf: (context: CommandContext) => Promise<readonly Item[]>,
   columns: Columns<Item>,
@@ -37,14 +38,19 @@ const listing = <Item>(
   examples: [],
   async run(context) {
     const items = await itemsOf(context);
-    context.result(items);
+    context.result({ [name]: items });
     printTable(context, columns, items);
     return EXIT.done;
   },
 });
 
-const statusListing = <Item>(itemsOf: (status: StatusView) => readonly Item[], columns: Columns<Item>): Command =>
+const statusListing = <Item>(
+  name: string,
+  itemsOf: (status: StatusView) => readonly Item[],
+  columns: Columns<Item>,
+): Command =>
   listing(
+    name,
     'Shows the view of the node that answers. With --json, each item has the same fields as in the status.',
     async (context) => itemsOf(await configuredStatus(context)),
     columns,
@@ -64,9 +70,9 @@ const RESOURCE_COLUMNS: Columns<ResourceStatus> = {
   NODES: nodesOf,
 };
 
-export const resourceList = statusListing(({ resources }) => resources, RESOURCE_COLUMNS);
+export const resourceList = statusListing('resources', ({ resources }) => resources, RESOURCE_COLUMNS);
 
-export const nodeList = statusListing(({ nodes }) => nodes, {
+export const nodeList = statusListing('nodes', ({ nodes }) => nodes, {
   NODE: ({ name }) => name,
   ID: ({ id }) => String(id),
   STATE: ({ state }) => state,
@@ -75,7 +81,7 @@ export const nodeList = statusListing(({ nodes }) => nodes, {
   VERSION: ({ version }) => printable(version ?? ''),
 });
 
-export const fenceList = statusListing(({ fencing }) => fencing.devices, {
+export const fenceList = statusListing('devices', ({ fencing }) => fencing.devices, {
   DEVICE: ({ id }) => id,
   AGENT: ({ agent }) => agent,
   TARGETS: ({ targets }) => targets.join(','),
@@ -83,6 +89,7 @@ export const fenceList = statusListing(({ fencing }) => fencing.devices, {
 });
 
 export const alertList = listing(
+  'alerts',
   'Webhook addresses are not shown, because they grant access. To send a test message: nyxctl alert test ALERT',
   async ({ api }) => alertSummaries((await api().configuration()).document),
   {
@@ -94,12 +101,13 @@ export const alertList = listing(
 );
 
 export const defaultsShow = listing(
+  'settings',
   'Lists every key of defaults set, with its configured or built-in value. A key without a value depends on other settings.',
   async ({ api }) => defaultSettings((await api().configuration()).document),
   {
     KEY: ({ key }) => key,
     VALUE: ({ value }) => value,
-    SOURCE: ({ isConfigured }) => (isConfigured ? 'configured' : 'built-in'),
+    SOURCE: ({ configured }) => (configured ? 'configured' : 'built-in'),
   },
 );
 

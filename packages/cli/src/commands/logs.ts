@@ -44,11 +44,11 @@ export const logsCommand: Command = {
   async run(context, [id = ''], options) {
     const { terminal } = context;
     const listing = await context.api().resourceLog(id, queryOf(options));
-    const { lines, isTruncated, missingNodes } = listing;
+    const { lines, truncated, missingNodes } = listing;
     context.result(listing);
     if (lines.length === 0) terminal.print('No log lines match.');
     for (const line of agentLogLines(lines, terminal)) terminal.print(line);
-    if (isTruncated && !options.has('lines')) terminal.note('To see older lines, add: --lines 1000');
+    if (truncated && !options.has('lines')) terminal.note('To see older lines, add: --lines 1000');
     if (missingNodes.length > 0) {
       const nodes = printable(listed(missingNodes));
       terminal.note(`${terminal.noteStyles.warn('warning:')} the log is incomplete, because ${nodes} did not answer.`);

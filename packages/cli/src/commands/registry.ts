@@ -30,7 +30,7 @@ export const registryList: Command = {
   examples: ['nyxctl registry list runtime.members.'],
   async run(context, [prefix]) {
     const entries = await withRegistry(context, (registry) => registry.list(prefix));
-    return showResult(context, entries, entries.map(entryLine));
+    return showResult(context, { entries }, entries.map(entryLine));
   },
 };
 

@@ -4,8 +4,9 @@
  * Locally, these commands use the ring socket, which works even if the manager is down. With `--url` they use the API.
  */
 
+import { type RingReading, ringReading } from '@nyx/contract/ring-reading';
 import { describeDuration, describeRoundTrip, listedInFull, printable } from '@nyx/foundation';
-import type { RingClient, RingStatus } from '@nyx/membership/client';
+import type { RingClient } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { showResult } from '../output.ts';
@@ -23,7 +24,7 @@ const fact = (context: CommandContext, label: string, text: string): string[] =>
  * Describes recent event loop stalls. After a stall, this node waits longer before it suspects a peer, because the
  * delay may be its own.
  */
-function stallsText({ stalls, suspicionTimeoutMs, timing }: RingStatus): string {
+function stallsText({ stalls, suspicionTimeoutMs, timing }: RingReading): string {
   const [newest] = stalls;
   const widened =
     suspicionTimeoutMs > timing.suspicionTimeoutMs
@@ -31,10 +32,10 @@ function stallsText({ stalls, suspicionTimeoutMs, timing }: RingStatus): string 
       : '';
   if (newest === undefined) return `none${widened}`;
   const longest = Math.max(...stalls.map((stall) => stall.stallMs));
-  return `${stalls.length}, longest ${describeDuration(longest)}, most recent ${describeDuration(newest.agoMs)} ago${widened}`;
+  return `${stalls.length}, longest ${describeDuration(longest)}, most recent ${describeDuration(newest.endedMsAgo)} ago${widened}`;
 }
 
-function watchdogText({ watchdog }: RingStatus): string {
+function watchdogText({ watchdog }: RingReading): string {
   if (watchdog.state === 'unusable') return `no: ${watchdog.reason}`;
   const timeout = describeDuration(watchdog.timeoutMs ?? 0);
   return watchdog.state === 'fed'
@@ -42,7 +43,7 @@ function watchdogText({ watchdog }: RingStatus): string {
     : `not fed, so the watchdog will reset this host: ${watchdog.reason}`;
 }
 
-function trafficText({ statistics }: RingStatus): string {
+function trafficText({ statistics }: RingReading): string {
   const { datagramsSent, datagramsReceived, messagesDelivered, gathers, sendErrors } = statistics;
   const errors = Object.entries(sendErrors).map(([code, count]) => `, ${count} failed with ${code}`);
   return (
@@ -51,7 +52,7 @@ function trafficText({ statistics }: RingStatus): string {
   );
 }
 
-function clientsText({ statistics }: RingStatus): string {
+function clientsText({ statistics }: RingReading): string {
   const { clients, clientsGone, refusals } = statistics;
   const counted = (counts: Readonly<Record<string, number>>): string =>
     Object.entries(counts)
@@ -62,17 +63,17 @@ function clientsText({ statistics }: RingStatus): string {
   return `${clients.length} connected${gone && `; disconnected: ${gone}`}${refused && `; refused: ${refused}`}`;
 }
 
-function guardText({ membership }: RingStatus, node: number): string {
+function guardText({ membership }: RingReading, node: number): string {
   const guard = membership.guards.find((each) => each.node === node);
   return guard ? `timeout ${describeDuration(guard.watchdogTimeoutMs)}` : '-';
 }
 
-function supervisedLines(context: CommandContext, { supervised }: RingStatus): string[] {
+function supervisedLines(context: CommandContext, { supervised }: RingReading): string[] {
   if (supervised.length === 0) return [];
   const rows = supervised.map((each) => [
     printable(each.name),
     each.phase,
-    describeDuration(each.sinceMs),
+    describeDuration(each.changedMsAgo),
     each.recovery,
     String(each.instance),
     printable(each.reason),
@@ -81,7 +82,7 @@ function supervisedLines(context: CommandContext, { supervised }: RingStatus): s
   return ['', ...formatTable(heading, rows, context.terminal)];
 }
 
-function ringLines(context: CommandContext, ring: RingStatus): string[] {
+function ringLines(context: CommandContext, ring: RingReading): string[] {
   const { configuration, absent, self } = ring.membership;
   const { timing, realtime, manager } = ring;
   const rows = [
@@ -141,7 +142,7 @@ const UNICAST_REASONS = {
 } as const;
 
 /** Names the configured transport, and each link that uses unicast instead of multicast. */
-function transportLines(context: CommandContext, { links }: RingStatus): string[] {
+function transportLines(context: CommandContext, { links }: RingReading): string[] {
   const groups = [...new Set(links.flatMap(({ multicast }) => multicast?.group ?? []))];
   const fallbacks = links.flatMap(({ peer, link, multicast }) =>
     multicast && multicast.state !== 'active'
@@ -154,12 +155,12 @@ function transportLines(context: CommandContext, { links }: RingStatus): string[
   ];
 }
 
-function linkLines(context: CommandContext, ring: RingStatus): string[] {
+function linkLines(context: CommandContext, ring: RingReading): string[] {
   const rows = ring.links.map((link) => [
     link.peer,
     String(link.link),
     link.state,
-    describeDuration(link.sinceMs),
+    describeDuration(link.changedMsAgo),
     link.roundTripUs === null ? '-' : describeRoundTrip(link.roundTripUs),
     String(link.flaps),
     `${link.localAddress} → ${link.peerAddress}`,
@@ -171,7 +172,7 @@ function linkLines(context: CommandContext, ring: RingStatus): string[] {
   ];
 }
 
-function quorumLines(context: CommandContext, ring: RingStatus): string[] {
+function quorumLines(context: CommandContext, ring: RingReading): string[] {
   const { quorate, votes, expectedVotes, twoNode, waitForAll, waitingFor, reason } = ring.membership.quorum;
   const rules = [...(twoNode ? ['two-node'] : []), ...(waitForAll ? ['wait-for-all'] : [])];
   return [
@@ -182,7 +183,7 @@ function quorumLines(context: CommandContext, ring: RingStatus): string[] {
   ];
 }
 
-function groupLines(context: CommandContext, ring: RingStatus): string[] {
+function groupLines(context: CommandContext, ring: RingReading): string[] {
   const { configuration, absent } = ring.membership;
   const names = new Map([...configuration.members, ...absent].map(({ node, name }) => [node, name as string]));
   const rows = ring.groups.flatMap(({ group, members }) =>
@@ -212,11 +213,11 @@ function groupLines(context: CommandContext, ring: RingStatus): string[] {
 function watchRing(
   context: CommandContext,
   asJson: boolean,
-  lines: (context: CommandContext, ring: RingStatus) => string[],
-  json: (ring: RingStatus) => unknown,
+  lines: (context: CommandContext, ring: RingReading) => string[],
+  json: (ring: RingReading) => unknown,
 ): Promise<ExitCode> {
   const { terminal, signal } = context;
-  const follow = (statuses: AsyncIterable<RingStatus>) =>
+  const follow = (statuses: AsyncIterable<RingReading>) =>
     onScreen(terminal, asJson, async () => {
       try {
         for await (const ring of statuses) {
@@ -228,24 +229,27 @@ function watchRing(
       }
       return EXIT.done;
     });
-  if (!context.isRemote) return context.withRing((client) => follow(statusesOf(client, signal)));
+  if (!context.isRemote)
+    return context.withRing((client) =>
+      follow(statusesOf({ registry: client.registry, status: () => client.status().then(ringReading) }, signal)),
+    );
   const { registry, ring: status } = context.api();
   return follow(statusesOf({ registry, status }, signal));
 }
 
 /** Yields the status now and after each sample of the statistics. The uptime is the key that changes in every sample. */
 async function* statusesOf(
-  node: Pick<RingClient, 'registry' | 'status'>,
+  node: Pick<RingClient, 'registry'> & { status(): Promise<RingReading> },
   signal: AbortSignal,
-): AsyncIterable<RingStatus> {
+): AsyncIterable<RingReading> {
   yield await node.status();
   for await (const _update of await watchUntilAborted(node.registry, 'stats.uptime-ms', signal))
     yield await node.status();
 }
 
 function ringCommand(
-  lines: (context: CommandContext, ring: RingStatus) => string[],
-  json: (ring: RingStatus) => unknown,
+  lines: (context: CommandContext, ring: RingReading) => string[],
+  json: (ring: RingReading) => unknown,
 ): Command {
   return {
     argumentsUsage: '',
@@ -258,13 +262,13 @@ function ringCommand(
     examples: [],
     async run(context, _given, options) {
       if (options.has('watch')) return watchRing(context, options.has('json'), lines, json);
-      const ring = context.isRemote ? await context.api().ring() : await context.ringStatus();
+      const ring = context.isRemote ? await context.api().ring() : ringReading(await context.ringStatus());
       return showResult(context, json(ring), lines(context, ring));
     },
   };
 }
 
 export const ring: Command = ringCommand(ringLines, (status) => status);
-export const links: Command = ringCommand(linkLines, (status) => status.links);
+export const links: Command = ringCommand(linkLines, (status) => ({ links: status.links }));
 export const quorum: Command = ringCommand(quorumLines, (status) => status.membership.quorum);
-export const groups: Command = ringCommand(groupLines, (status) => status.groups);
+export const groups: Command = ringCommand(groupLines, (status) => ({ groups: status.groups }));

@@ -77,7 +77,7 @@ export const secretList: Command = {
   async run(context) {
     const { terminal } = context;
     const secrets = await context.api().secrets();
-    context.result(secrets);
+    context.result({ secrets });
     const rows = secrets.map(({ name, changedAt, usedBy, missingOn }) =>
       [
         name,

@@ -11,11 +11,11 @@ import { formatTable } from '../screens/table.ts';
 const expiryOf = (expires: string | null): string =>
   expires === null ? 'never' : `${expires.slice(0, 16).replace('T', ' ')} UTC`;
 
-async function printTokenUsage(context: CommandContext, { name, user, role, expires }: TokenSummary): Promise<void> {
+async function printTokenUsage(context: CommandContext, { name, user, role, expiresAt }: TokenSummary): Promise<void> {
   const { terminal } = context;
   const { fingerprint } = await context.api().certificate();
   const { seenBy } = await context.api().status();
-  terminal.note(`Created token ${name} (user: ${user}, role: ${role}, expires: ${expiryOf(expires)}).`);
+  terminal.note(`Created token ${name} (user: ${user}, role: ${role}, expires: ${expiryOf(expiresAt)}).`);
   terminal.note('It is not stored and will not be shown again. Save it in a file with mode 0600.');
   if (fingerprint === null) {
     terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
@@ -70,15 +70,15 @@ export const tokenList: Command = {
   async run(context) {
     const { terminal } = context;
     const tokens = await context.api().tokens();
-    context.result(tokens);
+    context.result({ tokens });
     if (tokens.length === 0) terminal.print('There are no API tokens.');
     else {
-      const rows = tokens.map(({ name, user, role, created, expires }) => [
+      const rows = tokens.map(({ name, user, role, createdAt, expiresAt }) => [
         name,
         user,
         role,
-        created.slice(0, 10),
-        expiryOf(expires),
+        createdAt.slice(0, 10),
+        expiryOf(expiresAt),
       ]);
       for (const line of formatTable(['NAME', 'USER', 'ROLE', 'CREATED', 'EXPIRES'], rows, terminal))
         terminal.print(line);

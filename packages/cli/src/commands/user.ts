@@ -79,13 +79,13 @@ export const userList: Command = {
   async run(context) {
     const { terminal, program } = context;
     const users = await context.api().users();
-    context.result(users);
+    context.result({ users });
     if (users.length === 0) terminal.print(`There are no users. To create one: ${program} user add`);
     else {
-      const rows = users.map(({ name, role, hasPassword, createdBy }) => [
+      const rows = users.map(({ name, role, passwordSet, createdBy }) => [
         name,
         role,
-        hasPassword ? 'set' : 'none',
+        passwordSet ? 'set' : 'none',
         createdBy ?? '-',
       ]);
       for (const line of formatTable(['NAME', 'ROLE', 'PASSWORD', 'CREATED BY'], rows, terminal)) terminal.print(line);

@@ -16,8 +16,8 @@ export const showWitness: Command = {
   details: ['Exits with 0 only in the state ready, in which either node would take over without an operator.'],
   async run(context) {
     const { terminal } = context;
-    const { witness = null } = await context.api().status();
-    context.result(witness);
+    const { witness } = await context.api().status();
+    context.result({ witness });
     for (const line of witness ? witnessScreen(witness, terminal) : [NO_WITNESS]) terminal.print(line);
     return witness?.state === 'ready' ? EXIT.done : EXIT.failed;
   },

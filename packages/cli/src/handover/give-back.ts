@@ -146,9 +146,9 @@ async function checkCluster(handover: Handover, hosts: readonly Host[], absent: 
     : partedVolumes((await currentConfiguration(handover)).disks, await handover.api.status());
   refuseFor([
     ...absent.map((node) => `Nyx does not answer on ${node}`),
-    ...hosts.flatMap(({ node, hasBegun }) => (hasBegun ? [] : `${node} was not taken over from Pacemaker`)),
-    ...hosts.flatMap(({ node, isPacemakerInstalled }) =>
-      isPacemakerInstalled ? [] : `Pacemaker is not installed on ${node}`,
+    ...hosts.flatMap(({ node, begun }) => (begun ? [] : `${node} was not taken over from Pacemaker`)),
+    ...hosts.flatMap(({ node, pacemakerInstalled }) =>
+      pacemakerInstalled ? [] : `Pacemaker is not installed on ${node}`,
     ),
     ...parted.map(({ obstacle }) => obstacle),
     ...hosts.flatMap(({ node, unrestorableFiles }) =>
@@ -187,9 +187,9 @@ export async function giveBack(handover: Handover): Promise<ExitCode> {
   const { api, context } = handover;
   const { terminal } = context;
   const { hosts, absent } = await onHosts(handover, 'inspect');
-  const isManaging = (await api.status()).observing === undefined;
+  const isManaging = (await api.status()).observing === null;
   if (isManaging) await checkCluster(handover, hosts, absent);
-  else if (!hosts.some(({ hasBegun }) => hasBegun)) {
+  else if (!hosts.some(({ begun }) => begun)) {
     context.result({ managedBy: 'Pacemaker' });
     terminal.print('unchanged: Nyx only observes the resources, and there is no handover to undo.');
     return EXIT.done;

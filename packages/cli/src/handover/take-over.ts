@@ -38,7 +38,7 @@ const allOf = (
 
 const isPacemakerGone = (hosts: readonly Host[]): boolean => hosts.every(({ pacemaker }) => pacemaker === 'stopped');
 const isResumed = (hosts: readonly Host[]): boolean =>
-  hosts.every(({ hasBegun, pacemaker }) => hasBegun && pacemaker === 'maintenance');
+  hosts.every(({ begun, pacemaker }) => begun && pacemaker === 'maintenance');
 
 /** An interrupted handover may finish with parted replicas, because no cluster manager is in control until it does. */
 async function checkCluster(handover: Handover, hosts: readonly Host[]): Promise<void> {
@@ -203,7 +203,7 @@ async function askForPassword(handover: Handover): Promise<void> {
     context: { terminal, program },
   } = handover;
   const user = (await api.users()).find(({ name }) => name === USER_DEFAULT);
-  if (user?.hasPassword) return;
+  if (user?.passwordSet) return;
   try {
     if (promptOf(handover)) {
       await api.putUser(USER_DEFAULT, await newPassword(terminal, USER_DEFAULT), user?.role ?? 'administrator');
@@ -264,7 +264,7 @@ export async function takeOver(handover: Handover): Promise<ExitCode> {
     ),
   );
   if (isObserving) await checkCluster(handover, found);
-  else if (!found.some(({ hasBegun }) => hasBegun)) refuseFor(['Nyx is already managing the resources']);
+  else if (!found.some(({ begun }) => begun)) refuseFor(['Nyx is already managing the resources']);
   // The new import may have added a volume.
   const hosts = isObserving ? await onAllHosts(handover, 'inspect') : found;
   const [files, units] = [allOf(hosts, 'filesToEdit'), allOf(hosts, 'units')];

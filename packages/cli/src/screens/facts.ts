@@ -50,7 +50,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   const peers = status.nodes.filter(
     ({ name, state }) => name !== status.seenBy && ['online', 'standby'].includes(state),
   );
-  const targets = peers.map(({ name }) => name).filter((name) => !delay.except?.includes(name));
+  const targets = peers.map(({ name }) => name).filter((name) => !delay.except.includes(name));
   if (
     devices.length > 0 &&
     pending.length === 0 &&
@@ -96,7 +96,7 @@ function quorumText(status: StatusView): string {
   return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${printable(reason)}${wait}`;
 }
 
-function ticketFacts({ tickets = [] }: StatusView, columns: number, styles: Styles): string[] {
+function ticketFacts({ tickets }: StatusView, columns: number, styles: Styles): string[] {
   const words = tickets.map(
     ({ id, granted, standby }) =>
       `${printable(id)} ${granted ? 'granted' : 'not granted'}${standby ? ', in standby' : ''}`,

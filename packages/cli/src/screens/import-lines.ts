@@ -39,7 +39,7 @@ export function importLines(
     ...(validationErrors.length === 0 ? [] : ['', styles.bold('Errors to fix in nyx.yaml')]),
     ...validationErrors.map(({ line, message, remedy }) => `  line ${line}: ${message}. ${remedy}`),
     ...findingLines('Changed', account.findings, 'changed', styles),
-    ...(timeZone && !timeZone.isAssumed ? ['', `Time rules use the time zone ${timeZone.name}.`] : []),
+    ...(timeZone && !timeZone.assumed ? ['', `Time rules use the time zone ${timeZone.name}.`] : []),
     ...failureLines(failures, blocking > 0, styles),
     '',
     ...(directory === null ? [] : fileLines(directory, secrets.size, blocking > 0, styles)),

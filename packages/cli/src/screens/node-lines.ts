@@ -40,7 +40,7 @@ function upText(link: LinkStatus): string {
  */
 function linksInShort(links: readonly LinkStatus[]): string | null {
   if (links.every((link) => link.state === 'up')) return links.map(upText).join(', ');
-  const sinceMs = Math.min(...links.map((link) => link.sinceMs));
+  const sinceMs = Math.min(...links.map((link) => link.changedMsAgo));
   if (links.every((link) => link.state === 'down' && !link.localProblem))
     return `all links down for ${describeDuration(sinceMs)}`;
   return null;
@@ -51,7 +51,7 @@ function linkLine(link: LinkStatus, styles: Styles): string {
   if (link.state === 'up') return `      ${styles.good('up  ')}  ${styles.dim(`${upText(link)}, ${path}`)}`;
   const flaps = link.flaps > 1 ? `, ${counted(link.flaps, 'flap')}` : '';
   const about = link.localProblem ? printable(link.localProblem) : path;
-  return `      ${styles.bad('down')}  link ${link.link} for ${describeDuration(link.sinceMs)}, ${about}${flaps}`;
+  return `      ${styles.bad('down')}  link ${link.link} for ${describeDuration(link.changedMsAgo)}, ${about}${flaps}`;
 }
 
 /** Returns the Nyx version of the reachable nodes, or `null` if they run different ones. */
@@ -74,7 +74,7 @@ function nodeLines(
     ...(node.name === status.seenBy ? ['this node'] : []),
     ...(node.standby && node.state !== 'standby' ? ['will rejoin in standby'] : []),
     ...(short === null || short === '' ? [] : [short]),
-    ...(node.version === undefined || commonVersion(status) !== null ? [] : [`Nyx ${printable(node.version)}`]),
+    ...(node.version === null || commonVersion(status) !== null ? [] : [`Nyx ${printable(node.version)}`]),
   ].join(', ');
   const paint = styles[style];
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;

@@ -16,9 +16,9 @@ export function consequenceLines(
   const interruptions = changes.filter(({ interrupts }) => interrupts).length;
   return [
     ...(changes.length === 0 ? [] : [styles.bold('Planned actions')]),
-    ...changes.flatMap(({ sentence, interrupts, actions = [] }) => [
+    ...changes.flatMap(({ sentence, interrupts, actions }) => [
       ...hangingText(interrupts ? `  ${styles.warn('●')} ` : '  ○ ', printable(sentence), columns),
-      ...(showsActions ? actions : []).flatMap((action) => hangingText('    ↳ ', printable(action), columns)),
+      ...((showsActions && actions) || []).flatMap((action) => hangingText('    ↳ ', printable(action), columns)),
     ]),
     ...blocked.flatMap(({ resource, sentence }) =>
       hangingText(`  ${styles.bad('✗')} `, printable(`${resource} would be blocked: ${sentence}`), columns),

@@ -131,7 +131,7 @@ function explanationLines(answer: WhyAnswer | WhyNotAnswer, paper: Paper, shown:
   return [
     ...answerLines(answer, paper),
     ...answer.remarks.flatMap((remark) => hangingText('Note: ', statement(remark), paper.columns)),
-    ...(answer.isDecidedByScore || shown.scores ? scoreLines(answer, paper) : []),
+    ...(answer.decidedByScore || shown.scores ? scoreLines(answer, paper) : []),
   ];
 }
 
@@ -178,7 +178,7 @@ export function whatIfLines(answer: WhatIfAnswer, paper: Paper, showsActions = f
     ({ resource, before, after }) => [`  ${resource}`, `${printable(before)} → ${printable(after)}`] as const,
   );
   // Only the answer of a live cluster names the services that would restart in place.
-  const isSummarized = !showsActions && services !== undefined && changes.length > ACTIONS_SHOWN_MAX;
+  const isSummarized = !showsActions && services !== null && changes.length > ACTIONS_SHOWN_MAX;
   const restarts = (isSummarized ? services : [])
     .filter(({ id, impact }) => impact === 'interrupted' && !differences.some(({ resource }) => resource === id))
     .map(({ id }) => [`  ${id}`, 'interrupted, but stays in place'] as const);

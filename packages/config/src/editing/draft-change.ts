@@ -85,7 +85,7 @@ function atFields(document: string, change: EntryChange, problems: readonly Conf
   };
   return problems.map(({ severity, line, column, message, allowed, remedy }) => {
     const field = fieldAt(pathAt(root, (lineCounter.lineStarts[line - 1] ?? 0) + column - 1));
-    return { severity, field, message, ...(allowed && { allowed }), remedy };
+    return { severity, field, message, allowed, remedy };
   });
 }
 
@@ -96,8 +96,8 @@ function editOrProblem(document: string, change: EntryChange): string | FieldPro
     if (!isNyxError(error)) throw error;
     const { code, message, remedy, data } = error;
     return code === 'NYX_CLI_ENTRY_EXISTS'
-      ? { severity: 'error', field: 'id', message, remedy: t`Choose another name.` }
-      : { severity: 'error', field: String(data.field ?? ''), message, remedy };
+      ? { severity: 'error', field: 'id', message, allowed: null, remedy: t`Choose another name.` }
+      : { severity: 'error', field: String(data.field ?? ''), message, allowed: null, remedy };
   }
 }
 
@@ -109,14 +109,14 @@ export function draftEntryChange(
 ): EntryDraftAnswer {
   const { change, secrets } = withReferences(source);
   const document = editOrProblem(source.document, change);
-  if (typeof document !== 'string') return { problems: [document] };
+  if (typeof document !== 'string') return { problems: [document], proposal: null };
   const origin = originOfChange(change);
   const surroundings = withSecrets(host, Object.values(secrets));
   const check = checkDocument(document, origin, surroundings);
   const known = checkDocument(source.document, origin, surroundings).problems.map(({ message }) => message);
   const relevant = check.problems.filter(({ severity, message }) => severity === 'error' || !known.includes(message));
   const problems = atFields(document, change, relevant);
-  if (!check.valid) return { problems };
+  if (!check.valid) return { problems, proposal: null };
   const data = { document, origin, base: source.base };
   const plan = planOf(data, check);
   const differences = entryDifferences(source.document, document);

@@ -72,7 +72,7 @@ export function defaultSettings(document: string) {
   const builtIn = flattened(defaultsValues(DEFAULTS));
   return [...new Set([...SETTINGS.defaults, ...Object.keys(configured)])]
     .filter((key) => key !== 'when')
-    .map((key) => ({ key, value: configured[key] ?? builtIn[key] ?? null, isConfigured: key in configured }));
+    .map((key) => ({ key, value: configured[key] ?? builtIn[key] ?? null, configured: key in configured }));
 }
 
 const NAMED_SECTIONS: readonly string[] = ['resources', 'fencing', 'nodes', 'alerts', 'templates'];

@@ -16,7 +16,7 @@ const at = (collection: Collection, name: string): string => `${collection}/${en
 
 /** The API would replace an entry of the same name. */
 async function newEntry(collection: Collection, name: string): Promise<string> {
-  const entries = await get<readonly { readonly name: string }[]>(collection);
+  const { [collection]: entries } = await get<Record<Collection, readonly { readonly name: string }[]>>(collection);
   if (entries.some((each) => each.name === name)) throw new ApiError(0, adminTexts().exists(name));
   return at(collection, name);
 }

@@ -52,7 +52,7 @@ function addParameter(form: EntryFields, parameter: AgentManual['parameters'][nu
     parameter.required && !defaultValue && (form.entry.id === '' || initial !== '') && !(key in form.entry.inherited);
   const fold = parameter.required || isUsual ? undefined : 'parameters';
   const field = { key, label: name, fold, help: parameter.description, details: parameter.longDescription } as const;
-  if (!parameter.isSecret && !initial.startsWith('{ secret:') && initial !== 'REDACTED') {
+  if (!parameter.secret && !initial.startsWith('{ secret:') && initial !== 'REDACTED') {
     const choices = values.length > 0 ? plainChoices(values) : undefined;
     form.setting({ ...field, type, isRequired, fallback: defaultValue ?? '', choices });
     return;
@@ -73,7 +73,7 @@ function addParameter(form: EntryFields, parameter: AgentManual['parameters'][nu
 /** Required parameters come first. Optional ones are folded, unless an entry with the same agent uses them. */
 function addParameters(form: EntryFields, peers: readonly EditableEntry[], usual: readonly string[]): void {
   const declared = form.context.manual?.parameters ?? [];
-  const plain = { description: '', longDescription: '', required: false, isSecret: false, defaultValue: null };
+  const plain = { description: '', longDescription: '', required: false, secret: false, defaultValue: null };
   const undeclared = Object.keys(form.entry.settings)
     .flatMap((key) => /^parameters\.(.+)/.exec(key)?.[1] ?? [])
     .filter((name) => !declared.some((each) => each.name === name))

@@ -39,7 +39,8 @@ interface StepProperties {
   readonly close: () => void;
 }
 
-interface Preview extends Required<EntryDraftAnswer> {
+interface Preview extends EntryDraftAnswer {
+  readonly proposal: NonNullable<EntryDraftAnswer['proposal']>;
   readonly secrets: Readonly<Record<string, string>>;
   readonly isRemoval: boolean;
 }
@@ -134,7 +135,13 @@ async function draftOf(
   const missing = fields.filter(({ isRequired, value }) => isRequired && value.trim() === '');
   if (missing.length > 0)
     return {
-      problems: missing.map(({ key }) => ({ severity: 'error', field: key, message: formTexts().missing, remedy: '' })),
+      problems: missing.map(({ key }) => ({
+        severity: 'error',
+        field: key,
+        message: formTexts().missing,
+        allowed: null,
+        remedy: '',
+      })),
     };
   try {
     const body = { base, change, secretKeys: Object.keys(passwords) };
@@ -150,7 +157,7 @@ async function draftOf(
     return { problems: isRemoval ? [] : problems, preview: { problems, proposal, secrets, isRemoval } };
   } catch (error) {
     const { message, remedy } = asApiError(error);
-    return { problems: [{ severity: 'error', field: '', message, remedy }] };
+    return { problems: [{ severity: 'error', field: '', message, allowed: null, remedy }] };
   }
 }
 

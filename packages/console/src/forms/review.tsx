@@ -98,16 +98,16 @@ export function ChangeResult({ result: { changed, acceptance, outcome, missingSe
     ...missingSecrets.map((each) => t.missingSecret(...each)),
   ];
   const effects = [
-    ...moved.map(({ resource, from, to, isPromotion }) =>
+    ...moved.map(({ resource, from, to, promotion }) =>
       to === null
-        ? t[isPromotion ? 'demoted' : 'stopped'](resource, from ?? '')
-        : t[isPromotion ? 'promoted' : 'started'](resource, to),
+        ? t[promotion ? 'demoted' : 'stopped'](resource, from ?? '')
+        : t[promotion ? 'promoted' : 'started'](resource, to),
     ),
     ...restarted.map(({ resource, on }) => t.restarted(resource, on)),
   ];
   return (
     <div class="consequences applied" role="status">
-      <b>{changed ? t[outcome?.errors ? 'failed' : 'applied'](acceptance.version) : t.unchanged}</b>
+      <b>{changed ? t[outcome?.errors.length ? 'failed' : 'applied'](acceptance.version) : t.unchanged}</b>
       {isBrief ? null : <p class="muted">{acceptance.summary}</p>}
       <ul>
         {errors.map((text) => (

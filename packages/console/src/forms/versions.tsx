@@ -61,9 +61,12 @@ function Restore({ version, close }: { readonly version: number; readonly close:
 function useDifferences(versions: readonly number[]) {
   const [known, setKnown] = useState<Readonly<Record<number, readonly EntryDifference[] | ApiError>>>({});
   const next = versions.find((version) => !(version in known));
-  const loaded = useLoaded<EntryDifference[]>(next === undefined ? null : `configuration/versions/${next}/changes`);
+  const loaded = useLoaded<{ changes: EntryDifference[] }>(
+    next === undefined ? null : `configuration/versions/${next}/changes`,
+  );
   useEffect(() => {
-    if (next !== undefined && loaded !== null) setKnown((old) => ({ ...old, [next]: loaded }));
+    if (next !== undefined && loaded !== null)
+      setKnown((old) => ({ ...old, [next]: loaded instanceof ApiError ? loaded : loaded.changes }));
   }, [loaded]);
   return known;
 }
@@ -79,8 +82,8 @@ function summaryOf(differences: readonly EntryDifference[] | ApiError | undefine
 
 export function Versions({ current, take }: { readonly current: number; readonly take: (document: string) => void }) {
   const t = { ...texts().configuration, ...formTexts() };
-  const loaded = useLoaded<ConfigurationRevision[]>('configuration/versions', current);
-  const all = Array.isArray(loaded) ? loaded : [];
+  const loaded = useLoaded<{ versions: ConfigurationRevision[] }>('configuration/versions', current);
+  const all = loaded === null || loaded instanceof ApiError ? [] : loaded.versions;
   const [length, setLength] = useState(PAGE_LENGTH);
   const [restored, setRestored] = useState<number | null>(null);
   const differences = useDifferences(all.slice(0, Math.min(length, all.length - 1)).map(({ version }) => version));

@@ -61,7 +61,7 @@ export interface ResourcePresence {
  * An instance of a clone has its own state, whatever happens to the instances on other nodes.
  */
 export function presencesOf(status: StatusView, resource: ResourceStatus): readonly ResourcePresence[] {
-  const { instances, lastSeen = [], activeOn, state } = resource;
+  const { instances, lastSeen, activeOn, state } = resource;
   const found = status.nodes.flatMap(({ name: node, state: nodeState }): ResourcePresence[] => {
     const active = instances?.filter((each) => each.node === node) ?? [];
     const here = [...active, ...lastSeen.filter((each) => each.node === node)];

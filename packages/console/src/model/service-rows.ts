@@ -32,8 +32,7 @@ export function serviceRowsOf(status: StatusView, query: string): readonly Servi
   const byId = new Map(status.resources.map((resource) => [resource.id, resource]));
   return status.services.toSorted(byUrgency).flatMap((service) => {
     const members = [...service.resources, ...service.dependencies].flatMap((id) => byId.get(id) ?? []);
-    if (isMatch([service.id, ...service.nodes, ...(service.addresses ?? [])]))
-      return [{ service, members, matches: [] }];
+    if (isMatch([service.id, ...service.nodes, ...service.addresses])) return [{ service, members, matches: [] }];
     const matches = members.filter((each) =>
       isMatch([service.id, each.id, each.group, each.agent, ...presencesOf(status, each).map(({ node }) => node)]),
     );

@@ -50,7 +50,7 @@ async function submit({ name, method, path, body }: Act, reason: string): Promis
   if (name !== 'power-on') return send(method, query.size > 0 ? `${path}?${query}` : path, body);
   query.set('wait', 'settled');
   const { outcome } = await post<CommandAnswer>(`${path}?${query}`, body);
-  if (outcome?.errors) throw new ApiError(200, outcome.errors.map(({ message }) => message).join(' '));
+  if (outcome?.errors.length) throw new ApiError(200, outcome.errors.map(({ message }) => message).join(' '));
   return outcome;
 }
 

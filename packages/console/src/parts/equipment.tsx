@@ -114,7 +114,7 @@ export function AlertCard() {
   const t = texts().health;
   return (
     <Card title={t.alerts} command="nyxctl alert test" empty={t.noAlerts}>
-      {useLatest<readonly AlertRecipientSummary[]>('alerts')?.map(({ id, to, events }) => (
+      {useLatest<{ alerts: readonly AlertRecipientSummary[] }>('alerts')?.alerts.map(({ id, to, events }) => (
         <CardRow key={id} name={id} detail={`${to} · ${events.join(', ')}`}>
           <TestNow path={`alerts/${encodeURIComponent(id)}/test`} words={t.sendTest} />
         </CardRow>

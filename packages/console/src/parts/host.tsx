@@ -64,7 +64,7 @@ function Frame({ status, node, children }: HostProperties) {
           <a href={panelAddress('node', node.name)}>{node.name}</a>
         </h2>
         <span class="state">{states.join(' · ')}</span>
-        {node.version === undefined ? null : (
+        {node.version === null ? null : (
           <span class="version" title={t.node.version(node.version)}>
             {node.version}
           </span>
@@ -101,7 +101,7 @@ export function CompactHost({ status, node, children }: HostProperties) {
   const fencing = fencingOf(status, node.name);
   return (
     <Frame status={status} node={node}>
-      {node.downLinks ? (
+      {node.downLinks.length > 0 ? (
         <DownLinks node={node} />
       ) : (
         <LinkLines links={node.links.filter(({ state }) => state === 'down')} />

@@ -11,7 +11,8 @@ import { useLatest } from './latest.ts';
 /** Returns the matching incidents and keeps them current; `null` while they load. Empty filters are ignored. */
 export function useIncidents(query: { readonly [Key in keyof IncidentQuery]?: string | number | undefined }) {
   const given = Object.entries(query).flatMap(([name, value]) => (value ? [[name, String(value)]] : []));
-  return useLatest<readonly Incident[]>(`incidents?${new URLSearchParams(given)}`, undefined, historyVersion.value);
+  const path = `incidents?${new URLSearchParams(given)}`;
+  return useLatest<{ incidents: readonly Incident[] }>(path, undefined, historyVersion.value)?.incidents ?? null;
 }
 
 export function IncidentCard({ incident, isOpen = false }: { readonly incident: Incident; readonly isOpen?: boolean }) {

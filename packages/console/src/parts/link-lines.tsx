@@ -28,7 +28,7 @@ export function LinkLines({ links }: Pick<NodeStatus, 'links'>) {
 }
 
 /** Lists the links of a node that are down, including those to peers other than the responding node. */
-export const DownLinks = ({ node: { downLinks = [] } }: { readonly node: NodeStatus }) =>
+export const DownLinks = ({ node: { downLinks } }: { readonly node: NodeStatus }) =>
   [...Map.groupBy(downLinks, ({ link }) => link)].map(([link, ends]) => (
     <p key={link} class="power" data-tone="bad">
       <Icon name="cross" />

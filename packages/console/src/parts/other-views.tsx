@@ -14,7 +14,11 @@ function useViews(isWanted: boolean): readonly PeerView[] {
     setViews([]);
     if (!isWanted) return;
     const own = new AbortController();
-    const ask = (): void => void get<readonly PeerView[]>('views', own.signal).then(setViews, () => {});
+    const ask = (): void =>
+      void get<{ views: readonly PeerView[] }>('views', own.signal).then(
+        (answer) => setViews(answer.views),
+        () => {},
+      );
     ask();
     const timer = setInterval(ask, ASK_EVERY_MS);
     return () => {

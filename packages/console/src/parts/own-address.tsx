@@ -34,7 +34,7 @@ const NodeLinks = ({ except }: { readonly except?: string | undefined }) => (
 /** `node` is given if the `removed` hosts are those of that node. */
 export function AddressWarning({ removed, node }: { readonly removed: readonly string[]; readonly node?: string }) {
   const t = texts().ask;
-  const floating = liveStatus.value?.services.flatMap(({ addresses = [] }) => addresses) ?? [];
+  const floating = liveStatus.value?.services.flatMap(({ addresses }) => addresses) ?? [];
   const loss = pageLoss(location.hostname, removed, [...floating, ...nodeNames().flatMap(hostsOf)]);
   return (
     loss && (
@@ -52,7 +52,7 @@ export const FencingWarning = ({ node }: { readonly node: string }) =>
 export function StaleBanner({ status: { seenBy } }: { readonly status: StatusView }) {
   const t = texts().old;
   // Fetch the addresses in advance, while the node still responds.
-  const latest = useLatest<readonly NodeAddresses[]>('addresses', ASK_EVERY_MS);
+  const latest = useLatest<{ nodes: readonly NodeAddresses[] }>('addresses', ASK_EVERY_MS)?.nodes ?? null;
   useEffect(() => {
     reported.value = latest;
   }, [latest]);

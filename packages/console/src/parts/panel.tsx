@@ -29,7 +29,9 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
           </li>
         ))}
       </ul>
-      {mayNeedConfirmation(status, name) ? <StepButton action={{ type: 'recover', node: name }} isMain /> : null}
+      {mayNeedConfirmation(status, name) ? (
+        <StepButton action={{ type: 'recover', resource: null, node: name }} isMain />
+      ) : null}
       <ActButtons
         acts={[
           ...(node.state === 'fenced' ? [ACTS.powerOn(name)] : []),

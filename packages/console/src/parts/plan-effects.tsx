@@ -3,7 +3,7 @@ import type { CommandPlan } from '@nyx/contract';
 import { texts } from '../texts/index.ts';
 import { AddressWarning } from './own-address.tsx';
 
-export function PlanEffects({ changes, blocked, uncertainty, removedAddresses = [] }: CommandPlan) {
+export function PlanEffects({ changes, blocked, uncertainty, removedAddresses }: CommandPlan) {
   const t = texts();
   const actions = changes.flatMap((change) => change.actions ?? change.sentence);
   return (

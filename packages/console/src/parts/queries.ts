@@ -67,7 +67,7 @@ export async function checkCommand(command: PlannedCommand | null): Promise<Comm
     const commands: PlannedCommand[] = [];
     const answer = Promise.resolve().then(() => {
       batch = null;
-      return post<CommandRefusals>('plan/refusals', { commands });
+      return post<{ refusals: CommandRefusals }>('plan/refusals', { commands }).then(({ refusals }) => refusals);
     });
     batch = { commands, answer };
   }

@@ -6,8 +6,8 @@ import { historyTexts } from '../texts/history.ts';
 import { texts } from '../texts/index.ts';
 import { duration, secondsOf } from '../texts/times.ts';
 
-export function phaseLabel({ kind, subject, operation = '' }: IncidentPhase): string {
-  const name = historyTexts().phases[kind === 'operation' ? operation : kind];
+export function phaseLabel({ kind, subject, operation }: IncidentPhase): string {
+  const name = historyTexts().phases[kind === 'operation' ? (operation ?? '') : kind];
   return name ? `${name}: ${subject}` : subject;
 }
 

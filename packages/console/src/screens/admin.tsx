@@ -39,14 +39,14 @@ const joined = (...parts: readonly (string | false)[]): string => parts.filter(B
 
 function userRow(user: User) {
   const t = adminTexts();
-  const { name, role, hasPassword } = user;
+  const { name, role, passwordSet } = user;
   // An administrator who removed their own access could regain it only as root on a node.
   const isOwn = name === session.value?.name;
   return (
     <CardRow
       key={name}
       name={name}
-      detail={joined(texts().health.roles[role], isOwn && t.you, !hasPassword && t.noPassword)}
+      detail={joined(texts().health.roles[role], isOwn && t.you, !passwordSet && t.noPassword)}
     >
       {isOwn ? null : (
         <div class="acts">
@@ -59,10 +59,10 @@ function userRow(user: User) {
   );
 }
 
-function tokenRow({ name, user, role, expires }: TokenSummary) {
+function tokenRow({ name, user, role, expiresAt }: TokenSummary) {
   const t = adminTexts();
   const end =
-    expires && (Date.parse(expires) <= minuteMs.value ? t.expired : t.expires(moment(expires, minuteMs.value)));
+    expiresAt && (Date.parse(expiresAt) <= minuteMs.value ? t.expired : t.expires(moment(expiresAt, minuteMs.value)));
   return (
     <CardRow key={name} name={name} detail={joined(texts().health.roles[role], user, end ?? t.unlimited)}>
       <div class="acts">
@@ -93,7 +93,7 @@ interface ListProperties<Entry> {
 }
 
 function List<Entry>({ kind, row, add }: ListProperties<Entry>) {
-  const entries = useLatest<readonly Entry[]>(`${kind}s`, undefined, round.value);
+  const entries = useLatest<Record<string, readonly Entry[]>>(`${kind}s`, undefined, round.value)?.[`${kind}s`] ?? null;
   const last = (
     <li key="">
       <TaskButton task={add} words={add.title} />

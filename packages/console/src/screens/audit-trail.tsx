@@ -96,7 +96,7 @@ export function AuditTrail({ round }: { readonly round: number }) {
         <button type="submit">{t.show}</button>
       </form>
       {isLoaded ? <Records {...listing} /> : <Pending error={listing} />}
-      {isLoaded && listing.isTruncated ? (
+      {isLoaded && listing.truncated ? (
         <p>
           {limit < LIMIT.max ? (
             <button type="button" onClick={showMore}>

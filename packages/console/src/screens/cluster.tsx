@@ -16,7 +16,7 @@ import { texts } from '../texts/index.ts';
 /** The one action on a node's card. The others are in its panel. */
 function NodeAction({ status, name }: { readonly status: StatusView; readonly name: string }) {
   const node = status.nodes.find((each) => each.name === name);
-  if (mayNeedConfirmation(status, name)) return <StepButton action={{ type: 'recover', node: name }} />;
+  if (mayNeedConfirmation(status, name)) return <StepButton action={{ type: 'recover', resource: null, node: name }} />;
   if (hasMaintenance(status, name)) return <ActButton act={ACTS.maintenance(false, name, 'nodes')} />;
   if (node?.standby) return <ActButton act={ACTS.unstandby(name)} />;
   return node?.state === 'online' ? <ActButton act={ACTS.standby(name)} /> : null;

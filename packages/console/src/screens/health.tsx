@@ -1,6 +1,6 @@
 /** The Health screen: quorum, links, fence devices, alerts and host checks. */
 import type { CertificateView, ClusterSample, LinkTrend, NotedAttribute } from '@nyx/api/client';
-import type { RingOperations, StatusView } from '@nyx/contract';
+import type { RingReading, StatusView } from '@nyx/contract';
 import { minuteMs } from '../live.ts';
 import { roundedUp } from '../model/timeline.ts';
 import { Card, CardRow } from '../parts/card.tsx';
@@ -11,8 +11,6 @@ import { session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { duration, moment, roundTripWords } from '../texts/times.ts';
 
-type Ring = Awaited<ReturnType<RingOperations['status']>>;
-
 const RING_EVERY_MS = 2000;
 const RARELY_MS = 60_000;
 const STALLS_SHOWN = 4;
@@ -22,9 +20,9 @@ const highest = (values: LinkTrend['roundTripUs']): number => Math.max(0, ...val
 /** The labels show tenths of a millisecond. */
 const ROUND_TRIP_AXIS_MIN_US = 100;
 
-function Links({ ring, node }: { readonly ring: Ring | null; readonly node: string }) {
+function Links({ ring, node }: { readonly ring: RingReading | null; readonly node: string }) {
   const t = texts().health;
-  const trends = useLatest<readonly LinkTrend[]>('ring/trends', TREND_STEP_MS) ?? [];
+  const trends = useLatest<{ links: readonly LinkTrend[] }>('ring/trends', TREND_STEP_MS)?.links ?? [];
   const top = roundedUp(highest([ROUND_TRIP_AXIS_MIN_US, ...trends.map(({ roundTripUs }) => highest(roundTripUs))]));
   const cell = ({
     peer,
@@ -33,9 +31,9 @@ function Links({ ring, node }: { readonly ring: Ring | null; readonly node: stri
     peerAddress,
     state,
     roundTripUs,
-    sinceMs,
+    changedMsAgo,
     flaps,
-  }: Ring['links'][number]) => {
+  }: RingReading['links'][number]) => {
     const name = texts().node.link(link);
     const values = trends.find((each) => each.peer === peer && each.link === link)?.roundTripUs ?? [];
     return (
@@ -44,7 +42,7 @@ function Links({ ring, node }: { readonly ring: Ring | null; readonly node: stri
           {name} <small>{`${localAddress} → ${peerAddress}`}</small>
           <b>{state === 'up' ? roundTripWords(roundTripUs) : t.down}</b>
         </p>
-        <small>{`${t.lasting(t[state], duration(sinceMs))} · ${t.flaps(flaps)}`}</small>
+        <small>{`${t.lasting(t[state], duration(changedMsAgo))} · ${t.flaps(flaps)}`}</small>
         {values.length === 0 ? null : (
           <Curve label={`${peer}, ${name}`} values={values} top={top} format={roundTripWords} />
         )}
@@ -68,7 +66,7 @@ const METRICS = ['nodesOnline', 'resourcesStarted', 'failures'] as const;
 
 function Metrics() {
   const t = texts().health;
-  const samples = useLatest<readonly ClusterSample[]>('status/trends', TREND_STEP_MS) ?? [];
+  const samples = useLatest<{ samples: readonly ClusterSample[] }>('status/trends', TREND_STEP_MS)?.samples ?? [];
   if (samples.length === 0) return null;
   return (
     <Card title={t.lately(duration(samples.length * TREND_STEP_MS))} command="/metrics" empty="">
@@ -85,13 +83,13 @@ function Metrics() {
   );
 }
 
-function Stalls({ ring }: { readonly ring: Ring | null }) {
+function Stalls({ ring }: { readonly ring: RingReading | null }) {
   const t = texts().health;
   return (
     <Card title={t.stalls} command="nyxctl ring" empty={t.noStalls}>
-      {ring?.stalls.slice(0, STALLS_SHOWN).map(({ agoMs, stallMs }) => (
-        <CardRow key={agoMs} name={duration(stallMs)}>
-          <span>{t.ago(duration(agoMs))}</span>
+      {ring?.stalls.slice(0, STALLS_SHOWN).map(({ endedMsAgo, stallMs }) => (
+        <CardRow key={endedMsAgo} name={duration(stallMs)}>
+          <span>{t.ago(duration(endedMsAgo))}</span>
         </CardRow>
       ))}
     </Card>
@@ -102,7 +100,7 @@ function Attributes() {
   const t = texts().health;
   return (
     <Card title={t.attributes} command="nyxctl attributes" empty={t.none}>
-      {useLatest<readonly NotedAttribute[]>('attributes')?.map(({ node, name, value }) => (
+      {useLatest<{ attributes: readonly NotedAttribute[] }>('attributes')?.attributes.map(({ node, name, value }) => (
         <CardRow key={`${node} ${name}`} name={name} detail={node}>
           <span>{value}</span>
         </CardRow>
@@ -113,11 +111,11 @@ function Attributes() {
 
 function Certificate() {
   const t = texts().health;
-  const { expires, node } = useLatest<CertificateView>('certificate', RARELY_MS) ?? {};
-  if (!expires) return null;
+  const { expiresAt, node } = useLatest<CertificateView>('certificate', RARELY_MS) ?? {};
+  if (!expiresAt) return null;
   const row = (
     <CardRow
-      name={t.expires(moment(expires, minuteMs.value))}
+      name={t.expires(moment(expiresAt, minuteMs.value))}
       detail={node?.issuer === 'cluster' ? t.renewed : t.notRenewed}
     >
       <code>{node?.fingerprint}</code>
@@ -132,7 +130,7 @@ function Certificate() {
 
 export function HealthScreen({ status }: { readonly status: StatusView }) {
   const t = texts().health;
-  const ring = useLatest<Ring>('ring', RING_EVERY_MS);
+  const ring = useLatest<RingReading>('ring', RING_EVERY_MS);
   const { quorum, dc } = status;
   return (
     <>

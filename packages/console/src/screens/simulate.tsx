@@ -55,8 +55,8 @@ function useOutcomes(status: StatusView, questions: readonly Question[]): Readon
 
 const TONE_OF_IMPACT = { none: 'good', interrupted: 'warn', down: 'bad' } as const;
 
-const affected = ({ services = [] }: WhatIfAnswer, wanted: keyof typeof TONE_OF_IMPACT) =>
-  services.filter(({ impact }) => impact === wanted);
+const affected = ({ services }: WhatIfAnswer, wanted: keyof typeof TONE_OF_IMPACT) =>
+  services?.filter(({ impact }) => impact === wanted) ?? [];
 
 function Summary({ outcome }: { readonly outcome: Outcome }) {
   const t = simulateTexts();
@@ -66,8 +66,8 @@ function Summary({ outcome }: { readonly outcome: Outcome }) {
     return services.length > 1 ? t.services(services.length) : services[0]?.id;
   });
   return (
-    <td data-tone={down && !outcome.isUncertain ? 'bad' : down || interrupted ? 'warn' : 'good'}>
-      {down && <p>{t[outcome.isUncertain ? 'mightStop' : 'stops'](down)}</p>}
+    <td data-tone={down && !outcome.uncertain ? 'bad' : down || interrupted ? 'warn' : 'good'}>
+      {down && <p>{t[outcome.uncertain ? 'mightStop' : 'stops'](down)}</p>}
       {interrupted && <p>{t.interrupts(interrupted)}</p>}
       {down || interrupted ? null : t.impacts.none}
     </td>
@@ -88,7 +88,7 @@ function Answer({ question, answer }: { readonly question: Question; readonly an
         {services.map(({ id, impact, from, to }) => (
           <li key={id} data-tone={TONE_OF_IMPACT[impact]}>
             <b>{id}</b>
-            <span>{t.impacts[impact === 'down' && answer.isUncertain ? 'uncertain' : impact]}</span>
+            <span>{t.impacts[impact === 'down' && answer.uncertain ? 'uncertain' : impact]}</span>
             {to.length === 0 ? null : <small>{[...new Set([from.join(', '), to.join(', ')])].join(' → ')}</small>}
           </li>
         ))}

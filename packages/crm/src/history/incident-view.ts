@@ -104,6 +104,8 @@ export function incidentSteps(entries: readonly StoredEntry[]): IncidentStep[] {
   return [...folds, ...relapses.map((entry) => [entry])].map(stepOfFold);
 }
 
+const NO_OPERATION = { service: null, operation: null, failed: false } as const;
+
 /** Returns the periods in which a link was down or a node had to be fenced. */
 function waitsIn(entries: readonly StoredEntry[]): IncidentPhase[] {
   const phases: IncidentPhase[] = [];
@@ -121,11 +123,11 @@ function waitsIn(entries: readonly StoredEntry[]): IncidentPhase[] {
       const phase = running(kind, subject);
       const loss = entries.find((each) => each.kind === 'node-lost' && each.node === subject && each.seq < entry.seq);
       if (begins && !phase)
-        phases.push({ kind, subject, startedAt: String(entry.data.since ?? entry.at), endedAt: null });
+        phases.push({ kind, subject, ...NO_OPERATION, startedAt: String(entry.data.since ?? entry.at), endedAt: null });
       else if (!begins && phase) phase.endedAt = entry.at;
       // No attempt is logged while the cluster waits for a watchdog, or for an operator because there is no device.
       else if (!begins && loss && entry.kind !== 'node-joined' && !phases.some((each) => each.subject === subject))
-        phases.push({ kind, subject, startedAt: loss.at, endedAt: entry.at });
+        phases.push({ kind, subject, ...NO_OPERATION, startedAt: loss.at, endedAt: entry.at });
     }
   }
   return phases;
@@ -146,7 +148,7 @@ export function incidentPhases(
     const { kind, node, resource, data, at: endedAt } = entry;
     const before = (ms: unknown): string => isoTime(eventMs(entry) - Number(ms ?? 0));
     if (kind === 'node-lost' && data.silentMs)
-      return [{ kind: 'detection', subject: node ?? '', startedAt: before(data.silentMs), endedAt }];
+      return [{ kind: 'detection', subject: node ?? '', ...NO_OPERATION, startedAt: before(data.silentMs), endedAt }];
     const failed = kind === 'operation-failed';
     if (resource === null || !isRoleChange(entry) || !(failed || kind === 'operation-finished')) return [];
     const about = { subject: resource, service: serviceOf(resource), operation: String(data.operation), failed };
@@ -154,7 +156,7 @@ export function incidentPhases(
   });
   const down = outages.filter(isReal).map(({ service, startMs, endMs }): IncidentPhase => {
     const endedAt = endMs === null ? null : isoTime(endMs);
-    return { kind: 'outage', subject: service, service, startedAt: isoTime(startMs), endedAt };
+    return { kind: 'outage', subject: service, ...NO_OPERATION, service, startedAt: isoTime(startMs), endedAt };
   });
   return [...measured, ...waitsIn(shown), ...down].sort(
     (one, other) => Date.parse(one.startedAt) - Date.parse(other.startedAt),

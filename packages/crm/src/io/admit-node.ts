@@ -122,7 +122,7 @@ export async function previewAdmission(
     (await draftAdmission(host, newcomer, requester, replaces));
   const secrets = await secretsOf(host, await host.queryWorker.ask(requester.by, 'secretsNamed', () => [document]));
   const paths = [keyFile, ...Object.keys(secrets).map((name) => `${SECRETS_DIRECTORY}/${name}`)];
-  return { document, paths, ...(replaces !== undefined && { replaces }) };
+  return { document, paths, replaces: replaces ?? null };
 }
 
 /** Implements `ClusterMembers.admit`. */

@@ -22,7 +22,7 @@ export function awaitOutcome(
     if (kind === 'settled' || kind === 'powered-on' || kind === 'power-on-failed') finishIf(({ settled }) => settled);
     // This is the last chance to tell the requester why the host loses power.
     if (kind === 'fencing-started')
-      finishIf(({ errors }) => errors?.some(({ node }) => node === manager.status().seenBy));
+      finishIf(({ errors }) => errors.some(({ node }) => node === manager.status().seenBy));
   });
   const timer = setTimeout(() => finishIf(() => true), timeoutMs);
   void manager.ended.then(() => finishIf(() => true));

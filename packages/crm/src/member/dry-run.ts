@@ -162,16 +162,19 @@ export function dryRunCommand(
   const hopeful =
     changes.some(({ interrupts }) => interrupts) &&
     planWithFutureScores(configuration, first.model, first.plan, schedule);
-  const doubt = hopeful && { uncertainty: t`This prediction is uncertain: ${renderPhrase(hopeful.why)}.` };
+  const uncertainty = hopeful ? t`This prediction is uncertain: ${renderPhrase(hopeful.why)}.` : null;
   const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));
   const kept = addressesIn(configuration, changed.at(-1) ?? first, 'nextRole');
-  const removedAddresses = addressesIn(before.configuration, unchanged[0], 'currentRole').filter(
-    (each) => !kept.includes(each),
-  );
-  const removal = changes.some(({ interrupts }) => interrupts) && removedAddresses.length > 0 && { removedAddresses };
+  const dropped = addressesIn(before.configuration, unchanged[0], 'currentRole').filter((each) => !kept.includes(each));
+  const removedAddresses = changes.some(({ interrupts }) => interrupts) ? dropped : [];
   return {
     refusal: null,
-    consequences: { changes: [...changes, ...deferred], blocked: [...blocked, ...others], ...doubt, ...removal },
+    consequences: {
+      changes: [...changes, ...deferred],
+      blocked: [...blocked, ...others],
+      uncertainty,
+      removedAddresses,
+    },
     changed: !(isUnchanged && quorate),
   };
 }

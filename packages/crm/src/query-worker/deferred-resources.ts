@@ -26,7 +26,7 @@ export function explainDeferred(
     reasons: [{ sentence: t`these removed or replaced resources are still in effect: ${listed(retired)}`, depth: 0 }],
     remarks: [],
     suggestion: { instructions: null, command: retired.length === 1 ? `why ${first}` : 'status', assumption: null },
-    isDecidedByScore: false,
+    decidedByScore: false,
     members: [],
     promotions: [],
   };

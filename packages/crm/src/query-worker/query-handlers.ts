@@ -62,6 +62,8 @@ function planOf(basis: DryRunBasis, change: ConfigurationChange, check: Configur
     check,
     refusal: null,
     consequences: null,
+    validated: null,
+    unvalidated: null,
   };
   if (!check.valid) return answer;
   const requester = { by: basis.sender, reason: '' };
@@ -127,7 +129,7 @@ function explainAbsence(
   try {
     return whyNot(model, resource, node, role);
   } catch (error) {
-    return { ...explainDeferred(error, model, resource, document), node, role, isAssigned: false };
+    return { ...explainDeferred(error, model, resource, document), node, role, assigned: false };
   }
 }
 

@@ -70,7 +70,7 @@ function unfencedNodes({ state, configuration }: StatusInput): string[] {
 }
 
 /** Returns how long this node would wait before fencing its peer, if it lost the peer now. */
-function currentDelay(input: StatusInput): FencingStatus['delay'] {
+function currentDelay(input: StatusInput): Omit<FencingStatus['delay'], 'except'> {
   const { state, configuration, self } = input;
   if (!configuration) return { ms: 0, origin: t`the cluster has no configuration yet` };
   if (!configuration.fencing.enabled)

@@ -14,9 +14,9 @@ const replicasOf = ({ state }: StatusInput, disk: ReplicatedDisk): ReplicaStatus
   state.nodes.filter(isOnline).flatMap(({ name: node, replicas }) => {
     const copy = replicas.find(({ name }) => name === disk.name);
     if (!copy) return [];
-    const { name: _name, primary: _primary, ...shown } = copy;
+    const { name: _name, primary: _primary, peerDisk = null, frozen = false, ...shown } = copy;
     const holder = claimantOf(state, disk.resource) ?? nodeAheadOf(state, disk, node) ?? node;
-    return { resource: disk.resource, node, ...shown, ...(holder !== node && !isInSync(copy) && { outdated: true }) };
+    return { resource: disk.resource, node, ...shown, peerDisk, frozen, outdated: holder !== node && !isInSync(copy) };
   });
 
 const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>

@@ -157,7 +157,7 @@ function resourceStatus(
     since: place === undefined ? null : activeSince(state, names, place),
     activeOn,
     instances: clone && instanceStatuses(isKnown, configuration, clone, activity?.instances ?? []),
-    ...(lastSeen?.length ? { lastSeen } : {}),
+    lastSeen: lastSeen ?? [],
     operation: operation ? inProgress(operation) : null,
     failCounts: failCounts(instances),
     detection: activeOn.length === 0 ? null : detectionOf(active),

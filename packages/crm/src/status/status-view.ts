@@ -3,7 +3,7 @@
  * nodes with the same state differ only in their local observations.
  */
 
-import type { NodeState, NodeStatus, StatusView, WitnessStatus } from '@nyx/contract';
+import { linkStatusOf, type NodeState, type NodeStatus, type StatusView, type WitnessStatus } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import { isRuledOutWhenReady } from '../health/readiness.ts';
 import { reportingOf } from '../replicated/reporting/journal.ts';
@@ -70,10 +70,10 @@ export function statusWithoutVerdict(input: StatusInput): HealthFacts['status'] 
     },
     requiredFeatureLevel: input.requiredFeatureLevel,
     overrides: [...(input.configuration ? effectiveOverrides(state, input.configuration) : state.committed.overrides)],
-    ...observingStatus(input),
-    ...ticketStatuses(input),
+    observing: observingStatus(input),
+    tickets: ticketStatuses(input),
     fencing: fencingStatus(input),
-    ...(witness && { witness }),
+    witness,
     nodes: nodeStatuses(input),
     resources,
     replicas: replicaStatuses(input),
@@ -86,10 +86,10 @@ export function statusWithoutVerdict(input: StatusInput): HealthFacts['status'] 
   };
 }
 
-const observingStatus = ({ state, configuration, isCurrent }: StatusInput): Pick<StatusView, 'observing'> =>
+const observingStatus = ({ state, configuration, isCurrent }: StatusInput): StatusView['observing'] =>
   configuration?.observing
-    ? { observing: { mayEnd: !isCurrent || state.proposals.some(({ kind }) => kind === 'configuration') } }
-    : {};
+    ? { mayEnd: !isCurrent || state.proposals.some(({ kind }) => kind === 'configuration') }
+    : null;
 
 function takeoverGaps(
   { state, isCurrent, isFrozen }: StatusInput,
@@ -108,7 +108,7 @@ function takeoverGaps(
         node: gap.node,
         resources: gap.resources,
         why: renderPhrase(gap.why),
-        ...(isUncertainGap(gap) && { isUncertain: true }),
+        uncertain: isUncertainGap(gap),
       }));
 }
 
@@ -117,18 +117,17 @@ function lastFailoverTest({ state }: StatusInput): StatusView['lastFailoverTest'
   const test = reportingOf(state).lastFailoverTest;
   if (!test) return null;
   const { failure, ...rest } = test;
-  return { ...rest, ...(failure ? { failure: renderPhrase(failure) } : {}) };
+  return { ...rest, failure: failure ? renderPhrase(failure) : null };
 }
 
-function ticketStatuses({ state, configuration }: StatusInput): Pick<StatusView, 'tickets'> {
+function ticketStatuses({ state, configuration }: StatusInput): StatusView['tickets'] {
   const ids = new Set(configuration?.constraints.flatMap((each) => (each.kind === 'ticket' ? [each.ticket] : [])));
-  if (ids.size === 0) return {};
+  if (ids.size === 0) return [];
   const known = ticketModels(state.agentAttributes);
-  const tickets = [...ids].map((id) => {
+  return [...ids].map((id) => {
     const { granted = false, standby = false } = known.find((each) => each.id === id) ?? {};
     return { id, granted, standby };
   });
-  return { tickets };
 }
 
 function quorumReason({ membership, isRecovered }: StatusInput): string {
@@ -156,17 +155,16 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       .filter(({ nodes }) => nodes.includes(name))
       .map(({ link, nodes: [one, other] }) => ({ link, peer: one === name ? other : one }));
     const record = findNode(input.state, name);
-    const version = input.nyxVersions.get(name);
     return {
       name,
       id,
-      ...(version !== undefined && { version }),
+      version: input.nyxVersions.get(name) ?? null,
       state: nodeState(input, name, record),
       standby: !isConfigured || isInStandby(input.state, name),
-      ...(isCurrent && isUnfit(record) && { unfit: true }),
+      unfit: isCurrent && isUnfit(record),
       dc: input.isCurrent && input.state.dc === name,
-      links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
-      ...(downLinks.length > 0 && { downLinks }),
+      links: input.links.filter((link) => link.peer === name).map(linkStatusOf),
+      downLinks,
       pending: describeNodeWaitWithRemedy(input, name, record) ?? describeSelfFenced(input, record),
     };
   });

@@ -95,8 +95,8 @@ describe('managers on real rings', () => {
       () => bed.describe(),
     );
     const before = bed.manager('beta').status().lastEvent;
-    const { reasons, isAssigned } = await bed.manager('beta').whyNot(resource, 'alpha', null, 'a test');
-    expect(isAssigned).toBe(false);
+    const { reasons, assigned } = await bed.manager('beta').whyNot(resource, 'alpha', null, 'a test');
+    expect(assigned).toBe(false);
     expect(reasons.map(({ sentence }) => sentence)).toEqual(['alpha is in standby']);
     expect((await bed.manager('alpha').why(resource, 'a test')).sentence).toBe(
       `${resource} runs on beta, and cannot fail over to any other node`,

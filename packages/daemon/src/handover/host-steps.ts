@@ -138,8 +138,8 @@ export class HostSteps {
     const restored = record ? await this.#restored(record, files) : files;
     return {
       ...(await readPacemaker()),
-      hasBegun: record !== null,
-      isPacemakerInstalled: existsSync(PACEMAKERD),
+      begun: record !== null,
+      pacemakerInstalled: existsSync(PACEMAKERD),
       units: [...new Set([...active, ...enabled])],
       filesToEdit: changedPaths(files, this.#volumes.reduce(withNyxHandler, files)),
       weakVolumes: this.#weakVolumes(files),

@@ -43,15 +43,15 @@ export async function shareHostSteps(ring: RingClient, stateDirectory: string, m
       log.log('info', 'running a step of nyxctl adopt', { step, requestingNode });
       await steps.perform(step);
       await reportProgress();
-      return { error: null };
+      return { error: null, state: null };
     } catch (cause) {
       const error = printable((cause as Error).message.trim().replaceAll('\n', ': '));
       log.log('warn', 'a step of nyxctl adopt failed', { step, requestingNode, reason: error });
-      return { error };
+      return { error, state: null };
     }
   }
   // The last step of a command that was killed may still be running.
-  let last: Promise<HostStepResult> = Promise.resolve({ error: null });
+  let last: Promise<HostStepResult> = Promise.resolve({ error: null, state: null });
   const survey = new GroupSurvey(await ring.join('nyx.handover'), {
     command: 'nyxctl adopt',
     question: HostStepRequest,

@@ -16,14 +16,14 @@ export interface Consequences {
     /** True if an action interrupts a running resource or node, even briefly. */
     readonly interrupts: boolean;
     /** The action of each primitive or instance with its cause, if the sentence summarizes several. */
-    readonly actions?: readonly string[];
+    readonly actions: readonly string[] | null;
   }[];
   /** The resources that the change would newly block, each with the reason. */
   readonly blocked: readonly { readonly resource: string; readonly sentence: string }[];
   /** Added by the manager: why the real actions may differ. */
-  readonly uncertainty?: string;
+  readonly uncertainty: string | null;
   /** Added by the manager: the floating addresses that are active now, and would be on no node afterward. */
-  readonly removedAddresses?: readonly string[];
+  readonly removedAddresses: readonly string[];
 }
 
 /** A plan, and the model that it was made from. */
@@ -55,7 +55,11 @@ const INTERRUPTING: ReadonlySet<SummaryVerb> = new Set<SummaryVerb>([
 const interrupts = ({ blocked, verb }: SummaryEntry): boolean => !blocked && INTERRUPTING.has(verb);
 
 /** Returns what the plans `changed` do, and the plans `unchanged` do not. */
-export function consequences(unchanged: Plans, changed: Plans, options: Options = {}): Consequences {
+export function consequences(
+  unchanged: Plans,
+  changed: Plans,
+  options: Options = {},
+): Pick<Consequences, 'changes' | 'blocked'> {
   const { unblocks = false, services = [] } = options;
   const known = new Set(unblocks ? [] : unchanged.flatMap(({ plan }) => plan.summary.map(changeWords)));
   const changes = changed.flatMap((planned) => {
@@ -83,7 +87,7 @@ function changesOf(
   return byService(steps, services).map(({ own, all }) => ({
     sentence: summarize(lookup, own, retired),
     interrupts: all.some(({ entry }) => interrupts(entry)),
-    ...(all.length > 1 && { actions: all.map(({ entry, cause }) => withCause(changeWords(entry), cause)) }),
+    actions: all.length > 1 ? all.map(({ entry, cause }) => withCause(changeWords(entry), cause)) : null,
   }));
 }
 

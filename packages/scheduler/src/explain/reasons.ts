@@ -78,7 +78,7 @@ interface Explanation {
   readonly remarks: readonly string[];
   readonly suggestion: Remedy | null;
   /** True if node scores decided the outcome, so they are worth displaying. */
-  readonly isDecidedByScore: boolean;
+  readonly decidedByScore: boolean;
   readonly members: readonly MemberReasons[];
   /** The promotion scores of a promotable clone's instances, best first. Empty for other resources. */
   readonly promotions: readonly CandidateReasons[];
@@ -97,7 +97,7 @@ export interface WhyNotAnswer extends Explanation {
   readonly node: string;
   /** The role that the `why-not` question asks about, or `null` for any active role. */
   readonly role: 'Promoted' | null;
-  readonly isAssigned: boolean;
+  readonly assigned: boolean;
 }
 
 /** The answer to `what-if`: what the cluster would do under the given assumptions. */
@@ -118,21 +118,23 @@ export interface WhatIfAnswer {
   /** The nodes that are unreachable under the assumptions. */
   readonly lostNodes: readonly string[];
   /** Added for a live cluster: the impact on each service, and the nodes that serve it before and after. */
-  readonly services?: readonly {
-    readonly id: string;
-    readonly impact: PredictedPlacement['impact'];
-    readonly from: readonly string[];
-    readonly to: readonly string[];
-  }[];
+  readonly services:
+    | readonly {
+        readonly id: string;
+        readonly impact: PredictedPlacement['impact'];
+        readonly from: readonly string[];
+        readonly to: readonly string[];
+      }[]
+    | null;
   /** Added for a live cluster: a known problem that would prevent the failover. */
-  readonly obstacle?: string;
+  readonly obstacle: string | null;
   /** Added for a live cluster: the services that would stop may fail over instead. `obstacle` says why. */
-  readonly isUncertain?: boolean;
+  readonly uncertain: boolean;
   /** Every change in the resulting plan, one sentence each, fencing first. */
   readonly changes: readonly string[];
   readonly summary: readonly DescribedEntry[];
   /** Added by the manager of a cluster with a witness: which node would continue, and when it would take over. */
-  readonly witness?: string;
+  readonly witness: string | null;
   /** The resources whose required actions would be blocked, each with the reason. */
   readonly blocked: readonly { readonly resource: string; readonly sentence: string }[];
 }

@@ -46,17 +46,17 @@ export function whyNot(
   requireNode(model, node);
   const lookup = indexedPlan(model);
   const members = requireResource(lookup, resource);
-  const isAssigned = members.some(
+  const assigned = members.some(
     ({ nextNode, nextRole }) => nextNode === node && nextRole !== 'Stopped' && (role === null || nextRole === role),
   );
-  const diagnosis = isAssigned ? diagnose(lookup, resource) : diagnoseAbsence(lookup, resource, node, role);
-  return { ...explained(lookup, resource, diagnosis), node, role, isAssigned };
+  const diagnosis = assigned ? diagnose(lookup, resource) : diagnoseAbsence(lookup, resource, node, role);
+  return { ...explained(lookup, resource, diagnosis), node, role, assigned };
 }
 
 function explained(
   lookup: PlanIndex,
   resource: string,
-  { sentence, causes, isDecidedByScore }: Diagnosis,
+  { sentence, causes, decidedByScore }: Diagnosis,
 ): Omit<WhyAnswer, 'actions' | 'orders'> {
   const members = lookup.members(resource);
   return {
@@ -67,7 +67,7 @@ function explained(
       .filter(({ resources }) => resources.some((id) => members.some((member) => lookup.refersTo(id, member.resource))))
       .map((ineffective) => ineffective.sentence),
     suggestion: remedyOf(causes),
-    isDecidedByScore,
+    decidedByScore,
     members: members.map(memberReasons),
     promotions: promotionReasons(lookup, members),
   };

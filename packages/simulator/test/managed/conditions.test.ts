@@ -123,7 +123,7 @@ describe('a service whose clients cannot reach it', () => {
     cluster.impair('node-2', BROKEN);
     cluster.runFor(20_000);
     expect(cluster.core('node-1').status().takeoverGaps).toEqual([
-      { node: 'node-1', resources: ['service'], why: 'clients cannot reach node-2' },
+      { node: 'node-1', resources: ['service'], why: 'clients cannot reach node-2', uncertain: false },
     ]);
     cluster.impair('node-2', null);
     cluster.runFor(20_000);

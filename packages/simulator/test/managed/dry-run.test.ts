@@ -189,7 +189,7 @@ describe('a dry run lists exactly the instances that are stopped or demoted', ()
   function expectInterruptions(cluster: Scene, command: ClusterCommand, expected: string): void {
     const { changes = [] } = dryRunOf(cluster, command).consequences ?? {};
     const listed = changes
-      .flatMap(({ interrupts, sentence, actions = [sentence] }) => (interrupts ? actions : []))
+      .flatMap(({ interrupts, sentence, actions }) => (interrupts ? (actions ?? [sentence]) : []))
       .flatMap(
         (action) =>
           /^(?:stop|move|restart|recover|demote) (\w+)\S* \w+ (node-\d)/.exec(action)?.slice(1).join(' ') ?? [],

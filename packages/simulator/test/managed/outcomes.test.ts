@@ -26,7 +26,7 @@ const withMore = (resources: readonly string[] = [], constraints: readonly strin
 
 const configure = (document: string): ClusterCommand => ({ type: 'configure', document, origin: 'new.yaml' });
 const CLEANUP: ClusterCommand = { type: 'cleanup', resource: null, node: null };
-const NOTHING = { settled: true, moved: [], restarted: [], blocked: [] };
+const NOTHING = { settled: true, moved: [], restarted: [], blocked: [], incidents: [], errors: [] };
 
 /** Runs a command on node-2 and returns its outcome once the cluster has settled. */
 function outcomeOf(cluster: Scene, command: ClusterCommand) {
@@ -40,7 +40,7 @@ describe('the outcome of a command', () => {
   it('lists removed resources and where they were running', () => {
     const cluster = Scene.started({ document: withMore([CACHE, `single: ${DUMMY}`]) });
     const place = cluster.placeOf('single');
-    const removed = { to: null, isPromotion: false, isRemoved: true };
+    const removed = { to: null, promotion: false, removed: true };
     expect(outcomeOf(cluster, configure(withMore()))).toEqual({
       ...NOTHING,
       moved: [
@@ -238,7 +238,7 @@ describe('the errors of a command', () => {
     expect(refusal).toBeUndefined();
     const outcome = () => cluster.core('node-2').outcomeOf(acceptance?.seq ?? 0, acceptance?.isUnchanged, command);
     cluster.runUntil(() => cluster.core('node-2').state.settled && outcome().settled);
-    return (outcome().errors ?? []).map(({ kind, node, resources }) => `${kind} ${node ?? resources.join()}`);
+    return outcome().errors.map(({ kind, node, resources }) => `${kind} ${node ?? resources.join()}`);
   }
 
   it.each<[string, string, readonly ClusterCommand[], readonly string[]]>([

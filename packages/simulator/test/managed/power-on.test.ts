@@ -58,7 +58,7 @@ class PowerScene extends Scene {
     const outcome = () => this.core('node-2').outcomeOf(acceptance?.seq ?? 0, false, command);
     return () => {
       this.runUntil(() => outcome().settled);
-      return outcome().errors ?? [];
+      return outcome().errors;
     };
   }
 

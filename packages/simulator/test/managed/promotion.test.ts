@@ -178,7 +178,7 @@ describe('a promotable resource', () => {
     ]);
     const outcome = cluster.core('node-1').outcomeOf(acceptance?.seq ?? 0);
     expect(outcome.moved).toContainEqual(
-      expect.objectContaining({ resource: DATA, from: 'node-1', to: 'node-2', isPromotion: true }),
+      expect.objectContaining({ resource: DATA, from: 'node-1', to: 'node-2', promotion: true }),
     );
     cluster.runFor(20_000);
     expect(nodesWith(cluster, 'promoted')).toEqual(['node-2']);

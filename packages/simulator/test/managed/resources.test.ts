@@ -45,7 +45,14 @@ describe('resources', () => {
     cluster.settle();
     cluster.expectService('node-1');
     const seq = answer.acceptance?.seq ?? 0;
-    expect(cluster.core('node-1').outcomeOf(seq)).toEqual({ settled: true, moved: [], restarted: [], blocked: [] });
+    expect(cluster.core('node-1').outcomeOf(seq)).toEqual({
+      settled: true,
+      moved: [],
+      restarted: [],
+      blocked: [],
+      incidents: [],
+      errors: [],
+    });
   });
 
   it('that a probe finds on two nodes are stopped on both and started once', () => {

@@ -31,7 +31,7 @@ it('is healthy and sends no alert, but promises no takeover and asks before a st
     takeover: expect.stringMatching(/^The failover of service is uncertain/),
   });
   expect(services).toMatchObject([{ takeoverNode: null }]);
-  expect(takeoverGaps).toMatchObject([{ node: 'node-1', isUncertain: true }]);
+  expect(takeoverGaps).toMatchObject([{ node: 'node-1', uncertain: true }]);
   expect(scene.alerts).toEqual([]);
   expect(standbyRefusal(scene)).toMatch(
     /^the services might stop with node-1 in standby: .* no promotion score on node-2/,

@@ -206,7 +206,7 @@ it('does not advise a recovery on a node that cannot use any link', () => {
   const scene = Scene.started(spreadOut());
   kill('node-2', 'node-3')(scene);
   const stepOf = () => scene.core('node-1').status().verdict.problems[0]?.nextStep;
-  expect(stepOf()?.action).toEqual({ type: 'recover' });
+  expect(stepOf()?.action).toEqual({ type: 'recover', resource: null, node: null });
   setLinks(scene, [{ state: 'down', localProblem: 'the port is in use' }]);
   expect(stepOf()).toEqual({ text: expect.stringContaining('holds the port'), action: null });
 });
@@ -286,7 +286,7 @@ it.each([
   scene.runFor(20_000);
   scene.kill('node-1');
   const first = () => scene.core('node-2').status().verdict.problems[0];
-  scene.runUntil(() => first()?.countdown !== undefined);
+  scene.runUntil(() => Boolean(first()?.countdown));
   const problem = first();
   expect(problem).toMatchObject({ cause: null, nextStep: null, details: expect.any(String) });
   const end = () => reportingOf(scene.core('node-2').state).journal.find((entry) => entry.code === code);

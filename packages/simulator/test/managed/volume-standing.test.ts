@@ -86,7 +86,7 @@ describe('the peer of an unmanaged primary that writes alone', () => {
   it('is shown as outdated, and is not promoted until an operator gives up the newer data', () => {
     const run = parted();
     const status = () => run.idle.manager?.core.status();
-    expect(status()?.replicas.map(({ outdated }) => outdated)).toEqual([undefined, true]);
+    expect(status()?.replicas.map(({ outdated }) => outdated)).toEqual([false, true]);
     killActive(run);
     expect(status()?.overrides).toMatchObject([{ kind: 'maintenance' }]);
     setMaintenance(run, false);

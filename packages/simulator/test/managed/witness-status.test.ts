@@ -270,7 +270,7 @@ describe('what-if with a witness', () => {
     scene.runFor(20_000);
     expect(
       answer.differences.every(({ runsAfter }) => runsAfter),
-      answer.witness,
+      answer.witness ?? '',
     ).toBe(scene.placeOf('web') !== null);
     expect(answer.placements.find(({ resource }) => resource === 'web')?.after[0]?.node ?? null).toBe(
       scene.placeOf('web'),

@@ -54,7 +54,7 @@ export function withErrors(evidence: Evidence): CommandOutcome {
   if (missed.length > 0 && awaitsManager(evidence.state))
     return withErrors({ ...evidence, outcome: { ...outcome, settled: false, blocked: [] } });
   const errors = [...unrequestedFencing(evidence), ...missed];
-  return errors.length === 0 ? outcome : { ...outcome, errors };
+  return { ...outcome, errors };
 }
 
 const idOf = ({ primitive }: PlacedPrimitive): string => primitive.id;
@@ -149,7 +149,7 @@ function notStopped(evidence: Evidence): string[] {
     const remains = [...running, ...unreachableOn].some((node) => mustStop(placed, node));
     return remains || instancesAfter(evidence, placed, 'stop').some(hasFailedStop);
   });
-  const removed = outcome.moved.filter(({ isRemoved, to }) => isRemoved && to !== null);
+  const removed = outcome.moved.filter((move) => move.removed && move.to !== null);
   return [...new Set([...configured.map(idOf), ...removed.map(({ resource }) => resource)])];
 }
 
@@ -159,7 +159,7 @@ const mayStopServices = (command: ClusterCommand): boolean =>
   ('stopServices' in command && command.stopServices);
 
 /** An operator who lets services stop for lack of a node has not accepted that they fail on the next one. */
-function notRunning({ command, outcome: { blocked, incidents = [] } }: Evidence): string[] {
+function notRunning({ command, outcome: { blocked, incidents } }: Evidence): string[] {
   const failed = new Set(incidents.map(({ resource }) => resource));
   return blocked
     .filter(({ resource, wasBefore }) => !wasBefore && (!mayStopServices(command) || failed.has(resource)))

@@ -54,7 +54,7 @@ export class CommandOutcomes {
     const isIdle = state.settled && !awaitsReset && !awaitsWin && !awaitsPower;
     const settled = isIdle && (isUnchanged || (since !== undefined && since.seq > seq));
     const before = this.#baselines.get(keyOf(seq, isUnchanged));
-    if (!configuration || !before) return { settled, moved: [], restarted: [], blocked: [] };
+    if (!configuration || !before) return { settled, moved: [], restarted: [], blocked: [], incidents: [], errors: [] };
     const now = locationsIn(state, configuration, wallClock(configuration, epochMs));
     const changes = outcomeSince(seq, before.locations, state, now);
     const outcome = { settled, ...changes, blocked: settled ? changes.blocked : [] };

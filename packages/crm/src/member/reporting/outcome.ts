@@ -38,10 +38,9 @@ export function outcomeSince(
       // A resource that already had to stop, and still has not, is no outcome of this command.
       return from.length === to.length && (to.length === 0 || placed.meta.targetRole === 'Stopped')
         ? []
-        : [{ resource: id, from: nodeListText(from), to: nodeListText(to), isPromotion: false, isRemoved: true }];
+        : [{ resource: id, from: nodeListText(from), to: nodeListText(to), promotion: false, removed: true }];
     }),
   ];
-  const incidents = incidentsSince(seq, state);
   return {
     moved,
     restarted: restartedSince(seq, before, state, now).filter(
@@ -55,12 +54,13 @@ export function outcomeSince(
         wasBefore: (idle !== null || isBlocked) && idle === now.of.get(resource)?.idle,
       };
     }),
-    ...(incidents.length === 0 ? {} : { incidents }),
+    incidents: incidentsSince(seq, state),
+    errors: [],
   };
 }
 
 /** Each resource's latest failure or multiple-active event since `seq`. The final state may not show these. */
-function incidentsSince(seq: number, state: ClusterState): NonNullable<CommandOutcome['incidents']> {
+function incidentsSince(seq: number, state: ClusterState): CommandOutcome['incidents'] {
   const latest = new Map<string, string>();
   for (const entry of reportingOf(state).journal) {
     const { seq: own, kind, resource, data } = entry;
@@ -84,7 +84,7 @@ function moveOf(
   const of = (place: ResourceLocation | undefined): string | null =>
     place ? (nodeListText(isPromotion ? place.promoted : place.running) ?? nodeListText(place.unreachableOn)) : null;
   const [from, to] = [of(before), of(now)];
-  return from === to ? null : { resource, from, to, isPromotion, isRemoved: false };
+  return from === to ? null : { resource, from, to, promotion: isPromotion, removed: false };
 }
 
 /** The resources that run on the same node as before, and have been started there since `seq`. */

@@ -7,7 +7,7 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import { Grants, NO_GRANTS, Override, UserCredentials } from '@nyx/contract';
+import { Grants, NO_GRANTS, StoredOverride, UserCredentials } from '@nyx/contract';
 import { indexBy } from '@nyx/foundation';
 import Type, { type Static } from 'typebox';
 import type { CommandSummary } from '../../reporting/command-events.ts';
@@ -89,7 +89,7 @@ export const Proposal = ReadonlyFields({
   document: Text,
   documentDigest: Text,
   attributes: AttributesByNode,
-  overrides: ReadonlyList(Override),
+  overrides: ReadonlyList(StoredOverride),
   /** These three are absent if the change leaves the users and grants as they are. */
   users: Type.Optional(ReadonlyList(UserCredentials)),
   grants: Type.Optional(Grants),
@@ -249,7 +249,7 @@ export const CommittedState = Type.Object({
   earlierRevisions: ReadonlyList(EarlierRevision),
   attributes: AttributesByNode,
   /** The maintenance and stop overrides that operators have set. */
-  overrides: ReadonlyList(Override),
+  overrides: ReadonlyList(StoredOverride),
   /** The users who may sign in. Each change replaces the whole array. */
   users: ReadonlyList(UserCredentials),
   /** The API tokens and invitations. Each change replaces the whole object. */

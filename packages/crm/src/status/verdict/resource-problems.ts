@@ -47,7 +47,7 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       ? [resource]
       : [...assessments].flatMap(([id, { nodes }]) => (node === null || nodes.includes(node) ? id : []));
     const command = `nyxctl maintenance off ${target ?? ''}`.trim();
-    const action = { type: 'end-maintenance', ...(node && { node }), ...(resource && { resource }) } as const;
+    const action = { type: 'end-maintenance', node, resource } as const;
     return {
       kind: 'maintenance',
       identity: [target, by === BY_CONFIGURATION || at],

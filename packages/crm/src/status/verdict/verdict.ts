@@ -123,7 +123,7 @@ function serviceStatus(
     resources: [...resources],
     dependencies: [...dependencies],
     nodes: [...(assessment?.nodes ?? new Set(own.flatMap(({ node }) => node ?? [])))],
-    ...(floating.length > 0 && { addresses: floating }),
+    addresses: floating,
     since:
       (isRunning &&
         own

@@ -23,18 +23,18 @@ export interface Diagnosis {
   readonly sentence: string;
   readonly causes: readonly Cause[];
   /** True if node scores decided the outcome, so they are worth displaying. */
-  readonly isDecidedByScore: boolean;
+  readonly decidedByScore: boolean;
 }
 
 const problemDiagnosis = (sentence: string, causes: readonly Cause[]): Diagnosis => ({
   sentence,
   causes: mergeCauses(causes),
-  isDecidedByScore: anyWeighed(causes),
+  decidedByScore: anyWeighed(causes),
 });
 const healthyDiagnosis = (sentence: string): Diagnosis => ({
   sentence,
   causes: [],
-  isDecidedByScore: false,
+  decidedByScore: false,
 });
 
 /** Returns the diagnosis of the resource as a whole. */
@@ -167,7 +167,7 @@ export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: strin
     kept.every(({ isGroupColocation }) => isGroupColocation)
   ) {
     const ofGroup = diagnoseAbsence(lookup, group.id, node, null);
-    return { ...ofGroup, sentence: t`${resource} runs with its group; ${ofGroup.sentence}`, isDecidedByScore: false };
+    return { ...ofGroup, sentence: t`${resource} runs with its group; ${ofGroup.sentence}`, decidedByScore: false };
   }
   if (kept.length > 0) {
     const isFree = hardCauses(kept).length === 0 && plannedNodes(lookup, resource).length > 0;

@@ -28,8 +28,8 @@ export class PreviewsAreTrue implements ManagedChecker {
     const { consequences } = dryRunCommand(basis, this.#cluster.environment, command, { by: name, reason: '' });
     this.#announced = new Map();
     this.#happened.clear();
-    for (const { interrupts, sentence, actions = [sentence] } of consequences?.changes ?? []) {
-      for (const action of actions) {
+    for (const { interrupts, sentence, actions } of consequences?.changes ?? []) {
+      for (const action of actions ?? [sentence]) {
         this.#cluster.say(`PREVIEW: ${action}`);
         const [, verb, resource, node] = INTERRUPTION.exec(action) ?? [];
         if (interrupts && verb) this.#announced.set(`${resource} on ${node}`, verb);

@@ -106,7 +106,7 @@ export class TicketOperators implements ManagedChecker {
       if (isDue) this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
       return 'failures have not been cleaned up';
     }
-    const { tickets = [] } = core.status();
+    const { tickets } = core.status();
     const withheld = this.#needs.flatMap((need) => {
       const { granted = false, standby = false } = tickets.find(({ id }) => id === need.ticket) ?? {};
       return granted && !standby ? [] : [{ need, granted }];

@@ -1,0 +1,25 @@
+/**
+ * Converts what the ring reports on its socket to the JSON conventions of the API (docs/reference/api.md). It has no imports
+ * at run time, because `nyxctl` also reads that socket.
+ */
+import type { LinkView, RingStatus } from '@nyx/membership/client';
+import type { LinkStatus } from './status-view.ts';
+
+export const linkStatusOf = ({ sinceMs, ...link }: LinkView): LinkStatus => ({
+  ...link,
+  changedMsAgo: sinceMs,
+  repliedMsAgo: link.repliedMsAgo ?? null,
+  unansweredMs: link.unansweredMs ?? null,
+  localProblem: link.localProblem ?? null,
+  multicast: link.multicast ?? null,
+});
+
+export const ringReading = (ring: RingStatus) => ({
+  ...ring,
+  links: ring.links.map(linkStatusOf),
+  stalls: ring.stalls.map(({ agoMs, stallMs }) => ({ endedMsAgo: agoMs, stallMs })),
+  supervised: ring.supervised.map(({ sinceMs, ...rest }) => ({ ...rest, changedMsAgo: sinceMs })),
+  refusedPeers: ring.refusedPeers.map(({ cause = null, ...rest }) => ({ ...rest, cause })),
+  conflictingPeers: ring.conflictingPeers.map(({ isListed, ...rest }) => ({ ...rest, listed: isListed })),
+});
+export type RingReading = ReturnType<typeof ringReading>;
