@@ -34,6 +34,8 @@ fencing:
 # The members of a group run on one node, start in this order and stop in reverse order.
 resources:
   nyx-service:
+    # Each node requests this URL as a client would. The status and the alerts use the result.
+    clients: http://192.168.2.235/
     group:
       res_filesystem:
         agent: ocf:heartbeat:Filesystem
@@ -53,10 +55,6 @@ resources:
       res_mattermost:
         agent: ocf:nyx:Mattermost
         parameters: { webhook: { secret: mattermost } }
-
-# Each node requests this URL as a client would. The status and the alerts use the result.
-clients:
-  nyx-service: http://192.168.2.235/
 
 # Stickiness keeps the service where it is when the other node comes back.
 defaults: { stickiness: 100, migration-threshold: 3 }

@@ -27,9 +27,13 @@ async function startCluster(guests: Pair<Guest>): Promise<void> {
   spawn(process.execPath, [...command, ...state], { stdio: ['ignore', 'ignore', 'inherit'] });
   const witness = {
     ...{ backend: 'nyx', url: `https://${hostAddress('service')}:2225`, fingerprint },
-    ...{ credentials: { secret: 'witness' }, timeout: '6s', watchdog: { timeout: '30s' } },
+    ...{ credentials: { secret: 'witness' }, timeout: '6s' },
   };
-  await startReferenceStack(guests, { witness }, { witness: token });
+  await startReferenceStack(
+    guests,
+    { witness, watchdog: { 'self-fencing': true, timeout: '30s' } },
+    { witness: token },
+  );
   // Otherwise a restart of nyxd would pass whenever it is faster than the watchdog.
   report(
     'the watchdogs can be disarmed',

@@ -83,7 +83,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
 
   it('shows the plan without secrets in check mode, and changes nothing in a second run, not even a new witness', async () => {
     const { first } = site();
-    const witness = 'witness: { backend: etcd, url: "https://192.168.2.9:2379", disarmed: true }';
+    const witness =
+      'witness: { backend: etcd, url: "https://192.168.2.9:2379", disarmed: true }\nwatchdog: { self-fencing: true }';
     await first.must(`{ nyxctl config show; echo '${witness}'; } | nyxctl config apply -`);
     const configuration = await first.must('nyxctl config show');
     const withPassword = managedConfiguration(site()).replace('{ secret: bmc }', 'opensesame');
@@ -91,7 +92,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     const { changed, output } = await play('cluster.yml', '--check', '-e', `{"nyx_configuration": ${edited}}`);
     expect(changed).toEqual([1, 0]);
     expect(output).toMatch(/password: REDACTED.*"\+defaults: { stickiness: 7 }".*interrupt/s);
-    expect(output).not.toMatch(/opensesame|"-witness/);
+    expect(output).not.toMatch(/opensesame|"-witness|"-watchdog/);
     expect((await play('cluster.yml')).changed).toEqual([0, 0]);
     expect(await first.must('nyxctl config show')).toBe(configuration);
     await first.must('nyxctl witness remove');

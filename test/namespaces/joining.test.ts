@@ -63,6 +63,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     await alpha.must(pages.take('nyxctl setup [CLUSTER]', { '[CLUSTER]': 'web' }));
     expect(before, 'the BMC network is the last link').toContain(', 10.0.9.101]');
     expect(await isChangedBy(alpha, pages.take('nyxctl setup'))).toBe(false);
+    expect((await alpha.run('nyxctl setup --timing slow')).stderr).toContain('Unknown timing profile');
+    expect((await alpha.run('nyxctl setup --timing vm')).stderr).toContain('with another timing');
     expect((await alpha.run('nyxctl setup other')).status).toBe(4);
     expect(await alpha.must(FILES)).toBe(before);
     await alpha.must('nyxctl backup /root/empty && nyxctl resource add web systemd:web --yes');

@@ -16,7 +16,8 @@ const CLUSTER = `cluster: nyx
 nodes:
   nyx-primary: { id: 1, links: [10.0.1.1, 10.77.1.1] }
   nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
-defaults: { fencing-grace-period: 60s, migration-threshold: 100 }
+options: { fencing-grace-period: 60s }
+defaults: { migration-threshold: 100 }
 fencing:
   power: { agent: fence_nyx_lab, targets: [nyx-primary, nyx-secondary], parameters: { ip: /mnt/shared/power } }
 resources:

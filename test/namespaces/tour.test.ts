@@ -86,6 +86,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl resource show RESOURCE', 'locate nyx-service prefer', { RESOURCE: 'res_ip' });
     await says('nyxctl node list', /^nyx-secondary +2 +online/m);
     await says('nyxctl fence-device list', 'power-nyx-secondary');
+    await says('nyxctl options show', /^without-quorum +stop +built-in$/m);
     await says('nyxctl defaults show', /^migration-threshold +3 +configured$/m);
     await says('nyxctl ring', SECONDARY);
     await says('nyxctl links', '10.77.1.1 → 10.77.1.2');
@@ -201,7 +202,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
 
   it('send a test message', async () => {
     await type("nyxctl alert add chat mattermost webhook='{ secret: mattermost }'");
-    await says('nyxctl alert list', /^chat +mattermost +service,redundancy/m);
+    await says('nyxctl alert list', /^chat +mattermost +service-down,service-back/m);
     await says('nyxctl alert test chat', 'chat');
     await says('nyxctl alert test ALERT', 'chat', { ALERT: 'chat' });
   });

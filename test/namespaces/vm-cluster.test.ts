@@ -22,9 +22,9 @@ constraints:
   - { locate: promoted data, prefer: ${PRIMARY} }
   - { locate: nyx-service, prefer: ${PRIMARY} }
   - { locate: slow, prefer: ${PRIMARY} }
+options: { without-quorum: freeze }
 defaults:`,
-  )
-  .replace(/^defaults: \{/m, '$& without-quorum: freeze,');
+  );
 
 describe.skipIf(!canMakeNodes)('a cluster with the timing profile vm', () => {
   const cluster = useCluster({ isWatched: false, configuration });

@@ -49,9 +49,9 @@ const ADDRESS = { ip: SERVICE_ADDRESS, cidr_netmask: '24' };
 const PAGE = { configfile: '/etc/nyx-lab/nginx.conf', status10url: 'http://127.0.0.1/', status10regex: '.' };
 const NODES = { nodes: 2, fencingTakesSeconds: 0 };
 
-const NYX_CONFIGURATION = `${nodesConfiguration(NODES)}clients: { site: "http://${SERVICE_ADDRESS}/" }
-resources:
+const NYX_CONFIGURATION = `${nodesConfiguration(NODES)}resources:
   site:
+    clients: http://${SERVICE_ADDRESS}/
     group:
       address: { agent: ocf:heartbeat:IPaddr2, parameters: ${JSON.stringify(ADDRESS)} }
       page:

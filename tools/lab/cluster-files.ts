@@ -88,7 +88,7 @@ export function clusterConfiguration(options: ClusterOptions): string {
     '      res_mattermost:',
     '        agent: ocf:nyx:Mattermost',
     '        parameters: { webhook: { secret: mattermost } }',
-    ...(options.probes ? [`clients: { nyx-service: "http://${SERVICE_ADDRESS}/" }`] : []),
+    ...(options.probes ? [`    clients: http://${SERVICE_ADDRESS}/`] : []),
     'defaults: { stickiness: 100, migration-threshold: 3 }',
     '',
   ].join('\n');

@@ -39,11 +39,12 @@ export class LabWitness {
     });
   }
 
-  /** Returns the `witness` section of a configuration as one line, with further `settings` such as `watchdog`. */
-  section(settings: object = {}): string {
+  /** Returns the `witness` section of a configuration with further `settings`. `watchdog` adds the section for self-fencing. */
+  section({ watchdog, ...settings }: { watchdog?: object; [key: string]: unknown } = {}): string {
     const { backend, url, fingerprint } = this.server;
     const location = { backend, url, credentials: { secret: 'witness' }, ...(fingerprint && { fingerprint }) };
-    return `witness: ${JSON.stringify({ ...location, ...settings })}\n`;
+    const selfFencing = watchdog ? `watchdog: ${JSON.stringify({ 'self-fencing': true, ...watchdog })}\n` : '';
+    return `witness: ${JSON.stringify({ ...location, ...settings })}\n${selfFencing}`;
   }
 
   /** Silently drops the packets from exactly these nodes to the witness. `Lab.heal` does not undo this; an empty list does. */

@@ -374,10 +374,8 @@ export interface HostUnit {
 /** A cluster event in the form that is sent to alert recipients. */
 export interface AlertPayload {
   readonly cluster: string;
-  /** The category that the alert configuration filters on; `test` for a test alert requested by an operator. */
-  readonly kind: 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation' | 'test';
-  /** The exact kind of the event log entry, such as `node-lost`. */
-  readonly event: string;
+  /** The kind of the event, such as `node-lost`; `test` for a test alert requested by an operator. */
+  readonly kind: string;
   /** The entry's sequence number in the event log. */
   readonly seq: number;
   /** The time of the event, as ISO 8601 in UTC. */

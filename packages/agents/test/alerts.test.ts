@@ -9,8 +9,7 @@ import { AgentBed } from './agent-bed.ts';
 
 const PAYLOAD: AlertPayload = {
   cluster: 'nyx',
-  kind: 'fencing',
-  event: 'fencing-succeeded',
+  kind: 'fencing-succeeded',
   seq: 812,
   at: '2030-01-31T18:00:01.250Z',
   text: 'nyx-primary was fenced – by power-primary',
@@ -70,7 +69,7 @@ test('sends the event as JSON to a webhook and as a post to Mattermost', async (
 
 test('service alerts omit the alert kind and event number, so that they read well on a phone', async () => {
   const text = 'web is back on beta. Away for about 6 seconds (estimated).';
-  const back: AlertPayload = { ...PAYLOAD, kind: 'service', event: 'service-back', text };
+  const back: AlertPayload = { ...PAYLOAD, kind: 'service-back', text };
   await send({ to: 'mattermost', webhook: webhook() }, back);
   expect(posts).toMatchObject([{ attachments: [{ title: 'nyx', text, fallback: `nyx: ${text}` }] }]);
   bed.program('sendmail', `cat > ${bed.path('mail')}`);
@@ -161,7 +160,7 @@ test('passes the event and the parameters to an alert agent in its environment',
 
 test('passes the actual and the expected exit code of an operation to an alert agent', async () => {
   const data = { operation: 'monitor', intervalMs: 10_000, exitCode: 7, expectedExitCode: 0, durationMs: 12.4 };
-  const failed: AlertPayload = { ...PAYLOAD, kind: 'failure', event: 'failure', resource: 'web', data };
+  const failed: AlertPayload = { ...PAYLOAD, kind: 'failure', resource: 'web', data };
   await send(program(`env > ${bed.path('environment')}`), failed);
   const environment = bed.read('environment').split('\n');
   expect(environment).toEqual(

@@ -54,6 +54,6 @@ export const scriptedEquipment = (): Equipment => ({
     const works = device !== 'dead';
     return { works, attempts: [{ works, message: works ? `${device} answers` : `${device} is silent` }] };
   },
-  receivers: () => [{ id: 'chat', to: 'mattermost', events: ['service'] }],
+  receivers: () => [{ id: 'chat', to: 'mattermost', events: ['service-down'] }],
   testAlert: async (alert) => ({ works: false, attempts: [{ works: false, message: `${alert} is silent` }] }),
 });

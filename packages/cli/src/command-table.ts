@@ -149,7 +149,8 @@ export const COMMANDS: readonly TableSection[] = [
         nodeList: query('node list', 'List nodes and their state'),
         fenceList: query('fence-device list', 'List fence devices and their state'),
         alertList: query('alert list', 'List alert recipients and their events'),
-        defaultsShow: query('defaults show', 'Show the resource defaults and cluster options'),
+        defaultsShow: query('defaults show', 'Show the resource defaults'),
+        optionsShow: query('options show', 'Show the cluster options'),
       }),
       ...entriesOf(() => import('./commands/entries.ts'), {
         resourceAdd: state('resource add', 'Add a resource'),
@@ -172,6 +173,8 @@ export const COMMANDS: readonly TableSection[] = [
         alertUnset: state('alert unset', 'Reset settings of an alert'),
         defaultsSet: state('defaults set', 'Change settings of the resource defaults'),
         defaultsUnset: state('defaults unset', 'Reset settings of the resource defaults'),
+        optionsSet: state('options set', 'Change cluster options'),
+        optionsUnset: state('options unset', 'Reset cluster options'),
       }),
       ...entriesOf(() => import('./commands/remove.ts'), {
         nodeRemove: state('node remove', 'Permanently remove a node from the cluster'),

@@ -76,8 +76,15 @@ const entries = () => import('@nyx/config/editing');
 const settings = async () => (await import('@nyx/config')).SETTINGS;
 
 async function keys({ noun }: Place): Promise<Words> {
-  const { resource, node, fenceDevice, alert, defaults } = await settings();
-  const byNoun: Readonly<Record<string, Words>> = { resource, node, 'fence-device': fenceDevice, alert, defaults };
+  const { resource, node, fenceDevice, alert, defaults, options } = await settings();
+  const byNoun: Readonly<Record<string, Words>> = {
+    resource,
+    node,
+    'fence-device': fenceDevice,
+    alert,
+    defaults,
+    options,
+  };
   return byNoun[noun] ?? [];
 }
 

@@ -253,7 +253,7 @@ test('replicates over the specified link and rejects an unknown link', () => {
 test('needs fencing, or consent to the loss of data', () => {
   const document = 'cluster: c\nnodes: { a: { id: 1, links: [10.0.0.1] } }\nfencing: ';
   expect(() => requireFencingOrConsent(`${document}unfenced`)).toThrow('Without fencing');
-  for (const rest of ['{}', 'unfenced\ndefaults: { accept-data-loss: true }'])
+  for (const rest of ['{}', 'unfenced\noptions: { accept-data-loss: true }'])
     expect(() => requireFencingOrConsent(document + rest)).not.toThrow();
 });
 

@@ -1,5 +1,11 @@
 /** Changes the `witness` section, and waits for the nodes to put it into effect, which happens after the commit. */
-import { type DocumentEdit, editDocument, readConfiguration } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  type DocumentEdit,
+  editDocument,
+  readConfiguration,
+  witnessSections,
+} from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { NyxError, printable } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS, WAITING_OPTIONS } from './change.ts';
@@ -71,3 +77,7 @@ export async function changeWitness(
   terminal.note(terminal.noteStyles.bad(`The change is saved, but is not fully in effect until ${until}.`));
   return EXIT.failed;
 }
+
+/** Returns the edits that remove the witness, together with the self-fencing that depends on it. */
+export const witnessRemoval = ({ witness }: ClusterConfiguration): DocumentEdit[] =>
+  Object.keys(witness ? witnessSections(witness) : {}).map((key) => ({ type: 'remove', path: [key] }));

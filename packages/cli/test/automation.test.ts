@@ -24,6 +24,7 @@ const LINES =
   cluster stop --all --yes; cluster start --all; ban service beta; unban service beta; defaults show
   resource add db ocf:heartbeat:Dummy password=hunter2-secret --group store; resource list; resource show db
   resource set db stickiness=200; resource unset db stickiness; defaults set stickiness=7; defaults unset stickiness
+  options set concurrent-starts=4; options show; options unset concurrent-starts
   resource add log ocf:heartbeat:Dummy --before db; resource set log --after db; resource set log --no-group --clone
   resource set log --no-clone; resource remove log
   stop db; constraint add ticket site allows db; constraint list; ticket grant site; ticket standby site; ticket activate site
@@ -255,7 +256,12 @@ describe('a declaration', { timeout: 60_000 }, () => {
 
   it('is listed with its effective settings, and without a webhook address', async () => {
     await jsonOf('alert add hook webhook webhook=https://chat.example.org/hunter2');
-    const hook = { id: 'hook', kind: 'webhook', events: ['service', 'redundancy'], recipients: [] };
+    const hook = {
+      id: 'hook',
+      kind: 'webhook',
+      events: expect.arrayContaining(['service-down', 'problem']),
+      recipients: [],
+    };
     expect((await jsonOf('alert list')).alerts).toContainEqual(hook);
     await jsonOf('defaults set migration-threshold=7');
     const { settings: defaults } = await jsonOf('defaults show');

@@ -82,7 +82,7 @@ describe('completion', () => {
     ],
     [['resource', 'set', 'nyx-service', 'sti'], ['stickiness=']],
     [['node', 'unset', 'nyx-primary', 'v'], ['votes']],
-    [['defaults', 'set', 'without'], ['without-quorum=']],
+    [['options', 'set', 'without'], ['without-quorum=']],
     [['constraint', 'add', 'co'], ['colocate']],
     [['constraint', 'add', 'locate', 'nyx-service', 'prefer', 'nyx-p'], ['nyx-primary']],
     [['what-if', 'node', 'nyx-p'], ['nyx-primary']],

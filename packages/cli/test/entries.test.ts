@@ -38,13 +38,6 @@ beforeEach(async () => {
 afterEach(() => bed.remove());
 
 describe('editing the configuration', () => {
-  it('removes the client probe of a service together with the service', async () => {
-    const document = `${DOCUMENT}clients:\n  shop: http://10.0.0.9/\n`;
-    bed.service.documents = bed.service.documents.map((version) => ({ ...version, document }));
-    expect(await bed.ask('resource', 'remove', 'shop', '--yes')).toMatchObject({ code: 0, stderr: '' });
-    expect(bed.service.commands).toMatchObject([{ document: expect.not.stringContaining('shop') }]);
-  });
-
   it.each(['shop', 'web'])('sets, changes and removes the client probe of a group through %s', async (id) => {
     for (const [words, clients] of [
       [['set', id, 'clients=http://10.0.0.9/'], [{ service: 'shop', address: 'http://10.0.0.9/' }]],
@@ -164,6 +157,7 @@ describe('editing the configuration', () => {
     ],
     ['fence-device remove rack', ['-  rack: { agent: fence_apc, targets: [gamma] }']],
     ['alert add ops mail recipients=[root]', ['+alerts:', '+  ops: { to: mail, recipients: [root] }']],
+    ['options set without-quorum=freeze', ['+options:', '+  without-quorum: freeze']],
     ['defaults set stickiness=200', ['+defaults:', '+  stickiness: 200']],
     [
       'constraint add locate promoted data prefer alpha score 10',

@@ -10,7 +10,8 @@ const DOCUMENT = `cluster: nyx
 nodes:
   alpha: { id: 1, links: [10.0.0.1] }
   beta: { id: 2, links: [10.0.0.2] }
-witness: { backend: etcd, url: "https://10.0.0.9", watchdog: {} }
+witness: { backend: etcd, url: "https://10.0.0.9" }
+watchdog: { self-fencing: true }
 `;
 const WITNESS = {
   backend: 'etcd' as const,
@@ -90,4 +91,15 @@ it.each([
   const terminal = { askSecret: async () => answer, note: () => {} };
   const current = { backend: 'nyx', secret: 'witness-2' } as const;
   expect(await readCredentials(terminal, { backend, current, secret: null, file: null, directory })).toEqual(expected);
+});
+
+it('removes the self-fencing together with the witness', async () => {
+  await bed.ask('witness', 'remove', '--unfenced');
+  expect(bed.service.commands).toMatchObject([{ document: expect.not.stringMatching(/witness|watchdog/) }]);
+});
+
+it('does not replace a watchdog that the ring feeds', async () => {
+  const document = DOCUMENT.replace('self-fencing: true', 'timeout: 20s');
+  bed.service.documents = bed.service.documents.map((version) => ({ ...version, document }));
+  expect((await bed.ask('witness', 'add', 'https://w')).stderr).toContain('already feed a watchdog');
 });

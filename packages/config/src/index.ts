@@ -12,6 +12,7 @@ export * from './document/validation-environment.ts';
 export { splitVersionComment, withVersion } from './document/version-comment.ts';
 export type { DocumentComment } from './document/write-document.ts';
 export { writeDocument } from './document/write-document.ts';
+export { ALERT_EVENTS } from './model/alert-events.ts';
 export * from './model/client-probes.ts';
 export type {
   AlertConfiguration,
@@ -111,4 +112,4 @@ export { DocumentSchema, SETTINGS } from './schema/document-schema.ts';
 export { editorSchema } from './schema/editor-schema.ts';
 export { type SchemaNode, schemaNode } from './schema/schema-vocabulary.ts';
 export { PORT_MAX, TTL_MAX } from './schema/transport-schema.ts';
-export { shortestWatchdogMs, toWitness, WATCHDOG_TIMEOUT_MAX_MS, witnessEntry } from './schema/witness.ts';
+export { shortestWatchdogMs, toWitness, WATCHDOG_TIMEOUT_MAX_MS, witnessSections } from './schema/witness.ts';

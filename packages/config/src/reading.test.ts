@@ -164,3 +164,24 @@ test('lists each agent once, even in a configuration with errors', () => {
   expect(agentsNamed(text)).toEqual(['fence_x', 'ocf:x:A']);
   expect(agentsNamed('{')).toEqual([]);
 });
+
+test.each([
+  ['defaults: { without-quorum: freeze }', 'under `options`'],
+  ['options: { stickiness: 1 }', 'under `defaults`'],
+  ['key: /etc/nyx/other.key', '`key-file`'],
+  ['ports: { api: 443 }', 'under `listener`'],
+  ['clients: { web: "http://web/" }', 'under the top-level resource'],
+])('the error for the misplaced key in %s names its place', (text, place) => {
+  expect(readConfiguration(document(text), 'nyx.yaml')).toMatchObject({
+    errors: [{ code: 'NYX_CONFIG_UNKNOWN_KEY', remedy: expect.stringContaining(place) }],
+  });
+});
+
+test('at most 10 resources have a client probe', () => {
+  const probed = (length: number) =>
+    document(
+      `resources:\n${Array.from({ length }, (_, id) => `  r${id}: { agent: lsb:r${id}, clients: "http://web/" }\n`).join('')}`,
+    );
+  expect(configurationOf(probed(10)).clients).toHaveLength(10);
+  expect(readConfiguration(probed(11), 'nyx.yaml')).toMatchObject({ errors: [{ code: 'NYX_CONFIG_TOO_LARGE' }] });
+});

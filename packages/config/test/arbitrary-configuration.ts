@@ -270,7 +270,7 @@ const alert = (id: string): fc.Arbitrary<AlertConfiguration> =>
   fc.record({
     id: fc.constant(id),
     receiver,
-    events: fc.subarray(['fencing', 'failure', 'node', 'operation'] as const),
+    events: fc.subarray(['fencing-failed', 'failure', 'node-lost', 'operation-finished'] as const),
     timeoutMs: between(100, 300_000),
   });
 

@@ -29,7 +29,7 @@ test.each([
   `templates: { unused: { agent: lsb:db, parameters: { passwd: ${SECRET} } } }`,
   `alerts: { chat: { to: webhook, webhook: "http://chat/${SECRET}" } }`,
   `alerts: { chat: { to: ocf, program: /a, recipients: ["https://hooks.slack.com/${SECRET}"] } }`,
-  `${resource('a: b')}clients: { db: "http://10.0.0.9/?token=${SECRET}" }`,
+  `${resource('a: b')}    clients: "http://10.0.0.9/?token=${SECRET}"`,
   `  b: { id: 2, links: [10.0.0.2], attributes: { bmc_password: ${SECRET} } }`,
 ])('warns about %j without quoting it, hides it, and refuses the redacted copy', (part) => {
   const text = BASE + part;

@@ -21,8 +21,8 @@ describe('a configuration', () => {
     ['documents', '---\n'.repeat(200_000), 'second YAML document'],
     [
       'nodes',
-      `cluster: nyx\nnodes:\n${lines(65, (index) => `  n${index}: { id: ${index + 1}, links: [10.0.0.${index + 1}] }`)}\nfencing: unfenced`,
-      '`nodes` has 65 entries',
+      `cluster: nyx\nnodes:\n${lines(17, (index) => `  n${index}: { id: ${index + 1}, links: [10.0.0.${index + 1}] }`)}\nfencing: unfenced`,
+      '`nodes` has 17 entries',
     ],
     ['resources', HEAD + resources(LIMITS.resources + 1), '`resources` has 1001 entries'],
     [

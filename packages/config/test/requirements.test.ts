@@ -64,7 +64,7 @@ test.each([
   [
     'a cluster without fencing allows any value',
     'nothing',
-    documentOf(`x: { ${EXT4}, requires: nothing }`, 'defaults: { accept-data-loss: true }', 'unfenced'),
+    documentOf(`x: { ${EXT4}, requires: nothing }`, 'options: { accept-data-loss: true }', 'unfenced'),
   ],
   ['two nodes honor `nothing`', 'nothing', withTwoNodes(documentOf(`x: { ${DUMMY}, requires: nothing }`))],
 ])('a safe configuration is accepted: %s', (_, expected, document) => {

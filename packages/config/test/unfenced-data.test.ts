@@ -17,7 +17,7 @@ it.each(['ocf:linbit:drbd', 'ocf:heartbeat:LVM-activate', 'ocf:heartbeat:pgsql',
   (resource) => {
     const document = documentOf(resource);
     expect(errorsOf(document)).toEqual(['NYX_CONFIG_UNFENCED_DATA']);
-    expect(errorsOf(`${document}defaults: { accept-data-loss: true }`)).toEqual([]);
+    expect(errorsOf(`${document}options: { accept-data-loss: true }`)).toEqual([]);
     expect(errorsOf(document.replace(PEER, ''))).toEqual([]);
     expect(readConfiguration(document, 'nyx.yaml').ok).toBe(true);
   },

@@ -9,7 +9,7 @@ const Settings = (description: string) => Type.Record(Type.String(), Type.String
 const Mode = Type.Enum(['single', 'clone', 'promotable']);
 
 const NamedEntryChange = Closed({
-  noun: Type.Enum(['resource', 'fence-device', 'node', 'alert', 'defaults']),
+  noun: Type.Enum(['resource', 'fence-device', 'node', 'alert', 'defaults', 'options']),
   verb: Type.Enum(['add', 'set', 'remove']),
   id: Type.String(),
   agent: OptionalText('For `add`: the agent, or the kind of an alert.'),

@@ -1,7 +1,5 @@
 /**
  * The kinds of events, and how each is presented. See "Add an event" in `CONTRIBUTING.md`.
- *
- * The selection of alerts is not in this table, because it is part of the replicated behavior.
  */
 
 export interface EventKindTraits {
@@ -59,7 +57,7 @@ export const EVENT_KINDS = {
   retry: kind('info', null, [], 'The retries of a service that failures have left without a node began or ended.'),
   'launch-failed': kind('error', 'bad', [], "A node could not launch a resource's agent."),
   'launch-recovered': kind('info', null, [], "A node can launch a resource's agent again."),
-  'multiply-active': kind(
+  'multiple-active': kind(
     'error',
     'bad',
     [],
@@ -71,11 +69,11 @@ export const EVENT_KINDS = {
   outage: kind('info', null, [], 'An outage began without another event to explain it, or ended without an alert.'),
   problem: kind('warning', 'warn', [], 'A problem that needs an operator has lasted for a minute.'),
   'problem-resolved': kind('info', 'good', [], 'A problem for which an alert was sent has ended.'),
-  'witness-record': kind(
-    'warning',
-    'warn',
+  witness: kind(
+    'info',
+    null,
     [],
-    "Another host or program has changed the cluster's record at the witness.",
+    "The witness made a decision, its availability changed, or the cluster's record there was altered.",
   ),
   settled: kind(
     'info',

@@ -56,7 +56,7 @@ export const JournalEntry = Type.Object(
  * - Operations: `operation`, `intervalMs`, `exitCode`, `expectedExitCode`, `durationMs`; also `alsoOn` for a probe that
  *   finds a resource that is active elsewhere too.
  * - `launch-failed`: `operation`, `reason`.
- * - `multiply-active`: `nodes`.
+ * - `multiple-active`: `nodes`.
  * - `failover`: `from`, `to`, `originSeq` (the first fault or command that led to it; a start or promotion has it too).
  * - `settled`: `version`.
  * - `service-back`: `from`, `to`, `awayMs` (the time between two confirmations that the service ran; null if unknown).

@@ -63,7 +63,6 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
   const news: AlertPayload = {
     cluster,
     kind: 'test',
-    event: 'test',
     seq: 0,
     at,
     text: t`This is a test alert sent by ${by} from ${seenBy}. No action is needed.`,

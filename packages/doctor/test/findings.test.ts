@@ -165,10 +165,10 @@ const withWitness =
   (cluster: Cluster): void => {
     cluster.document = DOCUMENT.replace(
       /fencing:.*/s,
-      `witness: { backend: etcd, url: "https://witness:2379", watchdog: {} }
+      `witness: { backend: etcd, url: "https://witness:2379" }
+watchdog: { self-fencing: true }
 resources:
-  address: { agent: "ocf:heartbeat:IPaddr2", parameters: { ip: 192.168.2.100 } }
-clients: { address: "tcp://192.168.2.100:80" }
+  address: { agent: "ocf:heartbeat:IPaddr2", parameters: { ip: 192.168.2.100 }, clients: "tcp://192.168.2.100:80" }
 `,
     );
     const witness = {
@@ -195,7 +195,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   }),
   'witness-disarmed': (cluster) => {
     withWitness({})(cluster);
-    cluster.document = cluster.document.replace('watchdog: {}', '$&, disarmed: true');
+    cluster.document = cluster.document.replace('backend: etcd', '$&, disarmed: true');
   },
   'witness-on-node': withWitness({ addresses: ['192.168.2.1'] }),
   'witness-on-floating-address': withWitness({ addresses: ['192.168.2.100'] }),
@@ -207,7 +207,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'watchdog-is-softdog': withWitness({ watchdog: { exists: true, driver: 'Software Watchdog' } }),
   'watchdog-in-vm': (cluster) => {
     withWitness({})(cluster);
-    cluster.document = `${cluster.document.replace('watchdog: {}', 'watchdog: { timeout: 120s }')}timing: vm\n`;
+    cluster.document = `${cluster.document.replace('self-fencing: true', '$&, timeout: 120s')}timing: vm\n`;
     cluster.beta.isVirtualMachine = true;
   },
   'node-absent': (cluster) => {
@@ -360,12 +360,11 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     const address = (ip: string) => `{ agent: "ocf:heartbeat:IPaddr2", parameters: { ip: "${ip}" } }`;
     cluster.document += `resources:
   site: { group: { address: ${address('fd00::9')}, page: { agent: "ocf:heartbeat:nginx" } } }
-  probed: ${address('192.168.2.8')}
+  probed: { agent: "ocf:heartbeat:IPaddr2", parameters: { ip: 192.168.2.8 }, clients: "tcp://192.168.2.8:80" }
   job: { agent: "systemd:job" }
   mail-address: ${address('192.168.2.9')}
   mail: { agent: "systemd:postfix" }
-constraints: [{ order: [probed, job] }, { colocate: mail, with: mail-address }]
-clients: { probed: "tcp://192.168.2.8:80" }`;
+constraints: [{ order: [probed, job] }, { colocate: mail, with: mail-address }]`;
   },
   'failover-untested': (cluster) => {
     cluster.lastFailoverTest = null;
@@ -516,7 +515,7 @@ it('accepts the watchdog timeout that it has recommended, and still says what an
   const recommended = /at least (\w+)\./.exec(judge(examined(withStopOf(3000))).findings[0]?.remedy ?? '')?.[1];
   const raised = examined((cluster) => {
     withStopOf(3000)(cluster);
-    cluster.document = cluster.document.replace('watchdog: {}', `watchdog: { timeout: ${recommended} }`);
+    cluster.document = cluster.document.replace('self-fencing: true', `$&, timeout: ${recommended}`);
   });
   expect(judge(raised).findings).toEqual([]);
   expect(judge(raised).passed.join()).toContain('a network outage of more than 1.5 s can stop the services');

@@ -7,7 +7,8 @@ const HEAD = `cluster: nyx
 nodes:
   alpha: { id: 1, links: [10.0.0.1] }
   beta: { id: 2, links: [10.0.0.2] }
-witness: { backend: etcd, url: "https://10.0.0.9", watchdog: {} }
+witness: { backend: etcd, url: "https://10.0.0.9" }
+watchdog: { self-fencing: true }
 `;
 const AGENT = 'agent: "ocf:heartbeat:Dummy"';
 const [A, B, C] = ['a', 'b', 'c'].map((id) => `${id}: { ${AGENT} }`);

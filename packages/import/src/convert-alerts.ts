@@ -13,11 +13,11 @@ const USER = 'hacluster';
 const TIMEOUT_MS = 30_000;
 const [TIMEOUT_MIN_MS, TIMEOUT_MAX_MS] = [100, 300_000];
 
-/** Maps Pacemaker's `select_*` elements to Nyx event categories, in output order. */
-const SELECTIONS: readonly (readonly [element: string, event: AlertEvent])[] = [
-  ['select_fencing', 'fencing'],
-  ['select_nodes', 'node'],
-  ['select_resources', 'operation'],
+/** Maps Pacemaker's `select_*` elements to kinds of events, in output order. */
+const SELECTIONS: readonly (readonly [element: string, events: readonly AlertEvent[]])[] = [
+  ['select_fencing', ['fencing-succeeded', 'fencing-failed']],
+  ['select_nodes', ['node-joined', 'node-lost', 'node-left']],
+  ['select_resources', ['operation-finished', 'operation-failed', 'failure']],
 ];
 
 /** The settings of an alert or of one of its recipients. */
@@ -86,7 +86,9 @@ const childrenOf = (element: XmlElement | undefined, name: string): readonly Xml
 /** Without a `select` element, an agent receives all events except attribute changes. */
 function eventsOf(alert: XmlElement): readonly AlertEvent[] {
   const [selection] = childrenOf(alert, 'select');
-  return SELECTIONS.filter(([name]) => !selection || childrenOf(selection, name).length > 0).map(([, event]) => event);
+  return SELECTIONS.filter(([name]) => !selection || childrenOf(selection, name).length > 0).flatMap(
+    ([, events]) => events,
+  );
 }
 
 function isEnabled({ decisions }: AlertConversion, element: XmlElement, { meta }: Settings): boolean {

@@ -196,7 +196,7 @@ function witnessProposal(corosync: CorosyncConf): string {
   return (
     `a witness replaces the quorum device and diskless SBD. Install the package nyx-witness on ${host}, and run \`systemctl enable --now nyx-witness\` and \`nyx-witness token NAME\` there. ` +
     'Store the token in /etc/nyx/secrets/witness on both nodes. In the imported configuration, remove `quorum` and `timing`, and add ' +
-    `\`witness: { backend: nyx, url: "${url}", fingerprint: FINGERPRINT, credentials: { secret: witness }, watchdog: {} }\`. Stop sbd and Corosync before Nyx starts`
+    `\`witness: { backend: nyx, url: "${url}", fingerprint: FINGERPRINT, credentials: { secret: witness } }\` and \`watchdog: { self-fencing: true }\`. Stop sbd and Corosync before Nyx starts`
   );
 }
 

@@ -244,12 +244,21 @@ it.each<readonly [string, OldCluster]>([
 
 it('proposes a valid witness on the host of a quorum device that is used with diskless SBD', () => {
   const { blockers, document } = imported({ quorum: DEVICE, options: DISKLESS });
-  const [, proposal = ''] = /`witness: ([^`]+)`/.exec(blockers) ?? [];
+  const [, proposal = '', watchdog = ''] = /`witness: ([^`]+)` and `watchdog: ([^`]+)`/.exec(blockers) ?? [];
   expect(proposal).toContain('https://10.0.0.9:2225');
   const edited = editDocument(document, [
     { type: 'remove', path: ['quorum'] },
     { type: 'remove', path: ['timing'] },
     { type: 'set', path: ['witness'], text: proposal.replace('FINGERPRINT', 'ab'.repeat(32)) },
+    { type: 'set', path: ['watchdog'], text: watchdog },
   ]);
   expect(checkDocument(edited, 'a test', {}).problems).toEqual([]);
+});
+
+it('imports at most 16 nodes', () => {
+  expect(imported({ nodeCount: 16 }).validationErrors).toEqual([]);
+  expect(imported({ nodeCount: 17 })).toMatchObject({
+    isComplete: false,
+    validationErrors: [{ allowed: 'at most 16 entries' }],
+  });
 });

@@ -42,7 +42,7 @@ export const ban = (resource: string, node: string): string =>
 export function filesOf(cluster: OldCluster): { readonly cib: string; readonly corosync: string } {
   const { nodeCount = 2, options = {}, resources = '', constraints = '', levels = [] } = cluster;
   const { totem = '', quorum = '', nodelist = '', rest = '' } = cluster;
-  const names = NAMES.slice(0, nodeCount);
+  const names = Array.from({ length: nodeCount }, (_, index) => NAMES[index] ?? `node${index + 1}`);
   const topology = levels.map(
     ([target, devices], index) =>
       `<fencing-level id="level-${index}" index="${index + 1}" target="${target}" devices="${devices}"/>`,

@@ -124,7 +124,7 @@ export async function testService<H extends Host>(cluster: Cluster<H>, page: Rec
     await service.check(active);
     const events = await eventsOn(cluster, active, seq);
     seq = events.at(-1)?.seq ?? seq;
-    const failures = events.filter(({ kind }) => ['operation-failed', 'failure', 'multiply-active'].includes(kind));
+    const failures = events.filter(({ kind }) => ['operation-failed', 'failure', 'multiple-active'].includes(kind));
     assert.deepEqual(
       failures.map(({ message }) => message),
       [],

@@ -6,7 +6,7 @@
 
 import { t } from '@nyx/foundation';
 import type { AlertPayload } from '../contract.ts';
-import { alertLabel } from '../core/alert-label.ts';
+import { alertLabel, isAboutFencing } from '../core/alert-label.ts';
 
 /** The fields of an incoming webhook that Nyx uses. */
 export interface MattermostPost {
@@ -30,10 +30,10 @@ const GREEN = '#2e7d32';
 
 const GOOD: readonly string[] = ['service-back', 'problem-resolved', 'node-joined', 'operation-finished', 'test'];
 
-function colourOf({ kind, event, data }: AlertPayload): string {
+function colourOf({ kind, data }: AlertPayload): string {
   // A recovery that is the first alert of its outage also reports a fault.
-  if (GOOD.includes(event) && data.first !== true) return GREEN;
-  return event === 'service-down' || event === 'multiply-active' || kind === 'fencing' ? RED : YELLOW;
+  if (GOOD.includes(kind) && data.first !== true) return GREEN;
+  return kind === 'service-down' || kind === 'multiple-active' || isAboutFencing(kind) ? RED : YELLOW;
 }
 
 export function mattermostAlert(payload: AlertPayload): MattermostPost {

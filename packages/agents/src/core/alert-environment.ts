@@ -33,17 +33,17 @@ export function alertEnvironment(payload: AlertPayload, atMs: number, recipient:
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [PREFIX + name, String(value)]));
 }
 
-function details({ kind, event, text, resource, data }: AlertPayload): Details {
+function details({ kind, text, resource, data }: AlertPayload): Details {
   // Pacemaker's alert agents have no alert kind for tests. Send a harmless and true event instead: that the sending
   // node is a cluster member.
   if (kind === 'test') return { kind: 'node', desc: 'member' };
-  if (kind === 'node') return { kind: 'node', desc: event === 'node-joined' ? 'member' : 'lost' };
-  if (kind === 'fencing') {
+  if (kind.startsWith('node-')) return { kind: 'node', desc: kind === 'node-joined' ? 'member' : 'lost' };
+  if (kind.startsWith('fencing-')) {
     return {
       kind: 'fencing',
       desc: text,
       task: data.action ?? 'off',
-      rc: event === 'fencing-succeeded' ? 0 : 1,
+      rc: kind === 'fencing-succeeded' ? 0 : 1,
     } as Details;
   }
   const { operation = '', intervalMs = 0, exitCode = 0, expectedExitCode = 0, durationMs = 0 } = data;

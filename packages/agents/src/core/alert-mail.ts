@@ -32,7 +32,7 @@ function headerText(text: string): string {
 export function alertMail(payload: AlertPayload, recipients: readonly string[]): string {
   const facts: readonly (readonly [string, string | null])[] = [
     [t`cluster`, payload.cluster],
-    [t`event`, `${payload.seq} (${payload.event})`],
+    [t`event`, `${payload.seq} (${payload.kind})`],
     [t`time`, payload.at],
     [t`node`, payload.node],
     [t`resource`, payload.resource],

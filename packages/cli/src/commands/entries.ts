@@ -1,5 +1,5 @@
 /**
- * `resource`, `node`, `fence-device`, `alert`, `defaults` and `constraint`: the most common configuration changes, implemented
+ * `resource`, `node`, `fence-device`, `alert`, `defaults`, `options` and `constraint`: the most common configuration changes, implemented
  * as edits of the configuration file that preserve its comments and order. Like `config apply`, each command shows the
  * plan, asks for confirmation and submits the whole document.
  */
@@ -83,7 +83,8 @@ const KEYS: Readonly<Record<Noun, string>> = {
   'fence-device': 'targets, delay or with; any other KEY is an agent parameter',
   alert: 'events or timeout; any other KEY is a parameter of the alert agent',
   node: 'votes, attributes.NAME or capacity.NAME',
-  defaults: 'stickiness, migration-threshold or without-quorum',
+  defaults: 'stickiness, migration-threshold or operation-timeout',
+  options: 'without-quorum or fencing-grace-period',
 };
 const settingsHelp = (noun: Noun): string =>
   `KEY is a key of the configuration file, such as ${KEYS[noun]}. VALUE may use the YAML forms { ... } and [ ... ].`;
@@ -174,6 +175,7 @@ const DEFAULTS: Shape = {
   example: '',
   setting: 'stickiness=200',
 };
+const OPTIONS: Shape = { noun: 'options', name: '', example: '', setting: 'fencing-grace-period=5s' };
 
 const PLACES: OptionDescriptions = {
   group: { value: 'GROUP', help: 'Append the resource to this group, creating the group if needed' },
@@ -261,11 +263,11 @@ export const alertAdd: Command = {
   details: [
     'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
     'By default, an alert is sent when a service goes down or recovers, and when redundancy is lost or restored; an ocf alert ' +
-      'agent receives fencing, node and operation events instead. Use events=[...] to change that. For Japanese alerts, add language=ja. To send a test message: nyxctl alert test ALERT',
+      'agent receives fencing, node and operation events instead. To choose other kinds of events, use events=[...]. For Japanese alerts, add language=ja. To send a test message: nyxctl alert test ALERT',
   ],
   examples: [
     "nyxctl alert add chat mattermost webhook='{ secret: mattermost }'",
-    'nyxctl alert add on-call mail recipients=[ops@example.org] events=[service]',
+    'nyxctl alert add ops mail recipients=[ops@example.org] events=[service-down]',
   ],
   run: adding('alert'),
 };
@@ -275,6 +277,8 @@ export const alertUnset = unsetting(ALERT);
 
 export const defaultsSet = setting(DEFAULTS);
 export const defaultsUnset = unsetting(DEFAULTS);
+export const optionsSet = setting(OPTIONS);
+export const optionsUnset = unsetting(OPTIONS);
 
 function givenConstraint(text: string): string {
   const [first = ''] = text.split(/\s/, 1);

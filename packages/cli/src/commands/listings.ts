@@ -1,6 +1,6 @@
-/** `resource list`, `resource show`, `node list`, `fence-device list`, `alert list` and `defaults show`. Secrets are masked, also for administrators. */
+/** `resource list`, `resource show`, `node list`, `fence-device list`, `alert list`, `defaults show` and `options show`. Secrets are masked, also for administrators. */
 
-import { alertSummaries, defaultSettings, flowText, isTree } from '@nyx/config/editing';
+import { alertSummaries, flowText, isTree, sectionSettings } from '@nyx/config/editing';
 import type { ResourceStatus, StatusView } from '@nyx/contract';
 import { isNyxError, NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
@@ -100,16 +100,20 @@ export const alertList = listing(
   },
 );
 
-export const defaultsShow = listing(
-  'settings',
-  'Lists every key of defaults set, with its configured or built-in value. A key without a value depends on other settings.',
-  async ({ api }) => defaultSettings((await api().configuration()).document),
-  {
-    KEY: ({ key }) => key,
-    VALUE: ({ value }) => value,
-    SOURCE: ({ configured }) => (configured ? 'configured' : 'built-in'),
-  },
-);
+const sectionListing = (section: 'defaults' | 'options'): Command =>
+  listing(
+    'settings',
+    `Lists every key of ${section} set, with its configured or built-in value. A key without a value depends on other settings.`,
+    async ({ api }) => sectionSettings((await api().configuration()).document, section),
+    {
+      KEY: ({ key }) => key,
+      VALUE: ({ value }) => value,
+      SOURCE: ({ configured }) => (configured ? 'configured' : 'built-in'),
+    },
+  );
+
+export const defaultsShow = sectionListing('defaults');
+export const optionsShow = sectionListing('options');
 
 const settingLines = (settings: unknown, indent: string): readonly string[] =>
   Object.entries(isTree(settings) ? settings : {}).flatMap(([key, value]) =>

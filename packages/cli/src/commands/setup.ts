@@ -1,7 +1,7 @@
 /** `setup`: creates a single-node cluster on this host. Other hosts then join it. */
 
 import { existsSync } from 'node:fs';
-import { initialDocument } from '@nyx/config/joining';
+import { initialDocument, TIMING_PROFILES } from '@nyx/config/joining';
 import { isVirtualMachine } from '@nyx/doctor/this-host';
 import { isIdentifier, listed, NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
@@ -22,9 +22,17 @@ const OTHER_LINKS =
   'In a new setup, pass --link ADDRESS for each link.';
 const VM_TIMING =
   'This host is a virtual machine. With the default timing, a node that is paused for two seconds is fenced. ' +
-  'To tolerate pauses, set timing: vm. See /usr/share/doc/nyx-cluster/guides/virtual-machines.md';
+  'To tolerate pauses, set timing: vm, or pass --timing vm in a new setup. See /usr/share/doc/nyx-cluster/guides/virtual-machines.md';
+
+function chosenTiming(options: GivenOptions) {
+  const given = options.value('timing');
+  const profile = TIMING_PROFILES.find((name) => name === given);
+  if (given === null || profile) return profile;
+  throw new UsageError(`Unknown timing profile "${given}".`, `Use one of: ${TIMING_PROFILES.join(', ')}.`);
+}
 
 async function writeInitialFiles(context: CommandContext, cluster: string, options: GivenOptions): Promise<void> {
+  const timing = chosenTiming(options);
   await refuseMember(context);
   const node = ownName(options);
   const networks = await ownNetworks(options);
@@ -35,19 +43,23 @@ async function writeInitialFiles(context: CommandContext, cluster: string, optio
   const protection = await chooseProtection(context, options);
   // Keep an existing key: the operator may already have copied it to other hosts.
   const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
-  const document = initialDocument({ cluster, node, links: networks.fit, isUnfenced: protection === 'none' });
+  const document = initialDocument({ cluster, node, links: networks.fit, isUnfenced: protection === 'none', timing });
   await installFiles([...key, { path: CONFIGURATION_FILE, text: document }]);
   context.terminal.print(`Wrote ${[...key.map(({ path }) => path), CONFIGURATION_FILE].join(' and ')}.`);
   printLinks(context, networks.fit);
   printUnusedInterfaces(context, networks);
   if (!networks.isChosen) context.terminal.print(OTHER_LINKS);
-  if (await isVirtualMachine()) context.terminal.print(VM_TIMING);
+  if (!timing && (await isVirtualMachine())) context.terminal.print(VM_TIMING);
   context.terminal.print(PROTECTIONS[protection].next);
 }
 
 export const setup: Command = {
   argumentsUsage: '[CLUSTER]',
-  options: { protection: PROTECTION_OPTION, ...OWN_NODE_OPTIONS },
+  options: {
+    protection: PROTECTION_OPTION,
+    timing: { value: 'NAME', help: `Timing profile: ${TIMING_PROFILES.join(', ')}` },
+    ...OWN_NODE_OPTIONS,
+  },
   details: [
     `Writes ${KEY_FILE} and ${CONFIGURATION_FILE}, with one link for each suitable network of this host. Then starts nyxd ` +
       'and waits until it responds. Existing files are not changed, so it is safe to run the command again.',
@@ -71,6 +83,12 @@ export const setup: Command = {
     else {
       const own = ownConfiguration()?.cluster;
       if (cluster !== undefined && own !== undefined && own !== cluster) await refuseMember(context);
+      const timing = chosenTiming(options);
+      if (timing && own !== undefined && timing !== ownConfiguration()?.timing.profile)
+        throw new UsageError(
+          'This host already has a configuration with another timing.',
+          'To change it, see /usr/share/doc/nyx-cluster/guides/network.md',
+        );
       noteMembership(context, 'Its configuration is kept.');
     }
     const { status, isServiceChanged } = await startOwnNode(

@@ -9,7 +9,7 @@ import {
   toWitness,
   WITNESS_BACKENDS,
   type WitnessConfiguration,
-  witnessEntry,
+  witnessSections,
 } from '@nyx/config';
 import { outageCost, prepareWitness } from '@nyx/doctor';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -18,16 +18,25 @@ import { audited } from '../local-audit.ts';
 import { WATCHDOG_LIMITS, WITNESS_PRICE } from '../protection.ts';
 import { hangingText } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
-import { changeWitness, parsedConfiguration, WITNESS_OPTIONS } from '../witness-change.ts';
+import { changeWitness, parsedConfiguration, WITNESS_OPTIONS, witnessRemoval } from '../witness-change.ts';
 import { readCredentials } from '../witness-credentials.ts';
 import { noteMissingValue } from './secret.ts';
 
-function requestedWitness(url: string, options: GivenOptions, { timing }: ClusterConfiguration): WitnessConfiguration {
+function requestedWitness(
+  url: string,
+  options: GivenOptions,
+  { timing, watchdog }: ClusterConfiguration,
+): WitnessConfiguration {
   const backend = WITNESS_BACKENDS.find((name) => name === (options.value('backend') ?? 'nyx'));
   if (!backend) throw new UsageError(`Unknown backend "${options.value('backend')}".`, 'Use nyx, etcd or s3.');
   if (options.has('no-watchdog') && (options.has('watchdog-device') || options.has('watchdog-timeout')))
     throw new UsageError('--no-watchdog cannot be used with another watchdog option.');
-  const defaults = toWitness({ backend, url, ...(!options.has('no-watchdog') && { watchdog: {} }) });
+  if (watchdog && !options.has('no-watchdog'))
+    throw new UsageError(
+      'The nodes already feed a watchdog without self-fencing.',
+      'First remove `watchdog` from the configuration, and restart nyxd on one node after the other.',
+    );
+  const defaults = toWitness({ backend, url }, options.has('no-watchdog') ? undefined : {});
   const timeoutMs = durationOption(options, 'request-timeout', defaults.location.timeoutMs);
   const caFile = options.value('ca-file');
   return {
@@ -49,18 +58,14 @@ function requestedWitness(url: string, options: GivenOptions, { timing }: Cluste
 }
 
 function editsFor(witness: WitnessConfiguration, current: ClusterConfiguration): readonly DocumentEdit[] {
-  const entry = witnessEntry(witness);
-  if (current.witness && JSON.stringify(witnessEntry(current.witness)) === JSON.stringify(entry)) return [];
+  const sections = witnessSections(witness);
+  if (current.witness && JSON.stringify(witnessSections(current.witness)) === JSON.stringify(sections)) return [];
   const set = (path: readonly string[], value: unknown): readonly DocumentEdit[] => {
     const below = typeof value === 'object' ? Object.entries(value ?? {}) : [];
     if (below.length > 0) return below.flatMap(([key, each]) => set([...path, key], each));
     return [{ type: 'set', path, text: JSON.stringify(value) }];
   };
-  return [
-    ...(current.fencing.enabled ? [] : set(['fencing'], {})),
-    ...(current.witness ? [{ type: 'remove', path: ['witness'] } as const] : []),
-    ...set(['witness'], entry),
-  ];
+  return [...(current.fencing.enabled ? [] : set(['fencing'], {})), ...witnessRemoval(current), ...set([], sections)];
 }
 
 /** Prints the ways in which the configured witness can itself cause an outage. */

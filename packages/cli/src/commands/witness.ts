@@ -5,7 +5,7 @@ import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { witnessScreen } from '../screens/witness-screen.ts';
 import { UsageError } from '../usage-error.ts';
-import { changeWitness, parsedConfiguration, WITNESS_OPTIONS } from '../witness-change.ts';
+import { changeWitness, parsedConfiguration, WITNESS_OPTIONS, witnessRemoval } from '../witness-change.ts';
 
 const NO_ARGUMENTS = { argumentsUsage: '', examples: [] } as const;
 const NO_WITNESS = 'The cluster has no witness.';
@@ -65,7 +65,7 @@ export const witnessRemove: Command = {
     const exposed = configuration.nodes
       .map(({ name }) => name)
       .filter((name) => devicesFor(configuration, name).length === 0);
-    const edits: DocumentEdit[] = [{ type: 'remove', path: ['witness'] }];
+    const edits = witnessRemoval(configuration);
     if (options.has('unfenced')) {
       if (configuration.fencing.devices.length > 0)
         throw new UsageError('--unfenced would delete the fence devices.', 'Omit it, or remove the devices first.');

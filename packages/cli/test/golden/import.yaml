@@ -48,18 +48,18 @@ constraints:
   - { order: [ promote disk, site ] }
 # Assumed by the import. The time rules keep their hours only if the Pacemaker hosts use this zone.
 time-zone: UTC
+options: { fencing-grace-period: 6600ms }
 defaults:
   migration-threshold: never
   failure-timeout: never
   when: { hours 22- and weekdays 6: { stickiness: 0 } }
-  fencing-grace-period: 6600ms
 alerts:
   log-events:
     to: ocf
     program: /etc/pacemaker/alert_file.sh
     user: hacluster
     recipients: [ /var/log/alerts.log, /srv/alerts.log ]
-    events: [ fencing, node ]
+    events: [ fencing-succeeded, fencing-failed, node-joined, node-lost, node-left ]
     timeout: 30s
   pager:
     to: ocf

@@ -1,6 +1,8 @@
 /** Validates `alerts` (each alert has exactly the keys that its recipient type uses) and `clients`. */
-import { nearestWord, t } from '@nyx/foundation';
-import { listedNames, quoted } from '../document/text-forms.ts';
+import { t } from '@nyx/foundation';
+import { quoted } from '../document/text-forms.ts';
+import { EVENTS_FOR_PROGRAMS } from '../model/alert-events.ts';
+import { LIMITS } from '../model/limits.ts';
 import type { PartialDocument } from '../schema/document-schema.ts';
 import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
 
@@ -32,23 +34,21 @@ export function checkAlerts(context: CheckContext): void {
 }
 
 export function checkClients({ document, places, problems }: CheckContext): void {
-  const services = Object.keys(document.resources ?? {});
-  for (const [service, probe] of readEntriesOf(document.clients)) {
+  const probed = readEntriesOf(document.resources).filter(([, { clients }]) => clients !== undefined);
+  for (const [index, [service, { clients: probe }]] of probed.entries()) {
+    const path = ['resources', service, 'clients'];
     if (typeof probe === 'object' && probe.status !== undefined && /^tcp:/i.test(probe.url ?? ''))
-      problems.report(places.key(['clients', service, 'status']), {
+      problems.report(places.key([...path, 'status']), {
         code: 'NYX_CONFIG_WRONG_VALUE',
         message: t`a TCP probe gets no HTTP status`,
         remedy: t`Remove \`status\`, or probe an HTTP URL.`,
       });
-    if (services.includes(service)) continue;
-    const near = nearestWord(service, services);
-    problems.report(places.key(['clients', service]), {
-      code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-      message: t`${quoted(service)} is not a top-level resource under \`resources\``,
-      allowed: services.length === 0 ? t`a resource ID (no resources are defined)` : listedNames(services),
-      remedy:
-        near === null ? t`Name the whole group or clone that clients connect to.` : t`Did you mean ${quoted(near)}?`,
-    });
+    if (index === LIMITS.clients)
+      problems.report(places.key(path), {
+        code: 'NYX_CONFIG_TOO_LARGE',
+        message: t`${probed.length} resources have a client probe, but at most ${LIMITS.clients} are allowed`,
+        remedy: t`Remove \`clients\` from the less important services.`,
+      });
   }
 }
 
@@ -97,18 +97,16 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
 }
 
 /**
- * Checks the event categories that an alert selects. Alert agents receive only low-level node and resource events, not
+ * Checks the kinds of events that an alert selects. Alert agents receive only low-level node and resource events, not
  * the summary events meant for operators.
  */
 function checkEvents({ places, problems }: CheckContext, id: string, { to, events = [] }: Alert): void {
-  const index = events.findIndex((event) => event !== undefined && OPERATOR_EVENTS.includes(event));
+  const index = events.findIndex((event) => event !== undefined && !EVENTS_FOR_PROGRAMS.some((kind) => kind === event));
   if (to !== 'ocf' || index < 0) return;
   problems.report(places.value(['alerts', id, 'events', index]), {
     code: 'NYX_CONFIG_WRONG_VALUE',
     message: t`an alert agent cannot receive ${quoted(events[index] ?? '')} events`,
-    allowed: 'fencing, failure, node, operation',
-    remedy: t`Use \`operation\`, which reports every start and stop.`,
+    allowed: EVENTS_FOR_PROGRAMS.join(', '),
+    remedy: t`Use \`operation-finished\`, which reports every start and stop.`,
   });
 }
-
-const OPERATOR_EVENTS: readonly string[] = ['service', 'redundancy', 'failover'];

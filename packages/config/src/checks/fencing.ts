@@ -15,7 +15,7 @@ export function checkFencing(context: CheckContext): void {
   const names = Object.keys(document.nodes ?? {});
   // `checkWitness` warns if a cluster with a witness lacks a device that it needs.
   const needsNoDevice = document.watchdog?.['self-fencing'] === true || places.has(['witness']);
-  if (document.watchdog?.['self-fencing']) checkSelfFencing(context);
+  if (document.watchdog?.['self-fencing'] && !places.has(['witness'])) checkSelfFencing(context);
   if (document.fencing === 'unfenced') return;
   if (document.fencing === undefined) {
     // Do not report `fencing` as missing if the key is present but invalid, because that error has already been
@@ -79,7 +79,7 @@ export function checkUnfencedData({ document, places, problems }: CheckContext):
   problems.report(places.value(['fencing']), {
     code: 'NYX_CONFIG_UNFENCED_DATA',
     message: t`without fencing, a network partition can destroy the data of ${listed(resources)}`,
-    remedy: t`Add fence devices or a witness. To accept the risk, write \`accept-data-loss: true\` under \`defaults\`.`,
+    remedy: t`Add fence devices or a witness. To accept the risk, write \`accept-data-loss: true\` under \`options\`.`,
   });
 }
 

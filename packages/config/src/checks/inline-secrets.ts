@@ -14,8 +14,7 @@ function visitTexts(value: unknown, path: Path, visit: (text: string, path: Path
 /** Warns about each inline secret, and keeps its lines out of all messages, because warnings are logged. */
 export function checkInlineSecrets({ document, places, problems }: CheckContext): void {
   visitTexts(document, [], (text, path) => {
-    // The keys under `clients` are resource IDs, which say nothing about the value.
-    const name = path[0] === 'clients' ? '' : String(path.at(-1));
+    const name = String(path.at(-1));
     if (!isFreeText(path) || !hasSecret(name, text)) return;
     const acceptsReference = path.at(-2) === 'parameters' || path.at(-3) === 'parameters-on' || name === 'webhook';
     problems.conceal(places.value(path));

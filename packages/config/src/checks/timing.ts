@@ -1,6 +1,6 @@
 /** Checks that the timing values are consistent, using the membership layer's rules if the caller supplies them. */
 import { t, translated } from '@nyx/foundation';
-import { timing, watchdog } from '../document/to-configuration.ts';
+import { ringWatchdog, timing } from '../document/to-configuration.ts';
 import { TIMING_KEYS } from '../model/timing-keys.ts';
 import type { CheckContext } from './check-context.ts';
 
@@ -9,7 +9,7 @@ export function checkRingTiming({ document, places, problems, surroundings }: Ch
   if ((document.timing === undefined && document.watchdog === undefined) || !problemOf) return;
   const timings = timing(document.timing ?? 'default');
   const alone = problemOf(timings, null);
-  const problem = alone ?? problemOf(timings, watchdog(document.watchdog)?.timeoutMs ?? null);
+  const problem = alone ?? problemOf(timings, ringWatchdog(document)?.timeoutMs ?? null);
   if (problem === null) return;
   problems.report(places.key([alone === null ? 'watchdog' : 'timing']), {
     code: 'NYX_CONFIG_TIMING',

@@ -73,20 +73,13 @@ function checkWatchdog(
   { watchdog, location }: WitnessConfiguration,
 ): void {
   if (!watchdog) return;
-  if (configuration.watchdog) {
-    problems.report(places.key(['watchdog']), {
-      code: 'NYX_CONFIG_WITNESS',
-      message: t`\`watchdog\` and \`witness.watchdog\` cannot be combined, because a node feeds only one watchdog`,
-      remedy: t`Remove the top-level \`watchdog\`, and restart nyxd on one node after the other.`,
-    });
-  }
   const neededMs = shortestWatchdogMs(location.timeoutMs, configuration.timing);
   if (watchdog.timeoutMs >= neededMs) return;
-  problems.report(places.key(['witness', 'watchdog']), {
+  problems.report(places.key(['watchdog']), {
     code: 'NYX_CONFIG_TIMING',
     message: t`a watchdog timeout of ${formatDuration(watchdog.timeoutMs)} could reset a healthy node before the witness has answered`,
     allowed: t`at least ${formatDuration(neededMs)} with this \`timing\` and \`witness.timeout\``,
-    remedy: t`Raise \`witness.watchdog.timeout\` to ${formatDuration(neededMs)}.`,
+    remedy: t`Raise \`watchdog.timeout\` to ${formatDuration(neededMs)}.`,
   });
 }
 
@@ -98,6 +91,6 @@ function checkProtection({ places, problems }: CheckContext, configuration: Clus
     severity: 'warning',
     code: 'NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE',
     message: t`${quoted(node.name)} has neither a watchdog nor a fence device, so ${quoted(waiting.primitive.id)} cannot fail over if the node is lost`,
-    remedy: t`Write \`watchdog: {}\` under \`witness\`, or add a fence device for each node.`,
+    remedy: t`Write \`watchdog: { self-fencing: true }\`, or add a fence device for each node.`,
   });
 }

@@ -19,6 +19,17 @@ describe('the node-local part of a configuration', () => {
     expect(part.split('\n').indexOf('cluster: nyx')).toBe(document.split('\n').indexOf('cluster: nyx'));
   });
 
+  test.each([true, false])(
+    'gives the ring the same watchdog as the whole file, with a witness and self-fencing: %s',
+    (isOn) => {
+      const document = `${LOCAL}witness: { backend: etcd, url: "https://w" }\nwatchdog: { self-fencing: ${isOn} }\n`;
+      for (const text of [document, localPartOf(document) ?? ''])
+        expect(readConfiguration(text, 'file')).toMatchObject({
+          configuration: { watchdog: isOn ? null : { timeoutMs: 10_000 } },
+        });
+    },
+  );
+
   test('keeps the errors in node-local keys', () => {
     const read = readConfiguration(localPartOf(`${LOCAL}timing: fsat\nfencing: unfenced\n`) ?? '', 'file');
     expect(read.ok).toBe(false);

@@ -31,10 +31,12 @@ export function localPartOf(document: string): string | null {
   const parsed = parseDocument(document, { logLevel: 'silent', uniqueKeys: false });
   const root = parsed.contents;
   if (parsed.errors.length > 0 || !isMap(root)) return null;
+  // Such a watchdog follows the replicated configuration, like its witness.
+  const isWitnessWatchdog = parsed.has('witness') && parsed.getIn(['watchdog', 'self-fencing']) === true;
   let text = document;
   for (const [index, { key }] of root.items.entries()) {
     if (!isScalar(key) || !key.range) return null;
-    if (LOCAL_KEYS.has(String(key.value))) continue;
+    if (LOCAL_KEYS.has(String(key.value)) && !(key.value === 'watchdog' && isWitnessWatchdog)) continue;
     const next = root.items[index + 1]?.key;
     const end = isScalar(next) && next.range ? next.range[0] : document.length;
     const blank = document.slice(key.range[0], end).replaceAll(/[^\n]/g, ' ');

@@ -31,8 +31,8 @@ const URL_PATH = /(https?:\/\/[^\s/?"'\\]+[/?])[^\s"'\\]+/g;
 export function isFreeText(path: Path): boolean {
   const keys = path.filter((step) => typeof step === 'string');
   return (
-    ['webhook', 'recipients', 'url'].includes(keys.at(-1) ?? '') ||
-    ['parameters', 'attributes', 'clients'].includes(keys.at(-2) ?? '') ||
+    ['webhook', 'recipients', 'url', 'clients'].includes(keys.at(-1) ?? '') ||
+    ['parameters', 'attributes'].includes(keys.at(-2) ?? '') ||
     keys.at(-3) === 'parameters-on'
   );
 }

@@ -74,8 +74,10 @@ function convert(document: DocumentValue): ClusterConfiguration {
     ...((addresses !== 'all' || excludesFloating) && { listener: { addresses, excludesFloating } }),
     timing: timing(document.timing ?? 'default'),
     quorum: quorum(document),
-    watchdog: watchdog(document.watchdog),
-    ...(document.witness && { witness: toWitness(document.witness) }),
+    watchdog: ringWatchdog(document),
+    ...(document.witness && {
+      witness: toWitness(document.witness, isWitnessWatchdog(document) ? document.watchdog : undefined),
+    }),
     fencing: fencing(document.fencing ?? {}),
     resources: Object.entries(document.resources ?? {}).map(([id, resource]) => toResource(id, resource)),
     constraints: (document.constraints ?? []).flatMap(toConstraints),
@@ -83,13 +85,13 @@ function convert(document: DocumentValue): ClusterConfiguration {
     ...(document['time-zone'] !== undefined && { timeZone: document['time-zone'] }),
     maintenance: document.maintenance ?? false,
     ...(document.observing && { observing: { ...document.observing } }),
-    defaults: defaults(document.defaults ?? {}),
+    defaults: defaults(document),
     alerts: Object.entries(document.alerts ?? {}).map(([id, alert]) => toAlert(id, alert)),
-    clients: Object.entries(document.clients ?? {}).map(([service, probe]) =>
-      typeof probe === 'string'
-        ? { service, address: probe }
-        : { service, address: probe.url, ...(probe.status !== undefined && { status: probe.status }) },
-    ),
+    clients: Object.entries(document.resources ?? {}).flatMap(([service, { clients }]) => {
+      if (clients === undefined) return [];
+      const { url, ...expected } = typeof clients === 'string' ? { url: clients } : clients;
+      return [{ service, address: url, ...expected }];
+    }),
   };
 }
 
@@ -112,8 +114,14 @@ function quorum(document: DocumentValue): QuorumConfiguration {
   return { twoNode, waitForAll: document.quorum?.['wait-for-all'] ?? twoNode };
 }
 
-export function watchdog(value: PartialDocument['watchdog']): WatchdogConfiguration | null {
-  if (value === undefined) return null;
+/** With a witness, the manager arms the watchdog for self-fencing, and changes it without a restart. */
+const isWitnessWatchdog = ({ witness, watchdog }: PartialDocument): boolean =>
+  witness !== undefined && watchdog?.['self-fencing'] === true;
+
+/** Returns the watchdog that the ring feeds from its start. */
+export function ringWatchdog(document: PartialDocument): WatchdogConfiguration | null {
+  const value = document.watchdog;
+  if (value === undefined || isWitnessWatchdog(document)) return null;
   return {
     device: value.device ?? WATCHDOG_DEVICE,
     timeoutMs: orNull(value.timeout) ?? WATCHDOG_TIMEOUT_MS,
@@ -242,15 +250,15 @@ function settingsWhile(value: NonNullable<MetaValue['when']>): Pick<WrittenMeta,
   return when.length === 0 ? {} : { when };
 }
 
-const defaults = (value: NonNullable<DocumentValue['defaults']>): ConfigurationDefaults => ({
+const defaults = ({ defaults: value = {}, options = {} }: DocumentValue): ConfigurationDefaults => ({
   ...META_DEFAULTS,
   ...meta(value),
   operationTimeoutMs: orNull(value['operation-timeout']) ?? DEFAULTS.operationTimeoutMs,
-  startFailureIsFatal: value['start-failure-is-fatal'] ?? DEFAULTS.startFailureIsFatal,
-  concurrentStarts: value['concurrent-starts'] ?? DEFAULTS.concurrentStarts,
-  fencingGracePeriodMs: orNull(value['fencing-grace-period']),
-  acceptsDataLoss: value['accept-data-loss'] ?? DEFAULTS.acceptsDataLoss,
-  withoutQuorum: value['without-quorum'] ?? DEFAULTS.withoutQuorum,
+  startFailureIsFatal: options['start-failure-is-fatal'] ?? DEFAULTS.startFailureIsFatal,
+  concurrentStarts: options['concurrent-starts'] ?? DEFAULTS.concurrentStarts,
+  fencingGracePeriodMs: orNull(options['fencing-grace-period']),
+  acceptsDataLoss: options['accept-data-loss'] ?? DEFAULTS.acceptsDataLoss,
+  withoutQuorum: options['without-quorum'] ?? DEFAULTS.withoutQuorum,
 });
 
 function placement(value: NonNullable<DocumentValue['placement']>): PlacementConfiguration {

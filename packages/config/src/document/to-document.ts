@@ -40,7 +40,7 @@ import {
 import { TIMING_KEYS } from '../model/timing-keys.ts';
 import type { DocumentValue } from '../schema/document-schema.ts';
 import { type MetaValue, writeMetaOptions } from '../schema/meta-schema.ts';
-import { witnessEntry } from '../schema/witness.ts';
+import { witnessSections } from '../schema/witness.ts';
 
 /** A YAML value: a mapping, list, string, number or boolean. */
 export type DocumentPart =
@@ -80,26 +80,25 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
     timing: timingEntry(timing),
     quorum: { 'two-node': quorum.twoNode, 'wait-for-all': quorum.waitForAll },
     watchdog: watchdogEntry(configuration.watchdog),
-    witness: configuration.witness ? witnessEntry(configuration.witness) : null,
+    witness: null,
+    ...(configuration.witness && witnessSections(configuration.witness)),
     fencing: fencingEntry(configuration.fencing),
     resources: filled(
-      Object.fromEntries(configuration.resources.map((resource) => [resource.id, resourceEntry(resource)])),
+      Object.fromEntries(
+        configuration.resources.map((resource) => [
+          resource.id,
+          { ...clientsEntry(configuration, resource.id), ...resourceEntry(resource) },
+        ]),
+      ),
     ),
     constraints: configuration.constraints.length === 0 ? null : configuration.constraints.map(constraintEntry),
     placement: placementEntry(configuration.placement),
     'time-zone': configuration.timeZone ?? null,
     maintenance: maintenance || null,
     observing: configuration.observing ?? null,
-    defaults: defaultsEntry(configuration.defaults),
+    options: settingsEntry(configuration, 'options'),
+    defaults: settingsEntry(configuration, 'defaults'),
     alerts: filled(Object.fromEntries(configuration.alerts.map((alert) => [alert.id, alertEntry(alert)]))),
-    clients: filled(
-      Object.fromEntries(
-        configuration.clients.map(({ service, address: url, status }) => [
-          service,
-          status === undefined ? url : { url, status },
-        ]),
-      ),
-    ),
   });
 }
 
@@ -171,7 +170,12 @@ const fencingEntry = ({ enabled, devices }: FencingConfiguration): DocumentPart 
       )
     : 'unfenced';
 
-function resourceEntry(resource: ResourceConfiguration): DocumentPart {
+function clientsEntry({ clients }: ClusterConfiguration, id: string): DocumentMapping {
+  const { address: url, status } = clients.find(({ service }) => service === id) ?? {};
+  return url === undefined ? {} : { clients: status === undefined ? url : { url, status } };
+}
+
+function resourceEntry(resource: ResourceConfiguration): DocumentMapping {
   if (resource.kind === 'primitive') return primitiveEntry(resource);
   const meta = metaEntries(resource.meta);
   if (resource.kind === 'group') return { ...meta, group: members(resource.members) };
@@ -202,8 +206,8 @@ const cloneEntry = ({ promotion, ...clone }: CloneConfiguration): DocumentPart =
     notify: clone.notify,
   });
 
-const primitiveEntry = (primitive: PrimitiveConfiguration): DocumentPart =>
-  entries<Exclude<keyof PrimitiveValue, keyof MetaValue>>({
+const primitiveEntry = (primitive: PrimitiveConfiguration): DocumentMapping =>
+  entries<Exclude<keyof PrimitiveValue, keyof MetaValue | 'clients'>>({
     agent: primitive.agent,
     parameters: filled(primitive.parameters as DocumentMapping),
     'parameters-on': filled(primitive.parametersOn as DocumentMapping),
@@ -323,7 +327,7 @@ function placementEntry({ optIn, strategy, health }: PlacementConfiguration): Do
   );
 }
 
-/** Returns the keys of `defaults` that have a value, including those that have their built-in value. */
+/** Returns the keys of `defaults` and `options` that have a value, including those that have their built-in value. */
 export function defaultsValues(defaults: ClusterConfiguration['defaults']) {
   const {
     operationTimeoutMs,
@@ -335,9 +339,11 @@ export function defaultsValues(defaults: ClusterConfiguration['defaults']) {
     ...meta
   } = defaults;
   return {
-    ...metaEntries(meta),
-    ...entries<Exclude<KeysOf<Section<'defaults'>>, keyof MetaValue>>({
+    defaults: entries<Exclude<KeysOf<Section<'defaults'>>, keyof MetaValue>>({
+      ...metaEntries(meta),
       'operation-timeout': formatDuration(operationTimeoutMs),
+    }),
+    options: entries<KeysOf<Section<'options'>>>({
       'start-failure-is-fatal': startFailureIsFatal,
       'concurrent-starts': concurrentStarts,
       'fencing-grace-period': durationUnless(null, fencingGracePeriodMs),
@@ -347,10 +353,12 @@ export function defaultsValues(defaults: ClusterConfiguration['defaults']) {
   };
 }
 
-function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart | null {
-  const builtIn = defaultsValues(DEFAULTS);
+function settingsEntry({ defaults }: ClusterConfiguration, section: 'defaults' | 'options'): DocumentPart | null {
+  const builtIn = defaultsValues(DEFAULTS)[section];
   return filled(
-    Object.fromEntries(Object.entries(defaultsValues(defaults)).filter(([key, value]) => builtIn[key] !== value)),
+    Object.fromEntries(
+      Object.entries(defaultsValues(defaults)[section]).filter(([key, value]) => builtIn[key] !== value),
+    ),
   );
 }
 

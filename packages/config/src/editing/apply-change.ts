@@ -101,7 +101,13 @@ function meaningOf(document: string): unknown {
 
 function withEntry(document: string, change: NamedEntryChange, note: Note): string {
   const { noun, id } = change;
-  const section = { 'fence-device': 'fencing', node: 'nodes', alert: 'alerts', defaults: 'defaults' };
+  const section = {
+    'fence-device': 'fencing',
+    node: 'nodes',
+    alert: 'alerts',
+    defaults: 'defaults',
+    options: 'options',
+  };
   const own = noun === 'resource' ? [...membersPath(wantedGroup(document, change) ?? ''), id] : [section[noun], id];
   const existing = entriesIn(document, noun).get(id);
   if (!existing) return written(document, own, change, note);

@@ -26,7 +26,7 @@ export interface DocumentEntry {
   readonly settings: readonly string[] | null;
 }
 
-export type Noun = 'resource' | 'node' | 'fence-device' | 'alert' | 'defaults';
+export type Noun = 'resource' | 'node' | 'fence-device' | 'alert' | 'defaults' | 'options';
 const SECTIONS = { resource: 'resources', node: 'nodes', 'fence-device': 'fencing', alert: 'alerts' } as const;
 const UNKNOWN = {
   resource: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
@@ -49,18 +49,19 @@ const ABOUT_COPIES: readonly string[] = ['clone', 'promotable', 'primitive', 'gr
 /** Describes a configuration entry that has its settings and its agent in the same mapping, at the path `own`. */
 export function plainEntry(noun: Noun, own: DocumentPath): DocumentEntry {
   const settings = {
-    resource: [...SETTINGS.resource, 'template', 'clients', ...ABOUT_COPIES],
+    resource: [...SETTINGS.resource, 'template', ...ABOUT_COPIES],
     'fence-device': SETTINGS.fenceDevice,
     alert: SETTINGS.alert,
     node: null,
     defaults: null,
+    options: null,
   };
   return { own, agent: own, settings: settings[noun] };
 }
 
 /** Returns all entries of one kind by ID, including the members of groups. */
 export function entriesIn(document: string, noun: Noun): ReadonlyMap<string, DocumentEntry> {
-  if (noun === 'defaults') return new Map([['', plainEntry(noun, ['defaults'])]]);
+  if (noun === 'defaults' || noun === 'options') return new Map([['', plainEntry(noun, [noun])]]);
   const section = SECTIONS[noun];
   const written = below(readValue(document), section);
   const entries = new Map<string, DocumentEntry>();
@@ -85,7 +86,7 @@ export function unknownEntry(document: string, noun: Noun, id: string): string {
 
 /** Returns the entry with this ID. Throws if the configuration has no such entry. */
 export function documentEntry(document: string, noun: Noun, id: string): DocumentEntry {
-  if (noun === 'defaults') return plainEntry(noun, ['defaults']);
+  if (noun === 'defaults' || noun === 'options') return plainEntry(noun, [noun]);
   const entry = entriesIn(document, noun).get(id);
   if (entry) return entry;
   throw new NyxError(UNKNOWN[noun], unknownEntry(document, noun, id));
@@ -112,7 +113,7 @@ export function settingPath(
   if (when !== null) return isParameter ? [...agent, 'parameters-on', when, key] : [...own, 'when', when, key];
   if (isParameter) return [...agent, 'parameters', key];
   // A client probe belongs to the top-level resource, also if a member of a group is named.
-  if (key === 'clients' && own[0] === 'resources') return ['clients', ...own.slice(1, 2)];
+  if (first === 'clients' && own[0] === 'resources') return [...own.slice(0, 2), first, ...rest];
   const owner = ABOUT_AGENT.includes(first) ? agent : own;
   return NAMED_VALUES.includes(first) && rest.length > 0
     ? [...owner, first, rest.join('.')]
@@ -145,7 +146,7 @@ const withoutMention = (root: unknown, names: readonly string[]): readonly Docum
     .map((index) => ({ type: 'remove', path: ['constraints', index] }));
 
 /**
- * Returns the edits that remove an entry, and the constraints and client addresses that refer to it. Removing the last
+ * Returns the edits that remove an entry, and the constraints that refer to it. Removing the last
  * member of a group also removes the group.
  */
 export function removal(document: string, noun: Noun, id: string): readonly DocumentEdit[] {
@@ -165,12 +166,7 @@ export function removal(document: string, noun: Noun, id: string): readonly Docu
   const members = Object.keys(below(below(below(root, String(section)), String(group)), 'group'));
   const isLast = own.length > 2 && members.length === 1;
   const names = own.length === 2 ? [id, ...members] : isLast ? [id, String(group)] : [id];
-  const probes = names.filter((name) => name in below(root, 'clients'));
-  return [
-    ...withoutMention(root, names),
-    ...probes.map((name) => ({ type: 'remove', path: ['clients', name] }) as const),
-    { type: 'remove', path: isLast ? [section, group] : own },
-  ];
+  return [...withoutMention(root, names), { type: 'remove', path: isLast ? [section, group] : own }];
 }
 
 /** Returns the edit that clears `fencing: unfenced` or `fencing: {}`, so that the first fence device can be added. */

@@ -66,11 +66,11 @@ export function alertSummaries(document: string) {
   });
 }
 
-/** Returns every key of `defaults` with its value as text. The value is `null` if it is derived from other settings. */
-export function defaultSettings(document: string) {
-  const configured = flattened(below(readValue(document), 'defaults'));
-  const builtIn = flattened(defaultsValues(DEFAULTS));
-  return [...new Set([...SETTINGS.defaults, ...Object.keys(configured)])]
+/** Returns every key of the section with its value as text. The value is `null` if it is derived from other settings. */
+export function sectionSettings(document: string, section: 'defaults' | 'options') {
+  const configured = flattened(below(readValue(document), section));
+  const builtIn = flattened(defaultsValues(DEFAULTS)[section]);
+  return [...new Set([...SETTINGS[section], ...Object.keys(configured)])]
     .filter((key) => key !== 'when')
     .map((key) => ({ key, value: configured[key] ?? builtIn[key] ?? null, configured: key in configured }));
 }

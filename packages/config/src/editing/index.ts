@@ -16,4 +16,4 @@ export {
   writtenValue,
 } from './document-entries.ts';
 export { type DraftSource, draftEntryChange } from './draft-change.ts';
-export { alertSummaries, defaultSettings, editableEntries, entryDifferences } from './entry-views.ts';
+export { alertSummaries, editableEntries, entryDifferences, sectionSettings } from './entry-views.ts';

@@ -115,12 +115,17 @@ it.each([
 const initial = initialDocument({
   cluster: 'web',
   isUnfenced: true,
+  timing: 'vm',
   node: 'alpha',
   links: [card('eth0', '10.0.0.1'), card('eth1', '10.1.0.1'), card('eth2', '2001:db8::1/64')].map((each) => ({
     interfaceName: each.name,
     address: each.addresses[0]?.address ?? '',
     prefix: 24,
   })),
+});
+
+it('writes the chosen timing into the first configuration', () => {
+  expect(readConfiguration(initial, 'a test')).toMatchObject({ configuration: { timing: { profile: 'vm' } } });
 });
 
 function nodesOf(document: string): readonly (readonly [string, number, readonly string[]])[] {

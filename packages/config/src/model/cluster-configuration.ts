@@ -16,6 +16,7 @@ import type {
   PlacementStrategy,
   TicketConstraint,
 } from '@nyx/scheduler';
+import type { ALERT_EVENTS } from './alert-events.ts';
 import type { WitnessConfiguration } from './witness-settings.ts';
 
 /** A node of the cluster. */
@@ -387,8 +388,7 @@ export interface ConfigurationDefaults extends ResourceMeta {
   readonly withoutQuorum: Exclude<NoQuorumPolicy, 'fence'>;
 }
 
-/** The event categories that an alert can select. The controller maps event log entries to these categories. */
-export type AlertEvent = 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation';
+export type AlertEvent = (typeof ALERT_EVENTS)[number];
 
 /** An alert recipient: a Mattermost channel, a JSON webhook, email addresses, or a Pacemaker-style alert agent. */
 export type AlertRecipient =

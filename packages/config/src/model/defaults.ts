@@ -1,5 +1,6 @@
 /** The default configuration values, and the reasons for them. */
 import type { TimingProfile } from '@nyx/membership';
+import { EVENTS_FOR_PROGRAMS, OPERATOR_EVENTS } from './alert-events.ts';
 import {
   type AlertEvent,
   type AlertRecipient,
@@ -83,10 +84,6 @@ export const WATCHDOG_DEVICE = '/dev/watchdog';
 export const WATCHDOG_TIMEOUT_MS = 10_000;
 
 export const ALERT_TIMEOUT_MS = 10_000;
-/** The default events for Mattermost, webhook and email alerts. */
-const OPERATOR_EVENTS: readonly AlertEvent[] = ['service', 'redundancy'];
-/** The default events for alert agents, which expect all of these and do their own filtering. */
-const EVENTS_FOR_PROGRAMS: readonly AlertEvent[] = ['fencing', 'node', 'operation'];
 
 export const alertEvents = (to: AlertRecipient['to']): readonly AlertEvent[] =>
   to === 'ocf' ? EVENTS_FOR_PROGRAMS : OPERATOR_EVENTS;

@@ -12,7 +12,8 @@ export const LIMITS = {
   tokens: 250_000,
   /** The maximum nesting depth of mappings and lists, including the innermost value. */
   nesting: 32,
-  nodes: 64,
+  /** The largest number that has run on real daemons. Node IDs may be larger. */
+  nodes: 16,
   fenceDevices: 256,
   concurrentStarts: 256,
   /**
@@ -30,7 +31,7 @@ export const LIMITS = {
    */
   templateEntries: 50_000,
   alerts: 100,
-  /** The maximum number of service addresses under `clients`. Each one is probed twice per second. */
+  /** The maximum number of resources with `clients`. Each one is probed twice per second. */
   clients: 10,
 } as const;
 

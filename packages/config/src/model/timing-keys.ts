@@ -10,3 +10,5 @@ export const TIMING_KEYS = [
   ['consensus-timeout', 'consensusTimeoutMs'],
   ['merge-interval', 'mergeIntervalMs'],
 ] as const satisfies readonly (readonly [string, TimingName])[];
+
+export const TIMING_PROFILES = ['fast', 'default', 'wide-area', 'vm'] as const;

@@ -5,8 +5,10 @@
 
 import { NODE_ID_MAX, t } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
+import { ALERT_EVENTS } from '../model/alert-events.ts';
 import { SCORE_INFINITY } from '../model/cluster-configuration.ts';
 import { LIMITS } from '../model/limits.ts';
+import { TIMING_PROFILES } from '../model/timing-keys.ts';
 import { Constraint } from './constraint-schema.ts';
 import { meta } from './meta-schema.ts';
 import { Operations } from './operation-schema.ts';
@@ -47,7 +49,7 @@ const Node = Mapping({
   maintenance: Flag('If true, resources on this node are not started, stopped or monitored.'),
 });
 
-const Profile = (description: string) => OneOf(['fast', 'default', 'wide-area', 'vm'], description);
+const Profile = (description: string) => OneOf(TIMING_PROFILES, description);
 
 const Timing = Type.Union([
   Profile('A timing profile.'),
@@ -173,24 +175,47 @@ const fromTemplate = (others: Record<string, TSchema>) =>
       { description: 'A primitive based on a template.', nyx: { chosenBy: 'template' } },
     ),
   );
-const FromTemplate = fromTemplate({ ...settings, ...meta });
 
-const Primitive = Mapping(primitive, {
-  description: 'A primitive.',
-  nyx: {
-    chosenBy: 'agent',
-    keysInstead: {
-      'remote-node': () => t`Guest nodes are not supported yet. Install Nyx in the guest and add it under \`nodes\`.`,
+/** Only a top-level resource is a service, so only it has a client probe. */
+const clients = Type.Optional(
+  Type.Union(
+    [
+      Text('service-address', 'The address that clients connect to.'),
+      Mapping({
+        url: Text('service-address', 'The address that clients connect to.'),
+        status: Type.Optional(
+          Type.Integer({
+            minimum: 200,
+            maximum: 599,
+            description: 'The expected HTTP status. Default: 200 to 399, or 401.',
+          }),
+        ),
+      }),
+    ],
+    { description: 'The address at which clients reach this service. Nyx probes it to report downtime.' },
+  ),
+);
+const whereClientsBelong = () =>
+  t`Write \`clients\` directly under the top-level resource, group or clone that clients connect to.`;
+
+const Primitive = <Properties extends Record<string, TSchema>>(properties: Properties) =>
+  Mapping(properties, {
+    description: 'A primitive.',
+    nyx: {
+      chosenBy: 'agent',
+      keysInstead: {
+        'remote-node': () => t`Guest nodes are not supported yet. Install Nyx in the guest and add it under \`nodes\`.`,
+        clients: whereClientsBelong,
+      },
     },
-  },
-});
+  });
 
 const Members = Entries(
   'identifier',
-  Type.Union([Primitive, FromTemplate]),
+  Type.Union([Primitive(primitive), fromTemplate({ ...settings, ...meta })]),
   'The members run on one node, start in this order and stop in reverse order.',
 );
-const Group = Mapping({ group: Members, ...meta }, { description: 'A group.', nyx: { chosenBy: 'group' } });
+const Group = Mapping({ group: Members, ...meta, clients }, { description: 'A group.', nyx: { chosenBy: 'group' } });
 
 /** Builds a `keysInstead` table: the hint to show when an operator writes one of these unsupported keys. */
 const insteadOf = (keys: readonly string[], advice: (key: string) => string): Readonly<Record<string, () => string>> =>
@@ -204,7 +229,10 @@ const copied = {
         description: 'The primitive to clone.',
         nyx: {
           chosenBy: 'agent',
-          keysInstead: insteadOf(Object.keys(meta), (key) => t`Write \`${key}\` at the same level as \`primitive\`.`),
+          keysInstead: insteadOf(
+            Object.keys({ ...meta, clients }),
+            (key) => t`Write \`${key}\` at the same level as \`primitive\`.`,
+          ),
         },
       }),
       fromTemplate(settings),
@@ -238,6 +266,7 @@ const Clone = Mapping(
     clone: Mapping(cloneSettings, { description: 'The number of instances and other clone options.' }),
     ...copied,
     ...meta,
+    clients,
   },
   {
     description: 'A clone: a primitive or group that runs on several nodes.',
@@ -257,6 +286,7 @@ const Promotable = Mapping(
     ),
     ...copied,
     ...meta,
+    clients,
   },
   {
     description: 'A promotable clone: some of its instances are promoted.',
@@ -270,17 +300,16 @@ const Promotable = Mapping(
 const notYet = (chosenBy: string, notYet: () => string) =>
   Type.Unsafe<never>({ type: 'object', not: {}, nyx: { chosenBy, notYet } });
 
-const Resource = Type.Union([Primitive, FromTemplate, Group, Clone, Promotable, notYet('bundle', () => t`a bundle`)]);
+const Resource = Type.Union([
+  Primitive({ ...primitive, clients }),
+  fromTemplate({ ...settings, ...meta, clients }),
+  Group,
+  Clone,
+  Promotable,
+  notYet('bundle', () => t`a bundle`),
+]);
 
-const Defaults = Mapping({
-  ...meta,
-  'operation-timeout': Type.Optional(
-    Duration(
-      'The timeout of an operation if neither the resource nor its agent specifies one. Default: 20s.',
-      100,
-      DAY,
-    ),
-  ),
+const Options = Mapping({
   'without-quorum': Type.Optional(
     OneOf(
       ['stop', 'freeze', 'demote', 'ignore'],
@@ -310,13 +339,28 @@ const Defaults = Mapping({
   ),
 });
 
+const Defaults = Mapping({
+  ...meta,
+  'operation-timeout': Type.Optional(
+    Duration(
+      'The timeout of an operation if neither the resource nor its agent specifies one. Default: 20s.',
+      100,
+      DAY,
+    ),
+  ),
+});
+
 const Watchdog = Mapping({
   device: Type.Optional(Text('path', 'The watchdog device. Default: /dev/watchdog.')),
   timeout: Type.Optional(
-    Duration('The watchdog resets the host if it is not fed for this long. Default: 10s.', 2 * SECOND, 255 * SECOND),
+    Duration(
+      'The watchdog resets the host if it is not fed for this long. Default: 10s, or 3s for self-fencing with a witness.',
+      2 * SECOND,
+      255 * SECOND,
+    ),
   ),
   'self-fencing': Flag(
-    'Treat a lost node as fenced after enough time has passed for its watchdog to reset it. Not allowed with `two-node`. Default: false.',
+    'Treat a lost node as fenced after enough time has passed for its watchdog to reset it. With `two-node`, it needs a witness. Default: false.',
   ),
 });
 
@@ -336,16 +380,10 @@ const AlertSchema = Mapping({
   parameters: Type.Optional(Entries('attribute-name', ParameterText, 'Additional parameters for the alert agent.')),
   user: Type.Optional(VerbatimText),
   events: Type.Optional(
-    Type.Array(
-      OneOf(
-        ['service', 'redundancy', 'failover', 'fencing', 'failure', 'node', 'operation'],
-        'A category of events to send to this alert recipient.',
-      ),
-      {
-        description:
-          'The events to send. Default: `service` and `redundancy`; for an alert agent, `fencing`, `node` and `operation`.',
-      },
-    ),
+    Type.Array(OneOf(ALERT_EVENTS, 'A kind of event, as in `nyxctl events`.'), {
+      description:
+        'The kinds of events to send. Default: outages and problems; for an alert agent, the events of fencing, nodes and operations.',
+    }),
   ),
   language: Type.Optional(OneOf(['en', 'ja'], 'The language of the alerts: English or Japanese. Default: `en`.')),
   timeout: Type.Optional(Duration('The timeout for one attempt to deliver an alert. Default: 10s.', 100, 5 * MINUTE)),
@@ -404,8 +442,7 @@ const Placement = Mapping({
   ),
 });
 
-/** The schema of the whole configuration file. */
-export const DocumentSchema = Mapping({
+const sections = {
   cluster: Text('cluster-name', 'The cluster name. Nodes with a different cluster name cannot join.'),
   nodes: Entries('node-name', Node, 'The nodes, by node name.', LIMITS.nodes),
   'key-file': Type.Optional(Text('path', 'The path of the cluster key file. Default: /etc/nyx/cluster.key.')),
@@ -421,7 +458,9 @@ export const DocumentSchema = Mapping({
   timing: Type.Optional(Timing),
   quorum: Type.Optional(Mapping(Quorum.properties, { description: 'The rules for when a partition has quorum.' })),
   watchdog: Type.Optional(
-    Mapping(Watchdog.properties, { description: 'The watchdog, which resets a host whose ring process hangs.' }),
+    Mapping(Watchdog.properties, {
+      description: 'The watchdog, which resets a host whose ring process hangs, or that must fence itself.',
+    }),
   ),
   witness: Type.Optional(WitnessSchema),
   fencing: Type.Optional(Fencing),
@@ -458,30 +497,40 @@ export const DocumentSchema = Mapping({
       'Present while Pacemaker manages the resources, with a checksum of each imported section. Only `nyxctl adopt` adds or removes it.',
     ),
   ),
+  options: Type.Optional(
+    Mapping(Options.properties, {
+      description: 'Cluster options.',
+      nyx: {
+        keysInstead: insteadOf(
+          Object.keys(Defaults.properties),
+          (key) => t`\`${key}\` is a resource default. Write it under \`defaults\`, or use: nyxctl defaults set`,
+        ),
+      },
+    }),
+  ),
   defaults: Type.Optional(
-    Mapping(Defaults.properties, { description: 'Defaults for all resources, and cluster-wide options.' }),
+    Mapping(Defaults.properties, {
+      description: 'Defaults for all resources.',
+      nyx: {
+        keysInstead: insteadOf(
+          Object.keys(Options.properties),
+          (key) => t`\`${key}\` is a cluster option. Write it under \`options\`, or use: nyxctl options set`,
+        ),
+      },
+    }),
   ),
   alerts: Type.Optional(Entries('identifier', AlertSchema, 'Alert recipients, by ID.', LIMITS.alerts)),
-  clients: Type.Optional(
-    Entries(
-      'identifier',
-      Type.Union([
-        Text('service-address', 'The address that clients connect to.'),
-        Mapping({
-          url: Text('service-address', 'The address that clients connect to.'),
-          status: Type.Optional(
-            Type.Integer({
-              minimum: 200,
-              maximum: 599,
-              description: 'The expected HTTP status. Default: 200 to 399, or 401.',
-            }),
-          ),
-        }),
-      ]),
-      'The client-facing address of each service, by resource, such as `{ site: http://192.168.2.235/ }`. Nyx probes it to report downtime.',
-      LIMITS.clients,
-    ),
-  ),
+};
+
+/** The schema of the whole configuration file. */
+export const DocumentSchema = Mapping(sections, {
+  nyx: {
+    keysInstead: {
+      key: () => t`Did you mean ${'`key-file`'}?`,
+      ports: () => t`Write \`ring-port\`, or \`port\` under \`listener\`.`,
+      clients: whereClientsBelong,
+    },
+  },
 });
 
 /** The parsed configuration file after it has passed schema validation. */
@@ -497,10 +546,11 @@ export type AsFarAsRead<Value> = Value extends string | number | boolean
 
 /** The keys that `nyxctl` treats as settings. Any other key given for a resource or device is an agent parameter. */
 export const SETTINGS = {
-  resource: Object.keys(primitive),
+  resource: Object.keys({ ...primitive, clients }),
   fenceDevice: Object.keys(FenceDevice.properties),
   alert: Object.keys(AlertSchema.properties),
   node: Object.keys(Node.properties),
+  options: Object.keys(Options.properties),
   defaults: Object.keys(Defaults.properties),
   constraint: [...new Set(Constraint.anyOf.flatMap(({ properties }) => Object.keys(properties)))],
 } as const;

@@ -33,24 +33,22 @@ export const WitnessSchema = Mapping(
     region: Type.Optional(Text('verbatim', 'The S3 region. Default: us-east-1.')),
     timeout: Type.Optional(Duration('How long a node waits for the witness. Default: 1500ms.', 200, 60_000)),
     'check-interval': Type.Optional(Duration('How often each node checks the witness. Default: 2s.', 1000, 3_600_000)),
-    watchdog: Type.Optional(
-      Mapping(
-        {
-          device: Type.Optional(Text('path', 'The watchdog device. Default: /dev/watchdog.')),
-          timeout: Type.Optional(Duration('The timeout of the device. Default: 3s.', 3000, WATCHDOG_TIMEOUT_MAX_MS)),
-        },
-        {
-          description: 'The watchdog that resets a node which has lost its peer and cannot win or stop its resources.',
-        },
-      ),
-    ),
     disarmed: Flag('Suspend the witness and its watchdogs, for planned network work. Default: false.'),
   },
-  { description: 'The witness, which decides which of two nodes continues.' },
+  {
+    description: 'The witness, which decides which of two nodes continues.',
+    nyx: {
+      keysInstead: { watchdog: () => t`Write \`watchdog: { self-fencing: true }\` at the top level of the file.` },
+    },
+  },
 );
 type WitnessValue = Static<typeof WitnessSchema>;
 
-export const toWitness = (value: WitnessValue): WitnessConfiguration => ({
+/** `watchdog` is the top-level section, if the nodes fence themselves with it. */
+export const toWitness = (
+  value: WitnessValue,
+  watchdog?: { device?: string; timeout?: string },
+): WitnessConfiguration => ({
   location: {
     backend: value.backend,
     url: value.url,
@@ -60,10 +58,10 @@ export const toWitness = (value: WitnessValue): WitnessConfiguration => ({
     region: value.region ?? null,
     timeoutMs: parseDurationMs(value.timeout ?? '') ?? REQUEST_TIMEOUT_MS,
   },
-  watchdog: value.watchdog
+  watchdog: watchdog
     ? {
-        device: value.watchdog.device ?? WATCHDOG_DEVICE,
-        timeoutMs: parseDurationMs(value.watchdog.timeout ?? '') ?? WATCHDOG_TIMEOUT_MS,
+        device: watchdog.device ?? WATCHDOG_DEVICE,
+        timeoutMs: parseDurationMs(watchdog.timeout ?? '') ?? WATCHDOG_TIMEOUT_MS,
       }
     : null,
   checkIntervalMs: parseDurationMs(value['check-interval'] ?? '') ?? WITNESS_CHECK_INTERVAL_MS,
@@ -71,12 +69,7 @@ export const toWitness = (value: WitnessValue): WitnessConfiguration => ({
 });
 
 /** The file form, without default values. */
-export const witnessEntry = ({
-  location,
-  watchdog,
-  checkIntervalMs,
-  isDisarmed,
-}: WitnessConfiguration): WitnessValue => ({
+const witnessEntry = ({ location, checkIntervalMs, isDisarmed }: WitnessConfiguration): WitnessValue => ({
   backend: location.backend,
   url: location.url,
   ...(location.secret !== null && { credentials: { secret: location.secret } }),
@@ -85,14 +78,23 @@ export const witnessEntry = ({
   ...(location.region !== null && { region: location.region }),
   ...(location.timeoutMs !== REQUEST_TIMEOUT_MS && { timeout: formatDuration(location.timeoutMs) }),
   ...(checkIntervalMs !== WITNESS_CHECK_INTERVAL_MS && { 'check-interval': formatDuration(checkIntervalMs) }),
-  ...(watchdog && {
-    watchdog: {
-      ...(watchdog.device !== WATCHDOG_DEVICE && { device: watchdog.device }),
-      ...(watchdog.timeoutMs !== WATCHDOG_TIMEOUT_MS && { timeout: formatDuration(watchdog.timeoutMs) }),
-    },
-  }),
   ...(isDisarmed && { disarmed: true }),
 });
+
+/** The top-level sections that describe the witness and its watchdog. */
+export function witnessSections(witness: WitnessConfiguration) {
+  const { watchdog } = witness;
+  return {
+    witness: witnessEntry(witness),
+    ...(watchdog && {
+      watchdog: {
+        'self-fencing': true,
+        ...(watchdog.device !== WATCHDOG_DEVICE && { device: watchdog.device }),
+        ...(watchdog.timeoutMs !== WATCHDOG_TIMEOUT_MS && { timeout: formatDuration(watchdog.timeoutMs) }),
+      },
+    }),
+  };
+}
 
 /**
  * The shortest watchdog timeout, rounded up to whole seconds, in which a node that has lost its peer can form a ring, wait for

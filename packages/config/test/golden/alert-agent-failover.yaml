@@ -11,4 +11,4 @@ resources:
       res_ip:    { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 192.168.2.235, cidr_netmask: 24 } }
       res_nginx: { agent: ocf:heartbeat:nginx }
 alerts:
-  ops: { to: ocf, program: /etc/nyx/alert.sh, events: [failover, node] }
+  ops: { to: ocf, program: /etc/nyx/alert.sh, events: [failover, node-lost] }

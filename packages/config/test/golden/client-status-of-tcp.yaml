@@ -10,5 +10,4 @@ resources:
     group:
       res_ip:    { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 192.168.2.235, cidr_netmask: 24 } }
       res_nginx: { agent: ocf:heartbeat:nginx }
-clients:
-  nyx-service: { url: "tcp://192.168.2.235:80", status: 200 }
+    clients: { url: "tcp://192.168.2.235:80", status: 200 }

@@ -1,4 +1,4 @@
-# A client address names a group member instead of the group.
+# A client address is set on a group member instead of the group.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
@@ -9,6 +9,4 @@ resources:
   nyx-service:
     group:
       res_ip:    { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 192.168.2.235, cidr_netmask: 24 } }
-      res_nginx: { agent: ocf:heartbeat:nginx }
-clients:
-  res_nginx: http://192.168.2.235/
+      res_nginx: { agent: ocf:heartbeat:nginx, clients: "http://192.168.2.235/" }

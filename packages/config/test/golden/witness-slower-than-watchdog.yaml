@@ -7,4 +7,4 @@ witness:
   backend: etcd
   url: https://w:2379
   timeout: 3s
-  watchdog: {}
+watchdog: { self-fencing: true }

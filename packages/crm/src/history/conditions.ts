@@ -89,7 +89,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
     case 'problem-resolved':
       return problemTies(entry);
     case 'outage':
-    case 'witness-record':
+    case 'witness':
     case 'quorum':
     case 'dc':
     case 'retry':
@@ -97,7 +97,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
     case 'operation-started':
     case 'operation-finished':
     case 'operation-failed':
-    case 'multiply-active':
+    case 'multiple-active':
     case 'failover':
     case 'service-down':
     case 'service-back':
@@ -153,6 +153,9 @@ function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
       return [tie('mentions', 'witness', FLAPPING_MS)];
     case 'witness-ready':
       return [tie('follows', 'witness', AFTERMATH_MS), tie('follows', MEMBERSHIP, AFTERMATH_MS)];
+    case 'witness-won':
+    case 'casting-vote-given':
+    case 'arbitration-by-fencing':
     case 'promotion-claimed':
     case 'promotion-released':
       return [tie('follows', MEMBERSHIP, AFTERMATH_MS)];

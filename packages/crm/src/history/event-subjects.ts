@@ -67,6 +67,9 @@ export function eventMatcher(
 const WARNINGS: ReadonlySet<string> = new Set<ClusterEvent['code']>([
   'network-failed',
   'witness-unusable',
+  'record-deleted',
+  'record-overwritten',
+  'record-overruled',
   'replica-disconnected',
   'replica-outdated',
   'replica-diskless',

@@ -25,7 +25,7 @@ it('gives each recipient its own language', async () => {
     },
   };
   const text = t`This is a test alert sent by ${'root'} from ${'alpha'}. No action is needed.`;
-  const event = { kind: 'test', event: 'test', seq: 0, at: '', node: null, nodeId: null, resource: null } as const;
+  const event = { kind: 'test', seq: 0, at: '', node: null, nodeId: null, resource: null } as const;
   for (const alert of read.configuration.alerts)
     await deliverAlert({ sender, resolveSecret: async () => '' }, alert, { ...event, cluster: 'shop', text, data: {} });
   expect(texts).toEqual([

@@ -57,7 +57,7 @@ const withRecovery = ({ isManaged }: Failure, failure: string): string =>
 
 export const RESOURCE_EVENTS = {
   'operation-started': event<OperationParameters>('operation-started', describe),
-  'operation-completed': event<OperationParameters & { exitReason: string }>('operation-finished', completed),
+  'operation-finished': event<OperationParameters & { exitReason: string }>('operation-finished', completed),
   'probe-found-duplicate': event<OperationParameters & { exitReason: string; role: ExclusiveRole; alsoOn: Names }>(
     'operation-finished',
     (probe) =>
@@ -103,7 +103,7 @@ export const RESOURCE_EVENTS = {
     ({ resource, node }) => t`${node} can launch the agent of ${resource} again`,
   ),
   'multiple-active': event<{ resource: string; role: ExclusiveRole; nodes: Names }>(
-    'multiply-active',
+    'multiple-active',
     ({ resource, role, nodes }) =>
       role === 'promoted'
         ? t`${resource} is promoted on ${listed(nodes)} at the same time; only one node is allowed. Find out what started it, and check its data.`

@@ -207,14 +207,14 @@ export const SERVICE_EVENTS = {
         fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,
       ]),
   ),
-  'problems-found': event<{ subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
+  'problem-found': event<{ subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
     joinSentences([
       ...texts.slice(0, PROBLEMS_MAX).map(renderPhrase),
       texts.length > PROBLEMS_MAX ? t`For all ${texts.length} problems, run: nyxctl status` : null,
     ]),
   ),
   // A partition that was merged has passed on only the subjects of its alerts, without their summaries.
-  'problems-resolved': event<{ subjects: Names; summaries: readonly Phrase[]; remaining: Phrase | null }>(
+  'problem-resolved': event<{ subjects: Names; summaries: readonly Phrase[]; remaining: Phrase | null }>(
     'problem-resolved',
     ({ summaries, remaining }) =>
       joinSentences([

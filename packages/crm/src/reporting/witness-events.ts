@@ -4,32 +4,32 @@ import { type Phrase, renderPhrase } from './phrases.ts';
 import { event, type Names, type With } from './template.ts';
 
 export const WITNESS_EVENTS = {
-  'witness-won': event<With<'node'>>('quorum', ({ node }) => t`the witness has recorded that ${node} continues alone`),
-  'witness-ready': event<Record<never, never>>('quorum', () => t`the witness can decide for either node`),
+  'witness-won': event<With<'node'>>('witness', ({ node }) => t`the witness has recorded that ${node} continues alone`),
+  'witness-ready': event<Record<never, never>>('witness', () => t`the witness can decide for either node`),
   'witness-unusable': event<With<'node'> & { problem: Phrase }>(
-    'quorum',
+    'witness',
     ({ node, problem }) => t`${node} cannot use the witness: ${renderPhrase(problem)}`,
   ),
   'record-deleted': event<With<'node'>>(
-    'witness-record',
+    'witness',
     ({ node }) => t`The cluster's record at the witness was deleted, and ${node} has written it again.`,
   ),
   'record-overwritten': event<With<'node'>>(
-    'witness-record',
+    'witness',
     ({ node }) =>
       t`The cluster's record at the witness was overwritten, and ${node} has repaired it. Check whether the witness was restored from a backup, or a former host of this cluster is running.`,
   ),
   'record-overruled': event<With<'node'>>(
-    'witness-record',
+    'witness',
     ({ node }) =>
       t`${node} stops its resources, because the witness now allows another host to continue. Reconnect the nodes.`,
   ),
   'casting-vote-given': event<With<'node'>>(
-    'quorum',
+    'witness',
     ({ node }) => t`${node} has the casting vote: if the nodes lose contact, only ${node} continues`,
   ),
   'arbitration-by-fencing': event<Record<never, never>>(
-    'quorum',
+    'witness',
     () => t`no witness is in use: if the nodes lose contact, only the \`fencing\` configuration applies`,
   ),
   'self-reset-ordered': event<With<'target'>>(

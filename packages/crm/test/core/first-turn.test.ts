@@ -11,7 +11,7 @@ it.each([
   ['timing: default', 350],
   ['timing: { profile: wide-area, suspicion-timeout: 15s, token-timeout: 15s, consensus-timeout: 18s }', 15_000],
   ['timing: { suspicion-timeout: 6s, token-timeout: 6s, consensus-timeout: 8s }', 6000],
-  ['timing: wide-area\ndefaults: { fencing-grace-period: 0s }', 3100],
+  ['timing: wide-area\noptions: { fencing-grace-period: 0s }', 3100],
 ])('the winner of the tie-break fences first with %j', (settings, silentMs) => {
   const reading = cachingEnvironment().readDocument(document(settings), 'nyx.yaml');
   assert(reading.ok, 'the configuration is valid');

@@ -7,7 +7,6 @@ import { Alerts, type AlertsOptions } from '../../src/io/alerts.ts';
 const NEWS: AlertPayload = {
   cluster: 'nyx',
   kind: 'failure',
-  event: 'failure',
   seq: 7,
   at: '2030-01-31T18:00:00Z',
   text: 'web failed on alpha',

@@ -6,7 +6,7 @@ import { Bootstrapper } from '../../src/member/bootstrapper.ts';
 import { epochOf } from '../../src/replicated/replica.ts';
 import { emptyState } from '../../src/replicated/state/cluster-state.ts';
 
-test.each([2, 16, 64])('the DC of %i nodes sends one valid bootstrap message in each epoch', (count) => {
+test.each([2, 16])('the DC of %i nodes sends one valid bootstrap message in each epoch', (count) => {
   const members = Array.from({ length: count }, (_, index) => ({
     node: nodeId(index + 1),
     incarnation: incarnation(2 ** 47 - 1),

@@ -5,7 +5,6 @@ import { sha256 } from '../../src/environment.ts';
 import { eventLevel } from '../../src/history/event-subjects.ts';
 import { readRecord, recordText } from '../../src/member/witness/record.ts';
 import { nodeRecord } from '../../src/replicated/apply/nodes/presence.ts';
-import { eventOf } from '../../src/replicated/reporting/alert-selection.ts';
 import { reportingOf } from '../../src/replicated/reporting/journal.ts';
 import { writeEntry } from '../../src/replicated/reporting/record.ts';
 import type { ClusterState } from '../../src/replicated/state/cluster-state.ts';
@@ -125,7 +124,7 @@ describe('informational data', () => {
     if (!entry) throw new Error('the state has no event');
     Object.assign(entry, { kind });
     expect(renderEntry(entry)).toMatchObject({ kind, message: expect.stringContaining('from-a-later-release') });
-    expect([eventLevel(entry), eventOf(entry)]).toEqual(['info', null]);
+    expect(eventLevel(entry)).toBe('info');
   });
 });
 

@@ -318,7 +318,7 @@ it.each([
 
 it('the grace period is the configured one, but at least the suspicion timeout', () => {
   const periodOf = (period: string) =>
-    fencingGracePeriodOf(configurationOf({ more: `defaults: { fencing-grace-period: ${period} }` }));
+    fencingGracePeriodOf(configurationOf({ more: `options: { fencing-grace-period: ${period} }` }));
   expect([periodOf('9s'), periodOf('0s')]).toEqual([9000, 350]);
 });
 

@@ -142,7 +142,7 @@ describe('a result', () => {
     return context;
   }
 
-  const [DONE, FAILED] = ['operation-completed', 'operation-failed resource-failed'];
+  const [DONE, FAILED] = ['operation-finished', 'operation-failed resource-failed'];
   const RUNS_ON_BETA = { on: { 'web@beta': { state: 'started', history: [record('monitor')] } } } as const;
   const RAN_ON_BETA = { state: { lastNode: { web: 'beta' }, lastPromoted: { web: 'beta' } } };
   const NEW = { startedWith: { parameters: { new: '1' } } };
@@ -211,7 +211,7 @@ describe('a result', () => {
         'stopped',
         'start',
         { exitCode: 1 },
-        { more: 'defaults: { start-failure-is-fatal: false }' },
+        { more: 'options: { start-failure-is-fatal: false }' },
         { failures: [{ count: 1 }] },
         FAILED,
       ],

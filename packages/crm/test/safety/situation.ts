@@ -41,7 +41,7 @@ export const DATA = `data: { promotable: {}, primitive: { ${DUMMY} } }`;
 export const CACHE = `cache: { clone: {}, primitive: { ${DUMMY} } }`;
 export const SHARED_DISK = '{ disk: { agent: fence_disk, targets: [alpha, beta], unfence: true } }';
 export const witnessWith = (keys = ''): string =>
-  `witness: { backend: etcd, url: "https://10.2.0.1:2379", timeout: 1500ms, watchdog: { timeout: 3s }${keys} }`;
+  `witness: { backend: etcd, url: "https://10.2.0.1:2379", timeout: 1500ms${keys} }\nwatchdog: { self-fencing: true, timeout: 3s }`;
 
 /** The sections of a configuration. By default it has two nodes, the device `power-NODE` for each, and the resource `web`. */
 export interface Settings {

@@ -26,8 +26,8 @@ export function outageCost(configuration: ClusterConfiguration, events: readonly
       message: t`a network outage of more than ${outage} can reset the active host: stopping ${slowest} takes up to ${describeDuration(ms)}, and the watchdog timeout of ${timeout} leaves less time`,
       remedy:
         neededMs > WATCHDOG_TIMEOUT_MAX_MS
-          ? t`No watchdog timeout is long enough. To avoid the reset, use fence devices instead of witness.watchdog.`
-          : t`For a clean stop, raise witness.watchdog.timeout to at least ${formatDuration(neededMs)}. Each added second delays a failover by the watchdog by one to two seconds.`,
+          ? t`No watchdog timeout is long enough. To avoid the reset, use fence devices instead of watchdog.self-fencing.`
+          : t`For a clean stop, raise watchdog.timeout to at least ${formatDuration(neededMs)}. Each added second delays a failover by the watchdog by one to two seconds.`,
     };
   }
   if (unmeasured.length > 0) {

@@ -102,13 +102,13 @@ export const WITNESS_FINDINGS = {
     (nodes) =>
       t`the watchdog of ${nodes} is softdog, which needs a running kernel: if the kernel stalls and then resumes, a service may run on two nodes`,
     () =>
-      t`Load the driver of a hardware watchdog, such as iTCO_wdt, sp5100_tco or ipmi_watchdog, and set witness.watchdog.device.`,
+      t`Load the driver of a hardware watchdog, such as iTCO_wdt, sp5100_tco or ipmi_watchdog, and set watchdog.device.`,
   ),
   'watchdog-in-vm': weakWatchdog(
     ({ isVirtualMachine }) => isVirtualMachine,
     (nodes) =>
       t`the watchdog of ${nodes} is in a virtual machine, and stops while the machine is paused: after a pause, a service may run on two nodes`,
     () =>
-      t`Prefer fencing through the hypervisor to witness.watchdog. Otherwise, disarm the witness before you pause, snapshot or migrate a node.`,
+      t`Prefer fencing through the hypervisor to watchdog.self-fencing. Otherwise, disarm the witness before you pause, snapshot or migrate a node.`,
   ),
 } as const satisfies Readonly<Record<string, FindingKind>>;

@@ -224,7 +224,7 @@ export const CLUSTER_ERRORS = {
     meaning:
       'A node of a cluster with a witness has no armed watchdog, so a takeover needs a fence device or an operator.',
     remedy:
-      'Give the node a working watchdog (witness.watchdog) or fence device. Without either, failover from it needs an operator. To check the host, run: nyxctl doctor',
+      'Give the node a working watchdog (watchdog.self-fencing) or fence device. Without either, failover from it needs an operator. To check the host, run: nyxctl doctor',
   },
   NYX_CLUSTER_FENCING_FAILS: {
     meaning: 'Failover is blocked, because a lost node could not be fenced yet.',

@@ -130,7 +130,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_UNFENCED_DATA: {
     meaning: 'Fencing is disabled, so a network partition can destroy replicated or shared data.',
-    remedy: 'Add fence devices or a witness, or set accept-data-loss: true under defaults.',
+    remedy: 'Add fence devices or a witness, or set accept-data-loss: true under options.',
   },
   NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE: {
     meaning: 'A node has no fence device, so its resources cannot fail over if the node is lost.',

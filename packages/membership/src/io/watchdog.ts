@@ -39,7 +39,7 @@ export interface WatchdogHost {
 }
 
 export interface WatchdogOwner {
-  /** The device of the top-level `watchdog` setting. */
+  /** The device that the ring feeds from its start. */
   readonly device: WatchdogDevice | null;
   readonly host: WatchdogHost | null;
   readonly store: WatchdogStore;

@@ -348,7 +348,7 @@ describe('delivery', () => {
     durationMs = 11_000;
     cluster.crash('web');
     cluster.runFor(ROW_MS);
-    return { events: arrived.map(({ event }) => event), times: arrived.map(({ at }) => Date.parse(at)), cluster };
+    return { events: arrived.map(({ kind }) => kind), times: arrived.map(({ at }) => Date.parse(at)), cluster };
   }
 
   it.each([

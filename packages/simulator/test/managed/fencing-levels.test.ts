@@ -52,7 +52,7 @@ describe('the first attempt to fence a lost node', () => {
   });
 
   it('uses the PDUs without a grace period, too', () => {
-    const scene = sceneWithPdus(3, (text) => `${text}defaults: { fencing-grace-period: 0s }\n`);
+    const scene = sceneWithPdus(3, (text) => `${text}options: { fencing-grace-period: 0s }\n`);
     scene.cluster.devices.disconnect(null, 'node-1', 'power');
     waitAfterFreezing(scene, 'node-1', 'node-2');
     expect(attemptsOf(scene, 'node-2')).toEqual(['pdu-a-1']);

@@ -91,7 +91,7 @@ it.each(['single', 'its node'])(
     cluster.host(to).agents?.startByHand('single');
     cluster.ask('node-1', { ...CLEANUP, node: to });
     cluster.settle();
-    expect(reportingOf(cluster.core(to).state).journal.filter(({ kind }) => kind === 'multiply-active')).toEqual([]);
+    expect(reportingOf(cluster.core(to).state).journal.filter(({ kind }) => kind === 'multiple-active')).toEqual([]);
   },
 );
 

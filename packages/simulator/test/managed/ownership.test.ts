@@ -86,7 +86,7 @@ describe('a resource that fails on an inquorate node, with `without-quorum: igno
   const startsAfterFailure = (watchdog: string): readonly string[] => {
     const cluster = Scene.started({
       nodeCount: 3,
-      document: document(`${watchdog}defaults: { without-quorum: ignore }\n`, 3),
+      document: document(`${watchdog}options: { without-quorum: ignore }\n`, 3),
       deviceWorks: () => false,
     });
     const holder = cluster.placeOf('web') ?? '';

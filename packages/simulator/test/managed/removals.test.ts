@@ -273,7 +273,7 @@ describe('a node that leaves in maintenance mode', () => {
 
 describe('a fabric-fenced node', () => {
   const fenced = (resources: readonly string[]): string =>
-    document('defaults: { without-quorum: freeze }\n', 3, { resources, fencing: 'disk' });
+    document('options: { without-quorum: freeze }\n', 3, { resources, fencing: 'disk' });
 
   it.each([
     ['removed', fenced(['mail']), GROUP],

@@ -91,7 +91,7 @@ describe('resources', () => {
     const [stop, start] = journal.filter(({ kind }) => kind === 'transition-started').slice(-2);
     const probe = causeOf(stop);
     expect(probe && messageOf(probe)).toBe('probe of web on node-2 completed; it is active there and also on node-1');
-    expect(causeOf(causeOf(start))?.kind).toBe('multiply-active');
+    expect(causeOf(causeOf(start))?.kind).toBe('multiple-active');
   });
 
   it('keep running while the manager of their node restarts', () => {

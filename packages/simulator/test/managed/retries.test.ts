@@ -140,7 +140,7 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
   it('is one incident, even if each attempt runs for a while', () => {
     const text = document('defaults: { migration-threshold: 1 }\n').replace(
       'to: webhook,',
-      'to: webhook, events: [service, failure, operation, failover],',
+      'to: webhook, events: [service-down, service-back, failure, operation-finished, operation-failed, failover],',
     );
     const { scene, repair, workIn } = failing(/start web/, { document: text });
     workIn(1);

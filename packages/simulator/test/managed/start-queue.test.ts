@@ -24,7 +24,7 @@ function started(resources: readonly string[], constraints: readonly string[] = 
   const notifications: string[] = [];
   const cluster = Scene.started({
     document: document(
-      `${all.map((each) => `  ${each}\n`).join('')}defaults: { concurrent-starts: ${limit} }\n` +
+      `${all.map((each) => `  ${each}\n`).join('')}options: { concurrent-starts: ${limit} }\n` +
         `constraints: [${[...places, ...constraints].map((each) => `{ ${each} }`).join(', ')}]\n`,
     ),
     agent: ({ kind, resource, notify }, node) => {
@@ -133,7 +133,7 @@ it('a start that waits for the notifications of its clone takes no place', () =>
     'data: { clone: { notify: true }, priority: 5, target-role: Stopped, primitive: { agent: ocf:heartbeat:Dummy } }',
   ];
   const stopped = document(
-    `${resources.map((each) => `  ${each}\n`).join('')}defaults: { concurrent-starts: 1 }\n` +
+    `${resources.map((each) => `  ${each}\n`).join('')}options: { concurrent-starts: 1 }\n` +
       'constraints: [{ locate: first, prefer: node-1 }, { locate: last, prefer: node-1 }]\n',
   );
   const cluster = Scene.started({

@@ -40,7 +40,7 @@ it.each([
 
 it.each([
   ['', 7000],
-  ['defaults: { fencing-grace-period: 20s }', 20_000],
+  ['options: { fencing-grace-period: 20s }', 20_000],
 ])('with "%s", the status names the wait, and the takeover follows after %i ms', (extra, periodMs) => {
   const scene = unfenced(TAKES_OVER, extra);
   scene.expectService('node-1');

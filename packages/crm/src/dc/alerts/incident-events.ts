@@ -146,7 +146,7 @@ export const endedEntry = (outages: readonly EndedOutage[]): Entry => ({
 export function problemEntry(incidents: readonly ServiceIncident[], problems: readonly HealthProblem[]): Entry {
   const texts = problems.map(describeProblem);
   return {
-    event: { code: 'problems-found', parameters: { subjects: subjectsOf(incidents), texts } },
+    event: { code: 'problem-found', parameters: { subjects: subjectsOf(incidents), texts } },
     node: incidents[0]?.node ?? null,
     resource: null,
     cause: null,
@@ -157,7 +157,7 @@ export function problemEntry(incidents: readonly ServiceIncident[], problems: re
 /** `remaining` is the most urgent problem that is still open. */
 export const resolvedEntry = (incidents: readonly ServiceIncident[], remaining: HealthProblem | undefined): Entry => ({
   event: {
-    code: 'problems-resolved',
+    code: 'problem-resolved',
     parameters: {
       subjects: subjectsOf(incidents),
       summaries: incidents.flatMap(({ summary }) => summary ?? []),

@@ -11,7 +11,6 @@ const alert = (seq: number, id = 'chat', atMs = 0): AlertEffect => ({
   payload: {
     cluster: 'nyx',
     kind: 'failure',
-    event: 'failure',
     seq,
     at: '2030-01-31T18:00:00Z',
     text: `event ${seq}`,
@@ -112,7 +111,7 @@ test('never repeats a delivered alert, and every pending alert eventually become
   );
 });
 
-test.each(['service', 'redundancy'] as const)(
+test.each(['service-down', 'problem'] as const)(
   'never sends a %s recovery alert before the alert that opened the incident',
   (kind) => {
     const queue = new AlertQueue();
@@ -124,7 +123,7 @@ test.each(['service', 'redundancy'] as const)(
 
 test('sends a delayed alert about a service before a later one about a problem', () => {
   const queue = new AlertQueue();
-  const kinds = ['service', 'redundancy'] as const;
+  const kinds = ['service-down', 'problem'] as const;
   queue.setPending(kinds.map((kind, seq) => ({ ...alert(seq), payload: { ...alert(seq).payload, kind } })));
   for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
   expect(seqs(queue.due(1000))).toEqual([0]);

@@ -2,8 +2,8 @@
  * The queue of undelivered alerts: which alert is sent next, when, and how long it is kept.
  *
  * Each recipient gets one alert at a time. The pause after a failure doubles with each consecutive failure. Then the
- * alert with the fewest attempts goes next, so a rejected alert does not block the others. Only `service` and
- * `redundancy` alerts keep their order, because operators take the latest one as the current state. Alerts older than a
+ * alert with the fewest attempts goes next, so a rejected alert does not block the others. Only service and
+ * problem alerts keep their order, because operators take the latest one as the current state. Alerts older than a
  * day are dropped.
  */
 
@@ -34,11 +34,19 @@ const isSame =
   (other: AlertEffect): boolean =>
     one.alert === other.alert && one.payload.seq === other.payload.seq;
 
-export const isOrdered = (kind: string): boolean => kind === 'service' || kind === 'redundancy';
+/** Returns the series within which alerts of this kind keep their order, or `null` if their order does not matter. */
+export function seriesOf(kind: string): 'service' | 'problem' | null {
+  if (['service-down', 'service-back', 'multiple-active'].includes(kind)) return 'service';
+  return ['problem', 'problem-resolved', 'witness', 'divergence'].includes(kind) ? 'problem' : null;
+}
 
 /** No alert about a problem, such as that alerts cannot be delivered, overtakes one about a service. */
-const mayBeNext = ({ payload: { kind } }: QueuedAlert, index: number, queued: readonly QueuedAlert[]): boolean =>
-  !isOrdered(kind) || queued.findIndex(({ payload }) => payload.kind === kind || payload.kind === 'service') === index;
+function mayBeNext({ payload: { kind } }: QueuedAlert, index: number, queued: readonly QueuedAlert[]): boolean {
+  const series = seriesOf(kind);
+  return (
+    !series || queued.findIndex(({ payload }) => [series, 'service'].includes(seriesOf(payload.kind) ?? '')) === index
+  );
+}
 
 export class AlertQueue {
   readonly #lanes = new Map<string, RecipientQueue>();

@@ -10,12 +10,12 @@ import type { ClusterConfiguration } from '@nyx/config';
 import { joinClauses, listed, t } from '@nyx/foundation';
 import type { Effects } from '../../effects.ts';
 import type { Replica } from '../../replicated/replica.ts';
-import { eventOf } from '../../replicated/reporting/alert-selection.ts';
+import { selects } from '../../replicated/reporting/alert-selection.ts';
 import { entriesAfter, findEntry, reportingOf } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { ALERT_MAX_AGE_MS, type AlertKey, hasAlert, type PendingAlert } from '../../replicated/state/incidents.ts';
 import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
-import { isOrdered } from './alert-queue.ts';
+import { seriesOf } from './alert-queue.ts';
 import { AlertTurns, senderRank } from './alert-turns.ts';
 import { WaitingAlert } from './waiting-alert.ts';
 
@@ -80,13 +80,21 @@ export class Alerting {
   }
 
   /** A slow duplicate of "is down" can arrive after "is running again". The later alerts are then sent again too. */
-  #restoreOrder({ state, epoch }: Replica, { alert, seq }: AlertKey, atMs: number, effects: Effects): void {
+  #restoreOrder(
+    { state, configuration, epoch }: Replica,
+    { alert, seq }: AlertKey,
+    atMs: number,
+    effects: Effects,
+  ): void {
     const { pendingAlerts } = reportingOf(state);
     const entry = findEntry(state, seq);
-    const kind = entry && eventOf(entry);
+    const series = entry && seriesOf(entry.kind);
+    const recipient = configuration?.alerts.find(({ id }) => id === alert);
     const isLate = !hasAlert(pendingAlerts, { alert, seq }) && this.#begun.get(alert) === epoch;
     const later =
-      isLate && kind && isOrdered(kind) ? entriesAfter(state, seq).filter((each) => eventOf(each) === kind) : [];
+      isLate && series && recipient
+        ? entriesAfter(state, seq).filter((each) => seriesOf(each.kind) === series && selects(recipient, each))
+        : [];
     const known = this.#repeats.filter((each) => each.alert !== alert || each.seq !== seq);
     const added = later
       .map((each) => ({ alert, seq: each.seq, atMs }))
@@ -123,8 +131,7 @@ export function alertPayloadOf(
   const moved = journal.slice(settledBefore + 1, index + 1).filter(({ kind }) => kind === 'failover');
   return {
     cluster,
-    kind: entry.kind === 'failover' ? 'failover' : (eventOf(entry) ?? 'operation'),
-    event: entry.kind,
+    kind: entry.kind,
     seq,
     at: String(entry.data.beganAt ?? entry.data.happenedAt ?? entry.at),
     text: entry.kind === 'failover' ? failoverText(moved) : messageOf(entry),

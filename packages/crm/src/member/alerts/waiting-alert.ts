@@ -68,15 +68,14 @@ export class WaitingAlert {
         : t`If ${away} are powered off, run: nyxctl recover.`,
     ]);
     effects.alerts = configuration.alerts
-      .filter(({ events }) => events.includes('service') && !configuration.observing)
+      .filter(({ events }) => events.includes('service-down') && !configuration.observing)
       .map(
         ({ id }): AlertEffect => ({
           alert: id,
           atMs: epochMs,
           payload: {
             cluster: configuration.cluster,
-            kind: 'service',
-            event: 'service-down',
+            kind: 'service-down',
             seq: reportingOf(state).lastSeq + 1,
             at: isoTime(epochMs),
             text,

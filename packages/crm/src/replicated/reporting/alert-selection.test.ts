@@ -7,17 +7,22 @@ import { emptyReporting, sealed } from '../state/reporting-data.ts';
 import { alertsCausedBy } from './alert-selection.ts';
 
 const mail = { to: 'mail', recipients: ['root'] } as const;
-const operators: AlertConfiguration = { id: 'people', receiver: mail, events: ['service', 'redundancy'], timeoutMs: 1 };
+const operators: AlertConfiguration = {
+  id: 'people',
+  receiver: mail,
+  events: ['service-down', 'service-back', 'multiple-active', 'problem', 'problem-resolved', 'witness', 'divergence'],
+  timeoutMs: 1,
+};
 const curious: AlertConfiguration = {
   id: 'curious',
   receiver: mail,
-  events: ['failover', 'fencing', 'failure', 'node'],
+  events: ['failover', 'fencing-delayed', 'fencing-started', 'fencing-succeeded', 'failure'],
   timeoutMs: 1,
 };
 const agent: AlertConfiguration = {
   id: 'agent',
   receiver: { to: 'ocf', program: '/alert.sh', recipients: [], parameters: {}, user: null },
-  events: ['fencing', 'node', 'operation'],
+  events: ['fencing-succeeded', 'fencing-failed', 'operation-finished', 'operation-failed', 'failure'],
   timeoutMs: 1,
 };
 
@@ -51,6 +56,13 @@ test('sends each recipient only the kinds of events that it subscribes to', () =
     'curious 3',
   ]);
   expect(alertsFor(entry(1, 'service-back'), entry(2, 'problem-resolved'))).toEqual(['people 1', 'people 2']);
+});
+
+test.each([
+  ['witness', 'record-overwritten', 'witness-ready'],
+  ['divergence', 'state-inconsistent', 'revocation-merged'],
+] as const)('of the kind %s, sends %s but not %s', (kind, code, routine) => {
+  expect(alertsFor(entry(1, kind, { code }), entry(2, kind, { code: routine }))).toEqual(['people 1']);
 });
 
 test('sends alert agents the results of operations and fencing, and sends no recipient a duplicate', () => {

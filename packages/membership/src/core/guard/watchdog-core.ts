@@ -116,7 +116,7 @@ export class WatchdogCore {
   /**
    * `detectionMs` is the time within which this node promises to stop feeding its watchdog after it is cut off.
    * `hasBeenQuorate` is true if the node has had quorum at any time since boot. `isConfigured` is false if the
-   * configuration has no top-level `watchdog`, so that the device is used only under an order.
+   * ring has no watchdog of its own, so that the device is used only under an order.
    */
   constructor(detectionMs: number, hasBeenQuorate: boolean, isConfigured = true) {
     this.#isConfigured = isConfigured;

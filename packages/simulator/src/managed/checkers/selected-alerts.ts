@@ -6,21 +6,20 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/**
- * For each value of `events`, kinds of log entries that each need an alert. Failovers are combined into one alert, so no
- * single entry needs one.
- */
-const REQUIRED_KINDS: Readonly<Record<string, readonly string[]>> = {
-  service: ['service-down', 'service-back'],
-  redundancy: ['problem', 'problem-resolved', 'witness-record'],
-  failover: [],
-  fencing: ['fencing-succeeded', 'fencing-failed'],
-  failure: ['failure'],
-  node: ['node-lost', 'node-left'],
-  operation: ['operation-failed'],
-};
-
-export const ALERT_EVENTS: readonly string[] = Object.keys(REQUIRED_KINDS);
+/** The kinds of which every event needs an alert. Failovers, for example, are combined into one alert. */
+const REQUIRED_KINDS: readonly string[] = [
+  'service-down',
+  'service-back',
+  'problem',
+  'problem-resolved',
+  'fencing-succeeded',
+  'fencing-failed',
+  'failure',
+  'node-lost',
+  'node-left',
+  'operation-failed',
+];
+const REQUIRED_CODES: readonly string[] = ['record-deleted', 'record-overwritten', 'record-overruled'];
 
 export class RecipientsGetTheirEvents implements ManagedChecker {
   readonly property = 'a recipient gets the events that it selected, and no others';
@@ -34,16 +33,15 @@ export class RecipientsGetTheirEvents implements ManagedChecker {
     this.#events = events;
   }
 
-  onAlert(host: ManagedHost, { alert, payload: { kind, event, seq, text } }: AlertEffect): void {
+  onAlert(host: ManagedHost, { alert, payload: { kind, seq, text } }: AlertEffect): void {
     if (alert !== PAGER) return;
     this.evaluations++;
-    this.#received.add(`${seq} ${event}`);
+    this.#received.add(`${seq} ${kind}`);
     if (!this.#events.includes(kind))
       throw new Violation(this.property, `${host.name} sent an alert of the kind ${kind}: ${text}`);
   }
 
   atRest(): void {
-    const required = this.#events.flatMap((event) => REQUIRED_KINDS[event] ?? []);
     const { journal = [] } = this.#cluster.hosts[0]?.manager?.reporting ?? {};
     // No recipient exists before the first configuration is committed.
     const configured = journal.findIndex((entry) => entry.code === 'cluster-created');
@@ -52,7 +50,8 @@ export class RecipientsGetTheirEvents implements ManagedChecker {
       // An incident is alerted once, so the failures of its retries are only logged.
       hasRetries ||= code === 'retries-began';
       if (hasRetries && data.isRetry === true && data.operation !== 'stop') continue;
-      if (required.includes(kind) && !this.#received.has(`${seq} ${kind}`))
+      const isRequired = REQUIRED_KINDS.includes(kind) || REQUIRED_CODES.includes(code);
+      if (isRequired && this.#events.includes(kind) && !this.#received.has(`${seq} ${kind}`))
         throw new Violation(this.property, `no alert was sent for event ${seq} (${kind})`);
     }
   }

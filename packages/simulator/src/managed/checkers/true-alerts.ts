@@ -109,12 +109,12 @@ export class AlertsAreTrue implements ManagedChecker {
     const isInTurn = before?.from !== host.manager && waitedMs >= ALERT_TURN_MS;
     if (before && isInTouch && !isInTurn && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
       throw new Violation(this.property, `${host.name} sent a duplicate alert: ${payload.text}`);
-    const reading = { atMs: nowMs, from: host.manager, event: payload.event, seq: payload.seq };
+    const reading = { atMs: nowMs, from: host.manager, event: payload.kind, seq: payload.seq };
     this.#read.set(name, reading);
-    const isOfCopies = payload.event === 'multiply-active';
+    const isOfCopies = payload.kind === 'multiple-active';
     if (isOfCopies && !this.#twice.has(payload.resource ?? ''))
       throw new Violation(this.property, `${host.name} sent a false alert: ${payload.text}`);
-    if (before || alert === PAGER || isOfCopies || payload.event === 'witness-record') return;
+    if (before || alert === PAGER || isOfCopies || payload.kind === 'witness') return;
     const subjects = payload.data.services ?? payload.data.subjects;
     for (const subject of typeof subjects === 'string' ? subjects.split(', ') : []) this.#last.set(subject, reading);
   }

@@ -162,8 +162,9 @@ export class ClientFaults implements ManagedChecker {
   }
 
   onAlert(...[, { payload }]: Parameters<NonNullable<ManagedChecker['onAlert']>>): void {
-    if (payload.kind === 'service') this.#alerts.set(payload.seq, payload.event);
-    if (payload.event === 'service-back' && !this.#clients.server)
+    if (payload.kind.startsWith('service-') || payload.kind === 'multiple-active')
+      this.#alerts.set(payload.seq, payload.kind);
+    if (payload.kind === 'service-back' && !this.#clients.server)
       throw new Violation(this.property, `the client gets no response, but an alert says: ${payload.text}`);
   }
 

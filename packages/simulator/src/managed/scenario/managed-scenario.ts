@@ -1,6 +1,7 @@
 /** Generates the cluster scenario for a seed: size, configuration, behavior of agents and fence devices, and faults. */
+
+import { ALERT_EVENTS } from '@nyx/config';
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import { ALERT_EVENTS } from '../checkers/selected-alerts.ts';
 import {
   DATA,
   DEVICE_KINDS,

@@ -27,8 +27,8 @@ export function witnessSection({
   isDisarmed,
   checkIntervalMs = 2000,
 }: WitnessTerms): string {
-  const watchdog = watchdogMs === null ? '' : `, watchdog: { timeout: ${watchdogMs}ms }`;
-  return `witness: { backend: etcd, url: "https://10.2.0.${store}:2379", timeout: ${timeoutMs}ms, check-interval: ${checkIntervalMs}ms, disarmed: ${isDisarmed}${watchdog} }`;
+  const watchdog = watchdogMs === null ? '' : `\nwatchdog: { self-fencing: true, timeout: ${watchdogMs}ms }`;
+  return `witness: { backend: etcd, url: "https://10.2.0.${store}:2379", timeout: ${timeoutMs}ms, check-interval: ${checkIntervalMs}ms, disarmed: ${isDisarmed} }${watchdog}`;
 }
 
 /** A second fencing level for each node. Its first device is then a BMC. */
@@ -265,6 +265,8 @@ export function documentOf(terms: DocumentTerms): string {
     ...(terms.shape?.constraints ?? []).map((constraint) => `  - ${constraint}`),
     ...(terms.tickets ?? []).map((need) => `  - ${ticketConstraint(need)}`),
   ];
+  const probe = terms.hasClientProbe ? [`    clients: "${SERVICE_ADDRESS}"`] : [];
+  const options = settingsAt(terms, 'options');
   return [
     'cluster: simulated',
     'nodes:',
@@ -273,9 +275,8 @@ export function documentOf(terms: DocumentTerms): string {
     ...(terms.witness ? [witnessSection(terms.witness)] : []),
     ...(fencing === 'none' ? [] : fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
     `alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" }${secondRecipient(terms)} }`,
-    ...(terms.hasClientProbe ? [`clients: { ${SERVICE}: "${SERVICE_ADDRESS}" }`] : []),
     'resources:',
-    ...(members.length > 0 ? [`  ${SERVICE}:`, '    group:'] : []),
+    ...(members.length > 0 ? [`  ${SERVICE}:`, ...probe, '    group:'] : []),
     ...members.map((resource) => `      ${resourceLine(terms, resource)}`),
     ...singles.map((resource) => `  ${resourceLine(terms, resource)}`),
     ...settingsAt(terms, 'resources').map((resource) => `  ${resource}`),
@@ -284,6 +285,7 @@ export function documentOf(terms: DocumentTerms): string {
     ),
     ...(constraints.length > 0 ? ['constraints:', ...constraints] : []),
     ...settingsAt(terms, 'document'),
+    ...(options.length > 0 ? [`options: { ${options.join(', ')} }`] : []),
     `defaults: { stickiness: ${terms.stickiness}, failure-timeout: ${terms.failureTimeout}, is-managed: ${terms.unmanaged !== 'all'}${more(terms, 'defaults')} }`,
     '',
   ].join('\n');

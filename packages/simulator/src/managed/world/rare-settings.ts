@@ -11,6 +11,7 @@ import { valuesOf } from './schema-keys.ts';
 /** The place in the configuration where a setting is inserted. */
 export type SettingPlace =
   | 'document'
+  | 'options'
   | 'defaults'
   | 'nodes'
   | 'first node'
@@ -116,9 +117,9 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
     runs: ['store', 'front'],
   })),
   [{ defaults: 'live-migration: true' }],
-  forEach('defaults.without-quorum', (policy) => ({ defaults: `without-quorum: ${policy}` })),
-  [{ defaults: 'start-failure-is-fatal: false' }, { defaults: 'retry: false' }],
-  [{ defaults: 'concurrent-starts: 1' }, { defaults: 'concurrent-starts: 2' }],
+  forEach('options.without-quorum', (policy) => ({ options: `without-quorum: ${policy}` })),
+  [{ options: 'start-failure-is-fatal: false' }, { defaults: 'retry: false' }],
+  [{ options: 'concurrent-starts: 1' }, { options: 'concurrent-starts: 2' }],
   [{ document: 'time-zone: Asia/Tokyo' }],
   [{ devices: 'delay: 2s' }],
   [
@@ -199,7 +200,7 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   [{ 'its operations': 'promote: { on-fail: demote }, demote: { timeout: 10s }, notify: { timeout: 5s }' }],
   [{ 'their operations': 'migrate-to: { timeout: 10s }, migrate-from: { timeout: 5s }' }],
   [{ defaults: 'operation-timeout: 5s' }],
-  [{ defaults: 'fencing-grace-period: 0s' }, { defaults: 'fencing-grace-period: 5s' }],
+  [{ options: 'fencing-grace-period: 0s' }, { options: 'fencing-grace-period: 5s' }],
   [true, false].map((waitForAll) => ({
     document: `quorum: { two-node: false, wait-for-all: ${waitForAll} }`,
     quorum: { twoNode: false, waitForAll },

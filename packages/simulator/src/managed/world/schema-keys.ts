@@ -13,13 +13,13 @@ const DELIVERY = 'only the code that delivers an alert reads it, and the simulat
  * as `KEY=VALUE`.
  */
 export const IRRELEVANT: Readonly<Record<string, string>> = {
-  'defaults.accept-data-loss': 'it only lets a new configuration pass its validation',
+  'options.accept-data-loss': 'it only lets a new configuration pass its validation',
   'link-policy': IN_RING_SIMULATION,
   listener: 'the simulator has no REST API',
   transport: IN_RING_SIMULATION,
   timing: IN_RING_SIMULATION,
   'ring-port': 'simulated hosts have no sockets',
-  clients: 'the daemon probes these addresses, outside the core of the manager',
+  'resources.*.clients': 'the daemon probes these addresses, outside the core of the manager',
   'watchdog.device': 'simulated hosts have no device files',
   ...Object.fromEntries(
     ['backend=nyx', 'backend=s3', 'credentials', 'fingerprint', 'ca-file', 'region'].map((key) => [
@@ -45,7 +45,6 @@ export const IRRELEVANT: Readonly<Record<string, string>> = {
 /** The keys that matter to the manager, but that the random clusters cannot use yet. */
 export const NOT_SUPPORTED: Readonly<Record<string, string>> = {
   observing: 'the random clusters have no Pacemaker that would run the resources',
-  watchdog: 'a watchdog needs real links, and random clusters use modeled ones',
 };
 
 /** One key. A key that the schema allows in several places, such as a meta attribute, is named by its shortest path. */

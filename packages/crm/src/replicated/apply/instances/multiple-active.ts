@@ -63,7 +63,7 @@ function isConclusive(state: ClusterState, resource: string, node: NodeRecord, m
 }
 
 /**
- * Writes the `multiply-active` event and, if `multiple-active` says so, requests a restart. A plan alone would not stop
+ * Writes the `multiple-active` event and, if `multiple-active` says so, requests a restart. A plan alone would not stop
  * every instance: once one has stopped, the next plan sees the other as the only one.
  */
 export function reportMultipleActive(

@@ -225,7 +225,7 @@ function endEvent(operation: OperationInFlight, ended: Ended, multiple: Multiple
   const parameters = { ...operationParameters(operation), exitReason: ended.exitReason ?? '' };
   if (judgeResult(ended) === 'failed')
     return { code: 'operation-failed', parameters: { ...parameters, ...resultParameters(ended) } };
-  if (multiple === null) return { code: 'operation-completed', parameters };
+  if (multiple === null) return { code: 'operation-finished', parameters };
   return { code: 'probe-found-duplicate', parameters: { ...parameters, role: multiple.role, alsoOn: multiple.alsoOn } };
 }
 

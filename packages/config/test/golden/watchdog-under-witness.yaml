@@ -1,9 +1,8 @@
-# Both kinds of watchdog are configured.
+# The watchdog is written under the witness.
 cluster: nyx
 nodes:
   nyx-primary: { id: 1, links: [10.0.1.1] }
   nyx-secondary: { id: 2, links: [10.0.1.2] }
-watchdog: {}
 witness:
   backend: etcd
   url: https://w:2379
