@@ -101,11 +101,15 @@ describe('help', () => {
     for (const { words } of ENTRIES) expect(stdout).toContain(`  ${words} `);
   });
 
-  it.each(ENTRIES.map(({ words }) => words))('for %s fits 80 columns and lists its options', async (words) => {
-    const { code, stdout } = await runHere(...words.split(' '), '--help');
-    expect(code).toBe(0);
-    await expect(stdout).toMatchFileSnapshot(`golden/help-${words.replace(' ', '-')}.txt`);
-    expect(Math.max(...stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80);
+  it('for each command fits 80 columns and lists its options', async () => {
+    const sections: string[] = [];
+    for (const words of ENTRIES.map((entry) => entry.words).toSorted()) {
+      const { code, stdout } = await runHere(...words.split(' '), '--help');
+      expect.soft(code, words).toBe(0);
+      expect.soft(Math.max(...stdout.split('\n').map((line) => line.length)), words).toBeLessThanOrEqual(80);
+      sections.push(`==> ${words} <==\n${stdout}`);
+    }
+    await expect(sections.join('\n')).toMatchFileSnapshot('golden/help-commands.txt');
   });
 });
 
