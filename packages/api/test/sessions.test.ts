@@ -53,7 +53,10 @@ describe('a session', () => {
       expiresAt: expect.any(String),
     });
     await alice.move('res_ip', null, null);
-    expect(bed.service.requesters.at(-1)).toEqual({ by: 'alice', reason: '' });
+    expect(bed.service.requesters.at(-1)).toMatchObject({
+      by: 'alice',
+      credential: { user: 'alice', kind: 'session' },
+    });
     expect(await bob.status()).toMatchObject({ cluster: 'nyx' });
     const count = bed.service.commands.length;
     for (const refused of [

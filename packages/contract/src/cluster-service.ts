@@ -5,7 +5,7 @@ import type {
   CommandOutcome,
   ConfigurationChange,
   PlannedCommand,
-  Requester,
+  Submitter,
 } from './commands.ts';
 import type { ConfigurationCheck } from './configuration-check.ts';
 import type { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
@@ -130,7 +130,7 @@ export interface ClusterCommands {
    * refused. The requester defaults to this node. A new configuration is first validated as by {@link
    * ClusterQueries.checkConfiguration}, with the requester as the caller.
    */
-  submit(command: ClusterCommand, requester?: Requester): Promise<CommandAcceptance>;
+  submit(command: ClusterCommand, requester?: Submitter): Promise<CommandAcceptance>;
   /** Resolves once all actions caused by the command are done or blocked, or after `timeoutMs`. */
   settle(command: ClusterCommand, acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome>;
 }
@@ -144,9 +144,9 @@ export interface ClusterMembers {
    * With `replaces`, the host becomes that node instead, and only the node's link addresses change. That is refused
    * while the node's old host may run resources or could continue alone.
    */
-  admit(joiningNode: JoiningNode, requester: Requester, replaces?: string): Promise<NodeFiles>;
+  admit(joiningNode: JoiningNode, requester: Submitter, replaces?: string): Promise<NodeFiles>;
   /** Returns the configuration that {@link admit} would apply, and changes nothing. */
-  previewJoin(joiningNode: JoiningNode, requester: Requester, replaces?: string): Promise<JoinPreview>;
+  previewJoin(joiningNode: JoiningNode, requester: Submitter, replaces?: string): Promise<JoinPreview>;
 }
 
 export interface ClusterService extends ClusterQueries, ClusterCommands, ClusterMembers {

@@ -38,6 +38,20 @@ export const Requester = Type.Object({
 });
 export type Requester = Static<typeof Requester>;
 
+/** A requester, as the API passes it to the manager. */
+export type Submitter = Requester & {
+  /** Absent for root and for nodes. It is sent beside the requester, so it appears in no event or response. */
+  readonly credential?: RemoteCredential;
+};
+
+/** The credential of a remote client, and its owner. `id` is not secret. */
+export const RemoteCredential = Type.Object({
+  user: Type.String(),
+  kind: Type.Enum(['session', 'token', 'invitation']),
+  id: Type.String(),
+});
+export type RemoteCredential = Static<typeof RemoteCredential>;
+
 /**
  * The states that a ticket can be set to. A ticket in standby stays granted, but its dependent resources are stopped.
  */

@@ -118,6 +118,12 @@ function shortHash(text: string): string {
   return (hash >>> 1).toString(36).padStart(6, '0');
 }
 
+/** Returns the id by which an operator acknowledges the problem. */
+export function problemIdOf(draft: Omit<ProblemDraft, 'summary' | 'nextStep'>): string {
+  const { kind, identity, state = 'degraded', services = [], nodes = [] } = draft;
+  return `${kind}-${shortHash(JSON.stringify([identity, state, services.toSorted(), nodes]))}`;
+}
+
 /** Turns a clause into a sentence. A name at its beginning keeps its case, and in Japanese only names are Latin. */
 function asSentence(text: string, names: ReadonlySet<string>): string {
   const word = /^[a-z]+(?=[ :,])/.exec(toEnglish(text))?.[0];
@@ -127,7 +133,7 @@ function asSentence(text: string, names: ReadonlySet<string>): string {
 
 /** Completes a draft. `names` are the names of nodes, resources and devices. */
 export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>): HealthProblem {
-  const { kind, state = 'degraded', severity = 'warning', services = [], nodes = [], nextStep, failure } = draft;
+  const { state = 'degraded', severity = 'warning', services = [], nodes = [], nextStep, failure } = draft;
   const sentencesOf = (texts: ProblemDraft['causes'] = []): readonly string[] => [
     ...new Set(texts.flatMap((text) => (text ? asSentence(translated(text), names) : []))),
   ];
@@ -136,7 +142,7 @@ export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>)
   const details = joinSentences([...causes.slice(shown), ...sentencesOf(draft.details)]);
   const isTolerable = severity === 'warning' && state !== 'down' && state !== 'unknown';
   return {
-    id: `${kind}-${shortHash(JSON.stringify([draft.identity, state, services.toSorted(), nodes]))}`,
+    id: problemIdOf(draft),
     state,
     severity,
     code: draft.code ?? null,

@@ -8,7 +8,7 @@ import type {
   DeviceTest,
   JournalEntry,
   NodeProblem,
-  Requester,
+  Submitter,
 } from '@nyx/contract';
 import type {
   GroupConfiguration,
@@ -127,7 +127,7 @@ export type InputBody =
       readonly type: 'submit';
       readonly commandId: string;
       readonly command: ClusterCommand;
-      readonly requester: Requester;
+      readonly requester: Submitter;
     }
   | ({ readonly type: 'operation-ended'; readonly operationId: string; readonly detection: string | null } & Ending)
   | (Ending & { readonly type: 'recurring-report' } & Omit<MessageOf<'report'>, 'type' | 'digest' | keyof Ending>)

@@ -527,7 +527,7 @@ export class ManagerCore {
     return this.#replica.round?.agreement?.kind === 'waiting' && this.state.committed.bootstrap !== null;
   }
 
-  #submit({ commandId, command, requester }: InputOf<'submit'>): void {
+  #submit({ commandId, command, requester: { credential, ...requester } }: InputOf<'submit'>): void {
     if (this.#freeze.takeCommand(commandId, command, this.#effects)) return;
     const { epoch } = this.#replica;
     // Waiting members apply no commands, so `recover` is sent as the message that ends the wait.
@@ -541,10 +541,11 @@ export class ManagerCore {
     }
     this.#submissions.begin(commandId);
     const { utcOffsetMs } = wallClock(this.#replica.configuration, this.#epochMs);
+    const optional = { ...(credential && { credential }), ...(utcOffsetMs !== undefined && { utcOffsetMs }) };
     this.#effects.send.push(
       endsWait
         ? { type: 'continue', epoch, recovery: { commandId } }
-        : { type: 'command', commandId, command, requester, ...(utcOffsetMs !== undefined && { utcOffsetMs }) },
+        : { type: 'command', commandId, command, requester, ...optional },
     );
   }
 

@@ -127,7 +127,7 @@ export class Invitations {
       if (invitation) return invitation;
       throw new NyxError('NYX_API_INVITATION_OVER', t`The invitation ${id} ended while ${host.name} was joining.`);
     };
-    const requester = { ...requesterOf(invited), reason: `invited ${host.name}` };
+    const requester = requesterOf(invited, `invited ${host.name}`);
     if (this.#beforeBootstrap.has(id))
       this.#beforeBootstrap.set(id, { ...(this.usableBy(invited, host) ?? requireValid()), node: host.name });
     else if (requireValid().node !== host.name)

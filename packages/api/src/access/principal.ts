@@ -1,5 +1,5 @@
 /** The identity behind an API request. The manager derives it from the request's credential alone. */
-import type { Requester, UserRole } from '@nyx/contract';
+import type { Submitter, UserRole } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 
 export interface Principal {
@@ -29,4 +29,12 @@ export interface Authenticator {
 export const describePrincipal = ({ user, credential: { kind, id } }: Principal): string =>
   kind === 'token' ? t`${user} with token ${id}` : kind === 'invitation' ? t`${user} with invitation ${id}` : user;
 
-export const requesterOf = (principal: Principal): Requester => ({ by: describePrincipal(principal), reason: '' });
+export function requesterOf(principal: Principal, reason = ''): Submitter {
+  const { kind, id } = principal.credential;
+  const isRemote = kind !== 'socket' && kind !== 'node';
+  return {
+    by: describePrincipal(principal),
+    reason,
+    ...(isRemote && { credential: { user: principal.user, kind, id } }),
+  };
+}

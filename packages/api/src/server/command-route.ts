@@ -6,7 +6,9 @@ import type { ClusterCommand, ClusterService } from '@nyx/contract';
 import { formatDuration, joinSentences, NyxError, nearestWord, parseDurationMs, t } from '@nyx/foundation';
 import type { FastifyReply } from 'fastify';
 import { type Static, Type } from 'typebox';
+import { requesterOf } from '../access/principal.ts';
 import type { CommandAnswer } from '../http/schemas.ts';
+import { principalOf } from './access.ts';
 
 const WAIT_DEFAULT_MS = 60_000;
 const WAIT_MAX_MS = 3_600_000;
@@ -67,7 +69,7 @@ export async function executeCommand(
   reply: FastifyReply,
 ): Promise<CommandAnswer> {
   const timeoutMs = waitMs(query);
-  const acceptance = await service.submit(command, { by: reply.request.caller, reason: query.reason ?? '' });
+  const acceptance = await service.submit(command, requesterOf(principalOf(reply.request), query.reason));
   const outcome = timeoutMs === null ? null : await service.settle(command, acceptance, timeoutMs);
   reply.code(outcome?.settled ? 200 : 202);
   const { isUnchanged, mustShutDown = false, interruptsServices = false, ...accepted } = acceptance;

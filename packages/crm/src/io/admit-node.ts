@@ -1,7 +1,7 @@
 /** Admits a host to the running cluster, as a new node or in place of an old host, and returns the files that it needs. */
 import { readFile } from 'node:fs/promises';
 import { type ClusterConfiguration, nodeOfHost, SECRETS_DIRECTORY } from '@nyx/config';
-import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Requester } from '@nyx/contract';
+import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Submitter } from '@nyx/contract';
 import { type Log, NyxError, t } from '@nyx/foundation';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
@@ -88,13 +88,13 @@ function fixedCluster(host: AdmissionHost, newcomer: JoiningNode): ListedCluster
 async function filesOf(
   host: AdmissionHost,
   { cluster, document, keyFile }: ListedCluster,
-  { by }: Requester,
+  { by }: Submitter,
 ): Promise<NodeFiles> {
   const secrets = await secretsOf(host, await host.queryWorker.ask(by, 'secretsNamed', () => [document]));
   return { cluster, document, keyFile, key: await readFile(keyFile, 'utf8'), secrets };
 }
 
-async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Requester, replaces?: string) {
+async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Submitter, replaces?: string) {
   if (replaces === undefined) refuseKnown(newcomer, host.state());
   else refuseUnlessReplaceable(replaces, host.state());
   refuseChangedFiles(host.state());
@@ -114,7 +114,7 @@ async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, reques
 export async function previewAdmission(
   host: AdmissionHost,
   newcomer: JoiningNode,
-  requester: Requester,
+  requester: Submitter,
   replaces?: string,
 ): Promise<JoinPreview> {
   const { document, keyFile } =
@@ -129,7 +129,7 @@ export async function previewAdmission(
 export async function admitNode(
   host: AdmissionHost,
   newcomer: JoiningNode,
-  requester: Requester,
+  requester: Submitter,
   replaces?: string,
 ): Promise<NodeFiles> {
   const fixed = replaces === undefined && fixedCluster(host, newcomer);

@@ -20,7 +20,6 @@ import type {
   NodeProblem,
   PlannedCommand,
   Recovery,
-  Requester,
   RevisionWithDocument,
   RingOperations,
   SecretUse,
@@ -28,6 +27,7 @@ import type {
   Simulation,
   SimulationRequest,
   StatusView,
+  Submitter,
   WhatIfAnswer,
   WhyAnswer,
   WhyNotAnswer,
@@ -159,7 +159,7 @@ class Manager implements RunningManager {
   readonly redactDocument = cachedRedaction((text, caller) =>
     this.#queryWorker.ask(caller, 'redactDocument', () => [text]),
   );
-  readonly #self: Requester;
+  readonly #self: Submitter;
   readonly #coolDown: () => void;
   #unwatchSpace = (): void => {};
   readonly #initial: AdmissionHost['initial'];
@@ -532,7 +532,7 @@ class Manager implements RunningManager {
     return model;
   }
 
-  async submit(command: ClusterCommand, requester: Requester = this.#self): Promise<CommandAcceptance> {
+  async submit(command: ClusterCommand, requester: Submitter = this.#self): Promise<CommandAcceptance> {
     if (command.type === 'configure') {
       const check = () => this.checkConfiguration(command.document, command.origin, requester.by);
       await rejectIfInvalid(this.#queryWorker, requester.by, command, check);
@@ -545,11 +545,11 @@ class Manager implements RunningManager {
     return this.#commands.submit(command, requester);
   }
 
-  admit(newcomer: JoiningNode, requester: Requester, replaces?: string): Promise<NodeFiles> {
+  admit(newcomer: JoiningNode, requester: Submitter, replaces?: string): Promise<NodeFiles> {
     return admitNode(this.#admissionHost(), newcomer, requester, replaces);
   }
 
-  previewJoin(newcomer: JoiningNode, requester: Requester, replaces?: string) {
+  previewJoin(newcomer: JoiningNode, requester: Submitter, replaces?: string) {
     return previewAdmission(this.#admissionHost(), newcomer, requester, replaces);
   }
 

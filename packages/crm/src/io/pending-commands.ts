@@ -1,6 +1,6 @@
 /** The commands that this manager has submitted to its core and that have no reply yet. */
 
-import type { ClusterCommand, CommandAcceptance, Requester } from '@nyx/contract';
+import type { ClusterCommand, CommandAcceptance, Submitter } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { InputBody, Reply } from '../effects.ts';
 
@@ -16,7 +16,7 @@ export class PendingCommands {
   }
 
   /** Resolves when the cluster has accepted the command. Rejects with a `NyxError` if it is refused. */
-  submit(command: ClusterCommand, requester: Requester): Promise<CommandAcceptance> {
+  submit(command: ClusterCommand, requester: Submitter): Promise<CommandAcceptance> {
     this.#count += 1;
     const commandId = `${this.#startId}-${this.#count}`;
     const waiting = Promise.withResolvers<CommandAcceptance>();

@@ -23,6 +23,7 @@ import {
   recordAlertsShared,
   recordBookmark,
   recordUsedNumbers,
+  recordUsesChecked,
   writeEntry,
   writeTrigger,
 } from './reporting/record.ts';
@@ -87,6 +88,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   dropStaleInstances(state, entry);
   expireOwnership(state);
   announceConditions(state, writer, source.silentMs);
+  recordUsesChecked(state);
   recordAlertsOfOthers(context, summaries, agreement.live);
   if (agreement.partitionRole === 'primary') becomePrimary(context, names, recoveries);
   // Commit the stored proposals without waiting for disks. They may have been acknowledged, so a member that cannot

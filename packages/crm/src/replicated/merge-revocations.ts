@@ -10,13 +10,14 @@ import { withoutOrphans } from './apply/commands/grants.ts';
 import type { ApplyContext } from './apply/context.ts';
 import type { AccessSummary, Clock } from './messages/access-summary.ts';
 import type { Summary } from './messages/messages.ts';
-import { writeEntry } from './reporting/record.ts';
+import { recordUsesOfOthers, writeEntry } from './reporting/record.ts';
 import {
   accessOf,
   covers,
   fieldKey,
   grantKey,
   grantKeys,
+  hasRevoked,
   joined,
   type TrackedAccess,
   USER_FIELDS,
@@ -55,6 +56,8 @@ export function mergeRevocations(context: ApplyContext, { inSync }: Agreed, summ
   state.proposals = state.proposals.map((each) =>
     each.accessHistory ? { ...each, ...merge(accessOf(state, [each])) } : each,
   );
+  const histories = { ours: before.accessHistory, theirs: theirs.accessHistory };
+  recordUsesOfOthers(state, `${summary.name} ${context.epoch}`, histories, summary.credentialUses);
   logEffects(context, summary.name, before, accessOf(state, state.proposals));
 }
 
@@ -62,9 +65,7 @@ export function mergeRevocations(context: ApplyContext, { inSync }: Agreed, summ
 function merged(ours: TrackedAccess, theirs: AccessSummary, seen: Clock, digest: Digest): TrackedAccess {
   const [own, other] = [ours.accessHistory, theirs.accessHistory];
   const isKnown = (key: string): boolean => covers(other.seen, own.created[key] ?? {});
-  // A credential that was created again under the same name has another clock.
-  const isRevoked = (key: string): boolean =>
-    isKnown(key) && JSON.stringify(other.created[key]) !== JSON.stringify(own.created[key]);
+  const isRevoked = (key: string): boolean => hasRevoked(other, key, own.created[key] ?? {});
   const counterpartOf = (user: UserCredentials) =>
     isKnown(userKey(user)) ? theirs.users.find(({ name }) => name === user.name) : undefined;
   const users: UserCredentials[] = [];

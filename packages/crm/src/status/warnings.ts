@@ -3,9 +3,11 @@
 import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements, withoutNumber } from '@nyx/config';
 import type { ResourceStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
-import { joinSentences, listed, t, translated } from '@nyx/foundation';
+import { joinSentences, listed, listedInFull, t, translated } from '@nyx/foundation';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import type { CredentialUse } from '../replicated/messages/access-summary.ts';
+import { revokedUseIdentity } from '../replicated/reporting/credential-uses.ts';
 import { reportingOf } from '../replicated/reporting/journal.ts';
 import { describeFailedStops, unfencingError } from '../replicated/rules/access.ts';
 import { describeLaunchFailure, reportedLaunchFailures } from '../replicated/rules/launch-reports.ts';
@@ -40,6 +42,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...missingDeviceWarnings(input),
     ...sparedNodeWarnings(input),
     ...unfencingWarnings(input),
+    ...revokedUseWarnings(input),
     ...divergenceWarnings(input),
     ...requirementWarnings(input),
     ...replicaWarnings(input),
@@ -104,6 +107,29 @@ function keyWarnings({ state }: StatusInput): DetailedWarning[] {
   if (identity.length === 0) return [];
   const message = t`the cluster key must be rotated, because a replaced host still has it`;
   return [{ ...warning('NYX_CLUSTER_KEY_ROTATION_DUE', message), problem: { identity } }];
+}
+
+const EFFECT_NAMES: Readonly<Record<CredentialUse['effect']['kind'], (name: string) => string | null>> = {
+  user: (name) => t`the user ${name}`,
+  token: (name) => t`the token ${name}`,
+  invitation: (name) => t`the invitation ${name}`,
+  node: (name) => t`the node ${name}`,
+  configuration: () => t`the configuration`,
+  other: () => null,
+};
+
+function revokedUseWarnings({ state }: StatusInput): DetailedWarning[] {
+  const { revoked } = reportingOf(state).credentialUses;
+  if (revoked.length === 0) return [];
+  const requesters = listedInFull([...new Set(revoked.map(({ by }) => by))]);
+  const effects = [...new Set(revoked.flatMap(({ effect: { kind, name } }) => EFFECT_NAMES[kind](name) ?? []))];
+  const message =
+    effects.length === 0
+      ? t`a revoked credential was used while the nodes were separated: ${requesters} sent commands`
+      : t`a revoked credential was used while the nodes were separated: ${requesters} created or changed ${listedInFull(effects)}`;
+  return [
+    { ...warning('NYX_CLUSTER_REVOKED_CREDENTIAL_USED', message), problem: { identity: revokedUseIdentity(state) } },
+  ];
 }
 
 function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {

@@ -348,6 +348,12 @@ export const CLUSTER_ERRORS = {
     meaning: 'A host was replaced or restored, and a node still accepts the cluster key of the old host.',
     remedy: 'Keep the old host off. When all nodes are online, run: nyxctl key rotate',
   },
+  NYX_CLUSTER_REVOKED_CREDENTIAL_USED: {
+    meaning:
+      'A node accepted commands with a token, invitation or user that a separated node had removed. Their effects may remain.',
+    remedy:
+      'Review the requests with nyxctl audit, and undo any unwanted change, such as a new user. Then end this warning with: nyxctl ack',
+  },
   NYX_CLUSTER_DISK_FULL: {
     meaning:
       'The file system of the state directory has no free blocks or inodes. Nyx stores the cluster state in reserved space, but services can fail, and logs and secrets cannot be stored.',

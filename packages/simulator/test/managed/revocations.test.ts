@@ -236,3 +236,75 @@ it('a node that is recovered from an old image of its disk brings no credential 
   scene.boot('node-1');
   expectTable(scene, 'node-1', 'node-2');
 });
+
+/** Sends a command as a remote client: with the token that is named after `user`, or in a session. */
+function sendAs(scene: Scene, node: string, user: string, kind: 'token' | 'session', command: ClusterCommand): void {
+  const requester = { by: user, reason: '', credential: { user, kind, id: user } };
+  scene
+    .host(node)
+    .manager?.take({ type: 'submit', commandId: `remote-${scene.cluster.queue.nowMs}`, command, requester });
+  scene.runFor(2000);
+}
+
+const revokedUseOn = (scene: Scene, node: string) =>
+  scene
+    .core(node)
+    .status()
+    .verdict.problems.find(({ code }) => code === 'NYX_CLUSTER_REVOKED_CREDENTIAL_USED');
+
+function withUsers(nodeCount: number): Scene {
+  const scene = Scene.started({ nodeCount, isUnjudged: true });
+  for (const name of ['ada', 'bob']) send(scene, 'node-1', [putUser(name, 'first'), createToken(name, 'first')]);
+  return scene;
+}
+
+it.each([
+  ['token', 'winner', 'revoke-token'],
+  ['session', 'loser', 'remove-user'],
+] as const)('the use of a revoked %s by the %s is a problem until it is acknowledged', (kind, side, type) => {
+  const scene = withUsers(2);
+  const act = (node: string, isUsing: boolean): void => {
+    if (isUsing) {
+      sendAs(scene, node, 'ada', kind, putUser('extra', 'first'));
+      sendAs(scene, node, 'extra', 'session', putUser('further', 'first'));
+      sendAs(scene, node, 'bob', kind, putUser('welcome', 'first'));
+    }
+    // A client must not be able to hide its commands by revoking its own credential.
+    send(scene, node, [{ type, name: 'ada' }]);
+  };
+  const restartAll = (): void => {
+    scene.kill('node-1', 'node-2');
+    scene.runFor(2000);
+    scene.boot();
+    scene.settle();
+  };
+  sendAs(scene, 'node-1', 'ada', kind, putUser('early', 'first'));
+  scene.lose('node-2');
+  act('node-1', side === 'loser');
+  recoverAlone(scene, 'node-2');
+  act('node-2', side === 'winner');
+  scene.boot('node-1');
+  scene.settle();
+  restartAll();
+  const problem = revokedUseOn(scene, 'node-1');
+  expect(problem?.summary).toMatch(/: ada and extra created or changed the user extra and the user further\.$/);
+  expect(revokedUseOn(scene, 'node-2')).toEqual(problem);
+  scene.lose('node-2');
+  scene.ask('node-1', { type: 'acknowledge', id: problem?.id ?? '', summary: '' }, 'reviewed');
+  restartAll();
+  for (const node of ['node-1', 'node-2']) expect(revokedUseOn(scene, node)).toBeUndefined();
+});
+
+it('a use before the revocation is no problem, also if the nodes learn of both at different times', () => {
+  const scene = withUsers(3);
+  scene.lose('node-3');
+  sendAs(scene, 'node-1', 'ada', 'token', putUser('extra', 'first'));
+  expect(reportingOf(scene.core('node-1').state).credentialUses.unchecked).toHaveLength(1);
+  scene.kill('node-1');
+  scene.boot('node-3');
+  scene.settle();
+  send(scene, 'node-2', [{ type: 'revoke-token', name: 'ada' }]);
+  scene.boot('node-1');
+  scene.settle();
+  expect(reportingOf(scene.core('node-1').state).credentialUses).toMatchObject({ unchecked: [], revoked: [] });
+});

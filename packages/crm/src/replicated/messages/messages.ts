@@ -7,7 +7,7 @@
  */
 
 import type { OperationOptions } from '@nyx/config';
-import { AgentImplementation, ClusterCommand, Requester } from '@nyx/contract';
+import { AgentImplementation, ClusterCommand, RemoteCredential, Requester } from '@nyx/contract';
 import { type Static, Type } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
 import { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
@@ -24,7 +24,7 @@ import {
   Text,
   Texts,
 } from '../../schema-parts.ts';
-import { AccessSummary } from './access-summary.ts';
+import { AccessSummary, CredentialUses } from './access-summary.ts';
 import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate, ProbeDetails, Probed, Problems } from './alert-messages.ts';
 import {
@@ -143,6 +143,8 @@ export const Summary = Type.Object({
   access: Type.Optional(AccessSummary),
   /** The same after its uncommitted changes, if one of them concerns users or grants. */
   proposedAccess: Type.Optional(AccessSummary),
+  /** Absent if it has never noted a use. */
+  credentialUses: Type.Optional(CredentialUses),
   /** The node's own configuration file. The digest covers the cluster-wide part. */
   file: Type.Object({ path: Type.String(), digest: Nullable(Type.String()), document: Nullable(Type.String()) }),
   /** The settings that must be equal on all nodes, by name. */
@@ -236,6 +238,7 @@ const Command = Type.Object({
   commandId: Name,
   command: ClusterCommand,
   requester: Requester,
+  credential: Type.Optional(RemoteCredential),
   /** The offset of the configured `time-zone` according to the sender. Absent if there is none. */
   utcOffsetMs: Type.Optional(Type.Integer({ minimum: -86_400_000, maximum: 86_400_000 })),
 });

@@ -16,6 +16,7 @@ import type { Bookmark, ReportingData } from '../state/reporting-data.ts';
 import { JOURNAL_MAX, noWork } from '../state/reporting-data.ts';
 import type { Writer } from '../state/writer.ts';
 import { networkFailureBehind, noteArrival, noteDecided, unfitSeq } from './causes.ts';
+import { endRevokedUses, forgetCheckedUses, mergeCredentialUses, noteCredentialUse } from './credential-uses.ts';
 import { guarded } from './guard.ts';
 import type { ReportingContext } from './incident-alerts.ts';
 import {
@@ -220,6 +221,13 @@ export const recordFailoverTestResult = recorder(
     reportingOf(state).lastFailoverTest = result;
   },
 );
+
+// The use of credentials
+
+export const recordCredentialUse = recorder('noting the use of a credential', noteCredentialUse);
+export const recordUsesOfOthers = recorder('merging the uses of credentials', mergeCredentialUses);
+export const recordUsesChecked = recorder('forgetting the uses of credentials', forgetCheckedUses);
+export const recordAcknowledgment = recorder('ending an acknowledged problem', endRevokedUses);
 
 // Incidents and alerts
 

@@ -7,8 +7,8 @@ import type { ClusterState } from '../state/cluster-state.ts';
 import { guarded } from './guard.ts';
 import { reportingOf } from './journal.ts';
 
-const { lastSeq, lastEventAt, alertedOutsidePrimary } = Summary.properties;
-const ReportingSummary = Type.Object({ lastSeq, lastEventAt, alertedOutsidePrimary });
+const { lastSeq, lastEventAt, alertedOutsidePrimary, credentialUses } = Summary.properties;
+const ReportingSummary = Type.Object({ lastSeq, lastEventAt, alertedOutsidePrimary, credentialUses });
 
 /**
  * Always returns valid fields, because the members cannot agree without a summary from each.
@@ -23,6 +23,7 @@ export const summarizeReporting = (state: ClusterState, canBeOverruled: boolean)
       alertedOutsidePrimary: reporting.incidents
         .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))
         .map(({ subject }) => subject),
+      ...(Object.keys(reporting.credentialUses.seen).length > 0 && { credentialUses: reporting.credentialUses }),
     };
     if (!Value.Check(ReportingSummary, fields)) throw new Error('a field is malformed');
     return fields;

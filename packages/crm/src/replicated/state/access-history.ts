@@ -18,7 +18,7 @@ const NO_HISTORY: AccessHistory = { seen: {}, created: {}, changed: {} };
 export const USER_FIELDS = ['passwordDigest', 'role', 'sessionSecret'] as const;
 export type UserField = (typeof USER_FIELDS)[number];
 
-export const userKey = ({ name }: UserCredentials): string => `user ${name}`;
+export const userKey = ({ name }: Pick<UserCredentials, 'name'>): string => `user ${name}`;
 export const fieldKey = ({ name }: UserCredentials, field: UserField): string => `${field} ${name}`;
 export const grantKey = ({ sha256 }: StoredToken | StoredInvitation): string => `grant ${sha256}`;
 
@@ -29,6 +29,10 @@ export const grantKeys = (grant: StoredToken | StoredInvitation): readonly strin
 /** Whether `clock` contains every change of `other`. */
 export const covers = (clock: Clock, other: Clock): boolean =>
   Object.entries(other).every(([id, count]) => (clock[id] ?? 0) >= count);
+
+/** Whether `history` has revoked a credential. One that was created again under the same key has another clock. */
+export const hasRevoked = (history: AccessHistory, key: string, created: Clock): boolean =>
+  covers(history.seen, created) && JSON.stringify(history.created[key]) !== JSON.stringify(created);
 
 /** Returns the clock that contains the changes of both. */
 export const joined = (clock: Clock, other: Clock): Clock => ({

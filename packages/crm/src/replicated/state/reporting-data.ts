@@ -20,6 +20,7 @@ import {
   Text,
   TextOrNull,
 } from '../../schema-parts.ts';
+import { CredentialUses } from '../messages/access-summary.ts';
 import { ConfirmedFinding, ProbeDetail, ProblemList } from '../messages/alert-messages.ts';
 import { PendingAlert, ServiceIncident } from './incidents.ts';
 
@@ -85,6 +86,7 @@ export const ReportingData = Type.Object({
   nodeProblems: ReadonlyList(ReadonlyFields({ node: Text, problems: ProblemList })),
   probeDetails: ReadonlyList(ReadonlyFields({ node: Text, details: ReadonlyList(ProbeDetail) })),
   probeFindings: ReadonlyList(ConfirmedFinding),
+  credentialUses: CredentialUses,
   /** The alerts that are still to be delivered, in event log order. */
   pendingAlerts: ReadonlyList(PendingAlert),
   /** The last event log entry that has been checked for alerts. */
@@ -104,6 +106,7 @@ export const emptyReporting = (): ReportingData => ({
   nodeProblems: [],
   probeDetails: [],
   probeFindings: [],
+  credentialUses: { seen: {}, unchecked: [], revoked: [] },
   pendingAlerts: [],
   alertedSeq: 0,
   lastFailoverTest: null,

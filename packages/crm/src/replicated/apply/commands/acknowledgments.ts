@@ -2,7 +2,7 @@
 
 import type { HealthProblem } from '@nyx/contract';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
-import { writeEntry } from '../../reporting/record.ts';
+import { recordAcknowledgment, writeEntry } from '../../reporting/record.ts';
 import { isoTime } from '../../state/writer.ts';
 import type { ApplyContext, CommandContext, CommandOf, RequestOutcome } from '../context.ts';
 
@@ -27,6 +27,7 @@ export function decideAcknowledgment(
     durable: true,
     then() {
       state.acknowledgments = [...known.filter((each) => each.id !== id), ...added];
+      if (isAdded) recordAcknowledgment(state, id);
     },
   };
 }

@@ -15,7 +15,7 @@ import { votersOf } from '../../agreement/primary-component.ts';
 import { isMember } from '../../machines/node-machine.ts';
 import type { MessageOf, Summary } from '../../messages/messages.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
-import { replySeq, writeTrigger } from '../../reporting/record.ts';
+import { recordCredentialUse, replySeq, writeTrigger } from '../../reporting/record.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
 import { effectiveConfiguration } from '../../rules/effective-configuration.ts';
 import { observingEditRefusal } from '../../rules/observing.ts';
@@ -89,6 +89,7 @@ export function applyChange<Command>(
   const unwritable = context.state.nodes.find((node) => isMember(node) && node.diskError !== null);
   if (unwritable?.diskError)
     return refuse(refusalFor('change-not-written', { node: unwritable.name, reason: unwritable.diskError }));
+  recordCredentialUse(context, message);
   propose(context, { ...draft, commandId, requester, fencesFirst: refusal !== null });
   if (refusal) announceFencing(context, draft, requester);
 }

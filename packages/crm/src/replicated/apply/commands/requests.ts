@@ -9,7 +9,7 @@ import { attributed } from '../../../reporting/command-events.ts';
 import { type Refusal, refusalFor } from '../../../reporting/refusals.ts';
 import { isLeaving, isOnline } from '../../machines/node-machine.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
-import { replySeq, writeTrigger } from '../../reporting/record.ts';
+import { recordCredentialUse, replySeq, writeTrigger } from '../../reporting/record.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
 import { withChange, withoutBan } from '../../state/agent-attributes.ts';
 import {
@@ -73,6 +73,7 @@ export function applyRequest<Command>(
     resource: outcome.resource ?? null,
     data: { command: command.type, ...requester },
   }));
+  recordCredentialUse(context, message);
   outcome.then();
   // Members write nothing to disk until they may commit.
   const durable = outcome.durable && may(context, 'commit');
