@@ -7,8 +7,8 @@ x-node: &node
     dockerfile: deploy/containers/Dockerfile
     args: { BASE: "${BASE:-debian:13}" }
   init: true
-  # Needed to add and remove addresses, to send gratuitous ARP, and to run the ring with real-time priority.
-  cap_add: [NET_ADMIN, NET_RAW, SYS_NICE, IPC_LOCK]
+  # Needed to add and remove addresses, to send gratuitous ARP, and for the ring's ports and real-time priority.
+  cap_add: [NET_ADMIN, NET_RAW, NET_BIND_SERVICE, SYS_NICE, IPC_LOCK]
   # Clear /run at each start of the container, as a boot does.
   tmpfs: [/run]
   volumes: ["cluster:/etc/nyx/cluster:ro"]

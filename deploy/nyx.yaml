@@ -10,6 +10,9 @@ nodes:
   nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
   nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
 
+# The UDP port of link 0. Each further link uses the next port.
+ring-port: 290
+
 # Create the key once with `nyxctl key generate`, and copy it to the other node with mode 0600.
 key-file: /etc/nyx/cluster.key
 

@@ -35,7 +35,7 @@ const dropped = (packets: string): string => `nft '${FILTER}; add rule inet filt
  */
 const IN_THE_LAB: readonly (readonly Problem[])[] = [
   [
-    { kind: 'heartbeats-filtered', node: SECONDARY, cause: dropped('udp dport 5406') },
+    { kind: 'heartbeats-filtered', node: SECONDARY, cause: dropped('udp dport 291') },
     { kind: 'api-unreachable', node: SECONDARY, cause: dropped('tcp dport 2224') },
     { kind: 'name-unknown', node: PRIMARY, cause: `sed -i /${SECONDARY}/d /etc/hosts` },
     { kind: 'name-elsewhere', node: SECONDARY, cause: `sed -i 's/.* ${PRIMARY}/10.9.9.9 ${PRIMARY}/' /etc/hosts` },

@@ -74,7 +74,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
   it('lets the operator reorder the links as setup advises', async () => {
     const alpha = on('nyx-primary');
     await alpha.must(`EDITOR="sed -i 's/10.0.1.1, 10.77.1.1/10.77.1.1, 10.0.1.1/'" nyxctl config edit`);
-    await alpha.until(`grep -qF '[10.77.1.1, 10.0.1.1' /etc/nyx/nyx.yaml && ss -uln | grep -qF 10.77.1.1:5405`);
+    await alpha.until(`grep -qF '[10.77.1.1, 10.0.1.1' /etc/nyx/nyx.yaml && ss -uln | grep -qF 10.77.1.1:290`);
   });
 
   it('tells a running or stopped member how to undo a change, and never first how to dismantle it', async () => {
@@ -116,13 +116,13 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     const join = `echo ${await invite('nyx-primary')} | nyxctl join 10.77.1.1`;
     await beta.must(`systemctl add-wants multi-user.target web && systemctl start web
       ip address add 192.168.2.235/32 dev lo
-      systemd-run --unit=squatter --socket-property=ListenDatagram=5406 --socket-property=ListenStream=2224 true`);
+      systemd-run --unit=squatter --socket-property=ListenDatagram=291 --socket-property=ListenStream=2224 true`);
     const { status, stderr } = await beta.run(join);
     for (const reason of [
       'at boot',
       'web.service is already running',
       'floating address',
-      'UDP port 5406',
+      'UDP port 291',
       'TCP port 2224',
     ])
       expect(stderr).toContain(reason);

@@ -47,7 +47,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
     const ip = (words: string) => outputOf(session, node, 'ip', ...words.split(' '));
     const untilBound = () =>
       waitFor(`a peer socket that is bound to ${name}`, DEADLINE_MS, async () =>
-        (await udpSocketsOf(session, node)).some(({ local }) => local === `${address}%${name}:5406`),
+        (await udpSocketsOf(session, node)).some(({ local }) => local === `${address}%${name}:291`),
       );
     await untilBound();
     const before = (await session.status())?.lastEvent ?? 0;

@@ -79,10 +79,10 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
     // The ring gives up its port only while the address is missing.
     await sh(`ip address del ${address} dev ${device}`);
     await untilProblems().toContain(`${node} cannot use link 1: no interface of this host has the address`);
-    const hold = "dgram.createSocket('udp4').bind(5406, () => console.log(process.pid))";
+    const hold = "dgram.createSocket('udp4').bind(291, () => console.log(process.pid))";
     const holder = await sh(`{ ${process.execPath} -e "${hold}" 2>/dev/null & } | head -n 1`);
     await sh(`ip address add ${address} dev ${device}`);
-    await untilProblems().toMatch(/cannot use link 1: port 5406 on \S+ is in use by another process/);
+    await untilProblems().toMatch(/cannot use link 1: port 291 on \S+ is in use by another process/);
     await sh(`kill ${holder}`);
     await untilProblems().not.toContain('ink 1');
     await undisturbed();

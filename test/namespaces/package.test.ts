@@ -132,6 +132,24 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
   });
 
+  it.each([
+    ['state', 'dpkg --install', 's/STATE_FORMAT = /&1 + /', 'NYX_CLUSTER_STATE_UNREADABLE'],
+    ['ring port', 'apt-get install --yes', 's/ring: 290/ring: 280/', 'from port 290 to UDP port 280'],
+  ])('stays installed and running if the next version cannot keep the %s: %s', async (_, install, edit, reason) => {
+    await host.must(`cd /mnt/shared && dpkg-deb --raw-extract nyx.deb next
+      sed -i '${edit}' next/usr/lib/nyx/lib/*.js
+      sed -i 's/^Version: .*/Version: 99/' next/DEBIAN/control
+      dpkg-deb -Znone --build next && rm -r next`);
+    const installed = `dpkg --status nyx-cluster; dpkg --audit; cat /usr/lib/nyx/lib/*.js | cksum; ls -d /usr/lib/nyx*
+      systemctl show --property=MainPID nyxd web`;
+    const before = await host.must(installed);
+    const { status, stderr } = await host.run(`NYX_UPGRADE_ALONE=1 ${install} /mnt/shared/next.deb`);
+    expect(status).not.toBe(0);
+    expect(stderr).toContain(reason);
+    expect(await host.must(installed)).toBe(before);
+    await host.must('apt-get check && rm /mnt/shared/next.deb');
+  });
+
   it('refuses an upgrade while the configuration file is invalid', async () => {
     const { stderr } = await host.run(`echo 'nonsense: [' >>/etc/nyx/nyx.yaml; ${INSTALL}`);
     expect(stderr).toContain('/etc/nyx/nyx.yaml is not valid');

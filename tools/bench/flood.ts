@@ -92,7 +92,7 @@ async function forgeDatagram(session: ClusterSession, node: string, link: number
 
 /** Reads a node's counters. They are `NaN` if the node is off. */
 async function sample(session: ClusterSession, node: string) {
-  const script = `pid=$(ss -Huanp | grep -m1 -oP ':5405 .*pid=\\K[0-9]+'); echo $pid
+  const script = `pid=$(ss -Huanp | grep -m1 -oP ':290 .*pid=\\K[0-9]+'); echo $pid
     sed 's/.*) //' /proc/$pid/stat | awk '{ print ($12 + $13) * 10 }'
     awk '/realtime timeout/ { print $4 / 1000 }' /proc/$pid/limits
     awk '/^Udp: [0-9]/ { print $2 + $4 }' /proc/net/snmp`;

@@ -49,3 +49,12 @@ export async function refuseMember(context: CommandContext): Promise<void> {
     `For that, first ${start}. Only if this host was removed from the cluster, or you are restoring the whole cluster, erase its key, secrets and state: ${RESET_NODE_COMMAND}`,
   );
 }
+
+/** Names the ports that this node's peers must reach. */
+export function ownPorts(): string {
+  const configuration = ownConfiguration();
+  if (!configuration) return 'the ports of Nyx';
+  const { ring, api } = configuration.ports;
+  const last = ring + (configuration.nodes[0]?.links.length ?? 1) - 1;
+  return `${last > ring ? `UDP ports ${ring}-${last}` : `UDP port ${ring}`} and TCP port ${api}`;
+}

@@ -61,7 +61,7 @@ it('with --beside, uses separate ports and manages nothing until management is e
   const { stderr } = await runHere('import', CIB, '--corosync', COROSYNC, '--beside', '--out', out);
   expect(stderr).toBe('');
   const looking = readFileSync(join(out, 'nyx.yaml'), 'utf8');
-  expect(looking).toMatch(/^ring-port: 5505$.*^listener: { port: 2225 }$/ms);
+  expect(looking).toMatch(/^ring-port: 290$.*^listener: { port: 2225 }$/ms);
   const manages = (document: string): readonly string[] => {
     const read = readConfiguration(document, 'nyx.yaml');
     if (!read.ok) throw new Error(read.errors.map(({ rendered }) => rendered).join('\n'));

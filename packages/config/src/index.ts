@@ -2,7 +2,7 @@ export { checkDocument } from './check-document.ts';
 export type { ConfigurationError, ConfigurationErrorCode } from './document/configuration-error.ts';
 export * from './document/edit-document.ts';
 export { linkNames, withLinkAddresses } from './document/link-names.ts';
-export { localPartOf } from './document/local-part.ts';
+export { localPartOf, setsRingPort } from './document/local-part.ts';
 export type { NeededSecret } from './document/needed-secrets.ts';
 export { neededSecrets } from './document/needed-secrets.ts';
 export type { Path } from './document/places.ts';

@@ -405,7 +405,7 @@ const withoutWitness: fc.Arbitrary<ClusterConfiguration> = skeleton.chain((shape
         ttl: fc.constantFrom(1, 8),
       }),
     ),
-    ports: fc.record({ ring: fc.constantFrom(5405, 5505), api: fc.constantFrom(2224, 2225) }),
+    ports: fc.record({ ring: fc.constantFrom(290, 5405), api: fc.constantFrom(2224, 2225) }),
     keyFile: fc.constantFrom('/etc/nyx/cluster.key', '/a b/c', '/ü/#'),
     timing,
     quorum: fc.boolean().map((waitForAll) => ({ twoNode: names.length === 2, waitForAll })),

@@ -34,6 +34,9 @@ export interface LocalConfiguration {
 
 /** Returns the directory in which the manager stores the replicated state once the cluster is bootstrapped. */
 export const managerStateIn = (stateDirectory: string): string => join(stateDirectory, 'manager');
+export const ringStateIn = (stateDirectory: string): string => join(stateDirectory, 'ring');
+/** Returns the file that says which node the state belongs to. */
+export const nodeNameIn = (stateDirectory: string): string => join(stateDirectory, 'node-name');
 export const isBootstrapped = (stateDirectory: string): boolean =>
   existsSync(join(managerStateIn(stateDirectory), 'state.log'));
 

@@ -1,13 +1,13 @@
 /** Determines once, at the start of nyxd, which node this host is (decision 0073). */
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type LocalSettings, localPartOf, nodeOfHost, readConfiguration } from '@nyx/config';
 import { RUNNING_NODE_VARIABLE, resolveLinks, rewriteConfigurationFile, thisHost } from '@nyx/doctor/this-host';
 import { type Log, NyxError } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 import type { DaemonOptions } from './command-line.ts';
-import { isBootstrapped, readLocalConfiguration } from './local-configuration.ts';
+import { isBootstrapped, nodeNameIn, readLocalConfiguration } from './local-configuration.ts';
+import { recordRingPort, refuseImplicitPortChange } from './ring-port.ts';
 
 /** How many seconds a booting host may take to get a link address. Less than systemd's start timeout. */
 const ADDRESS_WAIT_SECONDS = 60;
@@ -21,10 +21,12 @@ const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch((
 export async function establishIdentity(options: DaemonOptions, log: Log): Promise<LocalSettings> {
   const { configurationFile, stateDirectory } = options;
   const document = await resolveFile(configurationFile, log);
-  const record = join(stateDirectory, 'node-name');
+  const record = nodeNameIn(stateDirectory);
   const owner = isBootstrapped(stateDirectory) ? (await textOf(record)).trim() : '';
   if (owner !== '') await awaitOwnAddress(document, owner, log);
-  const { settings } = await readLocalConfiguration(options, log);
+  const local = await readLocalConfiguration(options, log);
+  await refuseImplicitPortChange(options, local);
+  const { settings } = local;
   const { self, nodes } = settings;
   if (owner !== self && nodes.some(({ name }) => name === owner)) {
     throw new NyxError(
@@ -36,10 +38,14 @@ export async function establishIdentity(options: DaemonOptions, log: Log): Promi
     );
   }
   process.env[RUNNING_NODE_VARIABLE] = self;
-  if (owner !== self) {
-    await replaceFile(record, `${self}\n`).catch((error: unknown) =>
-      log.log('warn', 'could not record the node name', { path: record, reason: String(error) }),
-    );
+  try {
+    await recordRingPort(stateDirectory, settings.ports.ring, log);
+    if (owner !== self) await replaceFile(record, `${self}\n`);
+  } catch (error) {
+    log.log('warn', 'could not record the node name and the ring port', {
+      path: stateDirectory,
+      reason: String(error),
+    });
   }
   return settings;
 }

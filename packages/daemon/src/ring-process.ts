@@ -1,5 +1,4 @@
 /** Main function of the ring process: starts the ring and the manager, notifies systemd, and handles shutdown. */
-import { join } from 'node:path';
 import { type LocalSettings, pauseAllowanceMs } from '@nyx/config';
 import { type Log, within } from '@nyx/foundation';
 import { type RingOptions, type SupervisionReport, startRing, type WatchdogHost } from '@nyx/membership';
@@ -10,7 +9,7 @@ import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
 import { openSocketOptions } from './kernel/socket-options.ts';
 import { openWatchdogHost } from './kernel/watchdog-device.ts';
-import { effectiveTiming } from './local-configuration.ts';
+import { effectiveTiming, ringStateIn } from './local-configuration.ts';
 import { Operator } from './operator/operator.ts';
 import { type LocalFiles, ringNodes } from './operator/reload.ts';
 import { BlackBox } from './report/black-box.ts';
@@ -136,7 +135,7 @@ function ringOptions(
       watchdog: watchdogHost.device(settings.watchdog),
       selfFencing: settings.watchdog.selfFencing,
     }),
-    stateDirectory: join(options.stateDirectory, 'ring'),
+    stateDirectory: ringStateIn(options.stateDirectory),
     runDirectory: options.runDirectory,
     log,
     realtime,

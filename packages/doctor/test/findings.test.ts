@@ -71,6 +71,8 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     devices: [{ device: `power-${peer}`, agent: 'fence_ipmilan', target: peer, failure: '', durationMs: 1500 }],
     ring: { links: [0, 1].map((link) => ({ peer, link, isUp: true })), refused: [], watchdogTrouble: '' },
     isVirtualMachine: false,
+    ringPort: 290,
+    unprivilegedPortStart: 1024,
     canSwap: false,
     cyclicUnits: [],
     coupledAddresses: [],
@@ -245,8 +247,11 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     of(beta.links).interface = null;
   },
   'port-unusable': ({ alpha }) => {
-    const localProblem = t`port ${5406} on ${'10.1.0.1'} is in use by another process`;
+    const localProblem = t`port ${291} on ${'10.1.0.1'} is in use by another process`;
     Object.assign(of(alpha.ring?.links ?? null, 1), { isUp: false, localProblem });
+  },
+  'port-unprivileged': ({ alpha }) => {
+    alpha.unprivilegedPortStart = 291;
   },
   'heartbeats-filtered': ({ alpha }) => {
     of(alpha.ring?.links ?? null, 1).isUp = false;
@@ -556,4 +561,9 @@ test.each([
 ])('suggests only the missing steps for a link that %s', (_, members, remedies) => {
   const { findings } = judge(examined(withGroup(...members)));
   expect(findings.map(({ remedy }) => remedy)).toEqual(remedies.map((each) => expect.stringMatching(each)));
+});
+
+it('recommends the default ports, not the sysctl, to a node that runs on a high port', () => {
+  const { findings } = judge(examined(({ beta }) => Object.assign(beta, { ringPort: 5405 })));
+  expect(findings).toMatchObject([{ nodes: ['beta'], remedy: expect.stringContaining('`ring-port` to 290') }]);
 });

@@ -8,8 +8,8 @@ import { hash } from 'node:crypto';
 import { type ClusterConfiguration, PORTS, toDocument } from '@nyx/config';
 import { type Document, parseDocument } from 'yaml';
 
-/** Ports close to 5405 and 2224, which Corosync and pcsd occupy. */
-export const PORTS_BESIDE: ClusterConfiguration['ports'] = { ring: 5505, api: 2225 };
+/** pcsd occupies the usual port until the handover. */
+export const API_PORT_BESIDE = 2225;
 const OWN_SECTIONS = ['ring-port', 'listener', 'key-file', 'observing'];
 
 type Checksums = NonNullable<ClusterConfiguration['observing']>;
@@ -26,7 +26,7 @@ const textOf = (document: Document): string => document.toString({ lineWidth: 0,
 
 /** Pacemaker's maintenance mode is not imported, because the handover itself uses it. */
 export function besidePacemaker(configuration: ClusterConfiguration): ClusterConfiguration {
-  const beside = { ...configuration, ports: PORTS_BESIDE, maintenance: false };
+  const beside = { ...configuration, ports: { ...configuration.ports, api: API_PORT_BESIDE }, maintenance: false };
   return { ...beside, observing: checksumsOf(toDocument(beside)) };
 }
 
@@ -39,7 +39,7 @@ export function asManaging(document: string): string {
 
 /** Returns the document under which Nyx observes the cluster of `imported`, and leaves the usual port to pcsd. */
 export function asObserving(document: string, imported: string): string {
-  const edited = parseDocument(withApiPort(document, PORTS.api, PORTS_BESIDE.api));
+  const edited = parseDocument(withApiPort(document, PORTS.api, API_PORT_BESIDE));
   edited.set('observing', parseDocument(imported).get('observing'));
   return textOf(edited);
 }

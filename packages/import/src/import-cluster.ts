@@ -84,11 +84,12 @@ export function importCluster(input: ImportInput): ImportedCluster {
   const heading = account.counts.blocking > 0 ? `${HEADING}\n${BLOCKED}` : HEADING;
   const notes = [
     ...commentsOf(converted),
+    RING_PORT,
     ...(lacksCorosync ? [UNKNOWN_QUORUM] : []),
     ...(timeZone?.assumed ? [ASSUMED_ZONE] : []),
   ];
   const write = (written: ClusterConfiguration, comments: readonly DocumentComment[] = []): string =>
-    writeDocument(toDocument(written), {
+    writeDocument(withRingPort(written), {
       heading,
       comments: [...notes, ...comments],
     });
@@ -111,6 +112,18 @@ export function importCluster(input: ImportInput): ImportedCluster {
   };
 }
 
+/** Returns the document with `ring-port` after the nodes, even if it has the default value. */
+function withRingPort(configuration: ClusterConfiguration): ReturnType<typeof toDocument> {
+  const entries = Object.entries(toDocument(configuration));
+  const position = entries.findIndex(([key]) => key === 'nodes') + 1;
+  return Object.fromEntries(entries.toSpliced(position, 0, ['ring-port', configuration.ports.ring]));
+}
+
+const RING_PORT: DocumentComment = {
+  path: ['ring-port'],
+  text: "Nyx does not use Corosync's ports. In the firewall, open this UDP port, and the next one for each further link.",
+};
+
 const HEADING = `Cluster configuration imported from Pacemaker by "nyxctl import".
 Read the import report, then check this file on every node: nyxctl config check nyx.yaml`;
 
@@ -127,7 +140,6 @@ const ASSUMED_ZONE: DocumentComment = {
 };
 
 const BESIDE_COMMENTS: readonly DocumentComment[] = [
-  { path: ['ring-port'], text: 'Corosync uses port 5405.' },
   { path: ['listener'], text: 'pcsd uses port 2224 until the handover.' },
   {
     path: ['observing'],

@@ -1,7 +1,7 @@
 /** Migration from Pacemaker to Nyx: configuration import and handover checks. */
 
 export type { Account, Finding } from './account.ts';
-export { asManaging, asObserving, differingSections, PORTS_BESIDE, withApiPort, withNewImport } from './beside.ts';
+export { API_PORT_BESIDE, asManaging, asObserving, differingSections, withApiPort, withNewImport } from './beside.ts';
 export { compareFailures, type FailureComparison, type SimulateTransition } from './compare-failures.ts';
 export { drbdBansIn } from './convert-cluster.ts';
 export type { DrbdBan } from './drbd-bans.ts';

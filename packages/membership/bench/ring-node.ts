@@ -30,6 +30,7 @@ const ring = await startRing({
   })),
   keys: [new Uint8Array(32).fill(1)],
   timing: TIMING_PROFILES[timing],
+  port: 27_405,
   multicast: isMulticast ? { group: null, port: null, ttl: 1 } : null,
   quorum: { twoNode: addresses.length === 2, waitForAll },
   stateDirectory: `${directory}/state-${index}`,

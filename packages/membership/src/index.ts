@@ -18,6 +18,7 @@ export {
   type RingQuorumOptions,
   type RunningRing,
 } from './io/ring-options.ts';
+export { checkRingState } from './io/ring-store.ts';
 export { startRing } from './io/start-ring.ts';
 export { checkTiming, TIMING_PROFILES, type TimingProfile } from './io/timing-profiles.ts';
 export type { WatchdogDevice, WatchdogHost } from './io/watchdog.ts';

@@ -19,7 +19,7 @@ import { COROSYNC_CONF, outputOf, readRunningCib } from '../host-pacemaker.ts';
 import { readInputFile } from '../input-file.ts';
 import { CONFIGURATION_FILE, installFiles, KEY_FILE, secretFiles } from '../node-files.ts';
 import { startOwnNode } from '../node-service.ts';
-import { ownConfiguration, refuseMember } from '../own-membership.ts';
+import { ownConfiguration, ownPorts, refuseMember } from '../own-membership.ts';
 import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { importLines } from '../screens/import-lines.ts';
@@ -155,6 +155,7 @@ async function startObserving(context: CommandContext, options: GivenOptions): P
   );
   terminal.print('Nyx runs beside Pacemaker, which still manages the resources.');
   if (status.nodes.some(({ name, state }) => name !== status.seenBy && state !== 'online' && state !== 'standby')) {
+    terminal.print(`The firewall rules for Corosync and pcsd do not cover Nyx. Between the nodes, open ${ownPorts()}.`);
     const created = await createInvitation(context);
     context.result({ ...result, ...created });
     await printInvitation(context, created);

@@ -13,7 +13,14 @@ import { EXIT } from '../exit-code.ts';
 import { retiredKeysFile, retireKeys } from '../key-retirement.ts';
 import { CONFIGURATION_FILE, installFiles, ownDocument, RESET_NODE_COMMAND, secretFiles } from '../node-files.ts';
 import { startOwnNode } from '../node-service.ts';
-import { memberError, memberSentence, noteMembership, ownConfiguration, refuseMember } from '../own-membership.ts';
+import {
+  memberError,
+  memberSentence,
+  noteMembership,
+  ownConfiguration,
+  ownPorts,
+  refuseMember,
+} from '../own-membership.ts';
 import { OWN_NODE_OPTIONS, ownName, ownNetworks, printLinks } from '../own-node.ts';
 import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { counted } from '../screens/text.ts';
@@ -161,7 +168,7 @@ function notJoined(status: StatusView | null): NyxError {
       : `This host was added to the cluster, but has not finished joining: ${reason}.`,
     {
       remedy: isCut
-        ? `Check that no firewall blocks UDP ports ${ownConfiguration()?.ports.ring ?? 5405} and up between the hosts, then run: nyxctl links.${reset}`
+        ? `Check that no firewall blocks ${ownPorts()} between the hosts, then run: nyxctl links.${reset}`
         : 'Check nyxctl status and the log: journalctl -u nyxd -n 20',
     },
   );

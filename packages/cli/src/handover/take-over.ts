@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { drbdHandlerRemedy, PORTS } from '@nyx/config';
 import type { CommandOutcome } from '@nyx/contract';
 import { listed, listedInFull, withoutPeriod } from '@nyx/foundation';
-import { asManaging, drbdBansIn, PORTS_BESIDE, partedVolumes, soleHolders, withApiPort } from '@nyx/import';
+import { API_PORT_BESIDE, asManaging, drbdBansIn, partedVolumes, soleHolders, withApiPort } from '@nyx/import';
 import { exitCodeOfOutcome, printMoves } from '../change.ts';
 import { newPassword, USER_DEFAULT } from '../commands/user.ts';
 import { EXIT, type ExitCode, exitCodeOf } from '../exit-code.ts';
@@ -191,7 +191,7 @@ async function retirePacemaker(handover: Handover): Promise<void> {
   await onAllHosts(handover, 'stop-corosync');
   context.terminal.print('Pacemaker, Corosync and pcsd are stopped and disabled on all nodes.');
   const current = await currentConfiguration(handover);
-  const document = withApiPort(current.document, PORTS_BESIDE.api, PORTS.api);
+  const document = withApiPort(current.document, API_PORT_BESIDE, PORTS.api);
   if (document === current.document) return;
   await api.configure({ document, origin: ORIGIN, base: current.version }, { timeoutMs });
   context.terminal.print(`The console and the API now use port ${PORTS.api}.`);
@@ -276,7 +276,7 @@ export async function takeOver(handover: Handover): Promise<ExitCode> {
     setsFencing && "Set DRBD's fencing policy to resource-and-stonith.",
     isObserving && 'Probe all resources, and let Nyx manage them.',
     units.length > 0 && `Stop and disable ${listedInFull(units)} on all nodes.`,
-    ports.api === PORTS_BESIDE.api && `Move the console and the API to port ${PORTS.api}.`,
+    ports.api === API_PORT_BESIDE && `Move the console and the API to port ${PORTS.api}.`,
   ];
   if (steps.some(Boolean)) await confirmSteps(handover, steps);
   const code = await withoutSuddenExit(() => performSteps(handover, hosts, { isObserving, setsFencing }));

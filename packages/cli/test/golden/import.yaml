@@ -6,6 +6,8 @@ cluster: office
 nodes:
   alpha: { id: 1, links: [ 10.0.1.1, 10.77.1.1 ] }
   beta: { id: 2, links: [ 10.0.1.2, 10.77.1.2 ] }
+# Nyx does not use Corosync's ports. In the firewall, open this UDP port, and the next one for each further link.
+ring-port: 290
 key-file: /etc/nyx/cluster.key
 timing: { profile: default, suspicion-timeout: 3s, token-timeout: 3s, consensus-timeout: 3600ms }
 quorum: { two-node: true, wait-for-all: true }

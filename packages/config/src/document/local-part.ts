@@ -44,3 +44,7 @@ export function localPartOf(document: string): string | null {
   }
   return text.trimEnd() + PLACEHOLDER;
 }
+
+/** Whether a valid document has `ring-port`, and so does not rely on the default. */
+export const setsRingPort = (document: string): boolean =>
+  (parseDocument(document, { logLevel: 'silent' }).get('ring-port') ?? null) !== null;

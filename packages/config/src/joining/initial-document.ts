@@ -1,5 +1,6 @@
 /** The initial configuration of a new single-node cluster: minimal, with explanatory comments. */
 import type { TimingProfile } from '@nyx/membership';
+import { PORTS } from '../model/defaults.ts';
 import type { LinkCandidate } from './host-interfaces.ts';
 
 export interface FirstNode {
@@ -20,6 +21,9 @@ nodes:
   # One address per link. The first link is used as long as it works.
   ${node}: { id: 1, links: [${links.map(({ address }) => (address.includes(':') ? JSON.stringify(address) : address)).join(', ')}] }
 ${timing ? `\ntiming: ${timing}\n` : ''}
+# The UDP port of the first link. Each further link uses the next port. Open them in the firewall between the nodes.
+ring-port: ${PORTS.ring}
+
 # Fencing powers off an unreachable node before its resources fail over. Add a device with nyxctl fence-device add.
 # No resource starts without a device or a witness (nyxctl witness add), unless this is set to unfenced.
 # Then fencing is disabled, and a service can run on two nodes at once.

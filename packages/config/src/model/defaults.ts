@@ -75,7 +75,7 @@ export const UNFENCED_GRACE_PERIOD_MS = 7000;
 export const FENCE_TIMEOUT_MS = 60_000;
 
 /** The default ports, the same as those of Corosync and pcsd. Nyx needs other ports to run alongside them. */
-export const PORTS: PortConfiguration = { ring: 5405, api: 2224 };
+export const PORTS: PortConfiguration = { ring: 290, api: 2224 };
 
 export const MULTICAST_TTL = 1;
 

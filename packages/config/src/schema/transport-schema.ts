@@ -10,7 +10,7 @@ export const TTL_MAX = 255;
 export const Port = (description: string) => Type.Integer({ minimum: 1, maximum: PORT_MAX, description });
 
 export const RingPortSchema = Port(
-  'The UDP port of the first link. Each further link uses the next port. Default: 5405.',
+  'The UDP port of the first link. Each further link uses the next port. Default: 290.',
 );
 
 export const TransportSchema = Type.Union(

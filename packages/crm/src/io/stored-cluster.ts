@@ -13,6 +13,7 @@ import { renderEntry } from '../reporting/catalog.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
 import { readStateFile } from '../storage/state-file.ts';
 import { StateLog, unreadable } from '../storage/state-log.ts';
+import { StateStore } from './state-store.ts';
 
 export interface StoredCluster {
   readonly events: readonly JournalEntry[];
@@ -42,4 +43,20 @@ export async function readStoredCluster(directory: string): Promise<StoredCluste
       return clusterModel({ state, configuration: configurationOf(state, { readDocument }), epochMs, quorate });
     },
   };
+}
+
+/**
+ * Throws `NYX_CLUSTER_STATE_UNREADABLE` unless this release can start from the state in `directory`, with its current and
+ * proposed configurations. Changes nothing.
+ */
+export async function checkStoredState(directory: string): Promise<void> {
+  const { state } = (await StateStore.open(directory)).recovered;
+  if (!state) return;
+  const read = (document: string) => {
+    const reading = readDocument(document, 'the stored configuration');
+    if (reading.ok) return reading;
+    throw unreadable(`this version cannot read a configuration in ${directory}:\n${reading.refusal.message}`);
+  };
+  for (const { document } of state.proposals) read(document);
+  if (state.committed.version !== null) configurationOf(state, { readDocument: read });
 }

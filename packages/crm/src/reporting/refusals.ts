@@ -167,6 +167,11 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_NODE_ID_CHANGED',
     message: t`cannot change the ID of ${name} from ${from} to ${to}: a node keeps its ID until it is removed`,
   }),
+  'ring-port-omitted': ({ from, to }: { from: number; to: number }) => ({
+    code: 'NYX_CLUSTER_RING_PORT_OMITTED',
+    message: t`the new configuration has no \`ring-port\`, so the ring would move from UDP port ${from} to ${to}`,
+    remedy: t`To keep the ports, add this line: ring-port: ${from}`,
+  }),
   'node-in-use': ({ node, mayRun }: With<'node'> & { mayRun: Names }) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
     message:

@@ -49,6 +49,7 @@ async function reportOf(directory: string, nyxd: readonly string[] | 'hung' | 'o
     self,
     nodes: [{ id: nodeId(1), name: self, addresses: [`127.${[...randomBytes(2)].join('.')}.77`] }],
     quorum: { twoNode: false, waitForAll: false },
+    port: 25_405,
     keys: [generateKey()],
     timing: TIMING_PROFILES.default,
     stateDirectory: directory,

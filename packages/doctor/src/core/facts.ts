@@ -109,6 +109,10 @@ export const HostFacts = Type.Object({
   secrets: Type.Array(Type.Object({ name: Type.String(), digest: Type.String() })),
   devices: Type.Array(DeviceAnswer),
   ring: Nullable(Ring),
+  /** The UDP port of link 0. */
+  ringPort: Nullable(Type.Integer()),
+  /** The lowest port that any user can bind, for IPv4 and IPv6. */
+  unprivilegedPortStart: Nullable(Type.Integer()),
   isVirtualMachine: Type.Boolean(),
   /** The kernel can move the ring's heap to a disk. */
   canSwap: Type.Boolean(),

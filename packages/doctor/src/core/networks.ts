@@ -1,6 +1,6 @@
 /** Findings about the network links between the hosts. */
 
-import { isInNetwork, isListenAddress, isLoopback, parseNetwork } from '@nyx/config';
+import { isInNetwork, isListenAddress, isLoopback, PORTS, parseNetwork } from '@nyx/config';
 import type { HostFinding } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
@@ -82,10 +82,30 @@ const portUnusable: FindingKind = {
         const problem = localProblemOf(host, link);
         if (problem === undefined || !hasInterfaceUp(host, link)) return [];
         const message = t`${host.node} cannot use link ${link}: ${problem}`;
-        const remedy = t`Stop the process that holds the port. It is named in the log: journalctl -u nyxd`;
+        const remedy = t`If another process holds the port, stop it. It is named in the log: journalctl -u nyxd`;
         return [{ nodes: [host.node], message, remedy }];
       }),
     ),
+};
+
+/** The kernel's default for `ip_unprivileged_port_start`. A higher value would take ports from other services. */
+const PRIVILEGED_PORTS = 1024;
+
+const portUnprivileged: FindingKind = {
+  severity: 'warning',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts: { ringPort, links, unprivilegedPortStart } }): readonly Occurrence[] => {
+      if (ringPort === null || unprivilegedPortStart === null) return [];
+      const exposed = links.map(({ link }) => ringPort + link).filter((port) => port >= unprivilegedPortStart);
+      if (exposed.length === 0) return [];
+      const end = Math.max(...exposed) + 1;
+      const message = t`any local user of ${node} can take UDP port ${listed(exposed.map(String))} while nyxd restarts, and so get the node fenced`;
+      const remedy =
+        end > PRIVILEGED_PORTS
+          ? t`Set \`ring-port\` to ${PORTS.ring}. That needs a restart of all nodes at once.`
+          : t`Unless a service needs the lower value, set the sysctl net.ipv4.ip_unprivileged_port_start to ${end} or higher.`;
+      return [{ nodes: [node], message, remedy }];
+    }),
 };
 
 /** Returns the links that are down between two members although both can use their ends. Each link is listed once. */
@@ -342,6 +362,7 @@ export const NETWORKS = {
   'loopback-link': loopbackLink,
   'interface-down': interfaceDown,
   'port-unusable': portUnusable,
+  'port-unprivileged': portUnprivileged,
   'heartbeats-filtered': heartbeatsFiltered,
   'link-dead': linkDead,
   'address-conflict': fromStatus('NYX_CLUSTER_ADDRESS_CONFLICT'),

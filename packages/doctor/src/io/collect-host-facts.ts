@@ -5,7 +5,7 @@
 
 import { createHmac } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { statfs } from 'node:fs/promises';
+import { readFile, statfs } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { AgentCatalogue, FenceExecutor } from '@nyx/agents/contract';
 import {
@@ -43,6 +43,8 @@ import { canSwapToDisk } from './swap.ts';
 import { isVirtualMachine } from './this-host.ts';
 import { witnessFacts } from './witness-facts.ts';
 
+const UNPRIVILEGED_PORT_START = '/proc/sys/net/ipv4/ip_unprivileged_port_start';
+
 /** A fence device that does not reply within this time is reported as failing. */
 const DEVICE_LIMIT_MS = 15_000;
 const PART_LIMIT_MS = 20_000;
@@ -52,6 +54,8 @@ export interface HostCheckContext {
   readonly version: string;
   /** The state directory, `/var/lib/nyx`. It may not exist yet. */
   readonly stateDirectory: string;
+  /** The `ring-port` with which a running node has started. The configuration may have changed since. */
+  readonly ringPort?: number;
   readonly catalogue: AgentCatalogue;
   readonly fencing: FenceExecutor;
   resolveSecret(name: string): Promise<string>;
@@ -133,6 +137,8 @@ export async function collectHostFacts(
     devices: [...devices],
     ring: ring && ringFacts(ring),
     isVirtualMachine: await isVirtualMachine(),
+    ringPort: look.ringPort ?? configuration?.ports.ring ?? null,
+    unprivilegedPortStart: await readFile(UNPRIVILEGED_PORT_START, 'utf8').then(Number, () => null),
     canSwap: await canSwapToDisk(),
     hasWatchdogDevice: existsSync('/dev/watchdog'),
     disk,

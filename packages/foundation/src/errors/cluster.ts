@@ -42,6 +42,10 @@ export const CLUSTER_ERRORS = {
     meaning: 'The configuration gives an existing node a different ID. The other nodes would no longer recognize it.',
     remedy: 'Restore the ID. To use another ID, remove the node and add it again.',
   },
+  NYX_CLUSTER_RING_PORT_OMITTED: {
+    meaning: 'The configuration omits `ring-port`, but the cluster does not use the default ports.',
+    remedy: 'Add `ring-port` to the configuration, with the port that the cluster uses.',
+  },
   NYX_CLUSTER_DUPLICATE_NODE: {
     meaning: 'Two hosts run as the same node, for example a virtual machine and its clone.',
     remedy:

@@ -304,6 +304,8 @@ function bindingProblem(code: string, { address, port }: Link): string {
       return t`no interface of this host has the address ${address}`;
     case 'EADDRINUSE':
       return t`port ${port} on ${address} is in use by another process`;
+    case 'EACCES':
+      return t`nyxd needs the capability CAP_NET_BIND_SERVICE for port ${port} on ${address}`;
     default:
       return t`cannot bind to port ${port} on ${address} (${code})`;
   }

@@ -8,7 +8,7 @@ import type { ProtocolStep } from './protocol-steps.ts';
 import type { WatchdogDevice, WatchdogHost } from './watchdog.ts';
 
 /** The default port of link 0. Link `n` uses this port plus `n`. */
-export const DEFAULT_RING_PORT = 5405;
+export const DEFAULT_RING_PORT = 290;
 
 export interface RingQuorumOptions {
   readonly twoNode: boolean;

@@ -9,7 +9,7 @@
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { formatDuration, type Log, NyxError, type WallClock } from '@nyx/foundation';
+import { formatDuration, type Log, NyxError, silentLog, type WallClock } from '@nyx/foundation';
 import { ensureOwnDirectorySync, replaceFile } from '@nyx/foundation/files';
 import type { SetVotes } from '../core/quorum/expected-votes.ts';
 import { highestAtRequest, reservedByClock, usedBeforeStart } from '../core/ring/sequence-reservation.ts';
@@ -37,6 +37,10 @@ export interface RememberedState {
   readonly waitForAllSatisfied: boolean;
 }
 
+/** Reads the stored state without creating or changing a file. Throws `NYX_RING_STATE_UNUSABLE`. */
+export const checkRingState = (directories: Pick<RingStoreOptions, 'stateDirectory' | 'runDirectory'>): void =>
+  new RingStore({ ...directories, log: silentLog }).check();
+
 export class RingStore {
   readonly #options: RingStoreOptions;
   readonly #sequencePath: string;
@@ -60,6 +64,11 @@ export class RingStore {
     this.#allSeen = new BootMark(join(options.runDirectory, 'all-nodes-seen'), SEEN_FORMAT, options.log);
     this.#votesPath = join(options.stateDirectory, 'expected-votes');
     this.#quorate = new BootMark(join(options.runDirectory, 'was-quorate'), QUORATE_FORMAT, options.log);
+  }
+
+  check(): void {
+    this.#loadSequence();
+    this.loadVotes();
   }
 
   /** Creates missing directories and reads the stored state. Throws `NYX_RING_STATE_UNUSABLE`. */

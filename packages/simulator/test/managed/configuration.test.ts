@@ -25,6 +25,15 @@ describe('the configuration', () => {
     }
   });
 
+  it('changes the ports of the ring only if it names them', () => {
+    const cluster = Scene.started();
+    const refusalOf = (line: string) => cluster.ask('node-1', { ...configure, document: document(line) }).refusal?.code;
+    expect(refusalOf('ring-port: 5600\n')).toBeUndefined();
+    expect(refusalOf('')).toBe('NYX_CLUSTER_RING_PORT_OMITTED');
+    expect(refusalOf('ring-port: 290\n')).toBeUndefined();
+    expect(refusalOf('')).toBeUndefined();
+  });
+
   it('is refused if it gives an existing node a new ID', () => {
     const cluster = Scene.started();
     const { refusal } = cluster.ask('node-1', { ...configure, document: changed.replace('id: 2', 'id: 7') });

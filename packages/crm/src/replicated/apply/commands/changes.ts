@@ -6,7 +6,7 @@
  * member's error.
  */
 
-import { type ClusterConfiguration, changedNodeIds, keepsLinks, localDifferences } from '@nyx/config';
+import { type ClusterConfiguration, changedNodeIds, keepsLinks, localDifferences, setsRingPort } from '@nyx/config';
 import type { Requester } from '@nyx/contract';
 import { attributed, type CommandSummary } from '../../../reporting/command-events.ts';
 import { phraseText } from '../../../reporting/phrases.ts';
@@ -145,6 +145,7 @@ export function draftConfiguration(context: CommandContext, command: CommandOf<'
     featureLevelRefusal(state, reading.featureLevel) ??
     (command.isHandover ? null : observingEditRefusal(readStored(environment, basis.document), after)) ??
     nodeIdRefusal(configuration, after) ??
+    ringPortRefusal(configuration, reading) ??
     membersRefusal(context, after) ??
     lostClaimRefusal(after, basis.overrides) ??
     removalRefusal(context, after) ??
@@ -211,6 +212,15 @@ function outdatedBaseRefusal(
 function nodeIdRefusal(before: ClusterConfiguration, after: ClusterConfiguration): Refusal | null {
   const [changed] = changedNodeIds(before, after);
   return changed ? refusalFor('node-id-changed', changed) : null;
+}
+
+/** Refuses a document that would move the ring to other ports only because it omits `ring-port`. */
+function ringPortRefusal(
+  before: ClusterConfiguration,
+  after: { readonly configuration: ClusterConfiguration; readonly document: string },
+): Refusal | null {
+  const [from, to] = [before.ports.ring, after.configuration.ports.ring];
+  return from === to || setsRingPort(after.document) ? null : refusalFor('ring-port-omitted', { from, to });
 }
 
 /**
