@@ -8,6 +8,7 @@ import { GLOBAL_OPTIONS } from '../../packages/cli/src/command-line.ts';
 import { COMMANDS } from '../../packages/cli/src/command-table.ts';
 import { EXIT } from '../../packages/cli/src/exit-code.ts';
 import { DAEMON_USAGE } from '../../packages/daemon/src/command-line.ts';
+import { STABLE_COMMANDS } from '../../packages/foundation/src/stable-interfaces.ts';
 import { configurationManual } from './configuration-manual.ts';
 import { bold, italic, literal, plain, usageSections, writeManual } from './roff.ts';
 
@@ -18,12 +19,19 @@ const optionLines = (options: OptionDescriptions): string[] =>
     plain(help),
   ]);
 
+function stabilityOf(words: string): string {
+  const options = STABLE_COMMANDS[words]?.options.map((name) => `--${name}`);
+  if (!options) return 'Any release may change this command.';
+  return `This command is stable${options.length > 0 ? `, with ${options.join(', ')}` : ''}.`;
+}
+
 function commandLines({ words, summary }: TableEntry, command: Command): string[] {
   const examples =
     command.examples.length === 0 ? [] : ['.PP', ...literal(command.examples.map((each) => `  ${each}`))];
   return [
     `.SS nyxctl ${plain(words)} ${plain(command.argumentsUsage)}`.trimEnd(),
     `${plain(summary)}.`,
+    plain(stabilityOf(words)),
     ...command.details.flatMap((text) => ['.PP', plain(text)]),
     ...optionLines(command.options),
     ...examples,

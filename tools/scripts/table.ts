@@ -112,7 +112,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
   gen: {
     summary: 'Generate files',
     byDefault: program('The references and the diagrams', 'packages/foundation/tools/generate.ts'),
-    accepts: ['--check'],
+    accepts: ['--check', '--reset'],
     commands: {
       messages: program('The keys of the Japanese catalog', 'test/tidy/update-messages.ts'),
       pictures: program("The console's screenshots", 'tools/generate/console-pictures.ts'),

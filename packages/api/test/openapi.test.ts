@@ -21,8 +21,14 @@ interface OpenApiOperation {
 }
 
 const app = await localApi(new ScriptedCluster());
-const document: OpenApiDocument = (await app.inject('/openapi.json')).json();
+const served = await app.inject('/openapi.json');
 await app.close();
+
+/** The server filters nothing, so these tests allow only the documented fields and values. */
+const document: OpenApiDocument = JSON.parse(served.body, (_, part) => {
+  if (part?.['x-extensible-enum']) return { ...part, enum: part['x-extensible-enum'] };
+  return part?.type === 'object' && part.properties ? { additionalProperties: false, ...part } : part;
+});
 
 /** Finds the OpenAPI operation for a concrete path: `/nodes/a/standby` matches `/nodes/{name}/standby`. */
 function operationAt(method: string, url: string): OpenApiOperation {
@@ -192,6 +198,29 @@ describe('the OpenAPI document', () => {
     const ids = Object.values(document.paths).flatMap((path) => Object.values(path).map((one) => one.operationId));
     expect(new Set(ids).size).toBe(ids.length);
     expect(ids).not.toContain(undefined);
+  });
+
+  it.each([
+    ['field', { addedLater: true }],
+    ['state', { state: 'added-later' }],
+  ])('lets a later release add a %s, which these tests would notice', (_, addition) => {
+    const status = statuses.healthyStatus();
+    const later = { ...status, nodes: status.nodes.map((node) => ({ ...node, ...addition })) };
+    const isValid = ({ components }: OpenApiDocument) =>
+      new Ajv2020({ strict: false, validateFormats: false }).validate(
+        { $ref: '#/components/schemas/StatusView', components },
+        later,
+      );
+    expect([isValid(served.json()), isValid(document)]).toEqual([true, false]);
+  });
+
+  it('closes no response, and opens no request', () => {
+    const { paths, components } = served.json<OpenApiDocument>();
+    const operations = Object.values(paths).flatMap((path) => Object.values(path));
+    const outputs = JSON.stringify([components, operations.map(({ responses }) => responses)]);
+    const inputs = JSON.stringify(operations.map((operation) => ({ ...operation, responses: null })));
+    expect(outputs.match(/"additionalProperties":false|"enum":\["/g)).toBeNull();
+    expect(inputs.match(/\$ref|x-extensible-enum/g)).toBeNull();
   });
 });
 

@@ -4,6 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { STABLE_COMMANDS, STABLE_FIELDS } from '@nyx/foundation/stable-interfaces';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { createCertificate } from '../../api/test/openssl.ts';
 import { document } from '../../crm/test/core/two-nodes.ts';
@@ -88,7 +89,18 @@ function parsed(text: string) {
 async function jsonOf(line: string, exitCode = 0, input?: string) {
   const { code, stdout, stderr } = await run(`${line} --json`, input);
   expect(code, stdout + stderr).toBe(exitCode);
-  return parsed(stdout);
+  return parseOutput(entryOf(line)?.words ?? '', stdout);
+}
+
+/** Parses the output of a command. That of a stable command must have its stable fields. */
+function parseOutput(words: string, text: string) {
+  const output = parsed(text);
+  if (output.error) return output;
+  for (const [name = '', type] of STABLE_COMMANDS[words]?.json.map((part) => part.split(':')) ?? []) {
+    if (type) expect(typeof output[name], name).toBe(type);
+    else for (const path of STABLE_FIELDS[name] ?? [name]) expect(output).toHaveProperty(path.replace(/\..*/, ''));
+  }
+  return output;
 }
 
 /** What a command leaves behind. The DC logs some other events on its own, with a delay. */
@@ -138,7 +150,7 @@ describe('every command', { timeout: 60_000 }, () => {
     } else {
       const { stdout } = await run(`${line} --json`);
       for (const text of STREAMS.includes(words) ? stdout.split('\n').slice(0, -1) : [stdout])
-        expect(parsed(text).error).toBeUndefined();
+        expect(parseOutput(words, text)?.error).toBeUndefined();
     }
     if (kind !== 'action') expect(traces()).toEqual(before);
   });

@@ -1,5 +1,6 @@
 /** Renders the error catalog as the page `docs/reference/errors.md`. */
 import { ERROR_CATALOGUE } from '../src/index.ts';
+import { STABLE_ERRORS } from '../src/stable-interfaces.ts';
 
 /** The code prefix and heading of each section, in page order. */
 const AREAS: readonly (readonly [prefix: string, title: string])[] = [
@@ -18,8 +19,8 @@ const AREAS: readonly (readonly [prefix: string, title: string])[] = [
 
 const INTRODUCTION = `# Error codes
 
-Every Nyx error has a code. Codes are part of the public interface: scripts and alerts can match on them, and a code
-never changes its meaning and is never reused. \`nyxctl\`, the REST API (\`application/problem+json\`, member \`code\`) and
+Every Nyx error has a code. Scripts and alerts can match on the codes that are marked as [stable](compatibility.md).
+Any release may change the others. \`nyxctl\`, the REST API (\`application/problem+json\`, member \`code\`) and
 the logs show the same code. This page gives the general fix for each code. The error message itself names the affected
 object, and often has a more specific fix.
 
@@ -34,10 +35,11 @@ export function errorReference(): string {
   const sections = AREAS.flatMap(([prefix, title]) => {
     const rows = codes
       .filter(([code]) => code.startsWith(prefix))
-      .map(([code, { meaning, remedy }]) => `| \`${code}\` | ${cell(meaning)} | ${cell(remedy)} |`);
+      .map(([code, { meaning, remedy }]) => `| \`${code}\` | ${mark(code)}${cell(meaning)} | ${cell(remedy)} |`);
     return rows.length === 0 ? [] : [`\n## ${title}\n\n| Code | Meaning | Fix |\n|---|---|---|\n${rows.join('\n')}\n`];
   });
   return INTRODUCTION + sections.join('');
 }
 
 const cell = (text: string): string => text.replaceAll('|', '\\|');
+const mark = (code: string): string => (STABLE_ERRORS.includes(code) ? '**Stable.** ' : '');

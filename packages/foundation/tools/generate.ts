@@ -1,6 +1,7 @@
 /**
  * `pnpm gen [--check]`: runs every generator of the workspace, each in its own process. With `--check`, nothing is
  * written, and the exit status is 1 if a generated file is out of date.
+ * Before 1.0.0, `--reset` accepts incompatible changes of the stable interfaces.
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -9,6 +10,7 @@ const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const GENERATORS = [
   'packages/foundation/tools/generate-error-reference.ts',
   'tools/generate/event-reference.ts',
+  'tools/generate/stable-interfaces.ts',
   'tools/generate/state-diagrams.ts',
 ];
 

@@ -1,10 +1,12 @@
 /**
  * The fixed parts of the OpenAPI document, and additions that the route schemas cannot express: the error response
- * common to all operations, and media types other than JSON.
+ * common to all operations, media types other than JSON, and stability.
  */
 import type { FastifyDynamicSwaggerOptions } from '@fastify/swagger';
+import { STABLE_OPERATIONS } from '@nyx/foundation/stable-interfaces';
 import { VERSION } from '@nyx/foundation/version';
 import { accessOf } from '../access/route-table.ts';
+import { type JsonSchema, publishedSchema, stability } from './published-schema.ts';
 
 export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> = {
   openapi: '3.1.0',
@@ -15,7 +17,9 @@ export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> 
     description:
       'Locally, root uses the Unix socket `/run/nyx/api.sock` without a token. Remote clients use TLS on port 2224 ' +
       'with a bearer token and a pinned certificate fingerprint. Errors are returned as ' +
-      '`application/problem+json` with a code from the error catalog.',
+      '`application/problem+json` with a code from the error catalog. Every 1.x release keeps the operations ' +
+      'with `x-stability: stable`, and those fields of their responses that have it too. All others may change. ' +
+      'Clients must ignore unknown fields, and expect other values than those in `x-extensible-enum`.',
     license: { name: 'Apache-2.0', identifier: 'Apache-2.0' },
   },
   servers: [{ url: 'https://{node}:2224', variables: { node: { default: 'localhost' } } }],
@@ -49,11 +53,21 @@ export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> 
   security: [{ token: [] }],
 };
 
-interface Operation {
-  operationId?: string;
-  requestBody?: { content: Record<string, unknown> };
-  responses?: Record<string, { description?: string; content?: Record<string, unknown> }>;
-  security?: readonly unknown[];
+type Content = Record<string, { schema: JsonSchema }>;
+
+export interface Operation {
+  operationId: string;
+  parameters?: readonly { in: string; name: string; required: boolean; schema: JsonSchema }[];
+  requestBody?: { content: Content };
+  responses?: Record<string, { description?: string; content?: Content }>;
+  security?: readonly { token: readonly string[] }[];
+  'x-stability'?: string;
+}
+
+export interface OpenApiDocument {
+  info: object;
+  paths: Record<string, Record<string, Operation>>;
+  components: { schemas: Record<string, JsonSchema> };
 }
 
 const TEXT = { schema: { type: 'string' } };
@@ -73,7 +87,7 @@ const PROBLEM_RESPONSE = {
 };
 
 function completeOperation(operation: Operation): void {
-  const id = operation.operationId ?? '';
+  const id = operation.operationId;
   const responses = operation.responses ?? {};
   const other = OTHER_ANSWERS[id];
   const good = responses['200'];
@@ -84,6 +98,9 @@ function completeOperation(operation: Operation): void {
     };
   }
   for (const response of Object.values(responses)) {
+    response.content &&= Object.fromEntries(
+      Object.entries(response.content).map(([type, { schema }]) => [type, { schema: publishedSchema(schema, id) }]),
+    );
     if (response.description === undefined || response.description === 'Default Response') {
       response.description = 'Success.';
     }
@@ -92,11 +109,15 @@ function completeOperation(operation: Operation): void {
     operation.requestBody.content['application/yaml'] = TEXT;
   }
   operation.responses = { ...responses, default: PROBLEM_RESPONSE };
+  Object.assign(operation, stability(STABLE_OPERATIONS.includes(id)));
 }
 
 /** Adds the information that route schemas cannot express to the generated OpenAPI document. */
 export function completeDocument<Document extends object>(document: Document): Document {
-  const { paths = {} } = document as { paths?: Record<string, Record<string, Operation>> };
+  const { paths, components } = document as OpenApiDocument;
+  // Only responses refer to the named schemas.
+  for (const [name, schema] of Object.entries(components.schemas))
+    components.schemas[name] = publishedSchema(schema, name);
   for (const [path, operations] of Object.entries(paths)) {
     for (const [method, operation] of Object.entries(operations)) {
       completeOperation(operation);

@@ -1,6 +1,5 @@
 /**
- * All error codes, by area. Codes are part of the public interface: scripts and alerts match on them, so a code never
- * changes its meaning and is never reused.
+ * All error codes, by area. A code is never reused. Those that scripts may match on are in `stable-interfaces.ts`.
  */
 import { AGENT_ERRORS } from './agent.ts';
 import { API_ERRORS } from './api.ts';
