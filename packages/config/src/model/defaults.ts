@@ -74,7 +74,7 @@ export const UNFENCED_GRACE_PERIOD_MS = 7000;
 /** The default fence agent timeout. Most BMCs respond within seconds, but some need almost a minute. */
 export const FENCE_TIMEOUT_MS = 60_000;
 
-/** The default ports, the same as those of Corosync and pcsd. Nyx needs other ports to run alongside them. */
+/** The default ports. Only root can bind those of the ring (decision 0119). The API has the port of pcsd. */
 export const PORTS: PortConfiguration = { ring: 290, api: 2224 };
 
 export const MULTICAST_TTL = 1;
