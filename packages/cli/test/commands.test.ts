@@ -65,8 +65,8 @@ describe('a command that changes the cluster', () => {
       ['recover', '--confirm=nyx-primary,nyx-secondary'],
       { type: 'recover', confirm: ['nyx-primary', 'nyx-secondary'] },
     ],
-    [['leave', '--yes'], { type: 'leave', stopServices: true }],
-    [['leave'], { type: 'leave', stopServices: false }],
+    [['daemon', 'stop', '--yes'], { type: 'leave', stopServices: true }],
+    [['daemon', 'stop'], { type: 'leave', stopServices: false }],
     [['announce-restart', '--within', '30s'], { type: 'announce-restart', withinMs: 30_000 }],
   ])('%j sends %j', async (argv, command) => {
     const { code, stderr } = await bed.ask(...argv);
