@@ -12,20 +12,20 @@ updates:
       include: scope
     groups:
       node:
-        patterns: ['node-linux-*']
+        patterns: ["node-linux-*"]
       production:
         dependency-type: production
-        exclude-patterns: ['node-linux-*']
+        exclude-patterns: ["node-linux-*"]
         update-types: [minor, patch]
       development:
         dependency-type: development
         update-types: [minor, patch]
     # See "Update the bundled software" in docs/internals/releasing.md.
     ignore:
-      - dependency-name: 'node-linux-*'
-        update-types: ['version-update:semver-major']
-      - dependency-name: '@types/node'
-        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      - dependency-name: "node-linux-*"
+        update-types: ["version-update:semver-major"]
+      - dependency-name: "@types/node"
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
 
   - package-ecosystem: github-actions
     directory: /
@@ -37,4 +37,4 @@ updates:
       prefix: ci
     groups:
       actions:
-        patterns: ['*']
+        patterns: ["*"]

@@ -2,9 +2,9 @@ name: Audit
 
 on:
   schedule:
-    - cron: '43 4 * * *'
+    - cron: "43 4 * * *"
   pull_request:
-    paths: ['**/pnpm-lock.yaml']
+    paths: ["**/pnpm-lock.yaml"]
   workflow_dispatch:
 
 permissions:

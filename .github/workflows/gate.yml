@@ -2,7 +2,7 @@ name: Release gate
 
 on:
   push:
-    tags: ['v*']
+    tags: ["v*"]
   workflow_dispatch:
 
 permissions:

@@ -2,7 +2,7 @@ name: Scheduled checks
 
 on:
   schedule:
-    - cron: '17 1 * * 6'
+    - cron: "17 1 * * 6"
   workflow_dispatch:
     inputs:
       check:
@@ -11,8 +11,8 @@ on:
       soak-minutes:
         description: The length of the soak
         type: choice
-        options: ['30', '120', '300']
-        default: '120'
+        options: ["30", "120", "300"]
+        default: "120"
 
 permissions:
   contents: read
