@@ -74,7 +74,7 @@ describe('the gate and the scheduled checks', () => {
   });
 
   it('have a hosted job for each check', () => {
-    const [jobs = ''] = /\["[^\]]*\]/.exec(pageAt('.github/workflows/scheduled.yml')) ?? [];
+    const [jobs = ''] = /\["[a-z][^\]]*\]/.exec(pageAt('.github/workflows/scheduled.yml')) ?? [];
     expect(JSON.parse(jobs)).toEqual(checks.map(({ name }) => name));
   });
 

@@ -38,7 +38,7 @@ it('backs up despite a missing secret, and restore warns about resources that we
   const web = '{ agent: ocf:heartbeat:Dummy, parameters: { fake: { secret: no-such-secret } } }';
   const asked = { at: '2026-01-01T12:00:00.000Z', by: 'alice', reason: '' };
   bed.service.documents = [
-    { ...asked, version: 4, origin: '', document: `${document}key: ${key}\nresources:\n  web: ${web}\n` },
+    { ...asked, version: 4, origin: '', document: `${document}key-file: ${key}\nresources:\n  web: ${web}\n` },
   ];
   bed.service.show({ overrides: [{ ...asked, kind: 'stop', node: null, resource: 'web' }] });
   await bed.startApi();

@@ -46,7 +46,7 @@ constraints:
   - { order: [promote data, service] }
   - { locate: service, prefer: alpha }
 `;
-  const digest = '7da6e16096bae88079a3a778e011df1e2d5dff33a14f5ec32425d4b2beb7e3cc';
+  const digest = 'dfcd39a82cdf9f0e39a984af6ec5f7471d48624ce635a52c36b22cfd12424c0f';
   expect(readDocument(text, 'nyx.yaml')).toMatchObject({ digest });
   const changed = readDocument(
     text.replace('Dummy', 'Dummy, operations: { migrate-to: { timeout: 5min } }'),

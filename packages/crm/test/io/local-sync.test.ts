@@ -34,9 +34,9 @@ test('retries a failed update of the local file until it succeeds', async () => 
 });
 
 test.each([
-  ['a change of the resources', 'followed', document(), 0],
+  ['a change of the resources', 'followed', document().replace('nginx', 'apache'), 0],
   ['a change of a link, but not the change after it', 'followed', document().replace('10.2.0.2', '10.2.0.3'), 1],
-  ['any change after one that the file did not follow', 'stays', document(), 1],
+  ['any change after one that the file did not follow', 'stays', document().replace('nginx', 'apache'), 1],
 ])('reloads the ring only if it may be outdated: %s', async (_, outcome, second, reloads) => {
   const follow = vi
     .fn()

@@ -94,7 +94,7 @@ it.each([
     .core('node-2')
     .status()
     .verdict.problems.map(({ nextStep }) => nextStep?.action);
-  expect(steps).toContainEqual(POWER_ON);
+  expect(steps).toContainEqual({ ...POWER_ON, resource: null });
   expect(scene.powerOn()()).toEqual([]);
   scene.expectRejoin();
   expect(scene.orders).toEqual([devices]);
