@@ -22,7 +22,7 @@ const EDITS: readonly (readonly [path: string, pattern: RegExp, replacement: str
   ['deploy/debian/nyx-cluster.preinst', /^level=\d+$/m, `level=${level}`],
   [
     'packages/config/src/schema/document-schema.ts',
-    /const DocumentSchema = Mapping\(\{/,
+    /const sections = \{/,
     `$& '${NEXT_KEY}': Type.Optional(Type.Boolean({ nyx: { since: ${level} } })),`,
   ],
 ];
