@@ -78,7 +78,9 @@ export const logLinesOf = ({ lab }: ClusterSession, node: string): readonly stri
  */
 export async function udpSocketsOf({ lab }: ClusterSession, node: string) {
   const { stdout } = await lab.exec(node, ['ss', '--udp', '--all', '--numeric', '--memory', '--oneline']);
-  return [...stdout.matchAll(/^(\w+) +\d+ +\d+ +(\S+:540[56]) .*,d(\d+)\)/gm)].map(([, state, local, drops]) => ({
+  const ports = `${DEFAULT_RING_PORT}|${DEFAULT_RING_PORT + 1}`;
+  const line = new RegExp(String.raw`^(\w+) +\d+ +\d+ +(\S+:(?:${ports})) .*,d(\d+)\)`, 'gm');
+  return [...stdout.matchAll(line)].map(([, state, local, drops]) => ({
     isConnected: state === 'ESTAB',
     local,
     drops: Number(drops),
