@@ -57,6 +57,24 @@ describe('failover test', () => {
     expect(reported?.type === 'report-failover-test' && (reported.downtimeMs ?? 0) > 0).toBe(true);
   });
 
+  const uncertainFrom = (node: string) =>
+    bed.service.show({ takeoverGaps: [{ node, resources: ['database'], why: 'no score', uncertain: true }] });
+
+  it('tests an uncertain failover, and does not wait for it to become certain', async () => {
+    uncertainFrom('nyx-primary');
+    bed.service.onCommand = () => {
+      logTakeover();
+      uncertainFrom('nyx-secondary');
+    };
+    expect(await bed.ask('failover', 'test', '--yes', '--ask', url)).toMatchObject({ code: 0 });
+  });
+
+  it('waits for a replica that had a promotion score before the test', async () => {
+    bed.service.onCommand = () => uncertainFrom('nyx-secondary');
+    const { stdout } = await bed.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '3s');
+    expect(stdout).toContain('not yet ready to take over');
+  });
+
   it('refuses a cluster without fencing before it asks for a confirmation', async () => {
     bed.service.show({ fencing: { ...bed.service.status().fencing, enabled: false } });
     const { code, stderr } = await bed.ask('failover', 'test');

@@ -36,6 +36,8 @@ interface Plan {
   /** True if the node has no fence device, so that its watchdog resets it. */
   readonly usesWatchdog: boolean;
   readonly services: readonly string[];
+  /** The resources whose failover is uncertain before the test, and so will be after it. */
+  readonly uncertain: readonly string[];
   /** The service URL to probe during the test, or `null` if none was found. */
   readonly url: URL | null;
 }
@@ -122,7 +124,7 @@ function checkTestPossible(status: StatusView, node: string, program: string): v
       `the cluster has no fencing, so it cannot power off ${node}`,
       `Add a fence device or a witness first. To test only a switchover: ${program} standby ${node}`,
     );
-  const gap = status.takeoverGaps?.find((each) => each.node === node);
+  const gap = status.takeoverGaps?.find((each) => each.node === node && !each.uncertain);
   if (gap) throw refusal(`no other node can take over ${listed(gap.resources)}: ${gap.why}`);
   if (status.seenBy !== node) return;
   const other = status.nodes.find((each) => each.name !== node && isThere(each))?.name ?? 'another node';
@@ -195,10 +197,10 @@ function slowestStep(events: readonly JournalEntry[]): FailoverStep | undefined 
   return steps.toSorted((left, right) => right.durationMs - left.durationMs)[0];
 }
 
-/** Waits until the node is online again and every service can fail over again. Returns false on timeout or Ctrl-C. */
+/** Waits until the node is online again and every service can fail over as before. Returns false on timeout or Ctrl-C. */
 async function awaitReturn(
   context: CommandContext,
-  { node, usesWatchdog }: Plan,
+  { node, usesWatchdog, uncertain }: Plan,
   deadlineMs: number,
 ): Promise<boolean> {
   const stop = AbortSignal.any([
@@ -209,7 +211,10 @@ async function awaitReturn(
     for await (const status of context.api().followStatus(stop)) {
       const rejoined = status.nodes.some((each) => each.name === node && isThere(each));
       if (usesWatchdog && status.witness?.state !== 'ready') continue;
-      if (rejoined && status.settled && status.takeoverGaps?.length === 0) return true;
+      const isRedundant = status.takeoverGaps?.every(
+        (gap) => gap.uncertain && gap.resources.every((id) => uncertain.includes(id)),
+      );
+      if (rejoined && status.settled && isRedundant) return true;
     }
   } catch (error) {
     if (!stop.aborted) throw error;
@@ -362,7 +367,8 @@ export const failoverTest: Command = {
     const services = servicesOn(status, node);
     const hasDevice = status.fencing.devices.some(({ targets }) => targets.includes(node));
     const usesWatchdog = !hasDevice && takeoverMsOf(status, node) !== null;
-    const plan: Plan = { node, usesWatchdog, services, url: await findService(api, options) };
+    const uncertain = status.takeoverGaps?.flatMap((gap) => (gap.uncertain ? gap.resources : [])) ?? [];
+    const plan: Plan = { node, usesWatchdog, services, uncertain, url: await findService(api, options) };
     if (!(await agree(context, plan, options))) return EXIT.failed;
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_MS);
     const findings = await withProgress(context, () => carryOut(context, plan, timeoutMs), !options.has('json'));
