@@ -72,6 +72,14 @@ const switchover: Fault = async ({ database, pair, check }, roles) => {
   expect((await pair.untilRedundant()).primary).toBe(roles.replica);
 };
 
+/** The command waits for redundancy, so it suits only a database whose old primary returns by itself. */
+const failoverTest: Fault = async ({ database, pair, check }, { replica }) => {
+  if (database.rejoin) return;
+  await runOn(pair.session, replica, 'nyxctl failover test --yes');
+  expect((await pair.untilRedundant()).primary).toBe(replica);
+  await check('failover test');
+};
+
 const killedReplica: Fault = async (trial, roles) => {
   await crash(trial, roles.replica);
   expect(await trial.pair.untilRedundant()).toEqual(roles);
@@ -164,6 +172,7 @@ export const SINGLE_FAULTS: readonly Fault[] = [killedPrimary, primaryWithoutPow
  * primary, so that its copy is checked, and runs with the promotion scores that agents set after a cold start.
  */
 export const FURTHER_FAULTS: readonly Fault[] = [
+  failoverTest,
   killedReplica,
   primaryKilledTwice,
   whileReplicaLags(killedPrimary),
