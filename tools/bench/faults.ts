@@ -4,7 +4,7 @@
  * resource was started before fencing finished. The name `witness` selects all rows for a cluster with a witness.
  *
  * The name `sick` selects the rows of `sick-hosts.ts`, which also fail if Nyx does not recover. They run both Nyx and Pacemaker,
- * unless `--nyx` or `--pacemaker` is given.
+ * unless `--nyx` or `--pacemaker` is given. Without a name, all rows run, which takes about half an hour.
  */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
