@@ -15,6 +15,7 @@ const read = (file: string): string => (existsSync(pathOf(file)) ? readFileSync(
 
 const interfaces = await readInterfaces();
 const { api, metrics, commands } = interfaces;
+const promises = promisesOf(interfaces);
 const routes = operationsOf(api).filter((each) => each['x-stability'] === 'stable');
 
 const code = (names: readonly string[], prefix = ''): string => names.map((name) => `\`${prefix}${name}\``).join(', ');
@@ -28,8 +29,21 @@ const commandRows = Object.entries(stable.STABLE_COMMANDS).map(([name, { options
   code(options, '--'),
   code(json),
 ]);
-const routeRows = routes.map(({ route, operationId }) => [code([route]), code([operationId])]);
-const fieldRows = Object.entries(stable.STABLE_FIELDS).map(([owner, paths]) => [code([owner]), code(paths)]);
+/** Returns the row of the table of fields that describes one of these subjects of the baseline, if there is one. */
+const rowOf = (subjects: readonly string[]): string | undefined =>
+  subjects.flatMap((subject) => promises.get(subject) ?? []).find((type) => type in stable.STABLE_FIELDS);
+const routeRows = routes.map(({ route, operationId }) => {
+  const row = rowOf([200, 201].map((status) => `response ${operationId} ${status} application/json`)) ?? operationId;
+  return [code([route]), code([operationId]), row in stable.STABLE_FIELDS ? code([row]) : 'text'];
+});
+function fieldWithRow(owner: string, path: string): string {
+  const row = rowOf([`field ${owner}.${path}`, `field ${owner}.${path}[]`]);
+  return row ? `${code([path])} (${row})` : code([path]);
+}
+const fieldRows = Object.entries(stable.STABLE_FIELDS).map(([owner, paths]) => [
+  code([owner]),
+  paths.map((path) => fieldWithRow(owner, path)).join(', '),
+]);
 const metricRows = Object.entries(metrics)
   .filter(([name]) => stable.STABLE_METRICS.includes(name))
   .map(([name, { type, labels, help }]) => [code([name]), type, code(labels), help]);
@@ -48,11 +62,14 @@ ${table(['command', 'options', 'output with `--json`'], commandRows)}
 
 ## Routes
 
-${table(['route', 'operation'], routeRows)}
+The last column names a row of the [fields](#fields). Except for a failed health check, an error response is a \`Problem\`.
+
+${table(['route', 'operation', 'response'], routeRows)}
 
 ## Fields
 
-The [OpenAPI document](openapi.json) has their types, values and descriptions.
+A name in parentheses is the row that lists the stable fields inside that field. For example, \`nodes[].links[].state\` in the status is
+stable. The [OpenAPI document](openapi.json) has the types, values and descriptions.
 
 ${table(['schema or operation', 'fields'], fieldRows)}
 
@@ -65,7 +82,7 @@ The stable kinds of problems are ${code(stable.STABLE_PROBLEM_KINDS)}.
 ## Codes
 
 The stable [error codes](errors.md), [event kinds](events.md) and [findings](doctor.md) are marked on their pages.
-All [states](status.md) of a stable field are stable.
+All states of a stable field are stable. [Cluster and service states](status.md) have their own page, and the OpenAPI document has the others.
 `;
 
 /** Marks the last cell of each three-column row that starts with one of `names`, and of no other row. */
@@ -82,7 +99,6 @@ function update(file: string, change: (text: string) => string): void {
 }
 
 try {
-  const promises = promisesOf(interfaces);
   const unknown = unknownDeclarations(promises);
   if (unknown.length > 0)
     throw new Error(`stable-interfaces.ts in foundation lists what does not exist: ${unknown.join(', ')}.`);
