@@ -39,6 +39,8 @@ test.each([
   ['a default port that it has not used', 5405, '', {}, 'from port 5405 to UDP port 290'],
   ['a default port that it may not have used', null, '', {}, 'from an unknown port'],
   ['an unknown key', 290, 'later: true', {}, 'later'],
+  ['a timing that contradicts its profile', 290, 'timing: { suspicion-timeout: 200ms }', {}, 'heartbeat intervals'],
+  ['an error that only config check reports', 290, 'time-zone: Europe/Nowhere', {}, 'Europe/Nowhere'],
   ['another format of the cluster key', 290, '', { key: 'later' }, '/key'],
   ['another format of the state', 290, '', { 'manager/state.log': 'a later format' }, 'state.log'],
   ['another format of the sequence number', 290, '', { 'ring/ring-sequence': 'later' }, 'ring-sequence'],

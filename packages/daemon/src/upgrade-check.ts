@@ -1,12 +1,18 @@
 /** Reads a node's files with the readers that a start of this version uses. It writes nothing, so another version may be running. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { readConfiguration } from '@nyx/config';
+import { readNewConfiguration } from '@nyx/config';
 import { checkStoredState } from '@nyx/crm/stored-cluster';
 import { resolveLinks } from '@nyx/doctor/this-host';
 import { checkRingState, readKeyFile } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
-import { isBootstrapped, managerStateIn, ringStateIn, unusableConfiguration } from './local-configuration.ts';
+import {
+  isBootstrapped,
+  managerStateIn,
+  ringStateIn,
+  timingProblem,
+  unusableConfiguration,
+} from './local-configuration.ts';
 import { refuseImplicitPortChange } from './ring-port.ts';
 
 /** Throws the `NyxError` of the first file that this version cannot use. A host without a configuration passes. */
@@ -15,8 +21,10 @@ export async function checkNodeFiles(
 ): Promise<void> {
   const { configurationFile: path, stateDirectory, runDirectory } = options;
   if (!existsSync(path)) return;
-  // A start tolerates some errors in the file, but a restart with any of them stops the resources first.
-  const read = readConfiguration(await resolveLinks(await readFile(path, 'utf8'), () => {}), path);
+  const document = await resolveLinks(await readFile(path, 'utf8'), () => {});
+  // A start tolerates some errors in the file, but a restart stops the resources unless `config check` accepts it.
+  // A release may change a timing profile, which can then contradict a value in the file.
+  const read = readNewConfiguration(document, path, { checkTiming: timingProblem });
   if (!read.ok) throw unusableConfiguration(path, read.errors);
   checkRingState({ stateDirectory: ringStateIn(stateDirectory), runDirectory });
   if (!isBootstrapped(stateDirectory)) return;

@@ -209,7 +209,9 @@ test('refuses restarts and reloads that would separate the node, and key rotatio
   await one.client.checkRestart();
   const running = { ...one.files, settings };
   const renumbered = settings.nodes.map((node) => (node.id === 2 ? { ...node, id: nodeId(7) } : node));
+  const timing = { profile: 'default', values: { suspicionTimeoutMs: 200 } } as const;
   for (const [files, reason, reload] of [
+    [{ ...running, settings: { ...settings, timing } }, 'Invalid timing', 'NYX_HOST_RESTART_NEEDED'],
     [{ ...running, keys: [generateKey()] }, 'does not contain the cluster key', 'NYX_HOST_RELOAD_UNSAFE'],
     [{ ...running, settings: { ...settings, nodes: renumbered } }, 'other nodes', 'NYX_HOST_RELOAD_UNSAFE'],
     [

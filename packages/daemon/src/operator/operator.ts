@@ -2,7 +2,8 @@
 
 import { localDifferences } from '@nyx/config';
 import { isNyxError, type Log, NyxError, t } from '@nyx/foundation';
-import type { OperatorActions, RunningRing } from '@nyx/membership';
+import { checkTiming, type OperatorActions, type RunningRing } from '@nyx/membership';
+import { effectiveTiming } from '../local-configuration.ts';
 import { KeyRotation } from './key-rotation.ts';
 import { applyReload, type LocalFiles, ringNodes, sharesKey } from './reload.ts';
 
@@ -83,7 +84,9 @@ export class Operator {
 
   async #readForRestart(): Promise<LocalFiles> {
     try {
-      return await this.#read();
+      const files = await this.#read();
+      checkTiming(effectiveTiming(files.settings));
+      return files;
     } catch (error) {
       if (!isNyxError(error)) throw error;
       throw restartRefusal(`nyxd would not start (${error.message})`, error.remedy);
