@@ -159,6 +159,14 @@ describe('adding a node to a configuration', () => {
     expect(nodesOf(withJoiningNode([two], gamma))[2]).toEqual(['gamma', 3, ['10.0.0.3', '10.1.0.3']]);
   });
 
+  it('refuses a 17th node, but lets the 16th repeat its join', () => {
+    const host = (id: number) => ({ name: `node-${id}`, addresses: [`10.0.0.${id}/24`] });
+    let full = initial;
+    for (let id = 2; id <= 16; id++) full = withJoiningNode([full], host(id));
+    expect(nodesOf(withJoiningNode([full], host(16)))).toHaveLength(16);
+    expect(() => withJoiningNode([full], host(17))).toThrow('at most 16 nodes');
+  });
+
   it('does not reuse the ID of a removed node', () => {
     expect(nodesOf(withJoiningNode([initial, two, initial], { ...beta, name: 'new' }))[1]?.[1]).toBe(3);
   });

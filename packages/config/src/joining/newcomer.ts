@@ -10,6 +10,7 @@ import type { JoiningNode } from '@nyx/contract';
 import { isNodeName, NODE_ID_MAX, NyxError } from '@nyx/foundation';
 import { type DocumentEdit, editDocument, readValue } from '../document/edit-document.ts';
 import { isInNetwork, parseAddress } from '../model/ip-address.ts';
+import { LIMITS } from '../model/limits.ts';
 
 interface WrittenNode {
   readonly id?: unknown;
@@ -107,7 +108,7 @@ function commonLinks(
 /**
  * Returns the configuration with the joining node added. `documents` is the configuration history, newest first. If the
  * node is already listed (it has never been online), it keeps its ID and its addresses are updated. Throws
- * `NYX_CLUSTER_NO_COMMON_NETWORK`.
+ * `NYX_CLUSTER_NO_COMMON_NETWORK`, or `NYX_CONFIG_OUT_OF_RANGE` if the cluster is full.
  */
 export function withJoiningNode(documents: readonly string[], newcomer: JoiningNode): string {
   const [document = ''] = documents;
@@ -118,6 +119,15 @@ export function withJoiningNode(documents: readonly string[], newcomer: JoiningN
     });
   }
   const others = otherNodes(document, name);
+  if (others.length >= LIMITS.nodes) {
+    throw new NyxError(
+      'NYX_CONFIG_OUT_OF_RANGE',
+      `${name} cannot join, because a cluster has at most ${LIMITS.nodes} nodes`,
+      {
+        remedy: 'Remove a node first, or replace its host: nyxctl invitation create --replace NODE',
+      },
+    );
+  }
   const { own, staying } = commonLinks(others, newcomer);
   const known = nodesIn(document)[name];
   const id = known === undefined ? freshId(documents) : Number(known.id);
