@@ -632,6 +632,11 @@ describe('the nyxctl process', () => {
 });
 
 describe('remote access', () => {
+  it('reports a missing fingerprint as an error, because the stable field is a string', async () => {
+    const { code, stdout } = await bed.ask('certificate', 'fingerprint', '--json');
+    expect([code, JSON.parse(stdout).error?.code]).toEqual([4, 'NYX_API_LISTENER_DOWN']);
+  });
+
   it('works with the token and fingerprint that token create prints', async () => {
     const path = join(bed.directory, 'remote.sock');
     const api = await bed.startApi({ socketPath: path, tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) });

@@ -1,5 +1,6 @@
 /** `certificate`: prints the cluster's CA certificate, and installs or removes a site certificate. */
 
+import { NyxError } from '@nyx/foundation';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { readInputFile } from '../input-file.ts';
@@ -42,11 +43,10 @@ export const certificateFingerprint: Command = {
   examples: [],
   async run(context) {
     const certificate = await context.api().certificate();
+    if (certificate.fingerprint === null)
+      throw new NyxError('NYX_API_LISTENER_DOWN', "This node's API is not listening for remote clients.");
     context.result(certificate);
-    if (certificate.fingerprint === null) {
-      context.terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
-      return EXIT.failed;
-    } else context.terminal.print(`${certificate.fingerprint}  ${certificate.address}`);
+    context.terminal.print(`${certificate.fingerprint}  ${certificate.address}`);
     return EXIT.done;
   },
 };
