@@ -111,7 +111,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
   },
   gen: {
     summary: 'Generate files',
-    byDefault: program('The references and the diagrams', 'packages/foundation/tools/generate.ts'),
+    byDefault: program('References, diagrams and the stable baseline', 'packages/foundation/tools/generate.ts'),
     accepts: ['--check', '--reset'],
     commands: {
       messages: program('The keys of the Japanese catalog', 'test/tidy/update-messages.ts'),
