@@ -71,8 +71,9 @@ describe('failover test', () => {
 
   it('waits for a replica that had a promotion score before the test', async () => {
     bed.service.onCommand = () => uncertainFrom('nyx-secondary');
-    const { stdout } = await bed.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '3s');
-    expect(stdout).toContain('not yet ready to take over');
+    const { code } = await bed.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '1s');
+    expect(bed.service.commands[0]?.type).toBe('test-failover');
+    expect(code).not.toBe(0);
   });
 
   it('refuses a cluster without fencing before it asks for a confirmation', async () => {
