@@ -23,7 +23,11 @@ const panel = at('#/cluster/resource/res_ip', '.panel .constraints');
 /** The scenes of a running cluster. None of them changes it. */
 export const SCENES = {
   cluster: at('#/cluster', '.latest .incident'),
-  incidents: at('#/incidents', '.history-filters ~ .incidents .incident'),
+  async incidents(page) {
+    await at('#/incidents', '.history-filters ~ .incidents .incident')(page);
+    // The body of the latest outage is loaded separately.
+    await page.locator('.incident[open]:not(:has(.steps))').first().waitFor({ state: 'detached' });
+  },
   async simulate(page) {
     await at('#/simulate', '.trial')(page);
     await press(page, '.trial', /nyx-secondary/);
